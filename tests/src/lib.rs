@@ -5,12 +5,15 @@
 mod parallel;
 pub mod run_outcome;
 pub mod nightly_runs;
+pub mod extreme_runs;
 pub mod chaos_scenarios;
 
 #[cfg(test)]
 mod protocol_declarations;
 #[cfg(test)]
 mod stories;
+#[cfg(test)]
+mod cases;
 #[cfg(test)]
 mod consensus_under_faults;
 #[cfg(test)]

@@ -135,8 +135,14 @@ impl NightlyCase {
     /// Plays so many seeds on all cores.
     #[must_use]
     pub fn play(&self, seeds: u64) -> NightlyCounts {
+        self.play_from(0, seeds)
+    }
+
+    /// The same, from this seed on.
+    #[must_use]
+    pub fn play_from(&self, first: u64, seeds: u64) -> NightlyCounts {
         let mut whole = NightlyCounts::default();
-        for outcome in on_all_cores(seeds, |seed| self.run_seed(seed)) {
+        for outcome in on_all_cores(seeds, |number| self.run_seed(first + number)) {
             whole.add(outcome);
         }
         whole

@@ -4,7 +4,7 @@ use crate::network_option;
 use crate::option_values::{seeds, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
 use crate::scenario_source::{self, ScenarioChanges};
-use faultline_lab::chaos::{random_scenario, with_clients};
+use faultline_lab::chaos::{ExtremeRun, Finding, random_scenario, with_clients};
 use faultline_lab::{BrokenProperty, HeadlessRun, Scenario, Time, link};
 use lexopt::{Arg, Parser, ValueExt};
 use std::ops::RangeInclusive;
@@ -24,6 +24,11 @@ scenario itself.
                       messages, slow disks and more, all of which end before the last third; clients
                       make every kind of request that the protocol has, and knobs that neither the
                       scenario nor --set names are chosen at random
+  --extremes          the runs of `cargo xtask nightly`: as --chaos, and also a node that returns at
+                      once with an empty disk, a last survivor, slow links and slow consumers
+                      without any fault, several clients at one node. Each run has its own length;
+                      the history of the clients is checked wherever the protocol promises it
+  --shrink            leave out all inputs that the violation does not need
   --linearizable      check the history of the clients instead of the properties; with --chaos the
                       clients read, write, and compare and set or append to a few variables
   --until 10s         the time to play to instead of the scenario's end (with --chaos at least 9s)
@@ -51,6 +56,7 @@ struct SeedSearch {
     scenario: Scenario,
     seeds: RangeInclusive<u64>,
     chaos: bool,
+    extremes: bool,
     linearizable: bool,
     until: Time,
 }
@@ -86,6 +92,7 @@ struct Failure {
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut range, mut until) = (None, None, None);
     let (mut chaos, mut linearizable, mut json) = (false, false, false);
+    let (mut extremes, mut shrink) = (false, false);
     let mut changes = ScenarioChanges::default();
     while let Some(argument) = parser.next()? {
         match argument {
@@ -97,6 +104,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("set") => changes.add_knob(parser)?,
             Arg::Long("network") => changes.add_network(parser)?,
             Arg::Long("chaos") => chaos = true,
+            Arg::Long("extremes") => extremes = true,
+            Arg::Long("shrink") => shrink = true,
             Arg::Long("linearizable") => linearizable = true,
             Arg::Long("json") => json = true,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
@@ -106,17 +115,27 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let name = name.ok_or_else(|| CliError::missing("a scenario", "check"))?;
     let range =
         range.ok_or_else(|| CliError::bad_input("the seeds are missing; write --seeds 1..1000"))?;
+    if extremes && (linearizable || until.is_some()) {
+        return Err(CliError::bad_input(
+            "--extremes chooses the length and the clients of each run; leave out --until and \
+             --linearizable",
+        ));
+    }
+    let chaos = chaos || extremes;
     let mut scenario = scenario_source::scenario(&name)?;
     changes.apply_to(&mut scenario)?;
     scenario.remove_descriptions();
     scenario_source::not_a_swarm(&scenario)?;
     let default_end = scenario.default_end();
     let until = until.unwrap_or(if chaos { default_end.max(CHAOS_END_MIN) } else { default_end });
-    let search = SeedSearch { scenario, seeds: range, chaos, linearizable, until };
+    let search = SeedSearch { scenario, seeds: range, chaos, extremes, linearizable, until };
     // Finds errors in the scenario before the search begins. With random faults its own inputs
     // are gone by now: they may name nodes that `--set` removes.
     HeadlessRun::begin(&search.scenario_for(*search.seeds.start())?, true)?;
-    let found = search.work();
+    let mut found = search.work();
+    if shrink {
+        found.first = found.first.map(|failure| search.shrink(failure));
+    }
     progress(None);
     let exit = found.exit(&search);
     match report_result(&search, &found, json, out) {
@@ -130,6 +149,7 @@ impl SeedSearch {
     /// The scenario to play under a seed.
     fn scenario_for(&self, seed: u64) -> Result<Scenario, faultline_lab::Error> {
         match self.chaos {
+            true if self.extremes => Ok(ExtremeRun::of(&self.scenario, seed)?.scenario),
             true if self.linearizable => {
                 with_clients(&random_scenario(&self.scenario, seed, self.until)?, seed, self.until)
             }
@@ -140,6 +160,15 @@ impl SeedSearch {
 
     /// The failure under a seed, if there is one, and how many operations the clients called.
     fn check_seed(&self, seed: u64) -> Result<(Option<Failure>, usize), faultline_lab::Error> {
+        if self.extremes {
+            let run = ExtremeRun::of(&self.scenario, seed)?;
+            return Ok(match run.check()?.0 {
+                Finding::Violation(broken) => {
+                    (Some(Failure { seed, broken, scenario: run.scenario }), 0)
+                }
+                _ => (None, 0),
+            });
+        }
         let scenario = self.scenario_for(seed)?;
         let mut recording = HeadlessRun::begin(&scenario, !self.linearizable)?;
         let broken = if self.linearizable {
@@ -150,6 +179,15 @@ impl SeedSearch {
             recording.first_broken(self.until)?
         };
         Ok((broken.map(|broken| Failure { seed, broken, scenario }), recording.calls()))
+    }
+
+    /// The same failure with as few inputs as it needs.
+    fn shrink(&self, Failure { seed, broken, mut scenario }: Failure) -> Failure {
+        if !self.extremes {
+            scenario.until_us = Some(self.until);
+        }
+        let (scenario, broken) = ExtremeRun::found(scenario, &broken).shrink(broken);
+        Failure { seed, broken, scenario }
     }
 
     /// Checks every seed up to the first that fails, on all cores.
@@ -212,7 +250,8 @@ fn report_result(
         let failure = found.first.as_ref().map(as_json);
         let report = serde_json::json!({
             "first_seed": first, "last_seed": last, "until_us": search.until.0,
-            "chaos": search.chaos, "linearizable": search.linearizable, "failure": failure,
+            "chaos": search.chaos, "extremes": search.extremes,
+            "linearizable": search.linearizable, "failure": failure,
             "undecided_seed": undecided, "asked": search.linearizable.then_some(found.calls),
         });
         return out.line(&report.to_string());

@@ -1,6 +1,6 @@
 //! Knobs: the parameters of a protocol that a scenario may set, with units and bounds.
 
-use crate::NodeSpec;
+use crate::{NodeId, NodeSpec};
 use alloc::vec::Vec;
 
 /// The unit of a knob.
@@ -47,6 +47,11 @@ pub trait ProtocolConfig: Sized {
     /// choose from. A value that is listed twice is chosen twice as often.
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[];
 
+    /// More knobs and values for extreme runs, in the same form: slow consumers, the smallest
+    /// cluster, variants that [`ProtocolConfig::RANDOMIZED`] lacks. That list decides which run a
+    /// seed gives under ordinary random faults, so it stays as it is; this one may grow.
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[];
+
     /// Reads the values, which are in the order of [`ProtocolConfig::KNOBS`] and each within its
     /// bounds.
     ///
@@ -73,6 +78,18 @@ pub trait ProtocolConfig: Sized {
     /// Whether the properties hold only in a synchronous system: every message arrives in time, and
     /// nodes fail only by crashing. Random runs then have no other faults.
     fn needs_synchrony(&self) -> bool {
+        false
+    }
+
+    /// The ids of the properties that the source does not promise once this node has lost its disk;
+    /// `linearizable` stands for [`ProtocolConfig::is_linearizable`]. Their texts say so. All
+    /// others hold even then.
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Whether the source promises that what clients read and write is linearizable.
+    fn is_linearizable(&self) -> bool {
         false
     }
 

@@ -9,11 +9,14 @@ use crate::{Error, Input, Scenario, protocol_catalogue};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, SpanRange, Time, TimerKind};
 use faultline_sim::{MessageScope, Override, ScheduledInput};
 
+mod extreme_inputs;
+mod extreme_run;
 mod linearizability_workload;
 mod fault_mix;
 mod random_run_hooks;
 mod random_scenario;
 
+pub use extreme_run::{Extreme, ExtremeRun, Finding};
 pub use fault_mix::{
     ALL_FAULTS, EARLY_TIMEOUTS, Fault, FaultMix, GRAY_FAILURES, LONG_PARTITIONS, RAPID_FAULTS,
 };

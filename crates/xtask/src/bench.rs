@@ -17,8 +17,13 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 4] =
-    [("native", native), ("node", node), ("chromium", chromium), ("page", page)];
+const BENCHMARKS: [Benchmark; 5] = [
+    ("native", native),
+    ("growth", growth),
+    ("node", node),
+    ("chromium", chromium),
+    ("page", page),
+];
 
 /// Runs the named benchmarks, or all.
 pub(crate) fn run(names: &[String]) -> Result<()> {
@@ -43,12 +48,18 @@ pub(crate) fn benchmark_names() -> Vec<&'static str> {
 
 /// The native benchmarks.
 fn native() -> Result<()> {
-    for program in ["native", "longest_swarm_call"] {
-        let mut cargo = shell::command("cargo");
-        cargo.args(["run", "--quiet", "--release", "--package", BENCH_PACKAGE, "--bin", program]);
-        run_or_fail("the native benchmark", &mut cargo)?;
-    }
-    Ok(())
+    ["native", "longest_swarm_call"].into_iter().try_for_each(run_native)
+}
+
+/// What ten times the virtual time costs, in every protocol.
+fn growth() -> Result<()> {
+    run_native("growth")
+}
+
+fn run_native(program: &str) -> Result<()> {
+    let mut cargo = shell::command("cargo");
+    cargo.args(["run", "--quiet", "--release", "--package", BENCH_PACKAGE, "--bin", program]);
+    run_or_fail(&format!("the benchmark {program}"), &mut cargo)
 }
 
 /// The figures of the papers beside ours.

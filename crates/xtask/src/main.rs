@@ -41,14 +41,17 @@ cargo xtask <command>
   fuzz [target…] [N]     fuzz every parser, or these, each for N seconds
   reproduce [N] [protocol…]
                          the figures of the papers beside ours
-  nightly [SEEDS]        random faults under ten thousand seeds, or this many, for every consensus
-                         protocol, with the linearizability of what clients saw
+  nightly [SEEDS] [--from SEED] [name…]
+                         random and extreme faults under ten thousand seeds, or this many, with
+                         linearizability wherever it is promised. A name is a protocol, `protocols`
+                         (all of them) or `consensus` (more runs of Raft and Paxos); without one,
+                         everything
   tidy                   check the rules for the repository
   new-protocol NAME      copy the protocol echo under another name
   setup                  install what is missing, and nothing else
 
 Stages of test: tidy format lint unit no-std protocol wasm page browser.
-Benchmarks: native node chromium page.
+Benchmarks: native growth node chromium page.
 ";
 
 fn main() -> ExitCode {

@@ -2,7 +2,7 @@
 
 use crate::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
-use faultline_kernel::{KeyedRng, Protocol, ProtocolConfig, ProtocolRequest};
+use faultline_kernel::{KeyedRng, NodeId, Protocol, ProtocolConfig, ProtocolRequest};
 use serde_json::Value;
 
 /// What random runs need to know of a protocol.
@@ -10,6 +10,12 @@ pub(super) struct RandomRunHooks {
     protocol: &'static str,
     /// Knobs that they vary, and the values among which they choose.
     pub(super) varied_knobs: &'static [(&'static str, &'static [u64])],
+    /// The same for extreme runs.
+    pub(super) extreme_knobs: &'static [(&'static str, &'static [u64])],
+    /// With these knobs: the properties that need the disk of a node.
+    pub(super) needs_disk: fn(&[u64], NodeId) -> &'static [&'static str],
+    /// Whether linearizability is promised with these knobs.
+    pub(super) is_linearizable: fn(&[u64]) -> bool,
     /// The request with which a client registers before it names its operations.
     pub(super) registration: fn(u32) -> Option<Value>,
     clock_rates: fn(&[u64]) -> Option<(u32, u32)>,
@@ -25,6 +31,13 @@ impl RandomRunHooks {
         Self {
             protocol: P::INFO.id,
             varied_knobs: P::Config::RANDOMIZED,
+            extreme_knobs: P::Config::EXTREMES,
+            needs_disk: |values, node| {
+                P::Config::from_values(values).map_or(&[], |config| config.needs_disk(node))
+            },
+            is_linearizable: |values| {
+                P::Config::from_values(values).is_ok_and(|config| config.is_linearizable())
+            },
             registration: |client| serde_json::to_value(P::Request::registration(client)?).ok(),
             clock_rates: |values| Some(P::Config::from_values(values).ok()?.clock_rates()),
             needs_synchrony: |values| Some(P::Config::from_values(values).ok()?.needs_synchrony()),

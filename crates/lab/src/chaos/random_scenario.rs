@@ -55,7 +55,7 @@ pub fn random_scenario(scenario: &Scenario, seed: u64, until: Time) -> Result<Sc
 }
 
 /// Gives random values to the knobs that the scenario does not set, unless they contradict others.
-fn randomize_knobs(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
+pub(super) fn randomize_knobs(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
     let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
     let mut varied = scenario.clone();
     for ((knob, values), number) in

@@ -1,0 +1,71 @@
+//! What ten times the virtual time costs under steady load, in every protocol or in those that the
+//! arguments name: processor time, and the memory beside the log. Fails if the time of a protocol
+//! grows more than [`RATIO_MAX`] times.
+
+use cpu_time::ThreadTime;
+use faultline_kernel::{Span, Time};
+use faultline_lab::{HeadlessRun, Scenario, protocols};
+use faultline_sim::Workload;
+use serde_json::json;
+use std::process::ExitCode;
+
+const SHORT: Time = Time(30_000_000);
+const LONG: Time = Time(300_000_000);
+const RATIO_MAX: f64 = 15.0;
+/// The quickest of so many runs counts.
+const REPEATS: usize = 3;
+
+/// What a run costs.
+struct Cost {
+    seconds: f64,
+    events: u32,
+    /// What the nodes, their disks, the network and the checker hold at the end.
+    state_bytes: i64,
+}
+
+fn main() -> ExitCode {
+    let named: Vec<String> = std::env::args().skip(1).collect();
+    let ids = protocols().map(|(about, _)| about.id);
+    let mut too_steep = Vec::new();
+    for protocol in ids.filter(|id| named.is_empty() || named.iter().any(|name| name == id)) {
+        let scenario = under_steady_load(protocol);
+        let [short, long] = [SHORT, LONG].map(|until| cost(&scenario, until));
+        let ratio = long.seconds / short.seconds;
+        let line = json!({
+            "measure": "growth", "protocol": protocol, "ratio": (ratio * 10.0).round() / 10.0,
+            "seconds": [short.seconds, long.seconds], "events": [short.events, long.events],
+            "state_bytes": [short.state_bytes, long.state_bytes],
+        });
+        println!("{line}");
+        if ratio > RATIO_MAX {
+            too_steep.push(protocol);
+        }
+    }
+    if too_steep.is_empty() {
+        return ExitCode::SUCCESS;
+    }
+    eprintln!("more than {RATIO_MAX} times the processor time: {}", too_steep.join(", "));
+    ExitCode::FAILURE
+}
+
+/// Four clients, and a request every 50 ms.
+fn under_steady_load(protocol: &str) -> Scenario {
+    let load = Workload::new(Span::millis(50), Time::ZERO, u32::MAX);
+    let workload = Some(Workload { clients: 4, timeout: Span::millis(1_000), ..load });
+    Scenario { workload, ..Scenario::plain(protocol, 1).expect("the protocol is there") }
+}
+
+fn cost(scenario: &Scenario, until: Time) -> Cost {
+    let begin = || HeadlessRun::begin(scenario, true).expect("the scenario is sound");
+    let (mut seconds, mut events) = (f64::INFINITY, 0);
+    for _ in 0..REPEATS {
+        let started = ThreadTime::now();
+        let mut run = begin();
+        assert!(run.play_until(until), "{} reaches the limit of a run", scenario.protocol);
+        seconds = seconds.min(started.elapsed().as_secs_f64());
+        events = run.log().len();
+    }
+    let mut without_log = begin();
+    let held = allocation_counter::measure(|| without_log.play_unrecorded_until(until));
+    Cost { seconds, events, state_bytes: held.bytes_current }
+}
