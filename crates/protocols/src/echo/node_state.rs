@@ -21,6 +21,10 @@ impl ProtocolConfig for Config {
     const KNOBS: &'static [Knob] =
         &[Knob::count("nodes", 2, 3, 9), Knob::millis("patience_ms", 1, 100, 10_000)];
 
+    /// What the nightly run tries beside the defaults.
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("nodes", &[2]), ("patience_ms", &[5])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let nodes = u32::try_from(values[0]).map_err(|_| "nodes")?;
         Ok(Self { nodes, retry_after: Span::millis(values[1]) })

@@ -2,7 +2,7 @@
 
 use super::node_state::UNNECESSARY_CONTACTS_MAX;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -94,6 +94,17 @@ impl ProtocolConfig for Config {
         Knob::sabotage("forget", "never-forgets"),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 3, 5]),
+        ("pull", &[1]),
+        ("push", &[0]),
+        ("blind", &[1]),
+        ("coin", &[1]),
+        ("k", &[1, 5]),
+        ("fanout", &[3]),
+        ("jitter_ms", &[0]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
         let on = |place: usize| values[place] != 0;
@@ -120,5 +131,10 @@ impl ProtocolConfig for Config {
 
     fn population(&self) -> Option<(u32, &'static str)> {
         Some((self.nodes, "site"))
+    }
+
+    /// The site is susceptible again, and the epidemic may be over.
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &["never-forgets"]
     }
 }

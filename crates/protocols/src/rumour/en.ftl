@@ -42,6 +42,7 @@ rumour-note-knew = { $node } already knows the rumour that { $from } sends.
 rumour-note-tells = { $node } is infective, so it answers { $to } with the rumour.
 rumour-note-was-useless = { $partner } knew the rumour already: { $count ->
     [one] { $node } has made an unnecessary contact
+    [32] { $node } has made more than 31 unnecessary contacts in a row
    *[other] { $node } has made { $count } unnecessary contacts in a row
     }.
 rumour-note-counts-anew = The rumour was new to { $partner }, so { $node } resets its counter of unnecessary contacts.
@@ -54,7 +55,11 @@ rumour-note-has-spread-enough = { $node } loses interest, because it has spread 
     [one] one round
    *[other] { $count } rounds
     }.
-rumour-note-goes-on = { $node } spreads the rumour even after { $count } unnecessary contacts in a row. The rule is broken on purpose.
+rumour-note-goes-on = { $node } spreads the rumour even after { $count ->
+    [one] an unnecessary contact
+    [31] 31 or more unnecessary contacts in a row
+   *[other] { $count } unnecessary contacts in a row
+}. The rule is broken on purpose.
 rumour-note-knows-already = { $node } knows the rumour already.
 rumour-note-finds-it = { $node } has the rumour on its disk, but not whether it was spreading it. So { $node } is removed now.
 rumour-note-forgets = { $node } has the rumour on its disk and ignores it. The rule is broken on purpose.
@@ -67,7 +72,7 @@ rumour-answer-known = { $node } knew the rumour already
 rumour-property-has-a-source = A rumour has a source
 rumour-property-has-a-source-says = No site knows the rumour before a client has told it to a site.
 rumour-property-never-forgets = No site forgets the rumour
-rumour-property-never-forgets-says = A site that has the rumour on its disk knows it from then on, even after a crash.
+rumour-property-never-forgets-says = A site that has the rumour on its disk knows it from then on, even after a crash. A site that loses its disk does forget it, and may never hear it again.
 rumour-property-interest-ends = Interest ends
 rumour-property-interest-ends-says = With a counter, no site spreads the rumour after k unnecessary contacts in a row (in a blind epidemic: after k rounds).
 

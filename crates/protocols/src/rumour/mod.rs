@@ -25,6 +25,9 @@
 //! sites run in synchronous cycles, and everything in a cycle happens at the same instant of the
 //! clock. Where the paper's rules speak of a cycle, these handlers compare instants.
 //!
+//! Left out: a second rumour, limits on connections, and the anti-entropy with which the paper
+//! reaches the residue. So a site that missed the rumour, or lost its disk, may never hear it.
+//!
 //! Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all numbers
 //! of sections and tables in this folder refer to it. Karp, Schindelhauer, Shenker, Vöcking,
 //! "Randomized rumor spreading", 2000.
