@@ -109,6 +109,7 @@ pub use scene_clients::{RequestRow, RequestState, SceneClient};
 pub use scoped_network::{OVERRIDES_MAX, ScopedNetwork};
 pub use session::Session;
 pub use shrink::Shrinker;
+pub use story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
 pub use story::editor::{Fact, StoryDraft};
 pub use story::exercise::{Exercise, Goal};
 pub use story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};

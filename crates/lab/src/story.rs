@@ -1,11 +1,15 @@
 //! The story of a scenario: steps at which the run waits for the reader, questions that the run
 //! answers, and exercises that the simulator marks.
 
+pub(crate) mod draft_store;
 pub(crate) mod editor;
 pub(crate) mod exercise;
 mod playback;
 pub(crate) mod progress;
+mod unfinished;
 pub(crate) mod view;
+#[cfg(test)]
+mod play_through_tests;
 #[cfg(test)]
 mod tests;
 

@@ -72,9 +72,9 @@ pub fn execute(session: &mut Session, request: HostRequest) -> MessageToHost {
             return MessageToHost::Link { link: link::encode(&session.scenario()) };
         }
         HostRequest::Load { link, scenario } => ("scenario", load(session, link, scenario)),
-        HostRequest::Play => ("command", session.apply(Command::Play)),
+        HostRequest::Play => ("command", session.play_through()),
         HostRequest::Pause => ("command", session.apply(Command::Pause)),
-        HostRequest::Step => ("command", session.apply(Command::StepForward)),
+        HostRequest::Step => ("command", session.step_through()),
         HostRequest::StepBack => ("command", session.apply(Command::StepBack)),
         HostRequest::Seek { time_us, events } => ("command", seek(session, time_us, events)),
         HostRequest::SetSpeed { speed } => {

@@ -64,7 +64,10 @@ impl Session {
             self.arrive_at_stop();
         }
         self.mark_exercise();
-        self.playing = self.playing && !self.ended();
+        if self.playing && self.ended() && !self.story.holds_a_step() {
+            self.playing = false;
+            self.revision += 1;
+        }
     }
 
     /// While messages are held, time stands still. A moment passes before each of them is

@@ -32,6 +32,9 @@ pub struct StoryDraft {
 }
 
 impl StoryDraft {
+    /// How many steps it may have.
+    pub const STEPS_MAX: usize = super::STEPS_MAX;
+
     /// The draft as a text, to be kept.
     #[must_use]
     pub fn to_json(&self) -> String {

@@ -5,7 +5,7 @@ use super::Question;
 use super::exercise::Exercise;
 use crate::expectation::Expectation;
 use crate::session::Session;
-use crate::{Command, Scenario};
+use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 
 impl Session {
@@ -62,6 +62,46 @@ impl Session {
         moment.is_none().then_some(Command::Play)
     }
 
+    /// Whether the scenario names the moment at which it opens, as a link to a moment does.
+    #[must_use]
+    pub fn opens_at_a_moment(&self) -> bool {
+        self.scenario.moment.is_some()
+    }
+
+    /// Lets the run play without a reader. Each step of its story stays for the time that it takes
+    /// to read it, the run answers the questions, and it goes on after the last step. The next
+    /// [`Command::Play`] or [`Command::Continue`] is a reader's, who is asked again.
+    ///
+    /// # Errors
+    /// As for [`Session::apply`].
+    pub fn play_through(&mut self) -> Result<(), Error> {
+        self.story.play_through_next(true);
+        self.apply(Command::Play).inspect_err(|_| self.story.play_through_next(false))
+    }
+
+    /// Goes one step on without a reader: past a question, and past the end of the story.
+    ///
+    /// # Errors
+    /// As for [`Session::apply`].
+    pub fn step_through(&mut self) -> Result<(), Error> {
+        if let Some(next) = self.next_event_at().filter(|_| self.has_story()) {
+            self.story.skip_until(next);
+        }
+        self.apply(Command::StepForward)
+    }
+
+    /// Whether there is a story, and it was last started by [`Session::play_through`].
+    #[must_use]
+    pub fn plays_through(&self) -> bool {
+        self.story.plays_through()
+    }
+
+    /// The moment at which the story ends, once it was played through and its last step was read.
+    #[must_use]
+    pub fn played_through_at(&self) -> Option<Time> {
+        self.story.played_through_at().filter(|_| self.follows_story())
+    }
+
     /// The time beyond which the run does not go as long as a question is open.
     pub(crate) fn open_question_at(&self) -> Option<Time> {
         if self.opening || !self.follows_story() {
@@ -101,8 +141,8 @@ impl Session {
         if self.story_end().is_some_and(|end| self.cursor.time >= end) {
             self.story.go_beyond();
         }
-        self.story.play(to_next_step);
-        self.playing = !self.ended() && !self.waits_for_answer();
+        self.story.play(to_next_step, self.cursor.time);
+        self.playing = !self.ended() && (self.plays_through() || !self.waits_for_answer());
     }
 
     /// Goes to the moment of a step that was played.
@@ -144,7 +184,7 @@ impl Session {
 
     /// Whether the run waits at a step that is being read, while `elapsed_ms` pass.
     pub(crate) fn is_reading(&mut self, elapsed_ms: f64) -> bool {
-        self.story.is_reading(elapsed_ms) && self.follows_story()
+        self.story.is_reading(elapsed_ms, self.cursor.time) && self.follows_story()
     }
 
     /// The next moment at which there is something to read.

@@ -25,6 +25,10 @@ pub(crate) struct StoryProgress {
     goes_beyond: bool,
     /// Whether a playing run stops at the next step, instead of waiting until it was read.
     stops_at_next_step: bool,
+    /// Whether the story plays without a reader: no question and no exercise stops it.
+    plays_through: bool,
+    /// Whether it does so from the next time that it begins to play.
+    will_play_through: bool,
     /// How long the step that was reached while playing is still shown, in milliseconds.
     reading_ms: f64,
     /// For how long the run has played towards the next step, in milliseconds.
@@ -41,8 +45,9 @@ pub(crate) enum AnswerState {
     Open,
     /// The run was opened after it.
     Skipped,
-    /// The reader chose an answer, and perhaps the run has said which one is right.
-    Given { chosen: usize, right: Option<usize> },
+    /// The reader chose an answer, or the story played through without one, and perhaps the run has
+    /// said which one is right.
+    Given { chosen: Option<usize>, right: Option<usize> },
 }
 
 impl StoryProgress {
@@ -54,6 +59,8 @@ impl StoryProgress {
             told: false,
             goes_beyond: false,
             stops_at_next_step: false,
+            plays_through: false,
+            will_play_through: false,
             reading_ms: 0.0,
             playing_ms: 0.0,
             exercise_done: false,
@@ -93,7 +100,11 @@ impl StoryProgress {
     /// The moment of the last step, or at which its question is answered; `None` after the reader
     /// chose to go on.
     pub(crate) fn end(&self) -> Option<Time> {
-        let last = self.steps.last().filter(|_| !self.goes_beyond)?;
+        self.last_stop().filter(|_| !self.goes_beyond)
+    }
+
+    fn last_stop(&self) -> Option<Time> {
+        let last = self.steps.last()?;
         let answered = last.question.as_ref().map(Question::decided_at);
         Some(last.at_us.max(answered.unwrap_or_default()))
     }
@@ -131,11 +142,43 @@ impl StoryProgress {
         if self.stops_at_next_step { Command::Continue } else { Command::Play }
     }
 
-    /// The run begins to play: to the next step, or through the whole story.
-    pub(crate) fn play(&mut self, to_next_step: bool) {
+    /// The run begins to play from `now`: to the next step, or on to the next question.
+    pub(crate) fn play(&mut self, to_next_step: bool, now: Time) {
         self.reading_ms = 0.0;
         self.playing_ms = 0.0;
         self.stops_at_next_step = to_next_step;
+        let played_through = self.plays_through;
+        self.plays_through = std::mem::take(&mut self.will_play_through) && !to_next_step;
+        if played_through && self.last_stop().is_some_and(|end| now < end) {
+            self.goes_beyond = false;
+        }
+        // What was played through is asked again.
+        for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
+            if step.at_us >= now && matches!(reply, AnswerState::Given { chosen: None, .. }) {
+                *reply = AnswerState::Open;
+            }
+        }
+    }
+
+    /// Sets whether the next [`Self::play`] goes through questions and exercises.
+    pub(crate) fn play_through_next(&mut self, through: bool) {
+        self.will_play_through = through;
+    }
+
+    /// Whether the run was last started to play without a reader.
+    pub(crate) fn plays_through(&self) -> bool {
+        self.plays_through && self.is_told()
+    }
+
+    /// Whether a story that plays through still shows something to be read.
+    pub(crate) fn holds_a_step(&self) -> bool {
+        self.plays_through() && self.reading_ms > 0.0
+    }
+
+    /// When the story has ended, if it was played through and all of it was shown.
+    pub(crate) fn played_through_at(&self) -> Option<Time> {
+        self.last_stop()
+            .filter(|_| self.plays_through() && self.goes_beyond && !self.holds_a_step())
     }
 
     /// How much faster than usual the run plays, while `elapsed_ms` pass: the reader does not wait
@@ -157,31 +200,47 @@ impl StoryProgress {
     /// Shows what there is to read at this moment. `right_answer` finds out what the run says to a
     /// question. Returns whether a playing run goes on by itself.
     pub(crate) fn arrive(&mut self, now: Time, right_answer: impl Fn(&Question) -> usize) -> bool {
-        let mut decided = false;
+        let mut explanation = None;
         for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
             if let Some(question) = &step.question
                 && let AnswerState::Given { right: right @ None, .. } = reply
                 && question.decided_at() <= now
             {
                 *right = Some(right_answer(question));
-                decided = true;
+                explanation = Some(&question.because);
             }
         }
-        if decided {
+        if explanation.is_some() && !self.plays_through {
             return false;
         }
         self.playing_ms = 0.0;
         let step = &self.steps[self.step_at(now)];
-        let words = step.text.split_whitespace().count();
+        let is_new = explanation.is_none() || step.at_us == now;
+        let question = step.question.as_ref().map(|question| &question.text);
+        let texts = [Some(&step.text), question].into_iter().filter(|_| is_new);
+        let texts = texts.chain([explanation]).flatten();
+        let words: usize = texts.map(|text| text.split_whitespace().count()).sum();
         self.reading_ms = (words as f64 * 60_000.0 / WORDS_PER_MINUTE).max(READING_MS_MIN);
+        if self.plays_through {
+            self.goes_beyond |= self.last_stop().is_some_and(|end| now >= end);
+            return true;
+        }
         let asks = self.next_question(now) == Some(now);
         !(self.stops_at_next_step || step.exercise.is_some() || asks)
     }
 
-    /// Whether a step is being read, while `elapsed_ms` pass.
-    pub(crate) fn is_reading(&mut self, elapsed_ms: f64) -> bool {
+    /// Whether a step is being read at `now`, while `elapsed_ms` pass. So long its question can be
+    /// answered; after that a story that plays through leaves it to the run.
+    pub(crate) fn is_reading(&mut self, elapsed_ms: f64, now: Time) -> bool {
         let reading = self.reading_ms > 0.0;
         self.reading_ms -= elapsed_ms;
+        if !reading && self.plays_through {
+            for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
+                if *reply == AnswerState::Open && step.at_us == now && step.question.is_some() {
+                    *reply = AnswerState::Given { chosen: None, right: None };
+                }
+            }
+        }
         reading
     }
 
@@ -190,7 +249,7 @@ impl StoryProgress {
         let question = self.steps.get(step).and_then(|step| step.question.as_ref());
         let known = question.is_some_and(|question| chosen < question.answers.len());
         if known {
-            self.replies[step] = AnswerState::Given { chosen, right: None };
+            self.replies[step] = AnswerState::Given { chosen: Some(chosen), right: None };
         }
         known
     }

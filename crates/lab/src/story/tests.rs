@@ -4,7 +4,7 @@ use crate::{Command, Input, Scenario, Session, StoryPhase};
 use faultline_kernel::{NodeId, Time};
 
 /// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
-const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,"open_us":150700,
+pub(super) const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,"open_us":150700,
     "inputs":[{"at_us":200000,"do":"request","node":"n4","request":{"put":"x","value":9}}],
     "steps":[
         {"at_us":155000,"text":"n4 asks for votes."},
@@ -19,7 +19,7 @@ const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,"open_
             "text":"Crash servers until no client gets an answer.","interventions_max":4,
             "goal":{"waiting_us":100000}}}]}"#;
 
-fn open(json: &str) -> Session {
+pub(super) fn open(json: &str) -> Session {
     let scenario = Scenario::from_json(json).expect("the story is valid");
     let mut session = Session::open(scenario).expect("it opens");
     session.tell_story();
@@ -27,13 +27,13 @@ fn open(json: &str) -> Session {
     session
 }
 
-fn apply(session: &mut Session, command: Command) {
+pub(super) fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it can be done");
     while session.work(10_000) {}
 }
 
 /// Lets a playing run go on until it stops, and returns the milliseconds that this took.
-fn play(session: &mut Session) -> u32 {
+pub(super) fn play(session: &mut Session) -> u32 {
     for frame in 0..100_000 {
         if !session.playing() {
             return frame * 16;

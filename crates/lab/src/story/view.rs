@@ -57,7 +57,8 @@ pub struct QuestionView {
     pub text: String,
     /// The answers on offer.
     pub answers: Vec<String>,
-    /// What the reader chose; `None` also if the run was opened after the question.
+    /// What the reader chose; `None` also if the run was opened after the question, or played
+    /// through it.
     pub chosen: Option<usize>,
     /// The right answer and why it is right, when the run has said it.
     pub outcome: Option<(usize, String)>,
@@ -107,7 +108,7 @@ impl StoryProgress {
 
     fn question_view(&self, place: usize, question: &Question) -> QuestionView {
         let (chosen, right) = match self.reply(place) {
-            AnswerState::Given { chosen, right } => (Some(chosen), right),
+            AnswerState::Given { chosen, right } => (chosen, right),
             AnswerState::Open | AnswerState::Skipped => (None, None),
         };
         QuestionView {

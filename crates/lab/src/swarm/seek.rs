@@ -50,7 +50,7 @@ impl SwarmSession {
         if self.playing && stop.is_some_and(|stop| target >= stop || self.ended()) {
             self.arrive_at_stop();
         }
-        self.playing = self.playing && !self.ended();
+        self.playing = self.playing && (!self.ended() || self.story.holds_a_step());
         true
     }
 

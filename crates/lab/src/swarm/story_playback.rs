@@ -6,7 +6,7 @@ use crate::expectation::Expectation;
 use crate::scenario::TIME_MAX;
 use crate::story::view::{StoryPhase, StoryView};
 use crate::story::{Question, Step};
-use crate::{Command, Scenario};
+use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 
 /// The steps of a scenario, each at the time of the first slice that shows its moment.
@@ -68,6 +68,31 @@ impl SwarmSession {
         self.playing.then(|| self.story.playing_command())
     }
 
+    /// Lets the swarm play without a reader, as [`crate::Session::play_through`] does for a run.
+    ///
+    /// # Errors
+    /// As for [`SwarmSession::apply`].
+    pub fn play_through(&mut self) -> Result<(), Error> {
+        self.story.play_through_next(true);
+        self.apply(Command::Play)
+    }
+
+    /// Goes one slice on without a reader: also past a question.
+    ///
+    /// # Errors
+    /// As for [`SwarmSession::apply`].
+    pub fn step_through(&mut self) -> Result<(), Error> {
+        let next = self.target.unwrap_or(self.cursor).saturating_add(1);
+        self.story.skip_until(self.run.time_of(next));
+        self.apply(Command::StepForward)
+    }
+
+    /// Whether there is a story, and it was last started by [`SwarmSession::play_through`].
+    #[must_use]
+    pub fn plays_through(&self) -> bool {
+        self.story.plays_through()
+    }
+
     fn interventions(&self) -> usize {
         self.undo_stack.len()
     }
@@ -99,7 +124,13 @@ impl SwarmSession {
 
     /// Whether a step is being read, while `elapsed_ms` pass.
     pub(super) fn reads(&mut self, elapsed_ms: f64) -> bool {
-        self.story.is_reading(elapsed_ms) && self.follows_story()
+        let reading = self.story.is_reading(elapsed_ms, self.time()) && self.follows_story();
+        if !reading && self.ended() {
+            // The swarm was only playing to let its last step be read.
+            self.playing = false;
+            self.revision += 1;
+        }
+        reading || !self.playing
     }
 
     /// Lets the swarm play: to the next step, or through the whole story.
@@ -109,8 +140,9 @@ impl SwarmSession {
         if stays && self.story.end().is_some_and(|end| self.time() >= end) {
             self.story.go_beyond();
         }
-        self.story.play(to_next_step);
-        self.playing = !(stays && (self.ended() || self.waits_for_answer()));
+        self.story.play(to_next_step, self.run.time_of(self.target.unwrap_or(self.cursor)));
+        let waits = self.waits_for_answer() && !self.plays_through();
+        self.playing = !(stays && (self.ended() || waits));
         self.carry = 1.0;
     }
 

@@ -1,0 +1,109 @@
+//! Stories that play without a reader.
+
+use super::tests::{STORY, apply, open, play};
+use crate::swarm::SwarmSession;
+use crate::{Command, QuestionView, Session, StoryPhase, StoryView, library_scenario};
+use faultline_kernel::Time;
+
+/// Lets the run play until `done` holds, and returns the milliseconds that this took.
+fn play_until(session: &mut Session, done: impl Fn(&Session) -> bool) -> u32 {
+    for frame in 0..10_000 {
+        if done(session) {
+            return frame * 100;
+        }
+        assert!(session.playing(), "it stands at {:?}", session.moment());
+        session.tick(100.0);
+    }
+    panic!("it does not get there");
+}
+
+fn last_question(story: Option<StoryView>) -> QuestionView {
+    let steps = story.expect("there is a story").steps;
+    steps.into_iter().filter_map(|step| step.question).next_back().expect("it has asked")
+}
+
+#[test]
+fn a_question_is_shown_then_the_run_answers_it_and_goes_on_after_the_exercise() {
+    let mut session = open(STORY);
+    session.play_through().expect("it can play");
+    play_until(&mut session, Session::waits_for_answer);
+    assert!(play_until(&mut session, |it| !it.waits_for_answer()) >= 2_000, "it can be read");
+    play_until(&mut session, |it| it.moment().time >= Time(250_000));
+    let question = last_question(session.story());
+    assert_eq!((question.chosen, question.outcome.map(|it| it.0)), (None, Some(1)));
+    let last_step_ms = play_until(&mut session, |it| it.played_through_at().is_some());
+    assert!(last_step_ms >= 2_000, "the last step can be read");
+    assert_eq!(session.played_through_at(), Some(Time(250_000)));
+    play_until(&mut session, |it| it.moment().time > Time(300_000));
+}
+
+#[test]
+fn it_plays_through_again_and_then_asks_a_reader() {
+    let mut session = open(STORY);
+    for _ in 0..2 {
+        session.play_through().expect("it can play");
+        assert_eq!(session.played_through_at(), None);
+        play_until(&mut session, Session::waits_for_answer);
+        play_until(&mut session, |it| it.played_through_at().is_some());
+        apply(&mut session, Command::SeekTime(Time(150_700)));
+    }
+    apply(&mut session, Command::Play);
+    play(&mut session);
+    assert_eq!(session.story().map(|story| story.state), Some(StoryPhase::Asks));
+    assert_eq!(last_question(session.story()).outcome, None, "the answer is not shown");
+}
+
+#[test]
+fn it_starts_at_a_question_and_at_an_exercise_and_also_without_motion() {
+    for at in [160_000, 250_000] {
+        let mut session = open(STORY);
+        apply(&mut session, Command::RunTo(Time(at)));
+        session.play_through().expect("it can play");
+        (0..200).for_each(|_| session.tick_in_steps(900.0));
+        assert!(session.playing() && session.moment().time > Time(250_000), "from {at}");
+
+        let mut session = open(STORY);
+        apply(&mut session, Command::RunTo(Time(at)));
+        session.step_through().expect("it can step");
+        assert!(session.moment().time > Time(at), "a step from {at}");
+    }
+}
+
+#[test]
+fn a_viewer_who_answers_becomes_a_reader() {
+    let mut session = open(STORY);
+    session.play_through().expect("it can play");
+    play_until(&mut session, Session::waits_for_answer);
+    apply(&mut session, Command::Answer(0));
+    play(&mut session);
+    assert_eq!(session.moment().time, Time(180_000), "it stops when the run has answered");
+    assert_eq!(last_question(session.story()).chosen, Some(0));
+}
+
+#[test]
+fn a_swarm_plays_through_to_its_end_again_and_again_and_then_asks_a_reader() {
+    let mut scenario = library_scenario("rumour", "ten-thousand").expect("it exists");
+    scenario.config.values_mut().filter(|it| **it == 10_000).for_each(|sites| *sites = 2_000);
+    let mut swarm = SwarmSession::open(scenario).expect("it opens");
+    swarm.tell_story();
+    let play = |swarm: &mut SwarmSession| {
+        for _ in 0..10_000 {
+            while swarm.work(1_000_000) {}
+            swarm.tick(250.0);
+        }
+        assert!(!swarm.playing());
+    };
+    for _ in 0..2 {
+        swarm.play_through().expect("it can play");
+        play(&mut swarm);
+        assert!(swarm.ended() && last_question(swarm.story()).outcome.is_some());
+        swarm.apply(Command::SeekTime(Time::ZERO)).expect("it can go back");
+    }
+    swarm.apply(Command::Play).expect("it can play");
+    play(&mut swarm);
+    assert_eq!(swarm.story().map(|story| story.state), Some(StoryPhase::Asks));
+    let asked = swarm.time();
+    swarm.step_through().expect("it can step");
+    play(&mut swarm);
+    assert!(swarm.time() > asked);
+}
