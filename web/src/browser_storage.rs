@@ -1,6 +1,7 @@
 //! What the browser remembers for the user. A sandboxed frame has no storage, so all of it is
 //! optional.
 
+use faultline_lab::DraftStorage;
 use web_sys::Storage;
 
 /// A setting that is saved.
@@ -13,8 +14,10 @@ pub(crate) enum StorageKey {
     Depth,
     /// The concepts whose pages were opened.
     VisitedConcepts,
-    /// A story that is being written. It belongs to its tab.
+    /// A story that release 0.1 has kept for its tab. It is moved to the other drafts.
     StoryDraft,
+    /// The id of the draft that this tab has open.
+    OpenDraft,
 }
 
 impl StorageKey {
@@ -25,13 +28,14 @@ impl StorageKey {
             Self::Depth => "faultline-depth",
             Self::VisitedConcepts => "faultline-visited-concepts",
             Self::StoryDraft => "faultline-story-draft",
+            Self::OpenDraft => "faultline-open-draft",
         }
     }
 
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
         let storage = match self {
-            Self::StoryDraft => window.session_storage(),
+            Self::StoryDraft | Self::OpenDraft => window.session_storage(),
             _ => window.local_storage(),
         };
         storage.ok()?
@@ -46,6 +50,51 @@ pub(crate) fn load_setting(what: StorageKey) -> Option<String> {
 /// Saves a setting; `None` if the browser does not allow that.
 pub(crate) fn save_setting(what: StorageKey, text: &str) -> Option<()> {
     what.storage()?.set_item(what.key(), text).ok()
+}
+
+/// Removes a setting, if the browser allows that.
+pub(crate) fn remove_setting(what: StorageKey) -> Option<()> {
+    what.storage()?.remove_item(what.key()).ok()
+}
+
+/// The drafts of stories, one entry for each, which all tabs share.
+pub(crate) struct StoredDrafts;
+
+impl StoredDrafts {
+    const PREFIX: &str = "faultline-draft-";
+
+    fn storage() -> Option<Storage> {
+        web_sys::window()?.local_storage().ok()?
+    }
+}
+
+impl DraftStorage for StoredDrafts {
+    fn ids(&self) -> Vec<String> {
+        let Some(storage) = Self::storage() else { return Vec::new() };
+        let id = |place| Some(storage.key(place).ok()??.strip_prefix(Self::PREFIX)?.to_owned());
+        (0..storage.length().unwrap_or(0)).filter_map(id).collect()
+    }
+
+    fn read(&self, id: &str) -> Option<String> {
+        Self::storage()?.get_item(&[Self::PREFIX, id].concat()).ok()?
+    }
+
+    fn write(&mut self, id: &str, text: &str) -> bool {
+        Self::storage().is_some_and(|it| it.set_item(&[Self::PREFIX, id].concat(), text).is_ok())
+    }
+
+    fn remove(&mut self, id: &str) {
+        // If this fails, the draft stays in the list.
+        let _ = Self::storage().map(|it| it.remove_item(&[Self::PREFIX, id].concat()));
+    }
+
+    fn new_id(&mut self) -> String {
+        format!("{}-{}", self.now_ms(), (js_sys::Math::random() * 1e9) as u64)
+    }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
 }
 
 /// Whether single keys are shortcuts: they are unless the user has switched them off.

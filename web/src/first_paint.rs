@@ -26,7 +26,8 @@ pub(crate) async fn render(start: RunPageProps) {
     if attach_painter(&start).is_some() {
         start.lab.draw(last_frame_ms);
         for _ in 0..FIRST_FRAMES {
-            if !start.lab.read(Session::playing) {
+            // Only the page knows where a run pauses.
+            if !start.lab.read(Session::playing) || start.view_options.until_ms.is_some() {
                 break;
             }
             next_frame().await;

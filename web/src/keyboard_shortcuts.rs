@@ -1,5 +1,6 @@
 //! Keyboard shortcuts.
 
+use crate::early_keys;
 use crate::lab::Command;
 use crate::user_actions::{Dialog, UserAction};
 use wasm_bindgen::JsCast;
@@ -56,10 +57,17 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
     let within = |selector: &str| {
         target.as_ref().is_some_and(|target| target.closest(selector).is_ok_and(|e| e.is_some()))
     };
-    if within("dialog, textarea, select, input:not([type=checkbox])") {
+    let key = event.key();
+    // The focus does not say whether a dialog is open: it can be on nothing behind an open one.
+    let in_dialog =
+        gloo::utils::document().query_selector("dialog[open]").is_ok_and(|it| it.is_some());
+    // The browser would close the dialog too, but tell the page only after further keys.
+    if key == "Escape" && !event.is_composing() && (in_dialog || early_keys::is_awaiting()) {
+        return Some(UserAction::ShowDialog(None));
+    }
+    if in_dialog || !within("dialog") && within("textarea, select, input:not([type=checkbox])") {
         return None;
     }
-    let key = event.key();
     if event.ctrl_key() || event.meta_key() {
         return match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
             ("k", false) => Some(UserAction::ShowDialog(Some(Dialog::CommandPalette))),

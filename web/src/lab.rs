@@ -13,6 +13,15 @@ use crate::stage::painter::Painter;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+thread_local! {
+    static OPENED: Cell<u32> = const { Cell::new(0) };
+}
+
+/// How many runs this tab has opened. A change of settings opens none.
+pub(crate) fn opened_runs() -> u32 {
+    OPENED.get()
+}
+
 /// A shared reference to the session and the diagram.
 #[derive(Clone)]
 pub(crate) struct LabHandle(Rc<LabState>);
@@ -48,6 +57,7 @@ impl PartialEq for LabHandle {
 impl LabHandle {
     /// Wraps a session. There is no diagram yet.
     pub(crate) fn new(session: Session) -> Self {
+        OPENED.set(OPENED.get().wrapping_add(1));
         Self(Rc::new(LabState {
             session: RefCell::new(session),
             earlier: RefCell::new(None),
@@ -77,6 +87,14 @@ impl LabHandle {
         session.apply(command).map_err(|error| error.to_string())
     }
 
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
+        match through && command == Command::Play {
+            true => self.change(Session::play_through).map_err(|error| error.to_string()),
+            false => self.apply(command),
+        }
+    }
+
     /// Changes the session in a way for which there is no command.
     pub(crate) fn change<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
         change(&mut self.0.session.borrow_mut())
@@ -84,6 +102,7 @@ impl LabHandle {
 
     /// Replaces the session by that of another scenario.
     pub(crate) fn replace(&self, session: Session) {
+        OPENED.set(OPENED.get().wrapping_add(1));
         self.0.session.replace(session);
         self.0.earlier.take();
         self.0.shows_changed.set(false);

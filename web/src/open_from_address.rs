@@ -142,8 +142,10 @@ fn run_page(
 ) -> Result<RunPageProps, String> {
     let lab = LabHandle::new(open_session(scenario, view_options)?);
     let plays = lab.read(Session::opening_command).filter(|_| view_options.at_ms.is_none());
-    for command in first_commands(view_options, plays) {
-        lab.apply(command)?;
+    let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
+    let through = view_options.plays_without_reader() && !stands;
+    for command in first_commands(view_options, through.then_some(Command::Play).or(plays)) {
+        lab.go_on(command, through)?;
     }
     let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
     let start_time = lab.read(|session| session.moment().time);

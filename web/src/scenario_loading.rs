@@ -30,6 +30,8 @@ pub(crate) struct ScenarioRequest {
     source: Source,
     /// Whether opening it adds an entry to the browser's history.
     pub(crate) adds_to_history: bool,
+    /// Whether it is the run of a draft, which is written on.
+    pub(crate) opens_editor: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -75,7 +77,7 @@ impl ScenarioRequest {
     pub(crate) fn link(fragment: String) -> Self {
         let place = ConceptsPage::in_fragment(&fragment);
         let source = place.map_or(Source::Link(fragment), Source::ConceptsPage);
-        Self { source, adds_to_history: true }
+        Self { source, adds_to_history: true, opens_editor: false }
     }
 
     /// The scenario that the address names now.
@@ -85,7 +87,7 @@ impl ScenarioRequest {
 
     /// The scenario in a file.
     pub(crate) fn file(json: String) -> Self {
-        Self { source: Source::File(json), adds_to_history: true }
+        Self { source: Source::File(json), adds_to_history: true, opens_editor: false }
     }
 
     /// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.

@@ -147,6 +147,13 @@ impl ViewOptions {
         self.panels.captions
     }
 
+    /// Whether a story plays by itself, through its questions: the address says so, or it has a
+    /// loop or no controls and does not say where or that the run stands.
+    pub(crate) fn plays_without_reader(&self) -> bool {
+        let is_a_film = self.looped || self.controls == ShownControls::None;
+        self.autoplay.unwrap_or(is_a_film && self.at_ms.is_none())
+    }
+
     /// The classes of the page, from which the style sheets know what to show.
     #[must_use]
     pub(crate) fn class(&self) -> String {

@@ -1,6 +1,21 @@
 # The texts of the dialogs. They are loaded with them.
 page-library-own-run = Start without a story
 page-library-more = { $count } more
+page-drafts = Your drafts
+page-drafts-about = The stories that you are writing. Only this browser has them.
+page-drafts-none = There are no drafts.
+page-drafts-untitled = Without a title
+page-drafts-steps = { $count ->
+    [one] one step
+   *[other] { $count } steps
+}
+page-drafts-unsaved = Not saved: it is lost when this tab closes.
+page-drafts-damaged = A draft that cannot be read
+page-drafts-damaged-about = It is damaged, or a later release has written it.
+page-drafts-save = Save its text
+page-drafts-delete = Delete
+page-drafts-delete-now = Delete for good
+page-drafts-keep = Keep
 page-find-thousand = Play a thousand runs with different seeds, and measure them
 page-find-compare = Compare two runs side by side
 page-find-write = Write a story about this run
@@ -13,6 +28,10 @@ page-find-request = Send a client request
 page-find-hold = Hold back all messages
 page-find-release = Release all messages
 page-share-title = Share this run
+page-share-unfinished =
+    Your story is not finished. { $reason } All that you have written is shared; a question that is
+    not finished is shared as plain text.
+page-share-without-draft = The story that you are writing cannot be shared: { $reason }
 page-share-link = Link to this run, including your changes
 page-share-frame = HTML that shows this run in your own page
 page-share-drop = You can also drop a scenario file anywhere on this page.

@@ -2,6 +2,7 @@
 
 use super::Modal;
 use crate::concepts::ConceptsPage;
+use crate::early_keys;
 use crate::glossary;
 use crate::lab::{Command, Input, LabHandle, Session, library, protocol_title};
 use crate::scenario_loading::ScenarioRequest;
@@ -39,11 +40,42 @@ pub(crate) struct Props {
     pub(crate) send: Callback<UserAction>,
 }
 
+/// What the keys have done that were pressed before the palette was shown.
+#[derive(Default, PartialEq, Debug)]
+struct TypedAhead {
+    text: String,
+    /// How many results the highlight has moved down.
+    down: isize,
+    enter: bool,
+}
+
+impl TypedAhead {
+    fn of(keys: &[String]) -> Self {
+        let mut typed = Self::default();
+        for key in keys {
+            match key.as_str() {
+                "ArrowDown" => typed.down += 1,
+                "ArrowUp" => typed.down -= 1,
+                "Enter" => typed.enter = true,
+                "Backspace" => {
+                    typed.text.pop();
+                    typed.down = 0;
+                }
+                letter => {
+                    typed.text.push_str(letter);
+                    typed.down = 0;
+                }
+            }
+        }
+        typed
+    }
+}
+
 /// A text field and the entries that match the text. Enter chooses the highlighted one.
 #[component]
 pub(crate) fn CommandPalette(props: &Props) -> Html {
-    let query = use_state(String::new);
-    let highlighted = use_state(|| 0_usize);
+    let typed = use_state(|| TypedAhead::of(&early_keys::take()));
+    let query = use_state(|| typed.text.clone());
     let mut results = props.entries.emit(());
     results.retain(|entry| matches(&[&*entry.name, " ", &*entry.about].concat(), &query));
     // What has all words in its name comes first.
@@ -52,6 +84,7 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
     let mut results = [by_name, by_text].concat();
     let more = results.len().saturating_sub(RESULTS_MAX);
     results.truncate(RESULTS_MAX);
+    let highlighted = use_state(|| typed.down.rem_euclid(results.len().max(1) as isize) as usize);
     let oninput = {
         let (query, highlighted) = (query.clone(), highlighted.clone());
         Callback::from(move |event: InputEvent| {
@@ -68,6 +101,11 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
             send.emit(action);
         }
     };
+    let chosen = results.get(*highlighted).filter(|_| typed.enter).map(|it| it.action.clone());
+    use_effect_with((), {
+        let choose = choose.clone();
+        move |()| chosen.into_iter().for_each(choose)
+    });
     let onkeydown = {
         let (highlighted, choose) = (highlighted.clone(), choose.clone());
         let actions: Vec<UserAction> = results.iter().map(|entry| entry.action.clone()).collect();
@@ -98,7 +136,7 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
                 autocomplete="off" aria-expanded="true" aria-controls="palette-results"
                 aria-activedescendant={format!("palette-result-{}", *highlighted)}
                 aria-label={words::plain("page-find-hint")} {oninput} {onkeydown}
-                placeholder={words::plain("page-find-hint")} />
+                value={(*query).clone()} placeholder={words::plain("page-find-hint")} />
             <ul id="palette-results" class="palette-results" role="listbox"
                 aria-label={words::plain("page-find")}>
                 { for results.iter().enumerate().map(row) }

@@ -3,6 +3,7 @@
 //! They are a chunk of the program, which is loaded when the first of them opens.
 
 pub(crate) mod command_palette;
+mod draft_list;
 pub(crate) mod help;
 mod legend;
 mod picture_export;
@@ -17,6 +18,7 @@ use crate::shared_widgets::close_button;
 use crate::user_actions::{Dialog, UserAction};
 use crate::words;
 use std::sync::Once;
+use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -91,9 +93,17 @@ pub(crate) fn Modal(props: &Props) -> Html {
         });
     }
     let onclose = props.send.reform(|_: Event| UserAction::ShowDialog(None));
+    // A gesture such as Back closes it without a key. `cancel` comes at once, `close` much later.
+    // That of a file field only says that no file was chosen.
+    let send = props.send.clone();
+    let oncancel = Callback::from(move |event: Event| {
+        if event.target().is_some_and(|target| target.has_type::<HtmlDialogElement>()) {
+            send.emit(UserAction::ShowDialog(None));
+        }
+    });
     let close = props.send.reform(|_: MouseEvent| UserAction::ShowDialog(None));
     html! {
-        <dialog ref={dialog} aria-labelledby="dialog-title" {onclose}>
+        <dialog ref={dialog} aria-labelledby="dialog-title" {oncancel} {onclose}>
             <header>
                 <h2 id="dialog-title">{ &props.title }</h2>
                 { close_button(close) }

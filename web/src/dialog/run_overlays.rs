@@ -7,8 +7,9 @@ use super::partition::Partition;
 use super::scenario_library::ScenarioLibrary;
 use super::share::Share;
 use crate::keyboard_shortcuts::SHORTCUTS;
-use crate::lab::{LabHandle, ViewVersion};
+use crate::lab::{LabHandle, Scenario, ViewVersion};
 use crate::panel::cause_chain::CauseChain;
+use crate::story_drafts::scenario_to_save;
 use crate::user_actions::{Dialog, UserAction};
 use yew::prelude::*;
 
@@ -28,19 +29,23 @@ pub(crate) struct OverlayProps<'a> {
 /// The functions that the page calls once they are loaded.
 pub(crate) struct OverlaysChunk {
     pub(crate) dialog: fn(Dialog, &OverlayProps<'_>) -> Html,
+    /// The run for a file, with the story that is being written about it.
+    pub(crate) scenario_to_save: fn(&LabHandle) -> Result<Scenario, String>,
     /// The causes of an event.
     pub(crate) causes: fn(u32, &OverlayProps<'_>) -> Html,
 }
 
-pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, causes };
+pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, scenario_to_save, causes };
 
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
     let (lab, send) = (page.lab.clone(), page.send.clone());
     match dialog {
-        Dialog::Share => html! { <Share {lab} {send} /> },
+        Dialog::Share => html! { <Share key={page.view_version.epoch} {lab} {send} /> },
         Dialog::Help => html! {
-            <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}><Legend {lab} /></Help>
+            <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}>
+                <Legend key={page.view_version.epoch} {lab} />
+            </Help>
         },
         Dialog::CommandPalette => {
             let (shows_run, editable) = (page.shows_run, page.editable);
@@ -53,7 +58,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         Dialog::Library => {
             let open_scenario =
                 lab.read(|session| (session.protocol(), session.title().to_owned()));
-            html! { <ScenarioLibrary {open_scenario} {send} /> }
+            html! { <ScenarioLibrary {open_scenario} editable={page.editable} {send} /> }
         }
         Dialog::Partition => html! { <Partition {lab} {send} /> },
     }

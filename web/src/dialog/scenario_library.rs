@@ -1,6 +1,7 @@
 //! The list of all scenarios, grouped by protocol.
 
 use super::Modal;
+use super::draft_list::DraftList;
 use crate::lab::{LibraryRow, library, protocol_title};
 use crate::scenario_loading::ScenarioRequest;
 use crate::user_actions::UserAction;
@@ -13,6 +14,8 @@ use yew::prelude::*;
 pub(crate) struct Props {
     /// The protocol and the title of the scenario that is open.
     pub(crate) open_scenario: (&'static str, String),
+    /// Whether the user may write stories.
+    pub(crate) editable: bool,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -92,6 +95,7 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
     };
     html! {
         <Modal title={words::plain("page-library")} send={props.send.clone()}>
+            { for props.editable.then(|| html! { <DraftList send={props.send.clone()} /> }) }
             <nav class="library" aria-label={words::plain("page-library")}>
                 { for rows.chunk_by(|a, b| a.protocol == b.protocol).map(group) }
             </nav>

@@ -6,10 +6,9 @@ use crate::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, LabHandle, Scenario, Session, 
 use crate::local_files;
 use crate::page_url;
 use crate::panel::settings::settings;
-use crate::panel::story_draft;
+use crate::story_drafts::{self, SharedDraft};
 use crate::user_actions::UserAction;
 use crate::words::{self, TextArgument};
-use faultline_lab::{Error, StoryDraft};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -25,13 +24,9 @@ pub(crate) struct Props {
 /// The dialog.
 #[component]
 pub(crate) fn Share(props: &Props) -> Html {
-    let (written, problem) = match written_story(&props.lab) {
-        Some(Ok(scenario)) => (Some(scenario), None),
-        Some(Err(reason)) => (None, Some(reason.to_string())),
-        None => (None, None),
-    };
+    let (written, problem) = written_story(&props.lab);
     // Its text was loaded with the settings, without which there is no doubt.
-    let doubt = settings::loaded().and_then(|_| story_draft::doubt(&props.lab));
+    let doubt = settings::loaded().and_then(|_| story_drafts::doubt(&props.lab));
     // A story begins with its first step.
     let with_moment = use_state(|| written.is_none() && !props.lab.read(Session::has_story));
     let mut scenario = written.unwrap_or_else(|| props.lab.read(Session::scenario));
@@ -90,15 +85,18 @@ pub(crate) fn Share(props: &Props) -> Html {
 }
 
 /// The run with the story that is being written about it, if there is one that the run does not
-/// tell yet. The error is what is missing.
-fn written_story(lab: &LabHandle) -> Option<Result<Scenario, Error>> {
-    let draft = story_draft::load(lab)?;
-    lab.read(|session| {
-        let told = session.written_story();
-        let texts = |story: &StoryDraft| (story.title.clone(), story.summary.clone());
-        let is_new = texts(&draft) != texts(&told) || draft.steps != told.steps;
-        is_new.then(|| session.with_story(&draft))
-    })
+/// tell yet, and what the user has to know about it.
+fn written_story(lab: &LabHandle) -> (Option<Scenario>, Option<String>) {
+    match story_drafts::shared(lab) {
+        Some(SharedDraft { scenario: Ok(scenario), missing }) => {
+            let say = |it: String| words::say("page-share-unfinished", &[("reason", it.into())]);
+            (Some(scenario), missing.map(|missing| say(missing.to_string())))
+        }
+        Some(SharedDraft { scenario: Err(reason), .. }) => {
+            (None, Some(story_drafts::left_out(&reason)))
+        }
+        None => (None, None),
+    }
 }
 
 /// A warning if the link is so long that some programs cut it off.

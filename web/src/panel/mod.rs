@@ -14,7 +14,6 @@ pub(crate) mod setting_field;
 pub(crate) mod settings;
 mod settings_navigation;
 pub(crate) mod story;
-pub(crate) mod story_draft;
 mod story_editor;
 
 use crate::lab::{EventRow, LabHandle, MarkLevel, ViewVersion};

@@ -6,11 +6,11 @@ use super::node_group_form::NodeGroupForm;
 use super::rule_search::RuleSearch;
 use super::setting_field::SettingField;
 use super::settings_navigation::{back_button, other_tabs, view_group_links};
-use super::story_draft;
 use super::story_editor::StoryEditor;
 use crate::chunk::chunk;
-use crate::lab::{LabHandle, NodeId, Scenario, Session};
+use crate::lab::{LabHandle, NodeId, Scenario, Session, link};
 use crate::mount_page;
+use crate::story_drafts;
 use crate::user_actions::{Selection, Tab, UserAction};
 use crate::words::{self, TextArgument};
 use faultline_lab::Error;
@@ -36,6 +36,8 @@ pub(crate) struct SettingsProps {
 /// The function that draws the panel.
 pub(crate) struct SettingsChunk {
     pub(crate) view: fn(SettingsProps) -> Html,
+    /// The link to the run with the story that is being written about it, if there is one.
+    pub(crate) link_with_draft: fn(&LabHandle) -> Option<String>,
 }
 
 static SETTINGS: SettingsChunk = SettingsChunk {
@@ -47,6 +49,7 @@ static SETTINGS: SettingsChunk = SettingsChunk {
             _ => html! { <Settings ..props /> },
         }
     },
+    link_with_draft: |lab| Some(link::encode(&story_drafts::shared(lab)?.scenario.ok()?)),
 };
 
 /// Adds what forms for settings need. Whatever shows one calls this before.
@@ -171,7 +174,7 @@ impl Settings {
     fn view_consequences(&self, props: &SettingsProps) -> Html {
         let removed = [("count", TextArgument::from(self.removed as u64))];
         let removed = (self.removed > 0).then(|| words::say("page-settings-removed", &removed));
-        let texts = removed.into_iter().chain(story_draft::doubt(&props.lab));
+        let texts = removed.into_iter().chain(story_drafts::doubt(&props.lab));
         let texts = texts.map(|text| html! { <p class="warning">{ text }</p> });
         html! { <div role="status">{ for texts }</div> }
     }

@@ -3,7 +3,8 @@
 use crate::glossary;
 use crate::icons::{Icon, icon};
 use crate::lab::{
-    Command, ExerciseView, LabHandle, QuestionView, StepView, StoryPhase, StoryView, ViewVersion,
+    Command, ExerciseView, LabHandle, QuestionView, Session, StepView, StoryPhase, StoryView,
+    ViewVersion,
 };
 use crate::scenario_loading::ScenarioRequest;
 use crate::shared_widgets::scroll_story_to;
@@ -30,7 +31,8 @@ pub(crate) struct RunStoryProps {
 pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let RunStoryProps { lab, playing, details, glossary, send, .. } = props.clone();
     let (title, story) = (lab.read(|session| session.title().to_owned()), lab.story());
-    html! { <Story {title} {story} {playing} {details} {glossary} {send} /> }
+    let plays_through = lab.read(Session::plays_through);
+    html! { <Story {title} {story} {playing} {plays_through} {details} {glossary} {send} /> }
 }
 
 /// What a story is given.
@@ -39,6 +41,8 @@ pub(crate) struct Props {
     pub(crate) title: String,
     pub(crate) story: Option<StoryView>,
     pub(crate) playing: bool,
+    /// Whether it was started to play without a reader.
+    pub(crate) plays_through: bool,
     /// Whether the panels and, on small windows, the playback controls are shown.
     pub(crate) details: bool,
     /// Whether the words of the text can be explained.
@@ -224,13 +228,13 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
         _ => next_title.map(|next| next_story(&next.title)),
     };
     // A frame that only plays has no other button for it.
-    let alone_now = props.playing && is_over;
+    let alone_now = props.playing && (is_over || props.plays_through);
     let (word, action) = match alone_now {
         true => ("page-pause", Some(UserAction::PlayOrPause)),
         false => (word, action),
     };
     let waits = props.playing && !alone_now;
-    let disabled = action.is_none() || story.state == StoryPhase::Asks || waits;
+    let disabled = action.is_none() || story.state == StoryPhase::Asks && !alone_now || waits;
     let onclick = send.reform(move |_: MouseEvent| action.clone().unwrap_or(UserAction::Redraw));
     html! {
         <div class="story-controls">

@@ -3,26 +3,24 @@
 
 use super::question_form::{view_exercise, view_question};
 use super::settings::SettingsProps;
-use super::story_draft;
-use crate::lab::{Command, Time};
+use crate::lab::{Command, LabHandle, Time};
+use crate::story_drafts;
 use crate::user_actions::{Dialog, UserAction};
 use crate::words;
 use faultline_lab::{
     Exercise, Expectation, Fact, Goal, PossibleOutcome, Question, Session, Step, StoryDraft,
 };
-use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-thread_local! {
-    /// The story that is being written. It stays when the panel is closed, and is saved for the
-    /// case that the page is loaded again.
-    static DRAFT: RefCell<StoryDraft> = RefCell::default();
-}
-
 /// The panel.
 pub(super) struct StoryEditor {
+    draft: StoryDraft,
+    /// Why the browser has not saved it.
+    unsaved: Option<String>,
+    /// Whether an earlier version of it is a draft of its own.
+    has_copy: bool,
     /// What is missing.
     problem: Option<String>,
     /// The place of a step that was added, until the cursor is in it.
@@ -70,44 +68,56 @@ impl Component for StoryEditor {
 
     fn create(ctx: &Context<Self>) -> Self {
         let lab = &ctx.props().lab;
-        DRAFT.set(story_draft::load(lab).unwrap_or_else(|| lab.written_story()));
-        Self { problem: None, added: None, asks: None, form: NodeRef::default() }
+        Self {
+            draft: story_drafts::about(lab).unwrap_or_else(|| lab.written_story()),
+            unsaved: story_drafts::problem(lab),
+            has_copy: false,
+            problem: None,
+            added: None,
+            asks: None,
+            form: NodeRef::default(),
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &SettingsProps) -> bool {
+        let props = ctx.props();
+        if props.epoch != before.epoch {
+            *self = Self { form: self.form.clone(), ..Component::create(ctx) };
+        } else if props.interventions != before.interventions {
+            self.keep_if_written(&props.lab);
+        }
+        true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
         let now = props.lab.read(|session| session.moment().time);
+        self.problem = None;
         match msg {
             Msg::Share => return self.open(ctx, UserAction::ShowDialog(Some(Dialog::Share))),
             Msg::Read => return self.open(ctx, UserAction::OpenTab(None)),
             Msg::GoTo(step) => {
-                let time = DRAFT.with_borrow(|draft| draft.steps[step].at_us);
-                props.send.emit(UserAction::Do(Command::RunTo(time)));
+                props.send.emit(UserAction::Do(Command::RunTo(self.draft.steps[step].at_us)));
                 return false;
             }
+            Msg::Look => return true,
+            Msg::AddStep if self.draft.steps.len() >= StoryDraft::STEPS_MAX => {
+                let count = [("count", StoryDraft::STEPS_MAX.into())];
+                self.problem = Some(words::say("page-write-too-long", &count));
+                return true;
+            }
+            Msg::AddStep => {
+                // It stands after all steps of the same or an earlier time.
+                self.added = Some(self.draft.steps.partition_point(|it| it.at_us <= now));
+                if self.draft.steps.is_empty() {
+                    self.draft.settings = props.lab.read(Session::settings_of_story);
+                }
+            }
+            Msg::ToggleQuestion(step) => self.asks = Some(step),
             _ => {}
         }
-        self.problem = None;
-        let adds = matches!(msg, Msg::AddStep);
-        self.asks = match msg {
-            Msg::ToggleQuestion(step) => Some(step),
-            _ => None,
-        };
-        if adds && DRAFT.with_borrow(|draft| draft.steps.is_empty()) {
-            DRAFT.with_borrow_mut(|draft| story_draft::fit(draft, &ctx.props().lab));
-        }
-        let redraw = DRAFT.with_borrow_mut(|draft| {
-            let only_looks = matches!(msg, Msg::Look);
-            let redraw = change(draft, msg, now);
-            if !only_looks {
-                story_draft::save(draft);
-            }
-            redraw
-        });
-        // It stands after all steps of the same or an earlier time.
-        let place = DRAFT.with_borrow(|draft| draft.steps.partition_point(|it| it.at_us <= now));
-        self.added = place.checked_sub(1).filter(|_| adds).or(self.added);
-        redraw
+        let redraw = change(&mut self.draft, msg, now);
+        self.keep(&props.lab) || redraw
     }
 
     /// A new step may be far from the button that adds it.
@@ -138,8 +148,9 @@ impl Component for StoryEditor {
                 onpointerenter={link.callback(|_| Msg::Look)}
                 onfocusin={link.callback(|_| Msg::Look)}>
                 <p class="secondary-text">{ words::plain("page-write-about") }</p>
-                <p class="warning" role="status">{ story_draft::doubt(&ctx.props().lab) }</p>
-                { DRAFT.with_borrow(|draft| view_draft(ctx, draft)) }
+                <p class="warning" role="status">{ story_drafts::doubt(&ctx.props().lab) }</p>
+                { self.view_storage(ctx) }
+                { view_draft(ctx, &self.draft) }
                 <button type="button" onclick={link.callback(|_| Msg::AddStep)}>
                     { words::plain("page-write-add") }
                 </button>
@@ -159,19 +170,52 @@ impl Component for StoryEditor {
 }
 
 impl StoryEditor {
+    /// Saves the draft. Returns whether there is something new to say about that.
+    fn keep(&mut self, lab: &LabHandle) -> bool {
+        let copied = story_drafts::keep(&self.draft, lab);
+        self.has_copy |= copied;
+        let before = std::mem::replace(&mut self.unsaved, story_drafts::problem(lab));
+        copied || before != self.unsaved
+    }
+
+    /// A story that was only looked at is no draft.
+    fn keep_if_written(&mut self, lab: &LabHandle) {
+        if story_drafts::about(lab).is_some() {
+            self.keep(lab);
+        }
+    }
+
+    /// Where the draft is kept. That it is not stays in sight while the form scrolls.
+    fn view_storage(&self, ctx: &Context<Self>) -> Html {
+        let share = ctx.props().send.reform(|_| UserAction::ShowDialog(Some(Dialog::Share)));
+        let kept = if self.has_copy { "page-write-copied" } else { "page-write-kept" };
+        html! {
+            <>
+                <p class={if self.has_copy { "warning" } else { "secondary-text" }}
+                    aria-live="polite" hidden={self.unsaved.is_some()}>{ words::plain(kept) }</p>
+                <div class="unsaved" role="alert" hidden={self.unsaved.is_none()}>
+                    <p>{ self.unsaved.clone() }</p>
+                    <button type="button" class="text-button" onclick={share}>
+                        { words::plain("page-write-rescue") }
+                    </button>
+                </div>
+            </>
+        }
+    }
+
     /// Opens the run with the story at its beginning and does something with it, or says what is
     /// missing.
     fn open(&mut self, ctx: &Context<Self>, then: UserAction) -> bool {
         let props = ctx.props();
-        DRAFT.with_borrow_mut(|draft| story_draft::fit(draft, &ctx.props().lab));
-        let scenario =
-            DRAFT.with_borrow(|draft| props.lab.read(|session| session.with_story(draft)));
-        match scenario {
+        self.draft.settings = props.lab.read(Session::settings_of_story);
+        self.keep_if_written(&props.lab);
+        match props.lab.read(|session| session.with_story(&self.draft)) {
             Ok(scenario) => {
-                self.problem = None;
                 props.send.emit(UserAction::PlayInstead(Box::new(scenario)));
                 props.send.emit(then);
             }
+            // What is not finished can be shared all the same.
+            Err(_) if then.opens_overlay() => props.send.emit(then),
             Err(reason) => self.problem = Some(reason.to_string()),
         }
         true

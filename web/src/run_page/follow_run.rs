@@ -3,19 +3,36 @@
 
 use super::RunPage;
 use crate::commands_at_end::commands_at_end;
-use crate::lab::Session;
+use crate::lab::{Command, Session, Time};
 use crate::open_from_address::{RunPageProps, join_sentences};
 use crate::user_actions::Selection;
 
 impl RunPage {
     /// Pauses a run that was playing, or starts it again, where the address asks for that. Returns
     /// whether it did either.
-    pub(super) fn pause_or_loop_at_end(&mut self, was_playing: bool, start: &RunPageProps) -> bool {
-        let (ended, now) = self.lab.read(|session| (session.ended(), session.moment().time));
+    /// `played_from` is where the run was before this frame, if it was playing.
+    pub(super) fn pause_or_loop_at_end(
+        &mut self,
+        played_from: Option<Time>,
+        start: &RunPageProps,
+    ) -> bool {
         let options = &start.view_options;
-        let commands = commands_at_end(options, start.start_time, was_playing, ended, now);
+        let (ended, now) = self.lab.read(|session| {
+            // A loop ends with its story, unless the address names another end.
+            let was_told = session.played_through_at().is_some_and(|end| start.start_time < end);
+            let loops = was_told && options.looped && options.until_ms.is_none();
+            (loops || session.ended() && !session.playing(), session.moment().time)
+        });
+        let was_playing = played_from.is_some();
+        let mut commands = commands_at_end(options, start.start_time, was_playing, ended, now);
+        // Where it pauses does not depend on the length of a frame.
+        let until = options.until_ms.map(|ms| Time(ms.saturating_mul(1_000)));
+        let passed = until.filter(|until| played_from < Some(*until) && *until < now);
+        if commands == [Command::Pause] {
+            commands.extend(passed.map(Command::SeekTime));
+        }
         let changed = !commands.is_empty();
-        commands.into_iter().for_each(|command| self.command(command));
+        commands.into_iter().for_each(|command| self.go_on(command, true));
         changed
     }
 

@@ -1,6 +1,7 @@
 //! Events from outside the page's own elements: keys, changes of the address, dropped files.
 
 use crate::browser_storage::shortcuts_enabled;
+use crate::early_keys;
 use crate::keyboard_shortcuts;
 use crate::local_files;
 use crate::scenario_loading::ScenarioRequest;
@@ -16,7 +17,10 @@ pub(crate) fn listen(act: Callback<UserAction>) -> [EventListener; 3] {
     let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
     let on_key = move |event: &web_sys::Event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        if let Some(action) = keyboard_shortcuts::action_for_key(event, shortcuts_enabled()) {
+        if early_keys::keep(event) {
+            event.prevent_default();
+        } else if let Some(action) = keyboard_shortcuts::action_for_key(event, shortcuts_enabled())
+        {
             event.prevent_default();
             act.emit(action);
         }

@@ -6,18 +6,20 @@ mod page_chunks;
 pub(crate) mod concepts_around_run;
 pub(crate) mod open_scenario;
 mod follow_run;
+mod pending_scenario;
+mod selection;
 
 use crate::address_bar::AddressBar;
 use crate::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::concepts::ConceptsPage;
-use crate::dialog::OpenDialog;
+use crate::dialog::{OpenDialog, dialogs};
+use crate::early_keys;
 use crate::frame_loop::{FrameLoop, FrameOutcome};
 use crate::full_screen::fill_screen;
+use crate::handover;
 use crate::header::Header;
 use crate::host_page::{HostPage, ReceivedRequest};
-use crate::lab::{
-    Command, Condition, Input, LabHandle, NodeId, Session, ViewVersion, protocol_title,
-};
+use crate::lab::{Command, LabHandle, Session, ViewVersion, protocol_title};
 use crate::live_region::{Announcement, LiveRegion};
 use crate::open_from_address::RunPageProps;
 use crate::page_url::{ShownControls, ViewOptions};
@@ -99,6 +101,8 @@ pub(crate) enum Msg {
     GlossaryLoaded,
     /// Dialogs are being loaded, or could not be, or neither.
     OverlayStatus(ChunkStatus),
+    /// A part of the program has been loaded.
+    PartLoaded,
 }
 
 impl Component for RunPage {
@@ -160,12 +164,16 @@ impl Component for RunPage {
             Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
                 self.warn(words::plain("page-only-shows"));
             }
-            Msg::UserAction(action) if self.loads_part_for(ctx, &action) => {}
             Msg::GlossaryLoaded => self.glossary = true,
-            Msg::OverlayStatus(status) => self.overlay_status = status,
-            Msg::UserAction(action) => self.act(action, &ctx.props().view_options),
+            Msg::OverlayStatus(status) => self.show_chunk_status(status),
+            Msg::PartLoaded => self.part_loaded(),
+            Msg::UserAction(action) => {
+                self.load_part_for(ctx, &action);
+                self.act(action, &ctx.props().view_options);
+            }
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
+        early_keys::follow(self.dialog.get(), dialogs::loaded().is_some());
         self.lab.with_painter(|painter| painter.select(self.selection));
         self.view_version = self.lab.view_version(self.view_version.epoch);
         self.update_notice();
@@ -209,14 +217,19 @@ impl Component for RunPage {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if self.shows_panels() && !self.asked_for_panels {
             self.asked_for_panels = true;
-            self.loads_part_for(ctx, &UserAction::ShowDetails(self.details));
+            self.load_part_for(ctx, &UserAction::ShowDetails(self.details));
         }
         if first {
             self.open_view_of_story();
+            handover::carry_out(&self.send);
         }
         if first && ctx.props().view_options.has_story() && !self.glossary {
             fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
         }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        early_keys::follow(self.dialog.get(), true);
     }
 }
 
@@ -240,7 +253,9 @@ impl RunPage {
                 // Also when it is paused: this cancels a seek that is still in progress.
                 self.command(Command::Pause);
                 if !playing {
-                    self.command(Command::Play);
+                    let through = self.waits_for_click && view_options.plays_without_reader();
+                    self.explained_event = None;
+                    self.go_on(Command::Play, through);
                 }
             }
             UserAction::ChangeSpeed(by) => {
@@ -267,11 +282,8 @@ impl RunPage {
                 self.open_tab = None;
             }
             UserAction::OpenLab => self.open_lab(),
-            UserAction::Request(request) => {
-                self.opening = OpeningStatus::Hidden;
-                request.open(self.send.clone());
-            }
-            UserAction::Open(request, scenario) => self.open(&request, *scenario, view_options),
+            UserAction::Request(request) => self.request(request),
+            UserAction::Open(request, scenario) => self.arrive(&request, *scenario, view_options),
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
             UserAction::FullScreen => fill_screen(),
@@ -311,45 +323,14 @@ impl RunPage {
     fn show_dialog(&mut self, dialog: Option<Dialog>) {
         let playing = self.lab.read(Session::playing_command);
         if let Some(command) = self.dialog.set(dialog, playing) {
-            self.command(command);
+            self.go_on(command, self.lab.read(Session::plays_through));
         }
     }
 
-    fn select(&mut self, selection: Option<Selection>) {
-        self.selection = selection;
-        if selection.is_none() {
-            self.open_tab = None;
-        }
-        // The user could not press a button beside a message that keeps moving.
-        if matches!(selection, Some(Selection::Message(_))) {
-            self.command(Command::Pause);
-        }
-    }
-
-    fn click_node(&mut self, node: NodeId) {
-        let condition = self
-            .lab
-            .read(|session| session.scene().nodes.get(node.index()).map(|node| node.condition));
-        let input = match self.tool {
-            Some(Tool::Crash) if condition == Some(Condition::Down) => Input::Restart { node },
-            Some(Tool::Crash) => Input::Crash { node },
-            Some(Tool::Request) => Input::request(node, None),
-            Some(Tool::Cut) | None => {
-                let clicked = Some(Selection::Node(node));
-                return self.select(if self.selection == clicked { None } else { clicked });
-            }
-        };
-        self.command(Command::Intervene(input));
-    }
-
-    /// Closes one thing: the active tool, the chain of causes, the open panel or the selection.
-    fn escape(&mut self) {
-        self.escape_count += 1;
-        let closed = self.tool.take().is_some()
-            || self.explained_event.take().is_some()
-            || self.open_tab.take().is_some();
-        if !closed {
-            self.selection = None;
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    fn go_on(&mut self, command: Command, through: bool) {
+        if let Err(reason) = self.lab.go_on(command, through) {
+            self.warn(reason);
         }
     }
 
@@ -370,7 +351,7 @@ impl RunPage {
 
     fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
         self.frame = None;
-        let was_playing = self.lab.read(Session::playing);
+        let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
         let FrameOutcome { mut redraw_panels, mut needs_frame } = self.frame_loop.run_frame(
             &self.lab,
             &self.playback_refs,
@@ -378,7 +359,7 @@ impl RunPage {
             ctx.props().view_options.reduced_motion,
             now,
         );
-        if self.pause_or_loop_at_end(was_playing, ctx.props()) {
+        if self.pause_or_loop_at_end(played_from, ctx.props()) {
             (redraw_panels, needs_frame) = (true, true);
         }
         redraw_panels |= self.update_notice();

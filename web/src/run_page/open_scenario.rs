@@ -1,12 +1,14 @@
 //! Opening another scenario: from the library, the address, a file or the embedding page.
 
 use super::RunPage;
+use crate::dialog::dialogs;
 use crate::host_messages::host_messages;
 use crate::host_page::{ReceivedRequest, requested_scenario};
 use crate::lab::{Command, NodeId, Scenario, Session};
 use crate::local_files;
 use crate::open_from_address::{join_sentences, leave_page, open_session};
 use crate::page_url::{self, ViewOptions};
+use crate::panel::settings::settings;
 use crate::scenario_loading::{OpeningStatus, ScenarioRequest};
 use crate::user_actions::{LowerView, Selection, UserAction};
 use crate::words::{self, TextArgument};
@@ -141,8 +143,12 @@ impl RunPage {
 
     /// Saves the run as a scenario file.
     pub(super) fn save(&mut self) {
-        let (title, json) =
-            self.lab.read(|session| (session.title().to_owned(), session.scenario().to_json()));
+        // Only the share dialog has the button.
+        let Some(dialogs) = dialogs::loaded() else { return };
+        let (title, json) = match (dialogs.scenario_to_save)(&self.lab) {
+            Ok(scenario) => (scenario.title.clone(), scenario.to_json()),
+            Err(reason) => return self.warn(reason),
+        };
         if local_files::save(&local_files::file_name(&title, ".faultline.json"), &json).is_none() {
             self.warn(words::plain("page-cannot-save"));
         }
@@ -165,6 +171,11 @@ impl RunPage {
         {
             leave_page(&self.send, swarm, view_options, request);
             return MessageToHost::Reply;
+        }
+        // The host is told of a draft only if it was written in its frame, with the settings.
+        let editor = settings::loaded().filter(|_| matches!(request, HostRequest::GetLink));
+        if let Some(link) = editor.and_then(|editor| (editor.link_with_draft)(&self.lab)) {
+            return MessageToHost::Link { link };
         }
         // The request was read with them.
         let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };

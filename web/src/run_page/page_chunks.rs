@@ -53,28 +53,47 @@ impl PageChunk {
 }
 
 impl RunPage {
-    /// If an action needs a part of the program that is not there yet: loads it, and then does what
-    /// the user has asked for. Returns whether that is so.
-    pub(super) fn loads_part_for(&mut self, ctx: &Context<Self>, action: &UserAction) -> bool {
+    /// Loads the part of the program that an action needs, if it is not there yet. The action
+    /// itself takes effect at once, so that later ones keep their order; only showing it waits.
+    pub(super) fn load_part_for(&mut self, ctx: &Context<Self>, action: &UserAction) {
         let Some(part) = PageChunk::needed_for(action).filter(|part| !part.is_loaded()) else {
-            return false;
+            return;
         };
         self.overlay_status = ChunkStatus::Hidden;
-        let (link, action) = (ctx.link().clone(), action.clone());
-        let show = link.callback(Msg::OverlayStatus);
+        let (show, action) = (ctx.link().callback(Msg::OverlayStatus), action.clone());
         let show_slow = show.reform(|()| ChunkStatus::Slow);
         let timer = Timeout::new(SLOW_MS, move || show_slow.emit(()));
+        let loaded = ctx.link().callback(|()| Msg::PartLoaded);
         spawn_local(async move {
             let is_loaded = part.load().await;
             drop(timer);
-            if is_loaded {
-                show.emit(ChunkStatus::Hidden);
-                link.send_message(Msg::UserAction(action));
-            } else {
-                show.emit(ChunkStatus::Failed(action));
-            }
+            if is_loaded { loaded.emit(()) } else { show.emit(ChunkStatus::Failed(action)) }
         });
-        true
+    }
+
+    /// Shows how loading goes, and closes what could not be loaded.
+    pub(super) fn show_chunk_status(&mut self, status: ChunkStatus) {
+        if let ChunkStatus::Failed(action) = &status {
+            match PageChunk::needed_for(action) {
+                Some(PageChunk::Dialogs) => {
+                    self.explained_event = None;
+                    self.show_dialog(None);
+                }
+                Some(PageChunk::Settings) => {
+                    self.open_tab.take_if(|tab| tab.is_settings());
+                }
+                Some(PageChunk::LowerView) => self.lower_view = None,
+                Some(PageChunk::Panels) | None => {}
+            }
+        }
+        self.overlay_status = status;
+    }
+
+    /// A part has arrived. That another one could not be loaded is still said.
+    pub(super) fn part_loaded(&mut self) {
+        if matches!(self.overlay_status, ChunkStatus::Slow) {
+            self.overlay_status = ChunkStatus::Hidden;
+        }
     }
 
     /// Whether there are panels beside the diagram. A story is read without them.
@@ -87,12 +106,13 @@ impl RunPage {
         if !self.shows_panels() || !visible.has_column() {
             return Html::default();
         }
+        let has_settings = PageChunk::Settings.is_loaded();
         let view = |part: &SidePanelsChunk| {
             (part.view)(side_panels::Props {
                 lab: self.lab.clone(),
                 view_version: self.view_version,
                 selection: self.selection,
-                open_tab: self.open_tab,
+                open_tab: self.open_tab.filter(|tab| !tab.is_settings() || has_settings),
                 editable,
                 lower_view: self.lower_view,
                 send: self.send.clone(),

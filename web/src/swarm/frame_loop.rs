@@ -58,8 +58,8 @@ impl SwarmPage {
     /// Pauses a swarm that was playing, or starts it again, where the address asks for that.
     fn pause_or_loop_at_end(&mut self, ctx: &Context<Self>, was_playing: bool) {
         let options = &ctx.props().view_options;
-        let (ended, now) = (self.swarm.ended(), self.swarm.time());
+        let (ended, now) = (self.swarm.ended() && !self.swarm.playing(), self.swarm.time());
         let commands = commands_at_end(options, start_time(options), was_playing, ended, now);
-        commands.into_iter().for_each(|command| self.command(command));
+        commands.into_iter().for_each(|command| self.go_on(command, true));
     }
 }

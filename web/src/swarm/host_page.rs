@@ -53,7 +53,13 @@ impl SwarmPage {
                 Command::Tempo(speed.map_or(Tempo::Adaptive, Tempo::Fixed))
             }
         };
-        match self.swarm.apply(command) {
+        // A host is no reader: no question stops it.
+        let outcome = match command {
+            Command::Play => self.swarm.play_through(),
+            Command::StepForward => self.swarm.step_through(),
+            command => self.swarm.apply(command),
+        };
+        match outcome {
             Ok(()) => MessageToHost::Reply,
             Err(error) => MessageToHost::Error { code: "command", message: error.to_string() },
         }

@@ -19,6 +19,7 @@ use crate::address_bar::AddressBar;
 use crate::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::dialog::OpenDialog;
 use crate::full_screen::fill_screen;
+use crate::handover;
 use crate::host_page::{HostPage, ReceivedRequest};
 use crate::lab::{Command, Scenario, Time};
 use crate::mount_page;
@@ -31,6 +32,7 @@ use crate::theme::Theme;
 use crate::user_actions::{Dialog, Tab, UserAction};
 use crate::viewport_observer::ViewportObserver;
 use crate::words;
+use faultline_lab::Error;
 use faultline_lab::settings::{Setting, SettingRow};
 use faultline_lab::swarm::SwarmSession;
 use gloo::events::EventListener;
@@ -143,8 +145,9 @@ fn render(start: PageStart) -> Result<(), String> {
     let PageStart { scenario, view_options, banner } = start;
     let mut swarm = open_swarm(scenario, &view_options)?;
     let plays = swarm.opening_command().filter(|_| view_options.at_ms.is_none());
-    for command in first_commands(&view_options, plays) {
-        swarm.apply(command).map_err(|error| error.to_string())?;
+    let through = view_options.plays_without_reader();
+    for command in first_commands(&view_options, through.then_some(Command::Play).or(plays)) {
+        go_on(&mut swarm, command, through).map_err(|error| error.to_string())?;
     }
     static STYLES: Once = Once::new();
     STYLES.call_once(|| {
@@ -165,6 +168,11 @@ fn open_swarm(scenario: Scenario, view_options: &ViewOptions) -> Result<SwarmSes
         swarm.tell_story();
     }
     Ok(swarm)
+}
+
+/// Sends a command. If it lets the swarm play, the story plays `through` or waits for its reader.
+fn go_on(swarm: &mut SwarmSession, command: Command, through: bool) -> Result<(), Error> {
+    if through && command == Command::Play { swarm.play_through() } else { swarm.apply(command) }
 }
 
 /// The moment at which the page opens the swarm.
@@ -243,6 +251,7 @@ impl Component for SwarmPage {
         self.painter.paint(&self.swarm);
         if first {
             self.request_frame(ctx);
+            handover::carry_out(&self.send);
             if self.swarm.has_story() {
                 fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
             }
@@ -255,7 +264,8 @@ impl SwarmPage {
         match action {
             UserAction::Do(command) => self.command(command),
             UserAction::PlayOrPause => {
-                self.command(if self.swarm.playing() { Command::Pause } else { Command::Play });
+                let command = if self.swarm.playing() { Command::Pause } else { Command::Play };
+                self.go_on(command, self.waits_for_click && view_options.plays_without_reader());
             }
             UserAction::ChangeSpeed(by) => {
                 let speed = self.swarm.speed();
@@ -268,9 +278,19 @@ impl SwarmPage {
             UserAction::ShowDetails(shown) => self.details = shown,
             UserAction::Request(request) => {
                 self.opening = OpeningStatus::Hidden;
+                self.show_dialog(None);
                 request.open(self.send.clone());
             }
-            UserAction::Open(request, scenario) => self.open(&request, *scenario, view_options),
+            UserAction::Open(request, scenario) => {
+                let stays = (*scenario).as_ref().is_ok_and(Scenario::is_swarm);
+                if scenario.is_ok() {
+                    handover::keep(self.dialog.get(), None, &request);
+                }
+                self.open(&request, *scenario, view_options);
+                if stays {
+                    handover::carry_out(&self.send);
+                }
+            }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
             UserAction::FullScreen => fill_screen(),
@@ -309,14 +329,18 @@ impl SwarmPage {
     }
 
     fn command(&mut self, command: Command) {
-        if let Err(reason) = self.swarm.apply(command) {
+        self.go_on(command, false);
+    }
+
+    fn go_on(&mut self, command: Command, through: bool) {
+        if let Err(reason) = go_on(&mut self.swarm, command, through) {
             self.warn(reason.to_string());
         }
     }
 
     fn show_dialog(&mut self, dialog: Option<Dialog>) {
         if let Some(command) = self.dialog.set(dialog, self.swarm.playing_command()) {
-            self.command(command);
+            self.go_on(command, self.swarm.plays_through());
         }
     }
 }

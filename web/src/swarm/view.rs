@@ -60,7 +60,7 @@ impl SwarmPage {
                 <Header {titles} theme={self.theme} send={send.clone()} />
                 <Story title={self.swarm.title().to_owned()} story={self.swarm.story()}
                     playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
-                    send={send.clone()} />
+                    plays_through={self.swarm.plays_through()} send={send.clone()} />
                 <aside class={classes!("right-column", self.open_tab.map(|_| "shown"))}
                     aria-label={words::plain("page-panels")}>{ self.view_counts(editable) }</aside>
                 <nav class="tabs" aria-label={words::plain("page-panels")}>
@@ -71,7 +71,7 @@ impl SwarmPage {
                 { start_button(send, !self.waits_for_click) }
                 { self.view_playback_controls(editable) }
                 <LiveRegion announcement={self.announcement()} />
-                <div class="overlays">{ self.view_overlays() }</div>
+                <div class="overlays">{ self.view_overlays(editable) }</div>
             </div>
         }
     }
@@ -148,7 +148,7 @@ impl SwarmPage {
         (!self.swarm.pending()).then(|| Announcement { number, text: self.swarm.summary() })
     }
 
-    fn view_overlays(&self) -> Html {
+    fn view_overlays(&self, editable: bool) -> Html {
         let send = &self.send;
         let dialog = self.dialog.get().map(|dialog| match dialog {
             Dialog::Share => self.view_share(),
@@ -161,7 +161,7 @@ impl SwarmPage {
             }
             Dialog::Library => {
                 let open_scenario = (self.swarm.protocol(), self.swarm.title().to_owned());
-                html! { <ScenarioLibrary {open_scenario} send={send.clone()} /> }
+                html! { <ScenarioLibrary {open_scenario} {editable} send={send.clone()} /> }
             }
             Dialog::Partition => Html::default(),
         });
