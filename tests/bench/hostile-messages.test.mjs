@@ -11,7 +11,7 @@ const FOLDER = process.env.FAULTLINE_MODULE;
 const MUTATIONS = Math.max(100_000, Number(process.env.FAULTLINE_MUTATIONS ?? 0));
 /** How much memory the module may have taken after all of them. It never gives any back. */
 const BYTES_MOST = 32 * 2 ** 20;
-/** How long one message may take. */
+/** How much processor time one message may take. */
 const MS_MOST = 5_000;
 
 let bench;
@@ -108,10 +108,11 @@ test("whatever a script sends is obeyed or refused, in bounded time and memory",
   let slowest = 0;
   for (let number = 0; number < MUTATIONS; number += 1) {
     const message = mutated(valid, draws(number));
-    const started = performance.now();
+    const started = process.cpuUsage();
     const type = outcome(lab, message);
     if (number % 8 === 0) lab.tick(16);
-    slowest = Math.max(slowest, performance.now() - started);
+    const { user, system } = process.cpuUsage(started);
+    slowest = Math.max(slowest, (user + system) / 1_000);
     counts[type] = (counts[type] ?? 0) + 1;
   }
   const bytes = memory.buffer.byteLength;

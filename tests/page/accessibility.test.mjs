@@ -5,6 +5,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -55,6 +56,7 @@ for (const viewport of [WIDE, PHONE]) {
       const leader = await user.leader();
       await user.press("Cut");
       await user.press("Choose the sides in a list");
+      await user.scope.getByRole("dialog").waitFor();
       await check("the partition dialog");
       await user.page.keyboard.press("Escape");
       await user.page.keyboard.press("Escape");
@@ -113,10 +115,11 @@ async function assertGolden(t, name, actual) {
 for (const [name, embed] of [["page", "0"], ["embed", "1"]]) {
   test(`the accessibility tree of the ${name} matches its golden file`, async (t) => {
     // The lab with all its panels, and an embed with none.
-    const user = await open(t, { embed, panels: embed === "1" ? "&panels=sentence" : "" });
+    const panels = embed === "1" ? "&panels=sentence" : "";
+    const user = await open(t, { embed, panels, prepare: controlClock });
     await user.actOnNode(await user.leader(), "Crash");
     // There is at most one announcement per second.
-    await user.page.waitForTimeout(1500);
+    await user.page.clock.fastForward(1_000);
     const tree = await user.page.locator("body").ariaSnapshot();
     await assertGolden(t, name, tree.replace(/( heading| button) "(\D+) \d+"/g, '$1 "$2 N"'));
   });

@@ -24,7 +24,8 @@ const cutTitles = (page) => page.locator(".concept").evaluateAll((boxes) => boxe
   .filter((box) => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth)
   .map((box) => box.textContent));
 
-const heading = (page, name) => page.getByRole("heading", { level: 1, name });
+/** Exactly this title: that of the page before may contain it. */
+const heading = (page, name) => page.getByRole("heading", { level: 1, name, exact: true });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
 
 test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {

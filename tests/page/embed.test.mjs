@@ -6,6 +6,7 @@ import {
   DIST, axeViolations, launch, openMonitoredPage, serveFolders, serveHost, servePage,
 } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { ADDRESS_MS, controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -13,7 +14,7 @@ after(() => browser?.close());
 
 async function openEmbedded(t, options = {}) {
   const { query = "embed=1&autoplay=0", scene = "first-leader" } = options;
-  const { width = 640, height = 400, above = 0 } = options;
+  const { width = 640, height = 400, above = 0, prepare } = options;
   const site = await servePage(t);
   const { panels = query.includes("panels=") ? "" : "&panels=sentence" } = options;
   const url = `${site}?${query}${panels}#${scenarioFragment(scene)}`;
@@ -21,14 +22,14 @@ async function openEmbedded(t, options = {}) {
     <div style="height: ${above}px"></div>
     <iframe title="Faultline" sandbox="allow-scripts" width="${width}" height="${height}"
       src="${url}"></iframe>`);
-  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host]);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host], { prepare });
   await page.goto(host);
   const user = await PageUser.inFrame(page, page.frameLocator("iframe"), pageErrors);
   return { user, frame: page.frames()[1] };
 }
 
 test("it plays, steps and crashes a node without storage and without errors", async (t) => {
-  const { user, frame } = await openEmbedded(t);
+  const { user, frame } = await openEmbedded(t, { prepare: controlClock });
   const denied = await frame.evaluate(() => {
     try { return String(localStorage); } catch { return "denied"; }
   });
@@ -46,7 +47,7 @@ test("it plays, steps and crashes a node without storage and without errors", as
   await user.actOnNode(node, "Crash");
   assert.deepEqual(await user.nodesInRole("crashed"), [node]);
   // The address would be updated after two seconds, which is not possible here.
-  await user.page.waitForTimeout(2500);
+  await user.page.clock.fastForward(ADDRESS_MS);
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -75,10 +76,16 @@ test("it fits the sizes of course pages", async (t) => {
 });
 
 test("it plays only while it is scrolled into view", async (t) => {
-  const { user } = await openEmbedded(t, { query: "embed=1&motion=full", above: 4000 });
-  await user.page.waitForTimeout(500);
+  // This clock gives frames also to a page that is out of view.
+  const options = { query: "embed=1&motion=full", above: 4000, prepare: controlClock };
+  const { user, frame } = await openEmbedded(t, options);
+  // The page has asked earlier, and is told no later.
+  await frame.evaluate(() => new Promise((resolve) => {
+    new IntersectionObserver(() => resolve()).observe(document.documentElement);
+  }));
+  await user.page.clock.runFor(50);
   const before = await user.seconds();
-  await user.page.waitForTimeout(1200);
+  await user.page.clock.runFor(1_200);
   assert.equal(await user.seconds(), before);
   await user.page.locator("iframe").scrollIntoViewIfNeeded();
   await user.waitUntilAfter(before);
@@ -91,8 +98,7 @@ test("it shows the panels that the address names, and pauses at the moment in th
     await user.scope.getByRole("region", { name: "Events" }).waitFor();
     assert.equal(await user.scope.getByRole("region", { name: "Properties" }).isVisible(), false);
     await user.button("Play").waitFor();
-    const paused = await user.seconds();
-    assert.ok(paused >= 0.2 && paused < 0.4, `it paused at ${paused}`);
+    assert.equal(await user.seconds(), 0.2);
   });
 
 test("with start=click it waits for a click on the start button", async (t) => {
@@ -111,13 +117,20 @@ test("a frame says what its server has to do if the program may not load", async
   const { page } = await openMonitoredPage(t, browser, [site, host]);
   await page.goto(host);
   const help = page.frameLocator("iframe").getByText("Access-Control-Allow-Origin: *");
-  assert.equal(await help.isVisible(), false, "it may still load");
-  await help.waitFor();
+  const visibleAfter = (ms) => help.evaluate((text, ms) => {
+    for (const animation of document.getAnimations()) {
+      animation.pause();
+      animation.currentTime = ms;
+    }
+    return text.checkVisibility({ visibilityProperty: true });
+  }, ms);
+  assert.equal(await visibleAfter(2_000), false, "it may still load");
+  assert.equal(await visibleAfter(10_000), true);
 });
 
 test("a question and its answers are in sight where it is asked", async (t) => {
   for (const [width, height] of [[760, 560], [900, 560], [640, 560], [390, 560]]) {
-    const asked = { query: "embed=1&controls=play", panels: "", scene: "leader-cut-off" };
+    const asked = { query: "embed=1&controls=play&speed=1", panels: "", scene: "leader-cut-off" };
     const { user, frame } = await openEmbedded(t, { ...asked, width, height });
     const answers = user.scope.locator("[aria-current=step] .answer:enabled");
     const next = user.scope.locator(".story-continue:enabled");

@@ -81,10 +81,12 @@ export async function launch(attempts = 3) {
 
 /**
  * Opens a page in a new browser profile. `pageErrors` collects its errors and warnings, and its
- * requests to addresses that begin with none of `allowed`.
+ * requests to addresses that begin with none of `allowed`. The option `prepare` is called with the
+ * page before it loads anything; the others are those of the profile.
  */
 export async function openMonitoredPage(t, browser, allowed, options = {}) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
+  const { prepare, ...profile } = options;
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...profile });
   t.after(() => context.close());
   const page = await context.newPage();
   const pageErrors = [];
@@ -103,6 +105,7 @@ export async function openMonitoredPage(t, browser, allowed, options = {}) {
     const permitted = own || allowed.some((start) => url.startsWith(start));
     if (!permitted) pageErrors.push(`requested: ${url}`);
   });
+  await prepare?.(page);
   return { page, pageErrors, close: () => context.close() };
 }
 
@@ -110,8 +113,10 @@ export async function openMonitoredPage(t, browser, allowed, options = {}) {
  * content security policy would not allow. */
 export async function axeViolations(frame) {
   const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
-  await frame.evaluate(`${source}; undefined`);
-  const { violations } = await frame.evaluate(() => globalThis.axe.run());
+  if (await frame.evaluate(() => !globalThis.axe)) await frame.evaluate(`${source}; undefined`);
+  // Describing and sending the elements that pass takes longer than checking them.
+  const violations = await frame.evaluate(async () =>
+    (await globalThis.axe.run({ resultTypes: ["violations"] })).violations);
   return violations.flatMap(({ id, help, nodes }) =>
     nodes.map(({ target }) => `${id}: ${help}: ${target.join(" ")}`));
 }

@@ -23,6 +23,7 @@ for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
       await diagram.locator(".partition").waitFor();
       assert.equal(await diagram.locator("text").filter({ hasText: /^n\d$/ }).count(), 5);
       assert.deepEqual(await axeViolations(user.page), []);
+      await user.waitUntilStill();
       const clock = () => user.page.locator(".clock").textContent();
       const before = await clock();
       const box = await diagram.boundingBox();
@@ -47,6 +48,7 @@ test("the space-time diagram says what is under the pointer, and why", async (t)
   await user.press("Space-time diagram");
   const diagram = user.page.getByRole("region", { name: "Space-time diagram" });
   await diagram.locator(".leadership").first().waitFor();
+  await user.waitUntilStill();
   const box = await diagram.locator(".leadership").first().boundingBox();
   const place = [box.x + box.width / 2, box.y + box.height / 2 + 2];
   await user.page.mouse.move(...place);
@@ -120,6 +122,7 @@ test("a run is compared with the same run under other settings", async (t) => {
   await user.page.getByRole("spinbutton", { name: "servers", exact: true }).fill("7");
   await user.page.keyboard.press("Tab");
   await comparison.locator(".node").nth(4).waitFor();
+  await user.waitUntilStill();
   assert.equal(await comparison.locator(".node").count(), 5);
   assert.equal(await user.page.locator(".stage .picture .node").count(), 7);
   await comparison.getByText(/They part at/).waitFor();
@@ -145,6 +148,7 @@ test("a run is compared with the same run under another protocol", async (t) => 
     await picture.locator(".node.down").first().waitFor({ state: "attached" });
     await picture.locator(".node.crowned").first().waitFor({ state: "attached" });
   }
+  await user.waitUntilStill();
   const cost = comparison.getByRole("row", { name: /Longest time without an answer/ });
   assert.match(await cost.getByRole("cell").nth(1).textContent(), /^\d+ ms$/);
   assert.deepEqual(await axeViolations(user.page), []);

@@ -106,8 +106,6 @@ test("a partition line is drawn between the sides, and a click on it heals the n
     assert.deepEqual((await readDiagram(user)).links, Array(10).fill("open"));
     const side = ["n1", "n3"];
     await user.partition(side);
-    // Some nodes move to other places first.
-    await user.page.waitForTimeout(700);
     const { nodes, links, lines } = await readDiagram(user);
     assert.equal(links.filter((kind) => kind === "partitioned").length, 6);
     assert.equal(lines.length, 1);

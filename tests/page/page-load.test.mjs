@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, servePage, openMonitoredPage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -12,18 +13,22 @@ after(() => browser?.close());
 test("the page opens with a running cluster, without errors and without requests to other hosts",
   async (t) => {
     const site = await servePage(t);
-    const user = await PageUser.open(t, browser, site, { query: "" });
+    const user = await PageUser.open(t, browser, site, { query: "", prepare: controlClock });
     assert.equal((await user.nodes()).length, 5);
     await user.button("Pause").waitFor();
     const first = await user.seconds();
     // Within a second a message is visible and moves.
-    await user.page.waitForFunction(() => {
-      const message = document.querySelector(".message");
-      const place = message?.getAttribute("transform");
-      const moved = message && message === globalThis.lastMessage && place !== globalThis.lastPlace;
-      [globalThis.lastMessage, globalThis.lastPlace] = [message, place];
-      return moved;
-    }, undefined, { polling: "raf", timeout: 1000 });
+    await user.page.evaluate(() => {
+      const look = (lastMessage, lastPlace) => {
+        const message = document.querySelector(".message");
+        const place = message?.getAttribute("transform");
+        globalThis.hasMoved = Boolean(message) && message === lastMessage && place !== lastPlace;
+        if (!globalThis.hasMoved) requestAnimationFrame(() => look(message, place));
+      };
+      look();
+    });
+    await user.page.clock.runFor(1_000);
+    assert.ok(await user.page.evaluate(() => globalThis.hasMoved));
     // While messages are in flight, virtual time is much slower than real time.
     await user.waitUntilAfter(first);
     assert.deepEqual(user.pageErrors, []);

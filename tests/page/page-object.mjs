@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { openMonitoredPage } from "./harness.mjs";
+import { waitForRedraw, waitUntilStill } from "./timing.mjs";
 
 /** The panels of the lab, without a story. */
 export const LAB_PANELS = "&panels=library,inspector,properties,events,sentence";
@@ -36,13 +37,32 @@ export class PageUser {
   static async inFrame(page, frame, pageErrors) {
     page.setDefaultTimeout(TIMEOUT_MS);
     const user = new PageUser(page, frame, pageErrors);
-    await user.nodeButtons().first().waitFor();
+    await user.waitUntilBuilt();
     return user;
   }
 
   async visit(url) {
     await this.page.goto(url);
-    await this.nodeButtons().first().waitFor();
+    await this.waitUntilBuilt();
+    await this.waitForRedraw();
+  }
+
+  async reload() {
+    await this.page.reload();
+    await this.waitUntilBuilt();
+    await this.waitForRedraw();
+  }
+
+  /** Waits for the nodes, and for the panels if their place is kept free. */
+  async waitUntilBuilt() {
+    // Not by role, which takes seconds for a thousand nodes.
+    await this.scope.locator(".node-button").first().waitFor();
+    await this.scope.locator("div.right-column").waitFor({ state: "detached" });
+  }
+
+  /** The page, or the frame with the lab, which is drawn at times of its own. */
+  frame() {
+    return this.scope === this.page ? this.page : this.page.frames()[1];
   }
 
   button(name) {
@@ -100,9 +120,12 @@ export class PageUser {
 
   /** Waits for two frames: after that the effect of the last action is drawn. */
   async waitForRedraw() {
-    await this.page.evaluate(() => new Promise((resolve) => {
-      requestAnimationFrame(() => requestAnimationFrame(resolve));
-    }));
+    await waitForRedraw(this.frame());
+  }
+
+  /** Waits until nothing plays, moves or is being computed. */
+  async waitUntilStill() {
+    await waitUntilStill(this.frame());
   }
 
   /** Selects a node and presses one of the buttons beside it. */
@@ -125,7 +148,7 @@ export class PageUser {
     const end = Date.now() + TIMEOUT_MS;
     while (!((await this.seconds()) > seconds)) {
       assert.ok(Date.now() < end, `the run stays at ${seconds} seconds`);
-      await this.page.waitForTimeout(50);
+      await this.waitForRedraw();
     }
   }
 
@@ -167,12 +190,14 @@ export class PageUser {
   async partition(side) {
     await this.press("Cut");
     await this.press("Choose the sides in a list");
+    await this.scope.getByRole("dialog").waitFor();
     for (const { name } of await this.nodes()) {
       const group = this.scope.getByRole("group", { name, exact: true });
       await group.getByRole("radio", { name: side.includes(name) ? "A" : "B" }).check();
     }
     await this.scope.getByRole("dialog").getByRole("button", { name: "Partition" }).click();
-    await this.waitForRedraw();
+    // Some nodes move to other places.
+    await this.waitUntilStill();
   }
 
   /** Draws a line with the mouse. */
@@ -187,6 +212,7 @@ export class PageUser {
 
   /** The positions of the nodes by their names. */
   async nodePositions() {
+    await this.waitUntilStill();
     const positions = {};
     for (const button of await this.nodeButtons().all()) {
       const { x, y, width, height } = await button.boundingBox();

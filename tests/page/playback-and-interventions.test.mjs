@@ -23,7 +23,7 @@ test("a run plays, and stays where it is when it is paused", async (t) => {
   await user.press("Pause");
   await user.waitForRedraw();
   const paused = await user.seconds();
-  await user.page.waitForTimeout(300);
+  await user.waitUntilStill();
   assert.equal(await user.seconds(), paused);
   assert.deepEqual(user.pageErrors, []);
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch, servePage, openMonitoredPage } from "./harness.mjs";
 import { openStory, scenarioFragment } from "./page-object.mjs";
+import { ADDRESS_MS, controlClock, holdChunk, holdTimers } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -12,7 +13,9 @@ after(() => browser?.close());
 /** Opens the page; `files` collects the files of the program that it loads. */
 async function open(t, address = "?autoplay=0") {
   const site = await servePage(t);
-  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  // The glossary would be loaded by itself.
+  const prepare = holdTimers(1_500);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], { prepare });
   const files = [];
   page.on("request", (request) => {
     const name = new URL(request.url()).pathname.slice(1);
@@ -89,13 +92,13 @@ test("after a failure, a reload opens what was asked for", async (t) => {
 
 test("a link whose protocol cannot be loaded shows the first scenario and says why", async (t) => {
   const site = await servePage(t);
-  const { page } = await openMonitoredPage(t, browser, [site]);
+  const { page } = await openMonitoredPage(t, browser, [site], { prepare: controlClock });
   await page.route(/\/paxos-/, (route) => route.abort());
   await page.goto(`${site}#${scenarioFragment("two-phases", "paxos")}`);
   await page.getByRole("alert").filter({ hasText: "Paxos could not be loaded" }).waitFor();
   await heading(page, /Raft/).waitFor();
   // The address keeps the link.
-  await page.waitForTimeout(2_500);
+  await page.clock.fastForward(ADDRESS_MS);
   assert.match(page.url(), /p=paxos/);
   await page.unroute(/\/paxos-/);
   await page.getByRole("button", { name: "Try again" }).click();
@@ -104,19 +107,13 @@ test("a link whose protocol cannot be loaded shows the first scenario and says w
 
 test("the latest of several requests wins, and slow loading is shown", async (t) => {
   const { page, pageErrors } = await open(t);
-  let answer;
-  const answered = new Promise((resolve) => { answer = resolve; });
-  await page.route(/\/paxos-/, async (route) => {
-    await answered;
-    await route.continue();
-  });
+  const arrive = await holdChunk(page, "paxos");
   await openPaxos(page);
   await page.getByRole("status").filter({ hasText: "Loading Paxos" }).waitFor();
   await page.evaluate(() => { location.hash = "p=echo"; });
   await heading(page, /Echo/).waitFor();
-  answer();
-  await page.waitForTimeout(500);
-  await heading(page, /Echo/).waitFor();
+  await arrive();
+  assert.ok(await heading(page, /Echo/).isVisible());
   assert.equal(await page.getByText("Loading Paxos").count(), 0);
   assert.deepEqual(pageErrors, []);
 });

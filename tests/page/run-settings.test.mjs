@@ -21,6 +21,7 @@ async function openSettings(t, [width, height]) {
   await user.press("Details");
   await user.page.getByRole("button", { name: "Settings", exact: true }).click();
   await user.page.getByRole("group", { name: "Protocol" }).waitFor();
+  await user.waitUntilStill();
   return user;
 }
 
@@ -40,6 +41,7 @@ for (const size of SIZES) {
     const clock = await user.page.locator(".clock").textContent();
     await enter(user, "servers", 7);
     await user.page.waitForFunction(() => document.querySelectorAll(".picture .node").length === 7);
+    await user.waitUntilStill();
     assert.equal(await user.page.locator(".clock").textContent(), clock, "it is at the same time");
     await enter(user, "shortest election timeout", 900);
     await user.page.waitForFunction((field) => field.value === "1800",

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch, servePage } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { ADDRESS_MS, controlClock, holdTimers } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -25,7 +26,8 @@ test("in the library the group of the open protocol is expanded", async (t) => {
 
 test("the browser's back button returns to the scenario before", async (t) => {
   const site = await servePage(t);
-  const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
+  const prepare = controlClock;
+  const user = await PageUser.open(t, browser, site, { scene: "first-leader", prepare });
   await openStory(user.page, "Raft", "Two candidates at once");
   await user.heading(/Two candidates at once/).waitFor();
   await openStory(user.page, "Paxos", "Two phases");
@@ -33,7 +35,7 @@ test("the browser's back button returns to the scenario before", async (t) => {
   await user.page.goBack();
   await user.heading(/Two candidates at once/).waitFor();
   // The page updates the address from time to time, which must not add entries.
-  await user.page.waitForTimeout(2500);
+  await user.page.clock.fastForward(ADDRESS_MS);
   await user.page.goBack();
   await user.heading(/The first leader/).waitFor();
   await user.page.goForward();
@@ -43,23 +45,12 @@ test("the browser's back button returns to the scenario before", async (t) => {
 
 test("an address that the user enters is not overwritten by the page's own update", async (t) => {
   const site = await servePage(t);
-  const user = await PageUser.open(t, browser, site, { fragment: "" });
-  // From now on the timer that updates the address does not fire by itself.
-  await user.page.evaluate(() => {
-    const { setTimeout } = globalThis;
-    globalThis.setTimeout = (callback, ms, ...rest) => {
-      if (ms !== 2000) return setTimeout(callback, ms, ...rest);
-      globalThis.updateAddress = callback;
-      return 0;
-    };
-  });
-  await user.page.waitForTimeout(2500);
+  const user = await PageUser.open(t, browser, site, { prepare: holdTimers(ADDRESS_MS) });
   await user.press("One step forward");
-  await user.page.waitForFunction(() => globalThis.updateAddress);
-  // It fires after the address has changed and before the page has been told so.
+  // The update comes after the address has changed and before the page has been told so.
   await user.page.evaluate((fragment) => {
     location.hash = fragment;
-    globalThis.updateAddress();
+    globalThis.fireHeldTimers();
   }, scenarioFragment("split-vote"));
   await user.heading(/Two candidates at once/).waitFor();
   assert.deepEqual(user.pageErrors, []);

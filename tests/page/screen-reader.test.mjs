@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { launch, servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser } from "./page-object.mjs";
+import { controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -14,8 +15,9 @@ after(() => browser?.close());
 async function pressUntilAnnounced(user, key, pattern) {
   const region = user.scope.getByRole("status");
   for (let presses = 0; presses < 40; presses += 1) {
+    await user.waitForRedraw();
     // There is at most one announcement per second.
-    await user.page.waitForTimeout(1050);
+    await user.page.clock.fastForward(1_000);
     const match = pattern.exec(await region.innerText());
     if (match) return match;
     await user.page.keyboard.press(key);
@@ -26,7 +28,8 @@ async function pressUntilAnnounced(user, key, pattern) {
 test("a user finds the leader, crashes it and learns of the next one, all by keyboard and text",
   async (t) => {
     const site = await servePage(t);
-    const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
+    const options = { scene: "first-leader", prepare: controlClock };
+    const user = await PageUser.open(t, browser, site, options);
     const { keyboard } = user.page;
     const [, first, term] = await pressUntilAnnounced(user, "Shift+L", EVENTS.becameLeader);
 

@@ -6,14 +6,15 @@ import { after, before, test } from "node:test";
 import { launch, servePage } from "./harness.mjs";
 import { VOTE_REQUEST } from "./expected-texts.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { ADDRESS_MS, controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
 after(() => browser?.close());
 
 /** Opens a run with a crash, and goes back from its end. */
-async function openRunWithEvents(t, site) {
-  const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
+async function openRunWithEvents(t, site, prepare) {
+  const user = await PageUser.open(t, browser, site, { scene: "first-leader", prepare });
   const leader = await user.leader();
   await user.actOnNode(leader, "Crash");
   await user.leader(leader);
@@ -24,6 +25,7 @@ async function openRunWithEvents(t, site) {
 
 /** The current moment, the nodes, and all events so far. */
 async function readRun(user) {
+  await user.waitUntilStill();
   return [await user.seconds(), await user.nodes(), await user.exportedEvents()];
 }
 
@@ -38,23 +40,21 @@ test("a link shows the same run at the same moment in another browser", async (t
   assert.equal(await receiver.link(), link);
   await sender.press("Go to the latest moment");
   await receiver.press("Go to the latest moment");
-  await sender.waitForRedraw();
   assert.deepEqual(await readRun(receiver), await readRun(sender));
   assert.deepEqual(receiver.pageErrors, []);
 });
 
 test("the address follows the run, so that it survives a reload", async (t) => {
   const site = await servePage(t);
-  const user = await openRunWithEvents(t, site);
+  const user = await openRunWithEvents(t, site, controlClock);
+  await user.page.clock.fastForward(ADDRESS_MS);
   await user.page.waitForURL(/#s1=/);
-  await user.page.waitForTimeout(2500);
   const before = await readRun(user);
   // The second reload opens the address that the page wrote after the first.
   for (let reload = 1; reload <= 2; reload += 1) {
-    await user.page.reload();
-    await user.nodeButtons().first().waitFor();
+    await user.reload();
     assert.deepEqual(await readRun(user), before, `reload ${reload}`);
-    await user.page.waitForTimeout(2500);
+    await user.page.clock.fastForward(ADDRESS_MS);
   }
 });
 

@@ -25,11 +25,8 @@ async function open(t, options = {}) {
   const continued = async (press = () => user.press("Continue")) => {
     const before = await stopped();
     await press();
-    let text = before;
-    while (text === before) {
-      await user.page.waitForTimeout(50);
-      text = await stopped();
-    }
+    const text = await stopped();
+    assert.notEqual(text, before);
     return text;
   };
   return { user, site, steps, current, stopped, continued };
@@ -42,8 +39,9 @@ for (const [width, height, embed] of SIZES) {
     const { user, steps, current, stopped } = await open(t, options);
     const texts = new Set();
     let answered = 0;
+    let text = await stopped();
     while ((await user.button("Next story").count()) === 0) {
-      texts.add(await stopped());
+      texts.add(text);
       assert.ok(texts.size < 30, "the story ends");
       const answer = current.locator(".answer:enabled").first();
       if (await answer.isVisible()) {
@@ -59,7 +57,7 @@ for (const [width, height, embed] of SIZES) {
         answered += 1;
       }
       await user.press("Continue");
-      await user.page.waitForTimeout(100);
+      text = await stopped();
     }
     assert.ok(answered > 0 && texts.size >= 5, `${answered} questions, ${texts.size} steps`);
     assert.equal(await steps.locator("li.ahead").count(), 0);
@@ -97,7 +95,7 @@ test("a story is shared from its beginning, or paused at a moment with its step"
   for (const [atThisMoment, [text, seconds]] of [[false, first], [true, second]]) {
     const fragment = (await user.link({ atThisMoment })).split("#")[1];
     const reader = await PageUser.open(t, browser, site, { query: "", story: true, fragment });
-    await reader.page.waitForTimeout(500);
+    await reader.waitUntilStill();
     assert.equal(await reader.seconds(), seconds);
     const story = reader.scope.getByRole("region", { name: "Story" });
     // Where the story asks, the link opens after the question.

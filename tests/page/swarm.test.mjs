@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, servePage, openMonitoredPage } from "./harness.mjs";
 import { openStory, scenarioFragment } from "./page-object.mjs";
+import { waitUntilStill } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -55,6 +56,19 @@ const countColours = (page) => page.evaluate(() => {
 const waitForClock = (page, clock) => page.waitForFunction(
   (clock) => document.querySelector(".clock").textContent === clock, clock);
 
+/** Waits until the counts add up to this number, whichever cycle is shown. */
+const waitForNodes = (page, count) => page.waitForFunction((count) => {
+  const counts = document.querySelector("canvas").ariaLabel.split(": ").slice(1);
+  return counts.reduce((sum, text) => sum + Number(text.replace(/\D/g, "")), 0) === count;
+}, count);
+
+/** Pauses in the first frame with this cycle or a later one: a click from here may come late. */
+const pauseAfter = (page, cycle) => page.waitForFunction((cycle) => {
+  const isReached = Number(/\d+/.exec(document.querySelector(".clock").textContent)) >= cycle;
+  if (isReached) document.querySelector("button[aria-label=Pause]").click();
+  return isReached;
+}, cycle);
+
 test("a swarm runs with other settings", async (t) => {
   const { page, pageErrors } = await open(t, "ten-thousand");
   const settings = page.getByRole("region", { name: "Settings" });
@@ -65,9 +79,9 @@ test("a swarm runs with other settings", async (t) => {
   assert.deepEqual(await axeViolations(page), []);
   await sites.fill("400");
   await page.keyboard.press("Tab");
-  await page.getByRole("img", { name: /^Cycle.*: 400\.|: 3\d\d; / }).waitFor();
+  await waitForNodes(page, 400);
   await page.goBack();
-  await page.getByRole("img", { name: /susceptible: (10|9).\d{3}/ }).waitFor();
+  await waitForNodes(page, 10_000);
   assert.deepEqual(pageErrors, []);
 });
 
@@ -80,11 +94,8 @@ test("a million nodes spread a rumour, and a step back shows the slice before", 
   const { page, pageErrors } = await open(t, "a-million");
   assert.deepEqual(await readCounts(page), { clock: "Cycle 0", susceptible: 1_000_000 });
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "100 slices/s" });
-  await press(page, "Play");
-  await page.waitForFunction(() =>
-    Number(/\d+/.exec(document.querySelector(".clock").textContent)) >= 17);
-  await press(page, "Pause");
-  await page.waitForTimeout(500);
+  await Promise.all([pauseAfter(page, 17), press(page, "Play")]);
+  await waitUntilStill(page);
   const state = await readCounts(page);
   const cycle = Number(state.clock.replace("Cycle ", ""));
   assert.ok(state.susceptible < 950_000, `many nodes know it: ${JSON.stringify(state)}`);
@@ -110,7 +121,7 @@ test("keys play, step and go to the start", async (t) => {
   await page.keyboard.press("j");
   await waitForClock(page, "Cycle 1");
   await page.keyboard.press("k");
-  await waitForClock(page, "Cycle 4");
+  await page.waitForFunction(() => /\d+/.exec(document.querySelector(".clock").textContent) >= 4);
   await page.keyboard.press("k");
   await page.keyboard.press("Home");
   await waitForClock(page, "Cycle 0");
@@ -139,6 +150,7 @@ test("a crash of a quarter of the nodes can be shared in a link and undone", asy
   await other.page.getByRole("img", { name: /^Cycle 13/ }).waitFor();
   assert.deepEqual(await readCounts(other.page), crashed);
   await press(page, "Undo");
+  await waitUntilStill(page);
   await step(page, "One slice forward", "Cycle 13");
   assert.equal((await readCounts(page)).down, undefined);
   assert.deepEqual([...pageErrors, ...other.pageErrors], []);

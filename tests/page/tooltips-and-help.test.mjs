@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { holdTimers } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -19,7 +20,8 @@ async function open(t, options = {}) {
 }
 
 test("a pointer that rests on a mark is told what it means", async (t) => {
-  const { user, n4, tooltip } = await open(t);
+  // The pointer rests only where the test says so.
+  const { user, n4, tooltip } = await open(t, { prepare: holdTimers(450) });
   const { mouse } = user.page;
   const message = await user.page.locator(".message .shape").first().boundingBox();
   const badge = await user.page.locator(".node .badge").nth(3).boundingBox();
@@ -32,6 +34,7 @@ test("a pointer that rests on a mark is told what it means", async (t) => {
     await mouse.move(x + 60, y - 60);
     await tooltip.waitFor({ state: "hidden" });
     await mouse.move(x, y);
+    await user.page.evaluate(() => globalThis.fireHeldTimers());
     await tooltip.waitFor();
     assert.match(await tooltip.innerText(), text);
   }

@@ -11,8 +11,9 @@ test("a user crashes a leader, partitions the network, goes back in time and sha
     const [browser, otherBrowser] = await Promise.all([launch(), launch()]);
     t.after(() => Promise.all([browser.close(), otherBrowser.close()]));
     const site = await servePage(t);
-    const user = await PageUser.open(t, browser, site, { query: "" });
-    await user.press("Pause");
+    const user = await PageUser.open(t, browser, site, { query: "until=160" });
+    // It plays, and pauses at the same moment on every machine.
+    await user.button("Play").waitFor();
     const first = await user.leader();
     await user.actOnNode(first, "Crash");
     const second = await user.leader(first);
@@ -47,6 +48,7 @@ test("a user crashes a leader, partitions the network, goes back in time and sha
     assert.ok(pastEvents.length > 0 && pastEvents.length < allEvents.length);
     const fragment = (await user.link()).split("#")[1];
     const colleague = await PageUser.open(t, otherBrowser, site, { fragment });
+    await colleague.waitUntilStill();
     assert.deepEqual(await colleague.exportedEvents(), await user.exportedEvents());
     assert.deepEqual(await colleague.nodes(), await user.nodes());
     await colleague.press("Go to the latest moment");

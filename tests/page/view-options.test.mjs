@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { launch, servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser } from "./page-object.mjs";
+import { controlClock } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -57,21 +58,23 @@ test("each press switches to the next theme, which is remembered", async (t) => 
 });
 
 test("with reduced motion a playing run shows one step after another", async (t) => {
-  const user = await open(t, { query: "", reducedMotion: "reduce" });
+  const user = await open(t, { query: "", reducedMotion: "reduce", prepare: controlClock });
   const before = await user.seconds();
   await user.press("Play");
-  const samples = await user.page.evaluate(() => new Promise((resolve) => {
+  await user.page.evaluate(() => {
     const samples = [];
+    globalThis.samples = samples;
     const onFrame = (now) => {
       const clock = document.querySelector(".clock").textContent;
       const places = [...document.querySelectorAll(".message")].map((message) =>
         message.getAttribute("transform"));
       samples.push([now, clock, places.join()]);
       if (now - samples[0][0] < 4500) requestAnimationFrame(onFrame);
-      else resolve(samples);
     };
     requestAnimationFrame(onFrame);
-  }));
+  });
+  await user.page.clock.runFor(4_600);
+  const samples = await user.page.evaluate(() => globalThis.samples);
   assert.ok((await user.seconds()) > before);
   const changes = samples.filter(([, ...state], index) =>
     index > 0 && state.join() !== samples[index - 1].slice(1).join());
