@@ -25,6 +25,8 @@ pub enum Model {
 #[derive(Clone, Debug)]
 pub struct History {
     model: Model,
+    /// What each key holds at first, if not what the model says.
+    initial: Option<Value>,
     lines: u32,
     /// By the keys as they are written in JSON.
     pub(crate) by_key: BTreeMap<String, KeyHistory>,
@@ -55,10 +57,23 @@ struct OpenCall {
 }
 
 impl History {
+    /// How many lines a history may have.
+    pub const LINES_MAX: u32 = LINES_MAX;
+
     /// A history without a line.
     #[must_use]
     pub fn new(model: Model) -> Self {
-        Self { model, lines: 0, by_key: BTreeMap::new(), open: BTreeMap::new() }
+        Self { model, initial: None, lines: 0, by_key: BTreeMap::new(), open: BTreeMap::new() }
+    }
+
+    /// A history without a line, in which each key holds this value at first.
+    ///
+    /// # Errors
+    /// What is wrong with the value, as an error in line 0.
+    pub fn with_initial(model: Model, mut initial: Value) -> Result<Self, HistoryError> {
+        let error = |what: String| HistoryError { line: 0, column: None, what };
+        normalize_numbers(&mut initial).map_err(error)?;
+        Ok(Self { initial: Some(initial), ..Self::new(model) })
     }
 
     /// Reads a history with a JSON object in each line. Empty lines are skipped, and so are those
@@ -81,9 +96,27 @@ impl History {
     ///
     /// # Errors
     /// What is wrong with the line. The history is unchanged then.
-    pub fn push(&mut self, mut line: HistoryLine) -> Result<(), HistoryError> {
-        let number = self.lines + 1;
-        let error = |what: String| HistoryError { line: number, column: None, what };
+    pub fn push(&mut self, line: HistoryLine) -> Result<(), HistoryError> {
+        self.push_from_line(self.lines.saturating_add(1), line)
+    }
+
+    /// Adds empty lines until it has so many.
+    pub fn skip_to(&mut self, lines: u32) {
+        self.lines = self.lines.max(lines);
+    }
+
+    /// Adds a line from a file in which entries share lines or take several. Errors name the line
+    /// of the file; a verdict counts the lines of the history.
+    ///
+    /// # Errors
+    /// What is wrong with the line. The history is unchanged then.
+    pub fn push_from_line(
+        &mut self,
+        file_line: u32,
+        mut line: HistoryLine,
+    ) -> Result<(), HistoryError> {
+        let number = self.lines.saturating_add(1);
+        let error = |what: String| HistoryError { line: file_line, column: None, what };
         for value in [&mut line.key, &mut line.value].into_iter().flatten() {
             normalize_numbers(value).map_err(error)?;
         }
@@ -91,7 +124,7 @@ impl History {
             return Err(error(format!("a history has at most {LINES_MAX} lines")));
         }
         match line.kind {
-            LineKind::Invoke => self.begin(number, line).map_err(error)?,
+            LineKind::Invoke => self.begin(number, file_line, line).map_err(error)?,
             LineKind::Ok | LineKind::Fail | LineKind::Info => {
                 self.end(number, &line).map_err(error)?;
             }
@@ -112,7 +145,7 @@ impl History {
         self.by_key.values().map(|part| part.operations.len()).sum()
     }
 
-    fn begin(&mut self, number: u32, line: HistoryLine) -> Result<(), String> {
+    fn begin(&mut self, number: u32, file_line: u32, line: HistoryLine) -> Result<(), String> {
         let process = line.process;
         if let Some(OpenCall { function, line, .. }) = self.open.get(&process) {
             let name = function.name();
@@ -129,7 +162,8 @@ impl History {
         };
         let model = self.model;
         let is_new = !self.by_key.contains_key(&key);
-        let part = self.by_key.entry(key.clone()).or_insert_with(|| KeyHistory::new(model));
+        let new_key = || KeyHistory::new(model, self.initial.as_ref());
+        let part = self.by_key.entry(key.clone()).or_insert_with(new_key);
         let call = match part.read_call(function, line.value.as_ref(), model) {
             Ok(call) => call,
             Err(what) => {
@@ -141,7 +175,7 @@ impl History {
         };
         part.operations.push(Operation { call, called: number, completion: None });
         let index = part.operations.len() - 1;
-        self.open.insert(process, OpenCall { key, function, line: number, index });
+        self.open.insert(process, OpenCall { key, function, line: file_line, index });
         Ok(())
     }
 
@@ -197,13 +231,19 @@ impl History {
 }
 
 impl KeyHistory {
-    fn new(model: Model) -> Self {
+    fn new(model: Model, first: Option<&Value>) -> Self {
         let mut values = ValueInterner::default();
         let initial = match model {
             Model::Register => values.opaque("null"),
             Model::KeyValue => values.text(""),
         };
-        Self { operations: Vec::new(), values, initial, has_appends: false, has_non_text: false }
+        let operations = Vec::new();
+        let mut part =
+            Self { operations, values, initial, has_appends: false, has_non_text: false };
+        if let Some(first) = first {
+            part.initial = part.written_value(first, model).expect("nothing is appended yet");
+        }
+        part
     }
 
     fn value(&mut self, value: &Value, model: Model) -> ValueId {

@@ -26,6 +26,16 @@ pub struct HistoryLine {
     pub error: Option<Value>,
 }
 
+impl HistoryLine {
+    /// Reads the JSON of the line with this number; `None` if it is empty or the nemesis's.
+    ///
+    /// # Errors
+    /// What is wrong and in which column.
+    pub fn parse(number: u32, text: &str) -> Result<Option<Self>, HistoryError> {
+        parse_line(number, text)
+    }
+}
+
 /// Whether a client invokes an operation or learns how it ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]

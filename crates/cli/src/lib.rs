@@ -9,6 +9,7 @@
 pub mod option_values;
 mod check;
 mod draw;
+pub mod history_file;
 mod linearize;
 mod link;
 mod list;

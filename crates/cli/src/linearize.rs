@@ -1,10 +1,13 @@
 //! `faultline linearize`.
 
+use crate::history_file::{FailedCas, HistoryFile, HistoryFormat, Interpretation, PairEvidence};
 use crate::option_values::{number, text};
-use crate::out::{CliError, ExitStatus, Out, progress, unexpected};
+use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
 use crate::scenario_source;
-use faultline_lab::check::{CheckResult, History, Model, Verdict, check_with_progress};
+use faultline_lab::check::{CheckResult, History, Model, Verdict, check, check_with_progress};
 use lexopt::{Arg, Parser, ValueExt};
+use serde_json::{Value, json};
+use std::mem::discriminant;
 
 const HELP: &str = "\
 faultline linearize --model register|kv FILE
@@ -13,7 +16,7 @@ Checks whether a history is linearizable: whether each operation can have taken 
 instant between its call and its response, as if there were a single copy of the data. If not, it
 prints how many lines of the history are enough to show that. FILE may be -, the standard input.
 
-Each line of the file is a JSON object:
+The file has a JSON object in each line, or all of them in one list:
   {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"key\":\"x\",\"value\":1}
   {\"process\":0,\"type\":\"ok\",\"f\":\"write\",\"key\":\"x\",\"value\":1}
   process    a number; each process has one operation open at a time
@@ -23,14 +26,31 @@ Each line of the file is a JSON object:
   value      what is written, or with ok was read; [expected, new] for cas
   error      with fail: why it failed
 Other fields are ignored, and so are the lines of Jepsen's process \"nemesis\".
+
+Jepsen's files are read as they are: history.edn, with maps one after the other or in a list or a
+vector, and history.txt or a log, whose other lines are skipped:
+  {:process 0, :type :invoke, :f :cas, :value [1 2]}
+  INFO  jepsen.util - 0  :invoke  :cas  [1 2]
+
 At first a register holds null, and a key of kv the text \"\", which null stands for too.
-An operation that ends with fail did not take effect. A cas that fails without an error found
-another value than the expected one; with an error it says nothing about the value. After info, or
-without a response, an operation may take effect at any time after its call, or never.
+A read of null or nil found that value; Knossos would accept it at any time.
+An operation that ends with fail did not take effect. After info, or without a response, an
+operation may take effect at any time after its call, or never.
+A file without operations is bad input, except for EDN in which only the nemesis acts.
 
   --model register|kv
+  --failed-cas mismatch|nothing
+                      what a cas says that fails without an error: that it found another value than
+                      the expected one (the default for JSON), or nothing about the value (the
+                      default for Jepsen's files). With an error it never says anything
+  --pairs keys|values whether a list of two is [key value], as in jepsen.independent, or one value;
+                      if not given, keys where a read is called with [key null] or a cas with
+                      [key [expected new]]
+  --initial VALUE     what each key holds at first, in JSON
   --steps N           give up after N steps; 500000000 if not given
   --json              print the verdict as one JSON object
+
+Where the verdict rests on --failed-cas, --pairs or --initial, the standard error says so.
 
 Exit code: 0 linearizable, 1 not linearizable, 2 bad input, 3 undecided.
 ";
@@ -43,13 +63,41 @@ const DEFAULT_STEPS: u64 = 500_000_000;
 /// its progress after each.
 const PROGRESS_REPORTS: u64 = 10;
 const PROGRESS_STEPS_MIN: u64 = 2 << 20;
+/// The check of another interpretation may take so many times the steps of the first, and at least
+/// so many steps.
+const SECOND_CHECK_FACTOR: u64 = 4;
+const SECOND_CHECK_STEPS_MIN: u64 = 4 << 20;
+
+/// What the user chose about the meaning of the file.
+#[derive(Default)]
+struct Choices {
+    failed_cas: Option<FailedCas>,
+    pairs_have_keys: Option<bool>,
+    initial: Option<Value>,
+}
+
+/// A file, and the verdict on it.
+struct CheckedFile<'a> {
+    file: &'a HistoryFile,
+    meaning: Interpretation,
+    operations: usize,
+    result: CheckResult,
+    steps_max: u64,
+}
+
+/// An option on which a verdict rests, and a sentence that says how.
+type Dependence = (&'static str, String);
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut model, mut steps, mut json) = (None, None, DEFAULT_STEPS, false);
+    let mut choices = Choices::default();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
             Arg::Long("model") => model = Some(read_model(&text(parser)?)?),
+            Arg::Long("failed-cas") => choices.failed_cas = Some(read_failed_cas(&text(parser)?)?),
+            Arg::Long("pairs") => choices.pairs_have_keys = Some(read_pairs(&text(parser)?)?),
+            Arg::Long("initial") => choices.initial = Some(read_initial(&text(parser)?)?),
             Arg::Long("steps") => steps = number(parser, "--steps")?,
             Arg::Long("json") => json = true,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
@@ -60,19 +108,175 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         CliError::bad_input("the model is missing; write --model register or --model kv")
     })?;
     let name = name.ok_or_else(|| CliError::missing("a file", "linearize"))?;
-    let read = scenario_source::read(&name, HISTORY_BYTES_MAX)?;
-    let history = History::read(model, &read)
-        .map_err(|bad_input| CliError::bad_input(format!("{name}: {bad_input}")))?;
-    let result = check_and_report(&history, steps);
+    let in_file = |what: String| CliError::bad_input(format!("{name}: {what}"));
+    let file = HistoryFile::read(&scenario_source::read(&name, HISTORY_BYTES_MAX)?)
+        .map_err(|error| in_file(error.to_string()))?;
+    let checked = CheckedFile::new(&file, model, &choices, steps).map_err(in_file)?;
+    let dependences = checked.dependences(&choices).map_err(in_file)?;
     out.line(&match json {
-        true => as_json(&history, &result).to_string(),
-        false => in_words(&history, &result),
+        true => checked.as_json(&dependences).to_string(),
+        false => checked.in_words(),
     })?;
-    Ok(match result.verdict {
+    let exit = out.end(match checked.result.verdict {
         Verdict::Linearizable => ExitStatus::Success,
         Verdict::NotLinearizable { .. } => ExitStatus::Broken,
         Verdict::Unknown => ExitStatus::Undecided,
-    })
+    })?;
+    dependences.iter().for_each(|(_, sentence)| print_to_stderr(sentence));
+    Ok(exit)
+}
+
+impl<'a> CheckedFile<'a> {
+    fn new(
+        file: &'a HistoryFile,
+        model: Model,
+        choices: &Choices,
+        steps_max: u64,
+    ) -> Result<Self, String> {
+        let usual = file.interpretation(model);
+        let meaning = Interpretation {
+            model,
+            failed_cas: choices.failed_cas.unwrap_or(usual.failed_cas),
+            pairs_have_keys: choices.pairs_have_keys.unwrap_or(usual.pairs_have_keys),
+            initial: choices.initial.clone(),
+        };
+        let history = file.history(&meaning).map_err(|error| error.to_string())?;
+        let operations = history.operations();
+        // Jepsen splits a test into a history for each key, and an unused key gets one like this.
+        if file.has_only_nemesis() && file.format() == HistoryFormat::Edn {
+            print_to_stderr("only the nemesis acts in this history, so the verdict shows nothing");
+        } else if operations == 0 {
+            return Err("the history has no operations of clients, so there is no verdict".into());
+        }
+        let result = check_and_report(&history, steps_max);
+        Ok(Self { file, meaning, operations, result, steps_max })
+    }
+
+    /// The options under which the verdict would be the opposite. The error says that the file is
+    /// too ambiguous for a verdict.
+    fn dependences(&self, choices: &Choices) -> Result<Vec<Dependence>, String> {
+        let mut found = Vec::from_iter(self.dependence_on_failed_cas());
+        if !matches!(self.result.verdict, Verdict::NotLinearizable { .. }) {
+            return Ok(found);
+        }
+        let is_right = |other| self.verdict_under(&other) == Some(Verdict::Linearizable);
+        let evidence = self.file.pair_evidence();
+        if choices.pairs_have_keys.is_none()
+            && !self.meaning.pairs_have_keys
+            && evidence != PairEvidence::None
+        {
+            let other = Interpretation { pairs_have_keys: true, ..self.meaning.clone() };
+            let sentence = |is: &str| {
+                format!(
+                    "every value is a list of two: as one value each (--pairs values) the history \
+                     is not linearizable, as pairs [key value] (--pairs keys) it {is}"
+                )
+            };
+            let sentence = match self.verdict_under(&other) {
+                Some(Verdict::Linearizable) => Some(sentence("is")),
+                Some(Verdict::Unknown) => Some(sentence("may be")),
+                Some(Verdict::NotLinearizable { .. }) | None => None,
+            };
+            match sentence {
+                Some(sentence) if evidence == PairEvidence::Ambiguous => return Err(sentence),
+                sentence => found.extend(sentence.map(|sentence| ("--pairs", sentence))),
+            }
+        }
+        // Many tests of Jepsen set their register to 0 before the history begins.
+        if choices.initial.is_none()
+            && self.file.format().is_from_jepsen()
+            && self.meaning.model == Model::Register
+            && is_right(Interpretation { initial: Some(json!(0)), ..self.meaning.clone() })
+        {
+            let sentence = "this verdict takes a register to hold nil at first; with --initial 0 \
+                            the history is linearizable";
+            found.push(("--initial", sentence.into()));
+        }
+        Ok(found)
+    }
+
+    fn dependence_on_failed_cas(&self) -> Option<Dependence> {
+        // A mismatch only adds conditions, so no other verdict can change.
+        let (failed_cas, rule, option, opposite) =
+            match (self.meaning.failed_cas, &self.result.verdict) {
+                (FailedCas::Mismatch, Verdict::NotLinearizable { .. }) => {
+                    (FailedCas::Nothing, "to have found another value", "nothing", "")
+                }
+                (FailedCas::Nothing, Verdict::Linearizable) => {
+                    (FailedCas::Mismatch, "to say nothing about the value", "mismatch", "not ")
+                }
+                _ => return None,
+            };
+        if !self.file.has_failed_cas() {
+            return None;
+        }
+        let is = match self.verdict_under(&Interpretation { failed_cas, ..self.meaning.clone() })? {
+            Verdict::Unknown => format!("may {opposite}be"),
+            other if discriminant(&other) == discriminant(&self.result.verdict) => return None,
+            _ => format!("is {opposite}").trim_end().to_owned(),
+        };
+        let sentence = format!(
+            "this verdict takes a failed cas {rule}; with --failed-cas {option} the history {is} \
+             linearizable"
+        );
+        Some(("--failed-cas", sentence))
+    }
+
+    /// The verdict under another interpretation; `None` if the file does not allow that one.
+    fn verdict_under(&self, meaning: &Interpretation) -> Option<Verdict> {
+        let steps = self.result.steps.saturating_mul(SECOND_CHECK_FACTOR);
+        let steps = steps.max(SECOND_CHECK_STEPS_MIN).min(self.steps_max);
+        Some(check(&self.file.history(meaning).ok()?, steps).verdict)
+    }
+
+    fn in_words(&self) -> String {
+        match &self.result.verdict {
+            Verdict::Linearizable => format!("linearizable: {} operations", self.operations),
+            Verdict::NotLinearizable { lines: entries, shortest, key } => {
+                let which = if *shortest { "the first" } else { "at most the first" };
+                let prefix = match self.file.lines_of(*entries) {
+                    (lines, false) => format!("{lines} lines"),
+                    (line, true) => format!("{entries} entries (up to line {line})"),
+                };
+                let key = self.as_written(key);
+                let key = if key.is_empty() { key } else { format!(", by key {key}") };
+                format!("not linearizable: {which} {prefix} are already wrong{key}")
+            }
+            Verdict::Unknown => format!("undecided after {} steps", self.result.steps),
+        }
+    }
+
+    fn as_json(&self, dependences: &[Dependence]) -> Value {
+        let mut told = match &self.result.verdict {
+            Verdict::Linearizable => json!({ "verdict": "linearizable" }),
+            Verdict::NotLinearizable { lines: entries, shortest, key } => {
+                let mut told = json!({
+                    "verdict": "not-linearizable", "prefix_lines": self.file.lines_of(*entries).0,
+                    "shortest": shortest, "key": self.as_written(key),
+                });
+                if self.file.format() != HistoryFormat::JsonLines {
+                    told["prefix_entries"] = json!(entries);
+                }
+                told
+            }
+            Verdict::Unknown => json!({ "verdict": "undecided" }),
+        };
+        told["operations"] = self.operations.into();
+        told["steps"] = self.result.steps.into();
+        if !dependences.is_empty() {
+            told["depends_on"] = dependences.iter().map(|(option, _)| *option).collect();
+        }
+        told
+    }
+
+    /// A key as JSON, or a keyword of EDN as `:x`.
+    fn as_written(&self, key: &str) -> String {
+        let value: Value = serde_json::from_str(key).unwrap_or_default();
+        match value["keyword"].as_str() {
+            Some(name) if self.file.format().is_from_jepsen() => format!(":{name}"),
+            _ => key.to_owned(),
+        }
+    }
 }
 
 fn check_and_report(history: &History, steps: u64) -> CheckResult {
@@ -96,28 +300,28 @@ fn read_model(text: &str) -> Result<Model, CliError> {
     }
 }
 
-fn in_words(history: &History, result: &CheckResult) -> String {
-    match &result.verdict {
-        Verdict::Linearizable => format!("linearizable: {} operations", history.operations()),
-        Verdict::NotLinearizable { lines, shortest, key } => {
-            let which = if *shortest { "the first" } else { "at most the first" };
-            let key = if key.is_empty() { String::new() } else { format!(", by key {key}") };
-            format!("not linearizable: {which} {lines} lines are already wrong{key}")
-        }
-        Verdict::Unknown => format!("undecided after {} steps", result.steps),
+fn read_failed_cas(text: &str) -> Result<FailedCas, CliError> {
+    match text {
+        "mismatch" => Ok(FailedCas::Mismatch),
+        "nothing" => Ok(FailedCas::Nothing),
+        _ => Err(CliError::bad_input(format!(
+            "--failed-cas: “{text}” is neither mismatch nor nothing"
+        ))),
     }
 }
 
-fn as_json(history: &History, result: &CheckResult) -> serde_json::Value {
-    let verdict = match &result.verdict {
-        Verdict::Linearizable => serde_json::json!({ "verdict": "linearizable" }),
-        Verdict::NotLinearizable { lines, shortest, key } => serde_json::json!({
-            "verdict": "not-linearizable", "prefix_lines": lines, "shortest": shortest, "key": key,
-        }),
-        Verdict::Unknown => serde_json::json!({ "verdict": "undecided" }),
-    };
-    let mut told = verdict;
-    told["operations"] = history.operations().into();
-    told["steps"] = result.steps.into();
-    told
+fn read_pairs(text: &str) -> Result<bool, CliError> {
+    match text {
+        "keys" => Ok(true),
+        "values" => Ok(false),
+        _ => Err(CliError::bad_input(format!("--pairs: “{text}” is neither keys nor values"))),
+    }
+}
+
+fn read_initial(text: &str) -> Result<Value, CliError> {
+    let bad = |what: String| CliError::bad_input(format!("--initial: {what}"));
+    let value: Value = serde_json::from_str(text)
+        .map_err(|_| bad(format!("“{text}” is not JSON such as 0, null or \"text\"")))?;
+    History::with_initial(Model::Register, value.clone()).map_err(|error| bad(error.what))?;
+    Ok(value)
 }

@@ -9,6 +9,7 @@ use super::{PLAY_BYTES_MAX, READ_BYTES_MAX, check_mutations, mutate_texts, pick}
 use crate::chaos_scenarios;
 use crate::damaged_input;
 use crate::goldens::{scenarios, swarms};
+use faultline_cli::history_file::HistoryFile;
 use faultline_cli::{option_values, out::CliError};
 use faultline_kernel::KeyedRng;
 use faultline_lab::chaos::with_clients;
@@ -118,6 +119,30 @@ fn hostile_histories_are_checked_or_refused() {
         let name = format!("histories ({wanted:?})");
         check_mutations(&name, number, READ_BYTES_MAX, mutate_texts(&texts), read);
     }
+}
+
+#[test]
+fn hostile_files_of_jepsen_are_checked_or_refused() {
+    let texts = [
+        include_str!("../../histories/records.edn"),
+        include_str!("../../histories/maps.edn"),
+        include_str!("../../histories/log.txt"),
+        include_str!("../../histories/list.json"),
+    ];
+    let read = |text: &str| {
+        let history = HistoryFile::read(text).and_then(|file| {
+            let history = |model| file.history(&file.interpretation(model));
+            history(Model::Register).or_else(|_| history(Model::KeyValue))
+        });
+        match &history {
+            Ok(history) => drop(check(history, CHECKER_STEPS)),
+            Err(bad) => assert!(bad.to_string().len() < 20_000 + 4 * text.len(), "{bad}"),
+        }
+        history.is_ok()
+    };
+    assert!(texts.into_iter().all(read), "they are sound before they are damaged");
+    let texts = texts.map(str::to_owned);
+    check_mutations("files of Jepsen", 22, READ_BYTES_MAX, mutate_texts(&texts), read);
 }
 
 /// Options and their values, one in each line.

@@ -43,7 +43,15 @@ fn main() -> io::Result<()> {
     write(&folder.join("scenario"), texts.iter())?;
     write(&folder.join("message"), messages.iter())?;
     write(&folder.join("toml"), library_files()?.iter())?;
-    write(&folder.join("history"), [HISTORY, HISTORY_OF_TEXTS].map(str::to_owned).iter())?;
+    let histories = [
+        HISTORY,
+        HISTORY_OF_TEXTS,
+        include_str!("../../../histories/records.edn"),
+        include_str!("../../../histories/maps.edn"),
+        include_str!("../../../histories/log.txt"),
+        include_str!("../../../histories/list.json"),
+    ];
+    write(&folder.join("history"), histories.map(str::to_owned).iter())?;
     let queries = ["?embed=1&controls=play&theme=dark&panels=events,captions&speed=1%2F50&t=700"];
     write(&folder.join("query"), queries.map(str::to_owned).iter())?;
     let arguments = "--seed\n7\n--until=1.5s\n--seeds\n1..=9\n--set\nservers=3\n--set=batch=on\n";

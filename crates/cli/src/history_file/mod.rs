@@ -1,0 +1,255 @@
+//! Reads a file with a history: JSON, EDN as Jepsen writes it, or a log of Jepsen.
+
+mod edn_forms;
+mod edn_value;
+mod jepsen;
+mod json;
+mod pairs;
+
+pub use pairs::PairEvidence;
+
+use faultline_lab::check::{History, HistoryError, HistoryLine, LineKind, Model, OpFunction};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// How a file is written.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum HistoryFormat {
+    /// A JSON object in each line.
+    JsonLines,
+    /// JSON objects in one list, or each over several lines.
+    Json,
+    /// Maps of EDN, one after the other or in a list or a vector.
+    Edn,
+    /// Lines such as `3 :invoke :cas [1 2]`, among others.
+    JepsenLog,
+}
+
+/// What a `cas` that failed without an error says.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FailedCas {
+    /// It found another value than the expected one.
+    Mismatch,
+    /// Nothing but that it had no effect, as in Jepsen's checker Knossos.
+    Nothing,
+}
+
+/// What a file leaves open about its meaning.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Interpretation {
+    /// What kind of data the clients share.
+    pub model: Model,
+    /// What a failed `cas` says.
+    pub failed_cas: FailedCas,
+    /// Whether each value is a pair `[key value]`.
+    pub pairs_have_keys: bool,
+    /// What each key holds at first, if not what the model says.
+    pub initial: Option<Value>,
+}
+
+/// The entries of a file, before they are given a meaning.
+#[derive(Debug)]
+pub struct HistoryFile {
+    format: HistoryFormat,
+    /// Those of clients.
+    entries: Vec<Entry>,
+    /// How many entries there are, with those of the nemesis.
+    count: u32,
+}
+
+/// A client invokes an operation, or learns how it ended.
+#[derive(Clone, Debug)]
+struct Entry {
+    /// Its place among all entries, from 1. In JSON lines each line counts as one.
+    number: u32,
+    /// The line in which it ends.
+    line: u32,
+    content: HistoryLine,
+}
+
+impl HistoryFormat {
+    /// Whether Jepsen wrote it.
+    #[must_use]
+    pub fn is_from_jepsen(self) -> bool {
+        matches!(self, Self::Edn | Self::JepsenLog)
+    }
+
+    fn of(text: &str) -> Option<Self> {
+        let start = text.trim_start();
+        let in_list = start.strip_prefix('[').map(str::trim_start);
+        let first = in_list.unwrap_or(start);
+        let in_braces = first.strip_prefix('{').map(str::trim_start);
+        let is_tag =
+            |rest: &str| rest.starts_with(|next: char| next.is_alphabetic() || next == '_');
+        if first.starts_with([';', '('])
+            || first.strip_prefix('#').is_some_and(is_tag)
+            || in_braces.is_some_and(|fields| fields.starts_with([':', ';']))
+        {
+            Some(Self::Edn)
+        } else if in_braces.is_some() || first.is_empty() || first.starts_with(']') {
+            let is_indented = start.lines().next().is_some_and(|line| line.trim_end() == "{");
+            Some(if in_list.is_some() || is_indented { Self::Json } else { Self::JsonLines })
+        } else {
+            jepsen::is_log(text).then_some(Self::JepsenLog)
+        }
+    }
+}
+
+impl HistoryFile {
+    /// Reads a text in any of the formats.
+    ///
+    /// # Errors
+    /// What is wrong and in which line.
+    pub fn read(text: &str) -> Result<Self, HistoryError> {
+        let known = HistoryFormat::of(text);
+        let format = known.unwrap_or(HistoryFormat::JsonLines);
+        let mut file = Self { format, entries: Vec::new(), count: 0 };
+        let read = match format {
+            HistoryFormat::JsonLines => json::read_lines(text, &mut file),
+            HistoryFormat::Json => json::read_objects(text, &mut file),
+            HistoryFormat::Edn => jepsen::read_edn(text, &mut file),
+            HistoryFormat::JepsenLog => jepsen::read_log(text, &mut file),
+        };
+        read.map_err(|mut error| {
+            if known.is_none() {
+                error.what.push_str("; a history is JSON, EDN or a log of Jepsen");
+            }
+            error
+        })?;
+        if format.is_from_jepsen() {
+            jepsen::take_values_from_completions(&mut file.entries);
+        }
+        Ok(file)
+    }
+
+    /// How the file is written.
+    #[must_use]
+    pub fn format(&self) -> HistoryFormat {
+        self.format
+    }
+
+    /// Whether it has entries, and none of them is a client's.
+    #[must_use]
+    pub fn has_only_nemesis(&self) -> bool {
+        self.entries.is_empty() && self.count > 0 && self.format != HistoryFormat::JsonLines
+    }
+
+    /// Whether a `cas` failed without an error, so that [`FailedCas`] matters.
+    #[must_use]
+    pub fn has_failed_cas(&self) -> bool {
+        completions(&self.entries).into_iter().any(|(call, end)| {
+            let (call, end) = (&self.entries[call].content, &self.entries[end].content);
+            call.function == Some(OpFunction::Cas)
+                && end.kind == LineKind::Fail
+                && end.error.is_none()
+        })
+    }
+
+    /// What speaks for values that are pairs `[key value]`.
+    #[must_use]
+    pub fn pair_evidence(&self) -> PairEvidence {
+        pairs::evidence(&self.entries)
+    }
+
+    /// The meaning that the file has unless the user chooses another.
+    #[must_use]
+    pub fn interpretation(&self, model: Model) -> Interpretation {
+        let failed_cas =
+            if self.format.is_from_jepsen() { FailedCas::Nothing } else { FailedCas::Mismatch };
+        let pairs_have_keys = match self.pair_evidence() {
+            PairEvidence::None => false,
+            // In this model every operation needs a key.
+            PairEvidence::Weak | PairEvidence::Ambiguous => model == Model::KeyValue,
+            PairEvidence::Strong => true,
+        };
+        Interpretation { model, failed_cas, pairs_have_keys, initial: None }
+    }
+
+    /// The history that the file has under an interpretation. Its lines are the file's entries.
+    ///
+    /// # Errors
+    /// What is wrong and in which line of the file.
+    pub fn history(&self, meaning: &Interpretation) -> Result<History, HistoryError> {
+        let mut history = match &meaning.initial {
+            Some(value) => History::with_initial(meaning.model, value.clone())?,
+            None => History::new(meaning.model),
+        };
+        let mut entries = self.entries.clone();
+        if meaning.pairs_have_keys {
+            pairs::split(&mut entries)?;
+        }
+        for Entry { number, line, mut content } in entries {
+            if meaning.failed_cas == FailedCas::Nothing {
+                // A failure with an error says nothing about the value.
+                content.error.get_or_insert(Value::Null);
+            }
+            history.skip_to(number - 1);
+            history.push_from_line(line, content)?;
+        }
+        history.skip_to(self.count);
+        Ok(history)
+    }
+
+    /// How many lines the first so many entries take, and whether the next begins in the last.
+    #[must_use]
+    pub fn lines_of(&self, entries: u32) -> (u32, bool) {
+        let next = self.entries.partition_point(|entry| entry.number <= entries);
+        match self.entries[..next].last() {
+            Some(last) if self.format != HistoryFormat::JsonLines => {
+                (last.line, self.entries.get(next).is_some_and(|next| next.line == last.line))
+            }
+            _ => (entries, false),
+        }
+    }
+
+    /// Adds the entry that ends in this line; `None` is one that no client made.
+    fn push(&mut self, line: u32, content: Option<HistoryLine>) -> Result<(), HistoryError> {
+        self.count += 1;
+        let Some(content) = content else { return Ok(()) };
+        if self.count > History::LINES_MAX {
+            return Err(error(line, format!("a history has at most {} lines", History::LINES_MAX)));
+        }
+        self.entries.push(Entry { number: self.count, line, content });
+        Ok(())
+    }
+}
+
+/// The index of each call that has ended, and that of its end.
+fn completions(entries: &[Entry]) -> Vec<(usize, usize)> {
+    let mut open = BTreeMap::new();
+    let mut found = Vec::new();
+    for (index, Entry { content, .. }) in entries.iter().enumerate() {
+        if content.kind == LineKind::Invoke {
+            open.insert(content.process, index);
+        } else if let Some(call) = open.remove(&content.process) {
+            found.push((call, index));
+        }
+    }
+    found
+}
+
+fn error(line: u32, what: impl Into<String>) -> HistoryError {
+    HistoryError { line, column: None, what: what.into() }
+}
+
+/// Finds the lines of places in a text, which are asked for in ascending order.
+struct LineCounter<'t> {
+    text: &'t str,
+    offset: usize,
+    line: u32,
+}
+
+impl<'t> LineCounter<'t> {
+    fn new(text: &'t str) -> Self {
+        Self { text, offset: 0, line: 1 }
+    }
+
+    /// The line in which this rest of the text begins.
+    fn line_of(&mut self, rest: &str) -> u32 {
+        let offset = (self.text.len() - rest.len()).max(self.offset);
+        let breaks = self.text[self.offset..offset].matches('\n').count();
+        self.offset = offset;
+        self.line = self.line.saturating_add(u32::try_from(breaks).unwrap_or(u32::MAX));
+        self.line
+    }
+}
