@@ -16,6 +16,7 @@ mod comparison;
 mod contradicting_entries;
 pub mod swarm;
 pub mod drawing;
+pub mod export_text;
 mod error;
 mod json_export;
 mod broken_properties;

@@ -1,6 +1,7 @@
 //! The run so far as text for other programs: a table, a log with vector clocks, a sequence
 //! diagram.
 
+use crate::export_text::{csv_cell, plain_line};
 use crate::panels_and_rows::{EventRow, MarkLevel};
 use crate::session::Session;
 use crate::words::{say, word};
@@ -11,6 +12,12 @@ use faultline_sim::{EventKind, Record};
 pub const EXPORTED_EVENTS_MAX: u32 = 20_000;
 /// How many arrows a diagram has at most: Mermaid draws no more.
 pub const ARROWS_MAX: u32 = 400;
+/// How many bytes of arrows and notes a diagram has at most, with its participants. Mermaid refuses
+/// a text of more than 50 000 characters.
+const DIAGRAM_BYTES_MAX: usize = 49_800;
+/// ShiViz takes the first line of a file for the pattern of an event, and the second for the
+/// pattern that separates runs.
+const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 impl Session {
     /// The events as a table in CSV (RFC 4180).
@@ -26,20 +33,19 @@ impl Session {
             let cells = [row.event.to_string(), row.time.0.to_string(), node, cause];
             text.push_str(&cells.join(","));
             for cell in [&row.text, row.source] {
-                text.push_str(",\"");
-                text.push_str(&cell.replace('"', "\"\""));
-                text.push('"');
+                text.push(',');
+                text.push_str(&csv_cell(cell));
             }
             text.push_str("\r\n");
         }
         text
     }
 
-    /// The events with vector clocks for ShiViz: a line with the node and its clock, and a line
-    /// with the event.
+    /// The events with vector clocks for ShiViz: after its header, a line with the node and its
+    /// clock, and a line with the event.
     #[must_use]
     pub fn shiviz(&self) -> String {
-        let mut text = String::new();
+        let mut text = String::from(SHIVIZ_HEADER);
         // The vector clock of each event, and that of the newest event of each node.
         let mut clocks: Vec<(u32, Vec<u32>)> = vec![];
         let mut newest = vec![vec![0; self.nodes()]; self.nodes()];
@@ -59,11 +65,16 @@ impl Session {
                 .filter(|(_, count)| **count > 0)
                 .map(|(node, count)| ["\"", &node.to_string(), "\":", &count.to_string()].concat())
                 .collect();
+            let event = plain_line(&row.text);
             text.push_str(
-                &[&node.to_string(), " {", &parts.join(","), "}\n", &row.text, "\n"].concat(),
+                &[&node.to_string(), " {", &parts.join(","), "}\n", &event, "\n"].concat(),
             );
             newest[node.index()].clone_from(&clock);
             clocks.push((row.event, clock));
+        }
+        if clocks.is_empty() {
+            // ShiViz refuses a log without an event.
+            text.push_str(&["n1 {\"n1\":1}\n", &say("lab-no-events", &[]), "\n"].concat());
         }
         text
     }
@@ -78,10 +89,15 @@ impl Session {
         let lines: Vec<String> =
             self.exported_events().iter().filter_map(|row| self.line(row)).collect();
         let all = u32::try_from(lines.len()).unwrap_or(u32::MAX);
-        if let Some(left_out) = left_out(all, ARROWS_MAX) {
+        let (mut shown, mut bytes) = (0, text.len());
+        for line in lines.iter().rev().take(ARROWS_MAX as usize) {
+            bytes += line.len() + "  \n".len();
+            shown += u32::from(bytes <= DIAGRAM_BYTES_MAX);
+        }
+        if let Some(left_out) = left_out(all, shown) {
             text.push_str(&["  Note over n1: ", &left_out, "\n"].concat());
         }
-        for line in &lines[lines.len().saturating_sub(ARROWS_MAX as usize)..] {
+        for line in &lines[lines.len() - shown as usize..] {
             text.push_str(&["  ", line, "\n"].concat());
         }
         text
@@ -91,7 +107,7 @@ impl Session {
     fn line(&self, row: &EventRow) -> Option<String> {
         let record = self.branch_run().play.run.log().get(row.event)?;
         // Mermaid ends a text at a semicolon or a hash sign.
-        let plain_text = |text: &str| text.replace([';', '#'], ",");
+        let plain_text = |text: &str| plain_line(text).replace([';', '#'], ",");
         let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
             let about = self.protocol.about;
             let message =

@@ -8,6 +8,7 @@ mod spacetime;
 mod svg;
 mod log_table;
 
+use crate::export_text::shortened;
 use crate::scene::{Moment, Scene};
 use crate::{Error, HeadlessRun, Scenario, library, scene_builder};
 use faultline_kernel::{NodeId, Time};
@@ -33,6 +34,8 @@ const WIDTH: f32 = 1000.0;
 const MARGIN: f32 = 28.0;
 /// The upper end of the drawing, below the title.
 const TOP: f32 = 70.0;
+/// How many characters of the title fit beside the time.
+const TITLE_CHARS_MAX: usize = 80;
 
 /// The data that a picture is drawn from.
 struct DrawingInput<'a> {
@@ -74,7 +77,8 @@ pub fn draw(
         PictureKind::Log => log_table::draw(&subject),
     };
     let title = title(scenario);
-    svg.text((MARGIN, 36.0), &title, TextStyle::new(18.0, INK).start().bold());
+    let heading = shortened(&title, TITLE_CHARS_MAX);
+    svg.text((MARGIN, 36.0), &heading, TextStyle::new(18.0, INK).start().bold());
     let time = format!("{} s", seconds_text(at));
     svg.text((WIDTH - MARGIN, 36.0), &time, TextStyle::new(16.0, SOFT).end());
     Ok(Some(svg.finish(&format!("{title}, at {time}"))))

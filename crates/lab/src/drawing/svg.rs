@@ -1,5 +1,6 @@
 //! Writes SVG, in the colours of the page's light theme.
 
+use crate::export_text::plain_line;
 use std::fmt::Write;
 
 pub(super) const BACKGROUND: &str = "#fbfcff";
@@ -175,14 +176,12 @@ impl Svg {
 }
 
 fn escape(text: &str, into: &mut String) {
-    for letter in text.chars() {
+    for letter in plain_line(text).chars() {
         match letter {
             '<' => into.push_str("&lt;"),
             '>' => into.push_str("&gt;"),
             '&' => into.push_str("&amp;"),
             '"' => into.push_str("&quot;"),
-            // XML allows no control characters.
-            letter if letter.is_control() => into.push(' '),
             letter => into.push(letter),
         }
     }
@@ -195,9 +194,9 @@ mod tests {
     #[test]
     fn a_text_cannot_end_its_element() {
         let mut svg = Svg::new(10.0, 10.0);
-        svg.text((0.0, 0.0), "</text><script>\u{7}&\"", TextStyle::new(12.0, INK));
+        svg.text((0.0, 0.0), "</text><script>\u{7}\u{fffe}\u{ffff}&\"", TextStyle::new(12.0, INK));
         let picture = svg.finish("<&>");
-        assert!(picture.contains("&lt;/text&gt;&lt;script&gt; &amp;&quot;</text>"), "{picture}");
+        assert!(picture.contains("&lt;/text&gt;&lt;script&gt;   &amp;&quot;</text>"), "{picture}");
         assert!(picture.contains("<title>&lt;&amp;&gt;</title>"));
     }
 }

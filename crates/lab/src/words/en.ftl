@@ -106,6 +106,7 @@ lab-check-differs = This link was made by another release, and its run is differ
 lab-older-version = This scenario was made with version { $made } of the protocol, and runs here by the rules of version { $runs }.
 lab-too-many-acts = This branch has the maximum number of inputs.
 lab-too-many-branches = This scenario has the maximum number of branches.
+lab-no-events = Nothing has happened yet.
 lab-left-out = { $count } earlier events are left out.
 lab-not-until = Not until { $seconds } s.
 until-decision = something is decided
