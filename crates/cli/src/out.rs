@@ -2,6 +2,7 @@
 
 use faultline_lab::nearest_first;
 use lexopt::Arg;
+use std::borrow::Cow;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Stdout, Write};
 use std::process::ExitCode;
 
@@ -69,7 +70,7 @@ pub(crate) fn unexpected(argument: Arg<'_>, help: &str) -> CliError {
     }
 }
 
-/// The standard output.
+/// The standard output. No control character reaches it: see [`printable`].
 pub(crate) struct Out(BufWriter<Stdout>);
 
 impl Out {
@@ -78,7 +79,7 @@ impl Out {
     }
 
     pub(crate) fn write(&mut self, text: &str) -> Result<(), CliError> {
-        self.0.write_all(text.as_bytes()).map_err(|error| write_error(&error))
+        self.0.write_all(printable(text).as_bytes()).map_err(|error| write_error(&error))
     }
 
     pub(crate) fn line(&mut self, text: &str) -> Result<(), CliError> {
@@ -102,6 +103,28 @@ impl Out {
         self.write(text)?;
         Ok(ExitStatus::Success)
     }
+}
+
+/// Spells out the characters that a terminal would obey, as `\u001b`. Files and arguments can
+/// contain them. In JSON they occur only in strings, where this spelling means the same.
+fn printable(text: &str) -> Cow<'_, str> {
+    let is_obeyed = |letter: char| match letter {
+        '\n' | '\t' => false,
+        // They reverse the rest of the line.
+        '\u{202d}' | '\u{202e}' => true,
+        _ => letter.is_control(),
+    };
+    if !text.contains(is_obeyed) {
+        return text.into();
+    }
+    let mut shown = String::new();
+    for letter in text.chars() {
+        match is_obeyed(letter) {
+            true => shown.push_str(&format!("\\u{:04x}", u32::from(letter))),
+            false => shown.push(letter),
+        }
+    }
+    shown.into()
 }
 
 fn write_error(error: &io::Error) -> CliError {
@@ -130,14 +153,14 @@ pub(crate) fn shorten_lines(text: &str) -> String {
 
 /// Prints a line to the standard error. A closed one is no reason to stop.
 pub(crate) fn print_to_stderr(text: &str) {
-    let _ = writeln!(io::stderr(), "{text}");
+    let _ = writeln!(io::stderr(), "{}", printable(text));
 }
 
 /// Reports progress on the standard error; in a terminal it replaces the report before. `None`
 /// clears it.
 pub(crate) fn progress(text: Option<&str>) {
     if io::stderr().is_terminal() {
-        let _ = write!(io::stderr(), "\r\x1b[K{}", text.unwrap_or_default());
+        let _ = write!(io::stderr(), "\r\x1b[K{}", printable(text.unwrap_or_default()));
     } else if let Some(text) = text {
         print_to_stderr(text);
     }
