@@ -16,6 +16,7 @@ mod list;
 mod network_option;
 pub mod out;
 mod error_position;
+mod row_format;
 mod row_output;
 mod run;
 pub mod scenario_source;

@@ -3,6 +3,7 @@
 use crate::network_option;
 use crate::option_values::{metrics, seeds, shard, text, time, values};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
+use crate::row_format::RowFormat;
 use crate::row_output::{ExistingRowKeys, RowOutput};
 use crate::run::{SwarmConversion, read_time};
 use crate::scenario_source::{self, ScenarioChanges};
@@ -35,6 +36,8 @@ from which it is measured never happened.
   --slice 100ms       with --time: the length of a cycle or slice
   --until 10s         the time to play to instead of the scenario's end
   --shard i/n         only the i-th of n parts of the work, from 1; together they are the whole
+  --csv               a table instead of JSON, with the columns key, protocol, seed, each knob of
+                      --set, each metric (empty for null) and undecided; each shard has the header
   --out FILE          write the rows to a file instead of the standard output
   --resume            continue a file: leave out the runs that it has already
 
@@ -74,6 +77,7 @@ struct Options {
     shard: Option<(usize, usize)>,
     file: Option<String>,
     resume: bool,
+    csv: bool,
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -93,6 +97,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("until") => options.until = Some(time(parser, "--until")?),
             Arg::Long("shard") => options.shard = Some(shard(&text(parser)?)?),
             Arg::Long("out") => options.file = Some(text(parser)?),
+            Arg::Long("csv") => options.csv = true,
             Arg::Long("resume") => options.resume = true,
             Arg::Value(value) if options.name.is_none() => options.name = Some(value.string()?),
             other => return Err(unexpected(other, HELP)),
@@ -103,7 +108,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let sweep = read_sweep(&options)?;
     let shard = options.shard.unwrap_or((1, 1));
-    let mut rows = RowOutput::open(options.file.as_deref(), options.resume, out)?;
+    let knobs: Vec<&str> = options.knobs.iter().map(|(knob, _)| &**knob).collect();
+    let format = if options.csv { RowFormat::csv(&knobs, &sweep.metrics) } else { RowFormat::Json };
+    let mut rows = RowOutput::open(options.file.as_deref(), options.resume, format, out)?;
     let exit = sweep.work(sweep.part(shard), sweep.runs().div_ceil(shard.1 as u64), &mut rows)?;
     rows.close()?;
     Ok(exit)

@@ -130,3 +130,39 @@ fn metrics_agree_with_the_events_of_the_run() {
     let fast = counted(&["fastpaxos", "--metrics", "time_to_leader_ms,time_without_leader_ms"]);
     assert!(fast["time_without_leader_ms"].as_f64() >= fast["time_to_leader_ms"].as_f64());
 }
+
+#[test]
+fn a_table_has_the_same_rows_and_can_be_continued() {
+    let as_table = [&SWEEP[..], &["--csv"]].concat();
+    let table = faultline(&as_table).stdout;
+    let header = "key,protocol,seed,k,residue,traffic,t_last,undecided";
+    let as_cells = |line: &str| {
+        let row: Value = serde_json::from_str(line).expect("it is JSON");
+        let metrics = ["residue", "traffic", "t_last"].map(|id| &row["metrics"][id]);
+        let cells = [&row["key"], &row["protocol"], &row["seed"], &row["set"]["k"]];
+        let cells = cells.iter().chain(&metrics).map(|cell| format!("{cell},"));
+        cells.collect::<String>().replace("null", "") + "\n"
+    };
+    let rows: String = faultline(&SWEEP).stdout.lines().map(as_cells).collect();
+    assert_eq!(table, format!("{header}\n{rows}"));
+    let shard = faultline(&[&as_table[..], &["--shard", "2/3"]].concat()).stdout;
+    assert!(shard.starts_with(header) && shard.lines().count() == 1 + 8, "{shard}");
+
+    let path = std::env::temp_dir().join(format!("faultline-table-{}.csv", std::process::id()));
+    let resume = ["--out", path.to_str().expect("it is text"), "--resume"];
+    for cut in [0, 5, header.len() + 1, table.len() / 2, table.len()] {
+        std::fs::write(&path, &table[..cut]).expect("the folder is there");
+        let said = faultline(&[&as_table[..], &resume].concat());
+        assert_eq!(said.code, 0, "{}", said.stderr);
+        assert_eq!(std::fs::read_to_string(&path).expect("it is there"), table, "{cut}");
+    }
+    for (options, why) in [
+        (&[][..], "--csv continues it"),
+        (&["--csv", "--metrics", "residue"], "no table with the columns of this sweep"),
+    ] {
+        let said = faultline(&[&SWEEP[..], &resume, options].concat());
+        assert!(said.code == 2 && said.stderr.contains(why), "{}", said.stderr);
+    }
+    assert_eq!(std::fs::read_to_string(&path).expect("it is there"), table);
+    std::fs::remove_file(&path).expect("it is there");
+}
