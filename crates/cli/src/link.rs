@@ -60,5 +60,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 }
 
 fn to_pretty_json(scenario: &Scenario) -> String {
-    serde_json::to_string_pretty(scenario).expect("a scenario can be written as JSON")
+    // Only `to_json` gives positions that count steps their keys.
+    let pretty = match scenario.counting {
+        faultline_lab::Counting::Events => serde_json::to_string_pretty(scenario),
+        _ => serde_json::from_str::<serde_json::Value>(&scenario.to_json())
+            .and_then(|keys| serde_json::to_string_pretty(&keys)),
+    };
+    pretty.expect("a scenario can be written as JSON")
 }

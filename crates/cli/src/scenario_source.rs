@@ -51,17 +51,11 @@ impl ScenarioChanges {
 /// Finds a scenario. If it has branches, the one that is shown becomes its trunk.
 pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
     let found = scenario_with_branches(name)?;
-    if let Some(newest) = found.runs_by() {
-        let Scenario { version, protocol, .. } = &found;
-        print_to_stderr(&format!(
-            "the scenario was made with version {version} of {protocol}; it runs by the rules of \
-             version {newest}"
-        ));
+    let found = if found.branch == 0 { found } else { found.current_branch()? };
+    if let Some(difference) = found.difference_to_saved_run()? {
+        print_to_stderr(&difference);
     }
-    match found.branch {
-        0 => Ok(found),
-        _ => Ok(found.current_branch()?),
-    }
+    Ok(found)
 }
 
 /// Finds a scenario, with all its branches.

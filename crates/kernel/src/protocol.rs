@@ -146,7 +146,7 @@ pub trait Cx<P: Protocol> {
     fn answer_without_waiting(&mut self, to: RequestId, answer: P::Answer) {
         self.answer(to, answer);
     }
-    /// Adds a note to the log. The closure is called only if there is a log.
+    /// Adds a note to the log. The closure may not be called if there is no log.
     fn note(&mut self, note: impl FnOnce() -> Note);
     /// A random number below `n`.
     fn choose(&mut self, n: u32) -> u32;

@@ -2,7 +2,6 @@
 
 use crate::headless_run::HeadlessRun;
 use crate::metrics::too_long;
-use crate::scene::Moment;
 use crate::{Error, Scenario, protocol_catalogue};
 use faultline_kernel::{CellState, NodeId, NodeView, Note, StoredIn, StripCell, Time, Value};
 use faultline_sim::{
@@ -242,7 +241,7 @@ impl Scenario {
     /// What is wrong with the scenario.
     pub fn current_branch(&self) -> Result<Self, Error> {
         self.check()?;
-        let mut play = protocol_catalogue::protocol(&self.protocol)?.open(self, false)?;
+        let mut play = protocol_catalogue::protocol(&self.protocol)?.open(self, true)?;
         let mut chain = Vec::new();
         let mut id = self.branch;
         while let Some(branch) = self.branches.iter().find(|branch| branch.id == id) {
@@ -251,8 +250,7 @@ impl Scenario {
         }
         let mut end = self.end;
         for branch in chain.into_iter().rev() {
-            let Moment { events, time } = branch.at;
-            while play.head_events() < events && play.run.advance(time, 1) == Progress::More {}
+            play.play_to(branch.at);
             let mut inputs = play.inputs();
             inputs.truncate(play.run.inputs_done());
             inputs.extend(branch.inputs.iter().cloned());

@@ -56,6 +56,7 @@ mod session;
 pub mod settings;
 mod shrink;
 pub mod space_time;
+mod stored_positions;
 mod story;
 mod navigation;
 mod swarm_validation;
@@ -83,7 +84,7 @@ pub use faultline_kernel::{
     StoredIn, StripCell, Time, VoteCount,
 };
 pub use faultline_sim::swarm::TimeModel;
-pub use faultline_sim::{ClientId, Party, ScheduledInput};
+pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
 pub use headless_run::HeadlessRun;
 pub use json_export::{ExportedEvent, Exporter, NodeState};
 pub use library::{

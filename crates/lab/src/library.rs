@@ -100,9 +100,10 @@ pub fn scenario(protocol: &str, id: &str) -> Result<Scenario, Error> {
 /// far it was played make no difference.
 pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
     let Ok(original) = scenario(&given.protocol, &given.library_id) else { return false };
-    let &Scenario { open_us, golden_us, end, moment, .. } = given;
+    let &Scenario { open_us, golden_us, end, moment, counting, .. } = given;
     let (check, expect) = (given.check.clone(), given.expect.clone());
-    let original = Scenario { open_us, golden_us, end, moment, check, expect, ..original };
+    let original =
+        Scenario { open_us, golden_us, end, moment, counting, check, expect, ..original };
     original.to_json() == given.to_json()
 }
 

@@ -22,7 +22,7 @@ pub const READ_CHARS_MAX: usize = 64 << 10;
 
 const RECORD_PREFIX: &str = "s1=";
 /// The parameters: a record may have the first two, a library link all but the first.
-const PARAMETERS: [&str; 7] = ["s1", "p", "scene", "n", "seed", "t", "e"];
+const PARAMETERS: [&str; 8] = ["s1", "p", "scene", "n", "seed", "t", "e", "steps"];
 /// `scene=none` is a run of the protocol in which nothing has been prepared.
 pub const NO_SCENE: &str = "none";
 /// The highest one: links should be short, and are made seldom.
@@ -125,7 +125,7 @@ pub fn unknown_param(fragment: &str) -> Option<&str> {
         let place = known.iter().position(|known| name == Some(known));
         let before = seen;
         seen |= place.map_or(0, |place| 1 << place);
-        seen == before || name == Some("e") && !has_time
+        seen == before || matches!(name, Some("e" | "steps")) && !has_time
     })
 }
 
@@ -151,8 +151,8 @@ fn unpack(record: &str) -> Result<String, Error> {
     String::from_utf8(json).map_err(|_| Error::new("it is damaged: it does not contain text"))
 }
 
-/// Reads `p=raft&scene=figure-8-lost&n=5&seed=42&t=900000&e=120` (t in microseconds, e in events).
-/// Other parameters are ignored: see [`unknown_param`].
+/// Reads `p=raft&scene=figure-8-lost&n=5&seed=42&t=900000&e=120` (t in microseconds, e in events;
+/// in place of e, `steps` counts steps). Other parameters are ignored: see [`unknown_param`].
 fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
     let part = |name: &str| {
         fragment.split('&').filter_map(|part| part.split_once('=')).find(|part| part.0 == name)
@@ -180,8 +180,12 @@ fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
     };
     if let Some(time) = number("t")?.map(Time) {
         scenario.open_us = Some(time);
-        let events = match number("e")?.map(u32::try_from) {
-            Some(Err(_)) => return Err(Error::new("e counts more events than a run may have")),
+        let steps = number("steps")?;
+        if steps.is_some() {
+            scenario.counting = crate::Counting::Steps;
+        }
+        let events = match steps.or(number("e")?).map(u32::try_from) {
+            Some(Err(_)) => return Err(Error::new("it counts more events than a run may have")),
             events => events.and_then(Result::ok),
         };
         scenario.moment = events.map(|events| Moment { events, time });

@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 /// How many microseconds of virtual time are searched for the next mark.
 const MARK_SEARCH_MAX: u64 = 2_000_000;
 
-/// A part of a long task.
+/// A part of a long task. Its moments are stored ones: they count as the scenario does.
 #[derive(Clone, Debug)]
 pub(crate) enum PlaybackTask {
     /// Play a branch up to a moment.
@@ -35,9 +35,7 @@ pub(crate) enum PlaybackTask {
 impl PlaybackTask {
     /// The tasks that open a scenario.
     pub(crate) fn open(scenario: &Scenario) -> VecDeque<Self> {
-        let opens = scenario
-            .moment
-            .unwrap_or(Moment { events: u32::MAX, time: scenario.open_us.unwrap_or(Time::ZERO) });
+        let opens = scenario.opening_moment();
         let mut tasks = VecDeque::new();
         let record = |id: u32, end: Option<Moment>| {
             let mut far = end.unwrap_or_default();
@@ -153,7 +151,7 @@ impl Session {
         let begin = branch_run.play.head_events();
         loop {
             let used = branch_run.play.head_events() - begin;
-            if branch_run.play.head_events() >= far.events {
+            if branch_run.play.run.head().position() >= far.events {
                 branch_run.play.run.skip_silent(far.time);
                 branch_run.end = branch_run
                     .end
@@ -225,7 +223,7 @@ impl Session {
         else {
             return true;
         };
-        let forked_at = parent.nearest_moment(branch.at);
+        let forked_at = parent.nearest_moment(parent.play.moment_of(branch.at));
         if !parent.play.run.replay_to(forked_at.events, budget) {
             return false;
         }
@@ -237,7 +235,8 @@ impl Session {
         if let Some(first) =
             inputs.get_mut(inherited_inputs).filter(|first| first.at <= forked_at.time)
         {
-            first.after = first.after.max(Some(forked_at.events));
+            let stored = parent.play.stored(self.scenario.counting, forked_at);
+            first.after = first.after.max(Some(stored.events));
         }
         match parent.play.branch(forked_at.events, &inputs) {
             Ok(play) => {
@@ -253,19 +252,18 @@ impl Session {
     fn show(&mut self, id: u32, moment: Moment) {
         self.current = self.branch_index(id).unwrap_or(self.current);
         // A moment without a number of events comes after all events up to its time.
-        self.go(if moment.events == u32::MAX { self.moment_at(moment.time) } else { moment });
+        self.go(match moment.events {
+            u32::MAX => self.moment_at(moment.time),
+            _ => self.branch_run().play.moment_of(moment),
+        });
     }
 
-    /// Tells the user if the run is not the one that was saved, or if it may be another.
+    /// Tells the user if the run is not the one that was saved.
     fn verify_check_value(&mut self) {
         if let Some(expected) = &self.scenario.check {
-            let found = check_value(self.branch_run().play.run.log().digest(self.cursor.events));
-            if found != *expected {
-                self.notice = Some(words::plain("lab-check-differs"));
-            }
-        } else if let Some(newer) = self.scenario.runs_by() {
-            let versions = [("made", self.scenario.version.into()), ("runs", newer.into())];
-            self.notice = Some(words::say("lab-older-version", &versions));
+            let play = &self.branch_run().play;
+            let found = play.check_text(self.scenario.counting, self.cursor.events);
+            self.difference = self.scenario.difference(found != *expected);
         }
     }
 
@@ -314,11 +312,6 @@ impl Session {
             }
         }
     }
-}
-
-/// The digest of a log as scenarios write it.
-pub(crate) fn check_value(digest: u64) -> String {
-    format!("{digest:016x}")
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use crate::input_validation::check_bounds;
 use crate::read_json::read;
 use crate::scenario::Branch;
 use crate::scenario_run::ScenarioRun;
+use crate::stored_positions::first_late_note;
 use crate::unknown_names::nearest_first;
 use crate::{Error, Input, Scenario};
 use faultline_kernel::{
@@ -117,6 +118,7 @@ impl ProtocolEntry {
         let inputs = self.decode_inputs(&scenario.inputs, members);
         let inputs = inputs.map_err(|error| error.within("inputs"))?;
         let world = (self.world)(setup, &values, &disks).map_err(invalid_config)?;
+        let world = world.with_counting(scenario.counting, first_late_note(self.about.id));
         Ok(ScenarioRun {
             run: Run::new(world, inputs),
             protocol: self,

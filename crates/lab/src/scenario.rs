@@ -12,10 +12,11 @@ pub use crate::expectation::Expectation;
 use crate::read_json::{parse, read};
 use crate::scene::Moment;
 use crate::scoped_network::ScopedNetwork;
+use crate::stored_positions::{read_step_keys, write_step_keys};
 use crate::story::Step;
 use crate::{Error, protocol_catalogue};
 use faultline_kernel::{NodeId, RngVersion, Span, SpanRange, Time};
-use faultline_sim::{NetworkConfig, ScheduledInput, Workload};
+use faultline_sim::{Counting, NetworkConfig, ScheduledInput, Workload};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -97,6 +98,9 @@ pub struct Scenario {
     /// What is on the disks at the beginning, by the names of nodes.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub disks: BTreeMap<String, Value>,
+    /// What the positions of its inputs and moments count. Its JSON tells that by their keys.
+    #[serde(default, skip_serializing_if = "counts_events")]
+    pub counting: Counting,
     /// The inputs of the trunk, the branch that has no parent.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub inputs: Vec<ScheduledInput<Value>>,
@@ -167,6 +171,11 @@ fn is_zero(number: &u32) -> bool {
     *number == 0
 }
 
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde wants a reference")]
+fn counts_events(counting: &Counting) -> bool {
+    *counting == Counting::Events
+}
+
 /// Puts interventions in the order of their times; those of one time keep their order.
 ///
 /// They nearly always are in order, and a general sort would add kilobytes to the page.
@@ -235,6 +244,7 @@ impl Scenario {
             network: Network::default(),
             workload: None,
             disks: BTreeMap::new(),
+            counting: Counting::Events,
             inputs: Vec::new(),
             end: None,
             branches: Vec::new(),
@@ -289,7 +299,7 @@ impl Scenario {
     /// # Errors
     /// See [`Self::from_json`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
-        read::<Self>(value)?.checked()
+        read::<Self>(read_step_keys(value)?.as_ref().unwrap_or(value))?.checked()
     }
 
     /// Checks a scenario and sorts its inputs by time, as runs need them. Inputs with the same time
@@ -307,7 +317,14 @@ impl Scenario {
     /// Writes the scenario as JSON, always the same for the same scenario.
     #[must_use]
     pub fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("every part of a scenario has a form in JSON")
+        let json =
+            serde_json::to_string(self).expect("every part of a scenario has a form in JSON");
+        if self.counting == Counting::Events {
+            return json;
+        }
+        let mut value = serde_json::from_str(&json).expect("it was just written");
+        write_step_keys(&mut value);
+        value.to_string()
     }
 
     /// The version of the random draws.

@@ -41,6 +41,9 @@ pub struct Session {
     pub(crate) playing: bool,
     pub(crate) opening: bool,
     pub(crate) notice: Option<String>,
+    /// Why this may not be the run that was saved. Commands do not remove it: a story or the
+    /// address gives some before the user has read anything.
+    pub(crate) difference: Option<String>,
     /// How many events all branches may have together.
     event_capacity: u32,
     playback_clock: PlaybackClock,
@@ -64,6 +67,7 @@ impl Session {
         let trunk = BranchRun::new(0, 0, Moment::default(), 0, protocol.open(&scenario, true)?);
         let mut session = Self {
             tasks: PlaybackTask::open(&scenario),
+            difference: scenario.difference(false),
             scenario,
             protocol,
             branch_runs: vec![trunk],
@@ -111,7 +115,11 @@ impl Session {
         }
         let outcome = self.execute(command);
         match outcome {
-            Ok(()) => self.revision += 1,
+            Ok(()) => {
+                self.revision += 1;
+                // Another notice has taken its place: it is told once.
+                self.difference.take_if(|_| before.1.is_some());
+            }
             Err(_) => (self.tasks, self.notice, self.opening) = before,
         }
         outcome
@@ -206,10 +214,11 @@ impl Session {
         self.revision
     }
 
-    /// A message for the user, such as a limit that was reached. The next command removes it.
+    /// A message for the user, such as a limit that was reached; the next command removes it. Or
+    /// that this is not the run that was saved, until another message comes.
     #[must_use]
     pub fn notice(&self) -> Option<&str> {
-        self.notice.as_deref()
+        self.notice.as_deref().or(self.difference.as_deref())
     }
 
     /// Whether there is an input to undo.

@@ -9,15 +9,18 @@ impl Session {
     /// its id; for all others the link is a record of the whole scenario.
     #[must_use]
     pub fn fragment(&self) -> String {
-        let scenario = self.scenario();
+        let scenario = self.scenario_for_link();
         if scenario.library_id.is_empty() || self.opening {
             return link::encode(&scenario);
         }
         let Moment { events, time } = self.cursor;
         // More events may have been played at the same time.
         let all = self.branch_run().play.run.log().count_until(time);
-        let events = (events < all).then_some(events);
-        link::library_link_at(&scenario.protocol, &scenario.library_id, time, events)
+        let mut link = link::library_link_at(&scenario.protocol, &scenario.library_id, time, None);
+        if let Some(stored) = scenario.moment.filter(|_| events < all) {
+            link += &format!("&steps={}", stored.events);
+        }
+        link
     }
 }
 
@@ -44,7 +47,7 @@ mod tests {
         while sender.work(100_000) {}
         assert!(sender.fragment().starts_with("p=raft&scene=first-leader&t="));
         sender.apply(Command::Intervene(Input::Crash { node: NodeId(0) })).expect("it runs");
-        let done = sender.scenario();
+        let done = sender.scenario_for_link();
         let planned = first_leader_scenario().inputs.len();
         assert!(done.library_id.is_empty() && done.inputs.len() == planned + 1);
         // After opening the link there is nothing to undo.

@@ -135,6 +135,7 @@ impl Session {
     pub(crate) fn branch_as_scenario(&self) -> Scenario {
         Scenario {
             inputs: planned_inputs(&self.branch_run().play),
+            counting: crate::Counting::Events,
             end: None,
             branches: Vec::new(),
             branch: 0,

@@ -24,6 +24,7 @@ impl Recorder<'_> {
         if let Some(log) = &mut self.log {
             log.push(record);
         }
+        world.steps += u32::from(record.begins_step());
         world.events += 1;
         world.events - 1
     }
@@ -195,6 +196,12 @@ impl ErasedCx<'_, '_> {
             Importance::Leadership => Some(MarkLevel::Leadership),
         };
         let kind = note.kind;
+        if self.world.first_late_note.is_some_and(|first| kind >= first) {
+            self.world.late_notes += 1;
+            if let Some(log) = &mut self.recorder.log {
+                log.announce_late_note();
+            }
+        }
         let index = self.recorder.note(|| note);
         let record = Record::new(EventKind::Note, self.world.now, self.cause, self.me, index);
         self.recorder.record(self.world, record.with_subkind(kind).with_mark(mark));

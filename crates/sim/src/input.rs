@@ -168,7 +168,7 @@ pub struct MessageId {
 }
 
 /// An intervention and its position: it acts before the first event at or after `at`, and after at
-/// least `after` events.
+/// least `after` events or steps, as its world counts ([`crate::World::with_counting`]).
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(try_from = "Flat<R>", into = "Flat<R>")]
 #[serde(bound(

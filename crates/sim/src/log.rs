@@ -1,6 +1,7 @@
 //! The log of a run: a list of events, each with the event that caused it.
 
 use crate::client_history::ClientHistory;
+use crate::position::{PositionIndex, partition_point};
 pub use crate::record::{
     AnswerFate, EventKind, LossReason, MarkLevel, NO_EVENT, Record, RequestFate,
 };
@@ -13,6 +14,7 @@ pub struct Log {
     notes: CowVec<Note, 256>,
     /// The checksum after every [`DIGEST_STRIDE`] events, so that later ones need not start at 0.
     digests: CowVec<Digest>,
+    pub(crate) positions: PositionIndex,
     /// Whose requests these are, and what clients were told; no part of the bytes.
     pub(crate) client_history: ClientHistory,
 }
@@ -58,22 +60,7 @@ impl Log {
     /// The number of events up to and at `time`.
     #[must_use]
     pub fn count_until(&self, time: Time) -> u32 {
-        self.partition_point(|record| record.time <= time)
-    }
-
-    /// The number of events at the start for which `first` is true. It must be false for all later
-    /// ones.
-    fn partition_point(&self, first: impl Fn(&Record) -> bool) -> u32 {
-        let (mut low, mut high) = (0, self.len());
-        while low < high {
-            let middle = low + (high - low) / 2;
-            if self.get(middle).is_some_and(&first) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        low
+        partition_point(self.len(), |event| self.get(event).is_some_and(|it| it.time <= time))
     }
 
     /// The first event of the step that contains `event`.
@@ -98,6 +85,7 @@ impl Log {
 
     pub(crate) fn push(&mut self, record: Record) {
         self.records.push(record);
+        self.index_last_event();
         let length = self.len();
         if length.is_multiple_of(DIGEST_STRIDE) {
             let digest = self.digest_after(length);
@@ -114,6 +102,7 @@ impl Log {
     /// Removes the events from number `length` on, with their notes.
     pub(crate) fn truncate(&mut self, length: u32) {
         self.client_history.truncate(length);
+        self.truncate_index(length);
         let first_note = self
             .iter_from(length)
             .find(|record| self.note(record).is_some())
@@ -125,7 +114,8 @@ impl Log {
         self.digests.truncate((length / DIGEST_STRIDE) as usize);
     }
 
-    /// A checksum of the first `events` events and their notes.
+    /// A checksum of the first `events` events and their notes, as if there were no late notes: see
+    /// [`crate::Counting::Events`].
     #[must_use]
     pub fn digest(&self, events: u32) -> u64 {
         self.digest_after(events.min(self.len())).value()
@@ -137,10 +127,9 @@ impl Log {
         let last = kept.checked_sub(1).and_then(|last| self.digests.get(last as usize));
         let mut digest = last.copied().unwrap_or_default();
         let start = kept * DIGEST_STRIDE;
-        for record in self.iter_from(start).take((events - start) as usize) {
-            for word in record.bytes().chunks_exact(8) {
-                digest.word(u64::from_le_bytes(word.try_into().expect("eight bytes")));
-            }
+        for (event, record) in (start..events).zip(self.iter_from(start)) {
+            let Some(counted) = self.without_late_notes(event, record) else { continue };
+            counted.digest(&mut digest);
             if let Some(note) = self.note(record) {
                 note.digest(&mut digest);
             }

@@ -120,7 +120,8 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
 
     #[inline]
     fn note(&mut self, note: impl FnOnce() -> Note) {
-        if self.effects.recorder.log.is_none() {
+        // Without a log a note is only counted, and its kind matters only if it may be late.
+        if self.effects.recorder.log.is_none() && self.effects.world.first_late_note.is_none() {
             self.effects.world.events += 1;
             return;
         }

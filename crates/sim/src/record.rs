@@ -1,6 +1,6 @@
 //! The record of an event, in 24 bytes.
 
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{Digest, NodeId, Time};
 
 /// Stands for "no cause" and for "no node" in a [`Record`].
 pub const NO_EVENT: u32 = u32::MAX;
@@ -248,6 +248,18 @@ impl Record {
         bytes[21] = self.flags;
         bytes[22..].copy_from_slice(&self.detail.to_le_bytes());
         bytes
+    }
+
+    /// The same event with other numbers for its cause and for what it refers to.
+    pub(crate) fn renumbered(self, cause: u32, other: u32) -> Self {
+        Self { cause, other, ..self }
+    }
+
+    /// Adds the record to a checksum.
+    pub(crate) fn digest(&self, digest: &mut Digest) {
+        for word in self.bytes().chunks_exact(8) {
+            digest.word(u64::from_le_bytes(word.try_into().expect("eight bytes")));
+        }
     }
 }
 

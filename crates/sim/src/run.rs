@@ -96,7 +96,7 @@ impl Run {
     pub fn next_due(&self) -> Option<Time> {
         let input = self.inputs.get(self.head.state.inputs_done);
         match (self.head.next_due(), input) {
-            (Some(entry), Some(input)) if self.head.events() >= input.after.unwrap_or(0) => {
+            (Some(entry), Some(input)) if self.head.position() >= input.after.unwrap_or(0) => {
                 Some(entry.min(input.at.max(self.head.now())))
             }
             (entry, input) => entry.or(input.map(|input| input.at)),
@@ -273,7 +273,7 @@ impl Run {
     pub fn intervene(&mut self, time: Time, input: Input<ErasedValue>) {
         self.snapshot_before_input();
         let at = time.max(self.head.now());
-        let after = Some(self.head.events());
+        let after = Some(self.head.position());
         let index = self.head.state.inputs_done;
         // One that waits for its number of events may have an earlier time. It acts later all the
         // same, and the list stays in the order of times, in which it is read again.

@@ -120,7 +120,7 @@ impl World {
         let Some(next) = self.next_due() else {
             return Some(input);
         };
-        let is_next = self.state.events >= input.after.unwrap_or(0) && next >= input.at;
+        let is_next = self.position() >= input.after.unwrap_or(0) && next >= input.at;
         let is_too_early =
             input.waits_for_boot() && self.state.runtimes.iter().any(NodeHardware::is_new);
         (is_next && !is_too_early).then_some(input)

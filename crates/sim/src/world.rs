@@ -6,6 +6,7 @@ use crate::dyn_protocol::DynProtocol;
 use crate::messages_in_flight::{FlightView, Flights};
 use crate::network::Network;
 use crate::node_hardware::{Condition, NodeHardware, TimerView};
+use crate::position::Counting;
 use crate::protocol_instance::ProtocolInstance;
 use crate::queue::{EntryKind, Queue, QueueEntry};
 use crate::recipe::{Recipe, SimConfig};
@@ -32,6 +33,14 @@ pub(crate) struct Environment {
     pub(crate) now: Time,
     /// The number of events so far.
     pub(crate) events: u32,
+    /// The number of steps so far.
+    pub(crate) steps: u32,
+    /// How many of the events were late notes.
+    pub(crate) late_notes: u32,
+    /// The first kind of note that is late, if the protocol has such kinds.
+    pub(crate) first_late_note: Option<u8>,
+    /// What the positions of interventions count.
+    pub(crate) counting: Counting,
     /// The number of interventions so far.
     pub(crate) inputs_done: usize,
     /// The number of requests so far.
@@ -82,6 +91,10 @@ impl World {
         let mut state = Environment {
             now: Time::ZERO,
             events: 0,
+            steps: 0,
+            late_notes: 0,
+            first_late_note: None,
+            counting: Counting::Events,
             inputs_done: 0,
             requests: 0,
             queue,
@@ -103,6 +116,31 @@ impl World {
         }
         state.update_stable_periods();
         Self { state, protocol }
+    }
+
+    /// The same world at its start, in which the positions of interventions count in this way.
+    /// The protocol's notes are late from the kind `first_late_note` on.
+    #[must_use]
+    pub fn with_counting(mut self, counting: Counting, first_late_note: Option<u8>) -> Self {
+        let kinds = self.about().notes.len();
+        self.state.first_late_note = first_late_note.filter(|first| usize::from(*first) < kinds);
+        self.state.counting = counting;
+        self
+    }
+
+    /// What the positions of interventions count.
+    #[must_use]
+    pub fn counting(&self) -> Counting {
+        self.state.counting
+    }
+
+    /// The position of this moment, as [`crate::ScheduledInput::after`] counts.
+    #[must_use]
+    pub fn position(&self) -> u32 {
+        match self.state.counting {
+            Counting::Events => self.state.events - self.state.late_notes,
+            Counting::Steps => self.state.steps,
+        }
     }
 
     /// The time of the last step.

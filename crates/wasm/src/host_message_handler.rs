@@ -69,7 +69,7 @@ pub fn execute(session: &mut Session, request: HostRequest) -> MessageToHost {
         HostRequest::Hello => return ready(),
         HostRequest::GetState => return MessageToHost::State(state(session)),
         HostRequest::GetLink => {
-            return MessageToHost::Link { link: link::encode(&session.scenario()) };
+            return MessageToHost::Link { link: link::encode(&session.scenario_for_link()) };
         }
         HostRequest::Load { link, scenario } => ("scenario", load(session, link, scenario)),
         HostRequest::Play => ("command", session.play_through()),
@@ -144,6 +144,7 @@ fn seek(session: &mut Session, time_us: Option<f64>, events: Option<f64>) -> Res
         (Some(time), _) => session.apply(Command::RunTo(Time(whole(time)))),
         (None, events) => {
             let events = u32::try_from(whole(events.unwrap_or(0.0))).unwrap_or(u32::MAX);
+            let events = session.events_at_count(events);
             // The session takes the nearest valid moment, so the time does not matter.
             session.apply(Command::Seek(Moment { events, time: Time::ZERO }))
         }
@@ -168,7 +169,7 @@ pub fn state(session: &Session) -> State {
         protocol: session.protocol().to_owned(),
         title: session.title().to_owned(),
         time_us: moment.time.0,
-        events: moment.events,
+        events: session.counted_events(),
         playing: session.playing(),
         sentence: session.sentence().map_or_else(String::new, |row| row.text),
         nodes: session.scene().nodes.iter().map(node).collect(),
@@ -179,7 +180,7 @@ pub fn state(session: &Session) -> State {
 #[must_use]
 pub fn tick(session: &Session) -> MessageToHost {
     let moment = session.moment();
-    MessageToHost::Tick { time_us: moment.time.0, events: moment.events }
+    MessageToHost::Tick { time_us: moment.time.0, events: session.counted_events() }
 }
 
 /// The message about a marked event.

@@ -29,7 +29,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let doubt = settings::loaded().and_then(|_| story_drafts::doubt(&props.lab));
     // A story begins with its first step.
     let with_moment = use_state(|| written.is_none() && !props.lab.read(Session::has_story));
-    let mut scenario = written.unwrap_or_else(|| props.lab.read(Session::scenario));
+    let mut scenario = written.unwrap_or_else(|| props.lab.read(Session::scenario_for_link));
     let only_play = use_state(|| false);
     if !*with_moment {
         scenario.moment = None;

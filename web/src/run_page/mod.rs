@@ -143,7 +143,7 @@ impl Component for RunPage {
             frame: None,
             address_bar,
             host_page: HostPage::connect(link.callback(Msg::HostMessage)),
-            last_notice: None,
+            last_notice: lab.read(|session| session.notice().map(str::to_owned)),
             waits_for_click: view_options.start_on_click,
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),

@@ -19,7 +19,8 @@ pub(super) fn planned_inputs(play: &ScenarioRun) -> Vec<ScheduledInput<serde_jso
         {
             send_later(message, log, *before);
         }
-        let Some(before) = scheduled.after.take() else { continue };
+        let Some(after) = scheduled.after.take() else { continue };
+        let before = log.events_at(play.run.head().counting(), after).unwrap_or(after);
         if follows_event(log, scheduled.at, before) {
             if split.last().is_none_or(|(time, _)| *time != scheduled.at) {
                 split.push((scheduled.at, before));

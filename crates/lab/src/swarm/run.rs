@@ -226,7 +226,7 @@ impl SwarmRun {
     pub fn check_value(&self) -> String {
         let mut digest = Digest::default();
         digest.bytes(&self.canonical());
-        crate::long_tasks::check_value(digest.value())
+        crate::stored_positions::check_text(digest.value())
     }
 
     /// Plays a scenario to the end of its golden file, else to its own end, else to `default_end`.
