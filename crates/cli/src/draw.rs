@@ -67,6 +67,10 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         ));
         return Ok(ExitStatus::Undecided);
     };
+    if [".png", ".jpg", ".jpeg", ".pdf"].iter().any(|ending| file.to_lowercase().ends_with(ending))
+    {
+        print_to_stderr(&format!("{file}: the picture is SVG, whatever the file is called"));
+    }
     match file.as_str() {
         "-" => out.write(&picture)?,
         _ => fs::write(&file, picture)

@@ -123,6 +123,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         Verdict::Unknown => ExitStatus::Undecided,
     })?;
     dependences.iter().for_each(|(_, sentence)| print_to_stderr(sentence));
+    if let Verdict::NotLinearizable { lines, .. } = checked.result.verdict
+        && file.format().is_from_jepsen()
+        && file.reads_null_at(lines, &checked.meaning)
+    {
+        print_to_stderr("the last of them reads nil, which Knossos would accept at any time");
+    }
     Ok(exit)
 }
 

@@ -108,6 +108,10 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let sweep = read_sweep(&options)?;
     let shard = options.shard.unwrap_or((1, 1));
+    if let Some(file) = options.file.as_ref().filter(|file| file.ends_with(".csv") && !options.csv)
+    {
+        print_to_stderr(&format!("{file}: the rows are JSON; --csv writes a table"));
+    }
     let knobs: Vec<&str> = options.knobs.iter().map(|(knob, _)| &**knob).collect();
     let format = if options.csv { RowFormat::csv(&knobs, &sweep.metrics) } else { RowFormat::Json };
     let mut rows = RowOutput::open(options.file.as_deref(), options.resume, format, out)?;

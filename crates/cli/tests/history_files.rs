@@ -184,6 +184,12 @@ fn a_register_may_hold_a_value_at_first() {
 }
 
 #[test]
+fn a_read_of_nil_after_a_write_is_wrong_though_knossos_accepts_it() {
+    let said = linearize(&[], &in_turn(&[("write", "1", "ok", "1"), ("read", "nil", "ok", "nil")]));
+    assert!(said.code == 1 && said.stderr.contains("Knossos"), "{}", said.stderr);
+}
+
+#[test]
 fn a_file_without_operations_is_no_success() {
     let nemesis = r#"{"process":"nemesis","type":"info"}"#;
     for text in ["", "\n \n", "[]", "()", "; nothing\n", nemesis, ":nemesis :info :start nil"] {

@@ -48,3 +48,12 @@ fn a_log_that_begins_with_a_snapshot_stands_under_its_own_indexes() {
     let [index] = &places("5")[..] else { panic!("index 5 is written once: {svg}") };
     assert_eq!(places("1: z=4"), vec![index.clone(); 3], "the fifth entry, of three servers");
 }
+
+#[test]
+fn a_file_that_is_named_like_another_format_is_said_to_be_svg() {
+    let path = std::env::temp_dir().join(format!("faultline-{}.PNG", std::process::id()));
+    let said =
+        faultline(&["draw", "echo", "--at", "1ms", "-o", path.to_str().expect("it is text")]);
+    assert!(said.code == 0 && said.stderr.contains("the picture is SVG"), "{}", said.stderr);
+    std::fs::remove_file(&path).expect("it is written");
+}

@@ -158,6 +158,7 @@ fn a_table_has_the_same_rows_and_can_be_continued() {
     }
     for (options, why) in [
         (&[][..], "--csv continues it"),
+        (&[], "the rows are JSON; --csv writes a table"),
         (&["--csv", "--metrics", "residue"], "no table with the columns of this sweep"),
     ] {
         let said = faultline(&[&SWEEP[..], &resume, options].concat());

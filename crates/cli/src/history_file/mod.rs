@@ -145,6 +145,21 @@ impl HistoryFile {
         })
     }
 
+    /// Whether the entry with this number says that a read returned `null`.
+    #[must_use]
+    pub fn reads_null_at(&self, number: u32, meaning: &Interpretation) -> bool {
+        completions(&self.entries).into_iter().any(|(call, end)| {
+            let (call, end) = (&self.entries[call].content, &self.entries[end]);
+            let is_null = |value: &Value| match meaning.pairs_have_keys {
+                true => value[1].is_null(),
+                false => value.is_null(),
+            };
+            end.number == number
+                && call.function == Some(OpFunction::Read)
+                && end.content.value.as_ref().is_some_and(is_null)
+        })
+    }
+
     /// What speaks for values that are pairs `[key value]`.
     #[must_use]
     pub fn pair_evidence(&self) -> PairEvidence {
