@@ -1,0 +1,144 @@
+// What the page shows and sends for the inputs that `tests/release/*/page.jsonl` records.
+//
+// Each kind of record opens the page and returns a function that reads what is to be compared. The
+// page may need a moment to get there, so that function is called until the result is complete.
+
+import { openMonitoredPage, serveHost } from "./harness.mjs";
+import { LAB_PANELS, PageUser } from "./page-object.mjs";
+
+/** Fields of messages that may change: sentences, the version, and counts that include notes. */
+const UNCOMPARED_FIELDS = ["title", "sentence", "text", "message", "version", "link", "events"];
+
+const visible = async (locator) => (await locator.filter({ visible: true }).count()) > 0;
+const warns = (page) => visible(page.getByRole("alert"));
+
+/** The moment and the nodes, without sentences. */
+async function run(user) {
+  const nodes = (await user.nodes()).map(({ name, role }) => `${name} ${role}`);
+  return { seconds: await user.seconds(), nodes, warns: await warns(user.page) };
+}
+
+/** An address with options: what is shown, and whether the run plays. */
+async function address(user, site, { query, fragment, playing }) {
+  const { page } = user;
+  await user.visit(`${site}?${query}#${fragment}`);
+  const speed = page.getByRole("combobox", { name: "Speed" }).locator("option:checked");
+  const parts = {
+    timeline: page.getByRole("slider", { name: "Timeline" }),
+    events: page.getByRole("region", { name: "Events" }),
+    properties: page.getByRole("region", { name: "Properties" }),
+    story: page.locator("[aria-current=step]"),
+    ...Object.fromEntries(["Play", "Pause", "Start", "Cut", "Share", "Stories"]
+      .map((name) => [name, user.button(name)])),
+  };
+  return async () => {
+    const shown = {};
+    for (const [name, locator] of Object.entries(parts)) shown[name] = await visible(locator);
+    return {
+      ...(playing ? { warns: await warns(page) } : await run(user)),
+      shown,
+      theme: await page.evaluate(() => document.documentElement.dataset.theme),
+      speed: query.includes("speed=") ? await speed.allTextContents() : null,
+    };
+  };
+}
+
+/** The address of a concept, or of the map of all. */
+async function concept({ page }, site, { fragment }) {
+  await page.goto(`${site}?autoplay=0#${fragment}`);
+  return async () => ({
+    depths: await visible(page.getByRole("button", { name: "Deep dive" })),
+    map: await visible(page.locator("a[href$='#c=mapreduce']")),
+    warns: await warns(page),
+  });
+}
+
+/** A file that the page has saved, dropped on it. */
+async function file(user, site, { text }) {
+  await user.visit(`${site}?autoplay=0${LAB_PANELS}#p=raft`);
+  await user.dropFile(text);
+  return () => run(user);
+}
+
+/** What the browser has kept: theme, shortcuts, depth, visited concepts, and a story's draft. */
+async function storage(user, site, { local, session, fragment }) {
+  const { page } = user;
+  await page.goto(`${site}?autoplay=0#map`);
+  await page.evaluate(([local, session]) => {
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+  }, [local, session]);
+  await user.visit(`${site}?autoplay=0${LAB_PANELS}#${fragment}`);
+  await user.press("Story");
+  const editor = page.getByRole("region", { name: "Story", exact: true });
+  const kept = {
+    theme: await page.evaluate(() => document.documentElement.dataset.theme),
+    title: await editor.getByLabel("Title").inputValue(),
+    step: await editor.getByLabel("What there is to say").first().inputValue(),
+    doubted: await visible(page.getByText("You have changed the settings")),
+  };
+  await user.press(/^Help/);
+  kept.shortcuts = await page.getByRole("checkbox", { name: /^Single keys/ }).isChecked();
+  await page.goto(`${site}?autoplay=0#c=gossip`);
+  kept.deep = await user.button("Deep dive").getAttribute("aria-pressed");
+  await page.goto(`${site}?autoplay=0&lang=en#map`);
+  return async () => ({ ...kept, read: await page.locator(".read").count() });
+}
+
+/** Requests of an embedding page: the replies, and what is sent without being asked for. */
+async function host({ page }, site, { fragment, requests }, hostPage) {
+  await page.goto(hostPage);
+  await page.evaluate((url) => { document.querySelector("iframe").src = url; },
+    `${site}?embed=1&autoplay=0&panels=sentence#${fragment}`);
+  await page.waitForFunction(() => received.some((it) => it.type === "ready"));
+  for (const [id, { waitFor, ...request }] of requests.entries()) {
+    await page.evaluate((message) => frames[0].postMessage(message, "*"),
+      { app: "faultline", v: 1, id, ...request });
+    await page.waitForFunction((id) => received.some((it) => it.id === id), id);
+    if (waitFor) {
+      await page.waitForFunction((wanted) => received.some((it) =>
+        Object.entries(wanted).every(([key, value]) => it[key] === value)), waitFor);
+    }
+  }
+  return async () => {
+    const received = (await page.evaluate(() => received)).map(comparable);
+    const unasked = (type) => received.filter((it) => it.type === type && it.id === undefined);
+    const replies = received.filter((it) => it.id !== undefined);
+    // Ticks and events come with the frames: they are certain only if they are waited for.
+    if (!requests.some((it) => it.waitFor)) return { ready: unasked("ready"), replies };
+    return {
+      ready: unasked("ready"),
+      replies,
+      tick: unasked("tick").slice(0, 1).map((it) => ({ ...it, timeUs: typeof it.timeUs })),
+      events: Object.fromEntries(unasked("event").map((it) => [`${it.kind} ${it.timeUs}`, it])),
+    };
+  };
+}
+
+function comparable(message) {
+  const field = ([key, value]) => {
+    if (key === "features") return [key, Object.fromEntries(value.map((name) => [name, true]))];
+    return [key, UNCOMPARED_FIELDS.includes(key) ? typeof value : value];
+  };
+  return Object.fromEntries(Object.entries(message).map(field));
+}
+
+const KINDS = { address, concept, file, storage, host };
+
+/** Opens a browser profile. `open` gives a record's input to the page. */
+export async function observer(t, browser, site) {
+  const hostPage = await serveHost(t, `<!doctype html><html lang="en"><title>A course</title>
+    <script>
+      const received = [];
+      addEventListener("message", ({ data }) => received.push(data));
+    </script>
+    <iframe title="Faultline" sandbox="allow-scripts" width="640" height="400"></iframe>`);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, hostPage]);
+  const user = new PageUser(page, page, pageErrors);
+  const open = async ({ name, given }) => {
+    // An address that differs only in its fragment would not load the page anew.
+    await page.goto("about:blank");
+    return KINDS[name.split("/")[0]](user, site, given, hostPage);
+  };
+  return { open, pageErrors };
+}

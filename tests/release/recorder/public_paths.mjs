@@ -1,0 +1,197 @@
+// Prints a program that names every public item of the library crates, with its type.
+//
+//   node public_paths.mjs FOLDER_WITH_RUSTDOC_JSON > public_paths.rs
+
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { RustSyntax, Unnameable, argumentsOf } from "./rust_syntax.mjs";
+
+const NO_GENERICS = { params: [], where_predicates: [] };
+/** Traits that programs rely on. Others are unstable, or follow from these. */
+const TRAITS = new Set(["Clone", "Copy", "Debug", "Default", "Deref", "Display", "Eq", "Error",
+  "From", "FromIterator", "Hash", "Iterator", "Ord", "PartialEq", "PartialOrd", "Send", "Serialize",
+  "Deserialize", "Sync", "Add", "Sub", "AddAssign", "Mul", "Div", "Index", "Extend"]);
+
+const folder = process.argv[2];
+const files = readdirSync(folder).filter((name) => /^faultline_\w+\.json$/.test(name)).sort();
+const crates = files.map((name) => JSON.parse(readFileSync(join(folder, name), "utf8")));
+const publicPaths = new Map();
+const lines = [];
+
+/** Every public path below a module, with its item if this crate defines it. */
+function* walk(crate, module, prefix) {
+  for (const child of module.inner.module.items.map((id) => crate.index[id])) {
+    const { use } = child.inner;
+    const item = use ? crate.index[use.id] : child;
+    if (child.visibility !== "public" || item?.inner.impl) continue;
+    if (use?.is_glob) {
+      yield* walk(crate, item, prefix);
+      continue;
+    }
+    const path = `${prefix}::${use?.name ?? child.name}`;
+    yield { crate, path, item: item?.crate_id === 0 ? item : null };
+    if (item?.inner.module) yield* walk(crate, item, path);
+  }
+}
+
+/** Adds a line, unless it mentions what programs cannot name. */
+function emit(write) {
+  try {
+    lines.push(write().replaceAll("fn _", `fn f${lines.length}`));
+  } catch (error) {
+    if (!(error instanceof Unnameable)) throw error;
+  }
+}
+
+/** A function with the same signature that calls this one. */
+function call(syntax, callee, { sig, generics, header }, outer = NO_GENERICS) {
+  emit(() => {
+    const [params, where] = syntax.generics(outer, generics);
+    const inputs = sig.inputs.map(([, type], place) => `a${place}: ${syntax.type(type)}`);
+    // Without `self` a free function cannot say which argument the result borrows from.
+    const output = sig.output ? syntax.type(sig.output) : "()";
+    const own = argumentsOf(generics, { lifetimes: false });
+    const called = `${callee}${own && `::${own}`}(${inputs.map((_, place) => `a${place}`)})`;
+    const item = output.match(/^impl .*Iterator<Item = (.*?)>( \+ [\w:']+)*$/)?.[1];
+    const body = item ? `for it in ${called} { let _: ${item} = it; }`
+      : `let _${output.includes("impl ") ? "" : `: ${output}`} = ${called};`;
+    const constant = header.is_const ? "const " : "";
+    const kept = header.is_const ? `std::mem::forget(${called});` : body;
+    const again = header.is_const ? ` fn g${params}(${inputs.join(", ")})${where} { ${body} }` : "";
+    return `${constant}fn _${params}(${inputs.join(", ")})${where} {${again} ${kept} }`;
+  });
+}
+
+function members(syntax, owner, ids, generics) {
+  for (const { name, inner, visibility } of ids.map((id) => syntax.crate.index[id])) {
+    if (visibility !== "public" && visibility !== "default") continue;
+    const path = `${owner}::${name}`;
+    if (inner.function) call(syntax, path, inner.function, generics);
+    else {
+      emit(() => {
+        const [params, where] = syntax.generics(generics);
+        const body = inner.assoc_const ? `let _: ${syntax.type(inner.assoc_const.type)} = ${path};`
+          : `let _: Option<&${path}>;`;
+        return `fn _${params}()${where} { ${body} }`;
+      });
+    }
+  }
+}
+
+/** A pattern for the public fields, and statements that give each its type. */
+function fields(syntax, kind, isOpen) {
+  const { fields: named, has_stripped_fields: stripped } = kind.plain ?? kind.struct ?? {};
+  const all = (named ?? kind.tuple ?? []).map((id) => syntax.crate.index[id]);
+  const known = all.filter(Boolean);
+  const pattern = known.map(({ name }, place) => `${name}: v${place}`);
+  if (isOpen || stripped || known.length < all.length) pattern.push("..");
+  const typed = known.map(({ inner }, place) => {
+    try {
+      return `let _: &${syntax.type(inner.struct_field)} = v${place};`;
+    } catch (error) {
+      if (error instanceof Unnameable) return "";
+      throw error;
+    }
+  });
+  return [`{ ${pattern.join(", ")} }`, typed.join(" ")];
+}
+
+/**
+ * Takes a value apart. A pattern without `..` breaks with a new field or variant, as a program that
+ * builds or matches the value does. What a parser gives, and a protocol's own types, may grow.
+ */
+function shape(syntax, path, { struct, enum: choice }, isParsed) {
+  const { generics } = struct ?? choice;
+  const self = path + argumentsOf(generics);
+  const inner = syntax.within(self);
+  const ofProtocol = path.startsWith("faultline_protocols::");
+  const arms = struct ? [[path, struct.kind, isParsed || ofProtocol]]
+    : choice.variants.map((id) => syntax.crate.index[id])
+      .map(({ name, inner: { variant } }) => [`${path}::${name}`, variant.kind, ofProtocol]);
+  emit(() => {
+    const [params, where] = inner.generics(generics);
+    const written = arms.map(([name, kind, isOpen]) => {
+      const [pattern, typed] = fields(inner, kind, isOpen);
+      return `${name} ${pattern} => { ${typed} }`;
+    });
+    if (ofProtocol || !arms.length) written.push("_ => {}");
+    return `fn _${params}(it: &${self})${where} { match it { ${written.join(" ")} } }`;
+  });
+}
+
+function type(syntax, path, item) {
+  const { generics, impls } = item.inner.struct ?? item.inner.enum;
+  const all = impls.map((id) => syntax.crate.index[id].inner.impl)
+    .filter((it) => !it.blanket_impl && !it.is_negative);
+  const nameOf = (it) => syntax.crate.paths[it.trait.id].path;
+  const isParsed = all.some((it) => it.trait && nameOf(it).at(-1) === "Deserialize");
+  shape(syntax, path, item.inner, isParsed);
+  for (const it of all.filter((it) => !it.trait)) {
+    emit(() => {
+      const self = syntax.type(it.for);
+      members(syntax.within(self), `<${self}>`, it.items, it.generics);
+      return "";
+    });
+  }
+  if (generics.params.length) return;
+  const isKept = (it) => it.trait && it.for.resolved_path?.id === item.id
+    && (TRAITS.has(nameOf(it).at(-1)) || nameOf(it)[0].startsWith("faultline_"))
+    && (!it.generics.params.length || nameOf(it).at(-1) === "Deserialize");
+  emit(() => {
+    const bounds = all.filter(isKept).map((it) => (nameOf(it).at(-1) === "Deserialize"
+      ? "serde::Deserialize<'static>" : syntax.within(path).path(it.trait)));
+    return `fn _() where ${path}: ${bounds.join(" + ")} {}`;
+  });
+}
+
+/** Calls each item of a trait, and implements it with only the items that have no default. */
+function trait(syntax, path, { generics, items, bounds }) {
+  const full = path + argumentsOf(generics);
+  const self = { name: "This", kind: { type: { bounds: [] } } };
+  const clause = { bound_predicate: { type: { generic: "This" }, bounds: [{ outlives: full }] } };
+  const outer = {
+    params: [...generics.params, self], where_predicates: [...generics.where_predicates, clause],
+  };
+  members(syntax.within("This"), `<This as ${full}>`, items, outer);
+  // A wrapper takes the associated types and constants from another implementation.
+  emit(() => {
+    const required = items.map((id) => syntax.crate.index[id]).map(({ name, inner }) => {
+      const { function: method, assoc_const: constant, assoc_type: associated } = inner;
+      if (associated) return `type ${name} = <This as ${full}>::${name};`;
+      if (constant) {
+        return constant.value ? "" : `const ${name}: ${syntax.type(constant.type)} = panic!();`;
+      }
+      if (method.has_body) return "";
+      const [params, where] = syntax.generics(method.generics);
+      const inputs = method.sig.inputs.map(([it, type]) =>
+        `${it === "self" ? it : "_"}: ${syntax.type(type)}`);
+      const output = syntax.returns(method.sig.output);
+      return `fn ${name}${params}(${inputs.join(", ")})${output}${where} { loop {} }`;
+    });
+    const [params, where] = syntax.within("This").generics(outer);
+    const above = bounds.length ? `, Own<This>: ${syntax.bounds(bounds)}` : "";
+    const head = `impl${params} ${full} for Own<This>${where}${above}`;
+    return `fn _() { struct Own<T>(T); ${head} { ${required.join(" ")} } }`;
+  });
+}
+
+const found = crates.flatMap((crate) => {
+  const root = crate.index[crate.root];
+  return [...walk(crate, root, root.name)];
+});
+const defined = found.filter(({ crate, path, item }) => {
+  const definition = item && crate.paths[item.id]?.path.join("::");
+  if (!definition || publicPaths.has(definition)) return false;
+  return publicPaths.set(definition, path);
+});
+lines.push(...found.map(({ path }) => `use ${path} as _;`));
+for (const { crate, path, item } of defined) {
+  const [syntax, { inner }] = [new RustSyntax(crate, publicPaths), item];
+  const value = inner.constant ?? inner.static;
+  if (inner.function) call(syntax, path, inner.function);
+  else if (inner.struct || inner.enum) type(syntax, path, item);
+  else if (inner.trait) trait(syntax, path, inner.trait);
+  else if (value) emit(() => `fn _() { let _: &${syntax.type(value.type)} = &${path}; }`);
+}
+console.log("// Generated by tests/release/recorder/public_paths.mjs.\n#![allow(warnings)]");
+console.log(`${lines.filter(Boolean).join("\n")}\nfn main() {}`);

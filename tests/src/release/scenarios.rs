@@ -1,0 +1,67 @@
+//! The whole link of every scenario of the library, and the scenario that has its id today.
+
+use crate::event_digests::{events, json_values, played, slices};
+use crate::records::{Observed, Topic, number, text};
+use faultline_lab::{Scenario, Time, library, library_scenario, link};
+use serde_json::{Value, json};
+use std::path::Path;
+
+/// A swarm with more nodes than this is played for its first slices only.
+const SMALL_SWARM_MAX: u64 = 10_000;
+const LARGE_SWARM_END: Time = Time(400_000);
+
+pub(crate) const WHOLE_LINKS: Topic = Topic { file: "scenarios", inputs, observe };
+
+/// The scenarios of the library with their ids, such as `raft/figure-7`.
+pub(crate) fn all() -> Vec<(String, Scenario)> {
+    let read = |row: faultline_lab::LibraryRow| {
+        let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
+        (format!("{}/{}", row.protocol, row.id), scenario)
+    };
+    library().into_iter().map(read).collect()
+}
+
+pub(crate) fn is_large_swarm(scenario: &Scenario) -> bool {
+    scenario.is_swarm() && scenario.config.get("nodes").is_some_and(|it| *it > SMALL_SWARM_MAX)
+}
+
+/// The time by which a scenario has shown all that it is about.
+pub(crate) fn end_of(scenario: &Scenario) -> Time {
+    if is_large_swarm(scenario) {
+        return LARGE_SWARM_END;
+    }
+    let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
+    let times = questions.map(faultline_lab::Question::decided_at);
+    let times = times.chain(scenario.expect.iter().map(|expected| expected.at_us));
+    times.fold(scenario.default_end(), Time::max)
+}
+
+fn inputs(_: &Path) -> Vec<(String, Value)> {
+    let input = |(id, scenario): (String, Scenario)| {
+        (id, json!({ "link": link::encode(&scenario), "until_us": end_of(&scenario) }))
+    };
+    all().into_iter().map(input).collect()
+}
+
+fn observe(_: &Path, given: &Value) -> Observed {
+    let scenario = link::decode(text(given, "link"))?;
+    let newest = library_scenario(&scenario.protocol, &scenario.library_id)?;
+    let until = Time(number(given, "until_us"));
+    if scenario.is_swarm() {
+        let (link, library) = (slices(&scenario, until)?, slices(&newest, until)?);
+        return Ok(json!({ "run": { "link": link, "library": library["digest"] } }));
+    }
+    let run = played(&scenario, until)?;
+    let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
+    let answers: Vec<usize> = questions.map(|question| run.right_answer(question)).collect();
+    Ok(json!({
+        "run": {
+            "link": events(&run),
+            "library": events(&played(&newest, until)?)["digest"],
+            "unmet": run.unmet_expectations(&scenario).len(),
+            "answers": answers,
+        },
+        "steps": scenario.steps.len(),
+        "json": json_values(&scenario, until)?,
+    }))
+}
