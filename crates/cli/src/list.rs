@@ -14,13 +14,16 @@ that a sweep can measure, with their units, and the properties that are checked.
 run as a swarm of up to a million nodes has metrics for that as well.
 A knob that breaks a rule on purpose names the property that breaks with it.
 
-  --json              the same as a JSON object
+  --json              the same as a JSON object, under `protocols` and once more under `rooms`
 ";
 
 /// The output of `--json`.
 #[derive(Serialize)]
-struct ListJson {
-    protocols: Vec<ProtocolListing>,
+struct ListJson<'a> {
+    protocols: &'a [ProtocolListing],
+    /// The same, under the key that programs written for an earlier release read.
+    #[serde(rename = "rooms")]
+    former_key: &'a [ProtocolListing],
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -34,7 +37,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let protocols = listing();
     if json {
-        let text = serde_json::to_string_pretty(&ListJson { protocols });
+        let list = ListJson { protocols: &protocols, former_key: &protocols };
+        let text = serde_json::to_string_pretty(&list);
         out.line(&text.expect("a listing can be written as JSON"))?;
         return Ok(ExitStatus::Success);
     }

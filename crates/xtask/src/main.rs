@@ -14,6 +14,7 @@ mod build;
 mod chunk_loader;
 mod fuzz;
 mod refused_env_vars;
+mod released_programs;
 mod stderr_summary;
 mod new_protocol_check;
 mod page_files;
@@ -50,7 +51,7 @@ cargo xtask <command>
   new-protocol NAME      copy the protocol echo under another name
   setup                  install what is missing, and nothing else
 
-Stages of test: tidy format lint unit no-std protocol wasm page browser.
+Stages of test: tidy format lint unit release no-std protocol wasm page browser.
 Benchmarks: native growth node chromium page.
 ";
 

@@ -4,8 +4,10 @@ use anyhow::{Result, bail};
 use std::ffi::OsString;
 
 /// Variables that would make tests pass, and why they are refused.
-const FORBIDDEN_VARS: [(&str, &str); 1] =
-    [("FAULTLINE_UPDATE", "every golden would pass by being written anew")];
+const FORBIDDEN_VARS: [(&str, &str); 2] = [
+    ("FAULTLINE_UPDATE", "every golden would pass by being written anew"),
+    ("FAULTLINE_RECORD", "a release would be recorded instead of being compared"),
+];
 /// Variables that make the tests run longer. The tests never run less than they
 /// usually do (`tests/src/iterations.rs`); a value that is not a number would be ignored.
 const ITERATION_VARS: [&str; 3] = ["FAULTLINE_SEEDS", "FAULTLINE_MUTATIONS", "FAULTLINE_JOURNEYS"];

@@ -1,7 +1,8 @@
 //! `cargo xtask test`: runs every check and counts what passed.
 
 use crate::{
-    bench, browser, build, new_protocol_check, paths, refused_env_vars, setup, shell, tidy,
+    bench, browser, build, new_protocol_check, paths, refused_env_vars, released_programs, setup,
+    shell, tidy,
 };
 use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
@@ -43,11 +44,12 @@ impl TestCounts {
 type Stage = (&'static str, &'static str, fn(&[String]) -> Result<TestCounts>);
 
 /// The quickest stages come first.
-const STAGES: [Stage; 9] = [
+const STAGES: [Stage; 10] = [
     ("tidy", "rules for the repository", |_| tidy::check()),
     ("format", "cargo fmt", |_| format()),
     ("lint", "clippy, natively and for the page", |_| lint()),
     ("unit", "unit tests, goldens and laws", unit),
+    ("release", "programs that were written against a release", |_| released_programs::check()),
     ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
     ("protocol", "adding a protocol takes one folder and one line", |_| {
         new_protocol_check::check()

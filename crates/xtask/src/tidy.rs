@@ -27,12 +27,26 @@ impl RepoFile {
     fn ends_with_one_of(&self, endings: &[&str]) -> bool {
         endings.iter().any(|ending| self.path.ends_with(ending))
     }
+
+    /// Whether it is in the folder of a release, whose files never change.
+    fn is_recorded(&self) -> bool {
+        let folder = self.path.strip_prefix("tests/release/").and_then(|rest| rest.split_once('/'));
+        folder.is_some_and(|(commit, _)| commit.bytes().all(|byte| byte.is_ascii_hexdigit()))
+    }
 }
 
 /// What the rules can look at.
 struct Workspace {
+    /// The recorded ones come last.
     sources: Vec<RepoFile>,
     metadata: Value,
+}
+
+impl Workspace {
+    /// The files to which the rules on lengths and words apply.
+    fn maintained(&self) -> &[RepoFile] {
+        &self.sources[..self.sources.partition_point(|source| !source.is_recorded())]
+    }
 }
 
 /// A rule: its name as a sentence, and a function that returns the violations.
@@ -40,19 +54,19 @@ type Rule = (&'static str, fn(&Workspace) -> Vec<String>);
 
 const RULES: [Rule; 14] = [
     ("a line has at most a hundred columns", |workspace| {
-        line_lengths_and_machine_paths::long_lines(&workspace.sources)
+        line_lengths_and_machine_paths::long_lines(workspace.maintained())
     }),
     ("a file has at most four hundred lines", |workspace| {
-        line_lengths_and_machine_paths::long_files(&workspace.sources)
+        line_lengths_and_machine_paths::long_files(workspace.maintained())
     }),
     ("a function has at most seventy lines", |workspace| {
-        function_length::too_long(&workspace.sources)
+        function_length::too_long(workspace.maintained())
     }),
-    ("a JavaScript function too", |workspace| js_function_length::too_long(&workspace.sources)),
+    ("a JavaScript function too", |workspace| js_function_length::too_long(workspace.maintained())),
     ("a decision has under forty lines", |workspace| {
         line_lengths_and_machine_paths::long_decisions(&workspace.sources)
     }),
-    ("words of the field are used", |workspace| wording::avoided_words(&workspace.sources)),
+    ("words of the field are used", |workspace| wording::avoided_words(workspace.maintained())),
     ("nothing names a folder of one machine", |workspace| {
         line_lengths_and_machine_paths::machine_paths(&workspace.sources)
     }),
@@ -122,5 +136,6 @@ fn sources() -> Result<Vec<RepoFile>> {
             sources.push(RepoFile { path: paths::relative_path(&file).replace('\\', "/"), text });
         }
     }
+    sources.sort_by_key(RepoFile::is_recorded);
     Ok(sources)
 }

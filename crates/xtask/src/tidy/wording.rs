@@ -20,8 +20,8 @@ const AVOIDED: [(&str, &str); 14] = [
     ("whoever", "the client, the user, the caller, …"),
     ("everybody", "all nodes, all users, …"),
 ];
-/// Scenarios whose names stay, because links have them.
-const KEPT_NAMES: [&str; 1] = ["reaches-everybody"];
+/// Names that stay, because links have them or programs read them.
+const KEPT_NAMES: [&str; 3] = ["reaches-everybody", "\"rooms\"", "`rooms`"];
 const TEXT_EXTENSIONS: [&str; 8] = [".rs", ".md", ".ftl", ".mjs", ".js", ".css", ".html", ".toml"];
 
 /// Every avoided word; parts of names count, as in `room_version`.
@@ -29,6 +29,8 @@ pub(super) fn avoided_words(sources: &[RepoFile]) -> Vec<String> {
     let others = sources.iter().filter(|source| {
         source.ends_with_one_of(&TEXT_EXTENSIONS)
             && !source.path.ends_with("tidy/wording.rs")
+            // What an earlier release called things.
+            && !source.path.ends_with("/former_names.rs")
             // Quoted from the papers.
             && !source.path.starts_with("tests/papers/")
     });
