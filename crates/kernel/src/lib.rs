@@ -41,7 +41,7 @@ pub use knob::{Knob, ProtocolConfig, Unit};
 pub use metric::{Metric, MetricDefinition, SwarmMeasure, SwarmMetric};
 pub use node_spec::NodeSpec;
 pub use note::{NOTE_ARGS, Note};
-pub use operation::{OpKind, Operation, Outcome};
+pub use operation::{EarlierOperation, OpKind, Operation, Outcome};
 pub use protocol::{Cx, NodeStorage, Protocol};
 pub use protocol_info::{
     AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, NoteKind, PropertyKind,

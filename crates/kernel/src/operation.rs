@@ -1,7 +1,7 @@
 //! What clients do to shared data, in the same terms for all protocols, so that one checker can
 //! check the histories of all of them.
 
-use crate::Value;
+use crate::{NodeId, Value};
 
 /// An operation of a client on the data under one key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -15,7 +15,26 @@ pub struct Operation {
     pub name: Option<u64>,
 }
 
-/// A kind of operation. At first the data is [`Value::Nothing`].
+/// An operation from before the run, which has left its trace on the disks that a scenario gives.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct EarlierOperation {
+    /// A node on whose disk it is.
+    pub node: NodeId,
+    /// The operation.
+    pub operation: Operation,
+    /// Whether it has taken effect for certain. If not, it may do so at any time, or never.
+    pub is_done: bool,
+}
+
+impl EarlierOperation {
+    /// A write of this value.
+    #[must_use]
+    pub fn write(node: NodeId, key: Value, value: Value, is_done: bool) -> Self {
+        Self { node, operation: Operation { key, kind: OpKind::Write(value), name: None }, is_done }
+    }
+}
+
+/// A kind of operation. Before the first one the data is [`Value::Nothing`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OpKind {
     /// Reads the data.

@@ -1,9 +1,10 @@
 //! The trait that every protocol implements, and the trait through which its nodes act.
 
 use crate::{
-    EXPONENTIAL_DRAWS, KeyedRng, Metric, NodeId, NodeSpec, NodeView, Note, Operation, Outcome,
-    PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo, ProtocolMessage,
-    ProtocolRequest, RequestId, Span, SpanRange, StripCell, SwarmMetric, Time, TimerName,
+    EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView, Note,
+    Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
+    ProtocolMessage, ProtocolRequest, RequestId, Span, SpanRange, StripCell, SwarmMetric, Time,
+    TimerName,
 };
 use alloc::vec::Vec;
 use core::hash::Hash;
@@ -83,6 +84,12 @@ pub trait Protocol: Sized + 'static {
     /// Applies a write to the disk. The simulator calls this when the write is durable, never
     /// before.
     fn write(disk: &mut Self::Disk, write: Self::Write);
+
+    /// The operations on shared data that explain what these disks, one for each member, hold when
+    /// a run begins. The history of the clients begins with them, in this order.
+    fn earlier_operations(_config: &Self::Config, _disks: &[Self::Disk]) -> Vec<EarlierOperation> {
+        Vec::new()
+    }
 
     /// How a node is shown. `node` is `None` while it is down.
     fn node_view(

@@ -4,9 +4,10 @@ use crate::check::{
     History, HistoryError, HistoryLine, LineKind, Model, OpFunction, Verdict, check,
 };
 use crate::json_export::value_to_json;
+use crate::scenario_run::ScenarioRun;
 use crate::{BrokenProperty, Error, HeadlessRun};
-use faultline_kernel::{OpKind, Operation, Outcome, RequestId, Time, Value};
-use faultline_sim::{ClientEvent, ClientRecord, Log, Party};
+use faultline_kernel::{EarlierOperation, OpKind, Operation, Outcome, RequestId, Time, Value};
+use faultline_sim::{ClientEvent, ClientRecord, Party};
 use serde::Serialize;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -66,10 +67,12 @@ impl HeadlessRun {
     }
 
     /// What clients asked and were told, as lines of a history, and the model by which they are
-    /// checked. An operation whose client never learned how it ended stays open.
+    /// checked. An operation whose client never learned how it ended stays open. What the
+    /// scenario puts on the disks comes first, as operations of the nodes.
     #[must_use]
     pub fn history(&self) -> (Model, Vec<ClientLine>) {
-        history_until(self.log(), u32::MAX)
+        let RunHistory { model, lines, .. } = history_until(&self.play, u32::MAX);
+        (model, lines)
     }
 
     /// Checks what clients saw, in so many steps: `None` if it is linearizable, else where it is
@@ -113,21 +116,42 @@ impl HeadlessRun {
     }
 }
 
-/// What clients asked and were told in the first `events` events of a log.
-pub(crate) fn history_until(log: &Log, events: u32) -> (Model, Vec<ClientLine>) {
-    let records = log.client_history();
+/// The history in the first events of a run.
+pub(crate) struct RunHistory {
+    pub(crate) model: Model,
+    pub(crate) lines: Vec<ClientLine>,
+    /// How many of the first lines stand for what the disks hold at the beginning.
+    pub(crate) earlier_lines: usize,
+}
+
+/// What clients asked and were told in the first `events` events of a run. Before that stand the
+/// operations that explain what the disks hold of the keys that these clients use.
+pub(crate) fn history_until(play: &ScenarioRun, events: u32) -> RunHistory {
+    let records = play.run.log().client_history();
     let records = &records[..records.partition_point(|record| record.event < events)];
-    let appends = |record: &ClientRecord| match record.client_event {
-        ClientEvent::Call(operation) => matches!(operation.kind, OpKind::Append(_)),
-        ClientEvent::Response(_) => false,
-    };
-    let has_appends = records.iter().any(appends);
+    let calls = records.iter().filter_map(|record| match record.client_event {
+        ClientEvent::Call(operation) => Some(operation),
+        ClientEvent::Response(_) => None,
+    });
+    let is_used = |key| calls.clone().any(|call| call.key == key);
+    let earlier: Vec<&EarlierOperation> =
+        play.earlier_operations.iter().filter(|it| is_used(it.operation.key)).collect();
+    let mut operations = earlier.iter().map(|it| it.operation).chain(calls.clone());
+    let has_appends = operations.any(|it| matches!(it.kind, OpKind::Append(_)));
     let mut builder = HistoryBuilder { has_appends, ..HistoryBuilder::default() };
+    earlier.into_iter().for_each(|it| builder.add_earlier(it));
+    let earlier_lines = builder.lines.len();
     records.iter().for_each(|record| builder.add(record));
-    (builder.model(), builder.lines)
+    RunHistory { model: builder.model(), lines: builder.lines, earlier_lines }
 }
 
 impl HistoryBuilder {
+    fn add_earlier(&mut self, earlier: &EarlierOperation) {
+        let number = self.add_call(0, Party::Node(earlier.node), &earlier.operation);
+        let outcome = if earlier.is_done { Outcome::Done } else { Outcome::Unknown };
+        self.add_response(0, number, outcome);
+    }
+
     fn add(&mut self, record: &ClientRecord) {
         let ClientRecord { event, caller, request, client_event } = *record;
         match (client_event, request) {

@@ -2,7 +2,7 @@
 //! linearizable.
 
 use crate::check::{History, LineKind, OpFunction, Verdict, check};
-use crate::client_history::{ClientLine, history_until};
+use crate::client_history::{ClientLine, RunHistory, history_until};
 use crate::event_text::EventFormatter;
 use crate::session::Session;
 use faultline_kernel::Time;
@@ -67,10 +67,12 @@ impl Session {
         let texts = EventFormatter { about: self.protocol.about, play };
         let log = play.run.log();
         let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
-        let (model, lines) = history_until(log, self.event_count());
+        let RunHistory { model, lines, earlier_lines } = history_until(play, self.event_count());
         let mut operations: Vec<ClientOperation> = Vec::new();
         let mut answered_by = vec![None; lines.len()];
-        for (place, ClientLine { client, line, event }) in lines.iter().enumerate() {
+        for (place, ClientLine { client, line, event }) in
+            lines.iter().enumerate().skip(earlier_lines)
+        {
             if line.kind == LineKind::Invoke {
                 operations.push(ClientOperation {
                     client: *client,
@@ -168,6 +170,21 @@ mod tests {
         assert_eq!(labels, [("x = 1", OperationResult::Done), unknown]);
         assert!(all[0].until > Some(all[0].from) && all[1].until.is_none());
         assert_eq!(all[0].sentence, "c1 asks n1 to write x = 1.");
+    }
+
+    #[test]
+    fn a_value_that_is_on_the_disks_at_first_may_be_read_and_is_no_operation_of_a_client() {
+        let scenario = crate::library_scenario("leaderless", "two-of-three").expect("it is there");
+        let read = serde_json::json!({ "get": "x" });
+        let input = crate::Input::request(faultline_kernel::NodeId(0), Some(read));
+        let inputs = vec![faultline_sim::ScheduledInput { at: Time(1_000), after: None, input }];
+        let scenario = crate::Scenario { inputs, steps: Vec::new(), ..scenario };
+        let mut session = Session::open(scenario).expect("it is valid");
+        session.apply(Command::RunTo(Time(500_000))).expect("it can be played");
+        while session.work(100_000) {}
+        let (all, linearizability) = session.client_operations(40);
+        assert_eq!(all.iter().map(|it| it.label.as_str()).collect::<Vec<_>>(), ["x → 1"]);
+        assert_eq!(linearizability, Linearizability::Holds);
     }
 
     #[test]

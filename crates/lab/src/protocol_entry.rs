@@ -10,8 +10,8 @@ use crate::stored_positions::first_late_note;
 use crate::unknown_names::nearest_first;
 use crate::{Error, Input, Scenario};
 use faultline_kernel::{
-    Knob, Metric, NodeId, OpKind, Operation, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolRequest, RequestView,
+    EarlierOperation, Knob, Metric, NodeId, OpKind, Operation, Protocol, ProtocolConfig,
+    ProtocolInfo, ProtocolRequest, RequestView,
 };
 use faultline_sim::{ErasedValue, Recipe, Run, ScheduledInput, SimConfig, World};
 use serde::de::DeserializeOwned;
@@ -27,7 +27,8 @@ pub(crate) struct ProtocolEntry {
     pub(crate) metrics: &'static [Metric],
     /// How many nodes there are with these knobs, or how the knobs contradict each other.
     members: fn(&[u64]) -> Result<usize, &'static str>,
-    /// Makes a world with these knobs; a node without a disk here gets an empty one.
+    /// Makes a world with these knobs, and says what its disks hold of shared data. A node without
+    /// a disk here gets an empty one.
     world: MakeWorld,
     decode_disk: fn(&Value) -> Result<ErasedValue, Error>,
     decode_request: fn(&Value) -> Result<ErasedValue, Error>,
@@ -42,7 +43,9 @@ pub(crate) struct ProtocolEntry {
     pub(crate) sample_reads: fn() -> Option<u64>,
 }
 
-type MakeWorld = fn(SimConfig, &[u64], &[Option<ErasedValue>]) -> Result<World, &'static str>;
+type MakeWorld = fn(SimConfig, &[u64], &[Option<ErasedValue>]) -> Result<NewWorld, &'static str>;
+
+type NewWorld = (World, Vec<EarlierOperation>);
 
 impl ProtocolEntry {
     pub(crate) const fn of<P: Protocol>() -> Self {
@@ -117,12 +120,13 @@ impl ProtocolEntry {
         };
         let inputs = self.decode_inputs(&scenario.inputs, members);
         let inputs = inputs.map_err(|error| error.within("inputs"))?;
-        let world = (self.world)(setup, &values, &disks).map_err(invalid_config)?;
+        let (world, earlier) = (self.world)(setup, &values, &disks).map_err(invalid_config)?;
         let world = world.with_counting(scenario.counting, first_late_note(self.about.id));
         Ok(ScenarioRun {
             run: Run::new(world, inputs),
             protocol: self,
             given_disks: given_disks.into(),
+            earlier_operations: earlier.into(),
         })
     }
 
@@ -266,12 +270,14 @@ fn world<P: Protocol>(
     setup: SimConfig,
     values: &[u64],
     disks: &[Option<ErasedValue>],
-) -> Result<World, &'static str> {
+) -> Result<NewWorld, &'static str> {
     let config = P::Config::from_values(values)?;
     let disk = |disk: &Option<ErasedValue>| {
         disk.as_ref().and_then(|disk| disk.downcast_ref()).cloned().unwrap_or_default()
     };
-    Ok(World::new(Recipe::<P> { setup, config, disks: disks.iter().map(disk).collect() }))
+    let disks: Vec<P::Disk> = disks.iter().map(disk).collect();
+    let earlier = P::earlier_operations(&config, &disks);
+    Ok((World::new(Recipe::<P> { setup, config, disks }), earlier))
 }
 
 fn decode<T: DeserializeOwned + 'static>(value: &Value) -> Result<ErasedValue, Error> {

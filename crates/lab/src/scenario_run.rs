@@ -2,7 +2,9 @@
 
 use crate::protocol_entry::ProtocolEntry;
 use crate::{Error, Input, words};
-use faultline_kernel::{CellState, MessageView, NodeId, NodeView, Span, StripCell, Time};
+use faultline_kernel::{
+    CellState, EarlierOperation, MessageView, NodeId, NodeView, Span, StripCell, Time,
+};
 use faultline_sim::{
     Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, TimerView, World,
 };
@@ -15,6 +17,8 @@ pub(crate) struct ScenarioRun {
     pub(crate) protocol: &'static ProtocolEntry,
     /// The nodes whose disks the scenario describes.
     pub(crate) given_disks: Rc<[NodeId]>,
+    /// What these disks say of the data that clients share.
+    pub(crate) earlier_operations: Rc<[EarlierOperation]>,
 }
 
 /// The state of a node at the moment of the view.
@@ -92,7 +96,12 @@ impl ScenarioRun {
     ) -> Result<Self, Error> {
         let inputs = self.protocol.decode_inputs(inputs, self.members())?;
         let run = self.run.branch(events, inputs);
-        Ok(Self { run, protocol: self.protocol, given_disks: Rc::clone(&self.given_disks) })
+        Ok(Self {
+            run,
+            protocol: self.protocol,
+            given_disks: Rc::clone(&self.given_disks),
+            earlier_operations: Rc::clone(&self.earlier_operations),
+        })
     }
 
     pub(crate) fn facts(&self, node: NodeId) -> NodeSnapshot {

@@ -18,6 +18,9 @@ pub struct Config {
     /// Whether versions are vector clocks, so that writes that did not know of each other are all
     /// kept.
     pub siblings: bool,
+    /// Whether a write asks for no versions, and replaces only what the last read at the same node
+    /// has returned: its context (DeCandia and others 2007 §4.4).
+    pub read_context: bool,
     /// The promises that are given up.
     pub relaxations: Relaxations,
 }
@@ -48,6 +51,7 @@ impl ProtocolConfig for Config {
         Knob::sabotage("early_reads", "reads-go-forward"),
         Knob::sabotage("clock_versions", "fresh-reads"),
         Knob::sabotage("sloppy", "fresh-reads"),
+        Knob::switch("read_context"),
     ];
 
     // Quorums that could miss each other are refused, and the others are kept.
@@ -58,6 +62,14 @@ impl ProtocolConfig for Config {
         ("siblings", &[0, 0, 1]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("replicas", &[1, 2, 3, 7]),
+        ("write_quorum", &[1, 3]),
+        ("timeout_ms", &[70, 600]),
+        ("siblings", &[0, 1]),
+        ("read_context", &[1]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let quorum = |id| knobs.quorum(id, knobs.count("replicas"));
@@ -66,6 +78,7 @@ impl ProtocolConfig for Config {
             write_quorum: quorum("write_quorum").ok_or("write_quorum is above replicas")?,
             timeout: knobs.millis("timeout_ms"),
             siblings: knobs.is_on("siblings"),
+            read_context: knobs.is_on("read_context"),
             relaxations: Relaxations {
                 quorums_may_miss: knobs.is_on("quorums_may_miss"),
                 early_reads: knobs.is_on("early_reads"),
@@ -75,6 +88,9 @@ impl ProtocolConfig for Config {
         };
         if config.siblings && config.relaxations.clock_versions {
             return Err("siblings and clock_versions are both on");
+        }
+        if config.read_context && !config.siblings {
+            return Err("read_context is on and siblings is off");
         }
         match config.read_quorum.intersects(config.write_quorum)
             || config.relaxations.quorums_may_miss
@@ -88,6 +104,15 @@ impl ProtocolConfig for Config {
         let replicas = self.replicas().map(|node| NodeSpec::peer(node.0, "replica"));
         let stand_in = self.stand_in().map(|node| NodeSpec::peer(node.0, "stand-in"));
         replicas.chain(stand_in).collect()
+    }
+
+    /// A read quorum may meet a write quorum in this replica alone.
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &["fresh-reads", "reads-go-forward", "linearizable"]
+    }
+
+    fn is_linearizable(&self) -> bool {
+        !self.siblings && self.relaxations == Relaxations::default()
     }
 }
 

@@ -2,12 +2,13 @@
 //! 1979; Attiya, Bar-Noy and Dolev 1995; DeCandia and others 2007 §4.5).
 
 use super::node_state::{
-    ClientAnswer, CoordinatedRequest, FinishedRequest, Node, Request, RequestPhase, Timer,
+    ClientAnswer, CoordinatedRequest, Disk, FinishedRequest, Node, Request, RequestPhase, Timer,
 };
 use super::protocol_info::note;
 use super::versions::{Stamp, Version, Versions};
 use super::{Config, Leaderless, Message, StorePurpose, hinted_handoff};
 use crate::kv_requests::name;
+use crate::kv_store::Key;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Span};
@@ -53,8 +54,11 @@ pub(super) fn on_request(
     let enough = operation.enough(cx.config());
     node.operations.insert(id, operation);
     cx.set_timer(Timer::Quorum(id), cx.config().timeout);
-    if request.value.is_some() && cx.config().relaxations.clock_versions {
-        begin_to_store(node, id, &Versions::default(), cx);
+    if request.value.is_some()
+        && (cx.config().relaxations.clock_versions || cx.config().read_context)
+    {
+        let context = node.contexts.get(&request.key).cloned().unwrap_or_default();
+        begin_to_store(node, id, &context, cx);
         return;
     }
     let args = [name(request.key), enough.into()];
@@ -132,8 +136,8 @@ fn on_read_quorum(node: &mut Node, id: RequestId, newest: Versions, cx: &mut imp
 /// First it writes to its own disk which nodes are to get it. If it crashes half-way, it goes on
 /// later.
 fn begin_to_store(node: &mut Node, id: RequestId, seen: &Versions, cx: &mut impl Cx<Leaderless>) {
-    let Some(operation) = node.operations.get_mut(&id) else { return };
-    let Request { key, value: Some(value), .. } = operation.request else { return };
+    let request = node.operations.get(&id).map(|operation| operation.request);
+    let Some(Request { key, value: Some(value), .. }) = request else { return };
     let by_clock = cx.config().relaxations.clock_versions;
     let older = match by_clock {
         true => cx.now().0.saturating_sub(1),
@@ -141,13 +145,17 @@ fn begin_to_store(node: &mut Node, id: RequestId, seen: &Versions, cx: &mut impl
     };
     let counter = node.durable.counter.max(older).saturating_add(1);
     let mut clock = BTreeMap::new();
+    let mut versions = Versions::default();
     if cx.config().siblings {
         clock = seen.joined_clock();
-        clock.insert(cx.me(), counter);
+        let known = *clock.entry(cx.me()).or_default();
+        versions = unknown_to_writer(node, key, known, cx);
     }
+    let Some(operation) = node.operations.get_mut(&id) else { return };
     let version = Version { stamp: Stamp { counter, by: cx.me() }, value, clock };
     operation.phase = RequestPhase::Storing;
-    operation.versions = Versions::of(version);
+    versions.merge(&Versions::of(version));
+    operation.versions = versions;
     let operation = operation.clone();
     let (copy, enough) = (operation.versions.label(key), operation.enough(cx.config()));
     cx.note(|| match by_clock {
@@ -165,6 +173,15 @@ fn begin_to_store(node: &mut Node, id: RequestId, seen: &Versions, cx: &mut impl
     if operation.is_sloppy {
         ask_stand_in(id, &operation, cx);
     }
+}
+
+/// What this node has coordinated after the version with the counter `known`. It travels with the
+/// new version: a later writer that finds one version of a node replaces its earlier ones too, and
+/// so it must find them as well.
+fn unknown_to_writer(node: &Node, key: Key, known: u64, cx: &impl Cx<Leaderless>) -> Versions {
+    let Disk { copies, hints, .. } = &node.durable;
+    let hints = cx.config().replicas().filter_map(|replica| hints.get(&(replica, key)));
+    merge_all(hints.chain(copies.get(&key))).after(cx.me(), known)
 }
 
 /// Sends these replicas the copy of an operation.
@@ -210,6 +227,9 @@ fn answer(node: &mut Node, id: RequestId, cx: &mut impl Cx<Leaderless>) {
         Some(_) => ClientAnswer::Stored,
         None => {
             node.last_read = versions.label(request.key);
+            if cx.config().read_context {
+                node.contexts.insert(request.key, versions.clone());
+            }
             ClientAnswer::Found(versions.clone())
         }
     };
@@ -251,7 +271,9 @@ pub(super) fn on_timeout(node: &mut Node, id: RequestId, cx: &mut impl Cx<Leader
         RequestPhase::Reading => count(operation.found.iter()),
         RequestPhase::Storing | RequestPhase::Answered => count(operation.stored.iter()),
     };
-    let args = [cx.config().timeout.into(), heard.into(), operation.enough(cx.config()).into()];
+    let stand_in = cx.config().stand_in().into();
+    let enough = operation.enough(cx.config());
+    let args = [cx.config().timeout.into(), heard.into(), enough.into(), stand_in];
     cx.note(|| Note::new(note::LACKS_QUORUM, &args));
     node.finished = Some(FinishedRequest { id, request: operation.request, versions: None });
     node.operations.remove(&id);

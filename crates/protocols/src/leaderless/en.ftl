@@ -77,14 +77,20 @@ leaderless-note-is-stored = { $count ->
     [one] 1 node has
    *[other] { $count } nodes have
     } { $copy } or a newer copy on disk, which is enough. { $node } answers the client.
-leaderless-note-lacks-quorum = { $node } has waited { $waited }, and only { $count } of the { $enough } replicas that it needs { $count ->
+leaderless-note-lacks-quorum = { $node } has waited { $waited }{ $other ->
+    [none] {""}
+   *[other] {" "}since it last asked { $other } to stand in
+    }, and only { $count } of the { $enough } replicas that it needs { $count ->
     [one] has
    *[other] have
     } answered. It tells the client that there is no quorum.
 leaderless-note-ignores-older = { $node } receives { $older }. By the versions, its own copy, { $copy }, is newer, so it keeps that.
-leaderless-note-keeps-siblings = { $node } has { $copy } now. Neither writer knew of the other’s value, so { $node } keeps both.
+leaderless-note-keeps-siblings = { $node } has { $copy } now. { $count ->
+    [2] Neither writer knew of the other’s value, so { $node } keeps both.
+   *[other] None of the { $count } writers knew of the others’ values, so { $node } keeps them all.
+    }
 leaderless-note-repairs = The answer of { $replica } was an older copy, so { $replica } is to store { $copy }.
-leaderless-note-hands-off = { $replica } has not confirmed { $copy }, so { $node } sends it there.
+leaderless-note-hands-off = { $node } has no confirmation from { $replica } for { $copy }, so it sends the copy there.
 leaderless-note-asks-stand-in = { $replica } does not answer. { $node } asks { $other } to stand in for it.
 leaderless-note-stands-in = { $node } takes { $copy } in place of { $replica }, with a hint that it belongs there.
 
@@ -109,13 +115,13 @@ leaderless-answer-no-quorum = too few replicas have answered
 leaderless-answer-busy = busy, too many clients are waiting
 
 leaderless-property-fresh-reads = Reads are up to date
-leaderless-property-fresh-reads-says = A read returns the last write that was done before it began, or a newer one. This is promised only if R + W is more than the number of replicas, if versions do not come from clocks, and if no other node stands in for a replica.
+leaderless-property-fresh-reads-says = A read returns the last write that was done before it began, or a newer one. This is promised only if R + W is more than the number of replicas, if versions do not come from clocks, and if no other node stands in for a replica. A replica that loses its disk can break it too.
 leaderless-property-reads-go-forward = Reads never go back
-leaderless-property-reads-go-forward-says = Once a read has returned a value, no later read returns an older one. This is promised only if R + W is more than the number of replicas, if no other node stands in for a replica, and if a read is answered only when enough replicas have what it returns.
+leaderless-property-reads-go-forward-says = Once a read has returned a value, no later read returns an older one. This is promised only if R + W is more than the number of replicas, if no other node stands in for a replica, and if a read is answered only when enough replicas have what it returns. A replica that loses its disk can break it too.
 leaderless-property-all-agree = All replicas agree in the end
-leaderless-property-all-agree-says = Soon after all nodes run and no message is lost, every replica has each value that one of them has, or a newer one.
+leaderless-property-all-agree-says = Soon after all nodes run and no message is lost, every replica has each value that was written to one of them, or a newer one. Hints see to that, so it is not promised for a value that only some disks hold at first, or that was written before a node lost its disk.
 leaderless-property-all-answered = All clients are answered
-leaderless-property-all-answered-says = While all nodes run and no message is lost, every read and every write finds its quorum in time.
+leaderless-property-all-answered-says = While all nodes run and no message is lost, every read and every write finds its quorum, if a node waits for longer than four messages take.
 
 leaderless-knob-replicas = replicas (N)
 leaderless-knob-read_quorum = replicas that must answer a read (R; 0: more than half)
@@ -126,3 +132,4 @@ leaderless-knob-quorums_may_miss = R + W may be so small that a read misses the 
 leaderless-knob-early_reads = reads are answered before enough replicas have what they return
 leaderless-knob-clock_versions = the version of a write is the time on the clock of a node
 leaderless-knob-sloppy = another node stands in for a replica that does not answer
+leaderless-knob-read_context = with vector clocks: a write replaces only what the last read at the same node returned (its context)

@@ -19,12 +19,19 @@
 //! in the background. Here the hints for all replicas are on disk before a write is sent. So no
 //! crash can leave the replicas different for good, and nothing has to be compared.
 //!
+//! Left out: deletes, and so tombstones and values that return after them. A client cannot hand in
+//! the context of its own read: the context of a write is what its query finds, or with
+//! `read_context` what the last read at the same node has returned. Without the comparison in the
+//! background (see the protocol `antientropy`), a replica that has lost its disk, or lacks a copy
+//! at first, gets it only when the variable is read or written.
+//!
 //! Read [`Message`] first, then `coordinator.rs`, `replica.rs`, `versions.rs` and
 //! `hinted_handoff.rs`.
 
 mod protocol_info;
 mod config;
 mod coordinator;
+mod earlier_operations;
 mod hinted_handoff;
 mod message;
 mod node_state;
@@ -43,7 +50,10 @@ pub use node_state::{
 pub use properties::CheckerState;
 pub use versions::{Stamp, Version, Versions};
 
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use alloc::vec::Vec;
+use faultline_kernel::{
+    Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -102,6 +112,10 @@ impl faultline_kernel::Protocol for Leaderless {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn earlier_operations(config: &Config, disks: &[Disk]) -> Vec<EarlierOperation> {
+        earlier_operations::on_disks(config, disks)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -24,6 +24,8 @@ pub struct Node {
     pub finished: Option<FinishedRequest>,
     /// The last read that it has answered.
     pub last_read: Option<ShortText>,
+    /// With `read_context`: what the last read of each variable has returned here.
+    pub contexts: BTreeMap<Key, Versions>,
 }
 
 /// A request that a node coordinates.

@@ -7,7 +7,7 @@
 //! Real time decides here what is newer, not versions: a write is newer than another if it began
 //! after the other one was done.
 
-use super::node_state::{FinishedRequest, RequestPhase};
+use super::node_state::{Disk, FinishedRequest, RequestPhase};
 use super::protocol_info::property;
 use super::versions::{Stamp, Version, Versions};
 use super::{Config, Leaderless};
@@ -27,6 +27,11 @@ pub struct CheckerState {
     /// The requests that have no answer yet, by the node that coordinates them.
     open: BTreeMap<(NodeId, RequestId), UnansweredRequest>,
     variables: BTreeMap<Key, VariableHistory>,
+    /// The counter on the disk of each node that has written to it.
+    counters: BTreeMap<NodeId, u64>,
+    /// The same when a disk was last lost. No hint may be left for versions up to these counters,
+    /// and there is none for those with which a run begins.
+    without_hints: BTreeMap<NodeId, u64>,
 }
 
 /// What was true when a request began.
@@ -66,6 +71,7 @@ impl PropertyChecker<Leaderless> for CheckerState {
         cluster: &ClusterState<'_, Leaderless>,
         violations: &mut Violations,
     ) {
+        self.observe_disk(changed, cluster.disk(changed));
         let node = cluster.node(changed);
         if let Some(finished) = node.and_then(|node| node.finished.as_ref())
             && let Some(open) = self.open.remove(&(changed, finished.id))
@@ -87,6 +93,21 @@ impl PropertyChecker<Leaderless> for CheckerState {
         }
         if cluster.config.is_replica(changed) {
             check_agreement(self, changed, cluster, violations);
+        }
+    }
+}
+
+impl CheckerState {
+    fn observe_disk(&mut self, node: NodeId, disk: &Disk) {
+        if *disk != Disk::default() {
+            self.counters.insert(node, disk.counter);
+        } else if self.counters.contains_key(&node) {
+            for (node, counter) in &self.counters {
+                let known = self.without_hints.entry(*node).or_default();
+                *known = (*counter).max(*known);
+            }
+            self.counters.remove(&node);
+            self.variables.values_mut().for_each(|history| history.spreading = None);
         }
     }
 }
@@ -140,7 +161,7 @@ fn answers_are_due(began: Time, cluster: &ClusterState<'_, Leaderless>) -> bool 
     })
 }
 
-/// Soon after the last fault, all replicas have each copy that one of them has, or a newer one.
+/// Soon after the last fault, all replicas have each copy that was written, or a newer one.
 fn check_agreement(
     state: &mut CheckerState,
     changed: NodeId,
@@ -152,11 +173,23 @@ fn check_agreement(
     };
     for (key, copy) in &cluster.disk(changed).copies {
         let history = state.variables.entry(*key).or_default();
-        let spreading = history.spreading.get_or_insert_with(|| SpreadingCopy {
-            versions: copy.clone(),
-            since: cluster.now,
-            missing: cluster.config.replicas().collect(),
-        });
+        if history.spreading.is_none() {
+            let has_hints = |version: &&Version| {
+                let Stamp { counter, by } = version.stamp;
+                counter > state.without_hints.get(&by).copied().unwrap_or(0)
+            };
+            let lacks = |version: &&Version| {
+                let holds = |it| cluster.disk(it).copies.get(key).is_some_and(|it| it.has(version));
+                !cluster.config.replicas().all(holds)
+            };
+            history.spreading =
+                copy.iter().filter(has_hints).find(lacks).map(|version| SpreadingCopy {
+                    versions: Versions::of(version.clone()),
+                    since: cluster.now,
+                    missing: cluster.config.replicas().collect(),
+                });
+        }
+        let Some(spreading) = &mut history.spreading else { continue };
         spreading.missing.retain(|replica| !has(*replica, *key, &spreading.versions));
         if spreading.missing.is_empty() {
             history.spreading = None;
@@ -179,7 +212,7 @@ fn within(config: &Config, period: StablePeriod) -> Span {
 
 #[cfg(test)]
 mod tests {
-    use super::super::node_state::{CoordinatedRequest, Disk, Node, Request};
+    use super::super::node_state::{CoordinatedRequest, Node, Request};
     use super::*;
     use crate::test_helpers::default_config;
     use alloc::vec::Vec;

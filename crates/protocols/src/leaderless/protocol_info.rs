@@ -17,7 +17,7 @@ const HINTS: &str = "DeCandia and others 2007 §4.6";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "leaderless",
-    version: 1,
+    version: 2,
     sources: &[
         "David K. Gifford, \"Weighted voting for replicated data\", 1979.",
         "Leslie Lamport, \"On interprocess communication\", 1986.",
@@ -27,6 +27,8 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          quorum-acknowledged broadcasts\", 1997.",
         "Giuseppe DeCandia and others, \"Dynamo: Amazon's highly available key-value store\", \
          2007.",
+        "Nuno Preguiça and others, \"Dotted version vectors: logical clocks for optimistic \
+         replication\", 2010.",
         "Peter Bailis and others, \"Probabilistically bounded staleness for practical partial \
          quorums\", 2012.",
     ],
@@ -68,9 +70,10 @@ table! { note: NoteKind {
     WRITES_BY_CLOCK = note("writes-by-clock", &["copy", "time", "enough"], REQUESTS, Plain),
     WRITES_BACK = note("writes-back", &["copy", "count"], WRITE_BACK, Plain),
     IS_STORED = note("is-stored", &["count", "copy"], VOTING, Decision),
-    LACKS_QUORUM = note("lacks-quorum", &["waited", "count", "enough"], REQUESTS, Disturbance),
+    LACKS_QUORUM =
+        note("lacks-quorum", &["waited", "count", "enough", "other"], REQUESTS, Disturbance),
     IGNORES_OLDER = note("ignores-older", &["older", "copy"], VERSIONS, Plain),
-    KEEPS_SIBLINGS = note("keeps-siblings", &["copy"], VERSIONS, Disturbance),
+    KEEPS_SIBLINGS = note("keeps-siblings", &["copy", "count"], VERSIONS, Disturbance),
     REPAIRS = note("repairs", &["replica", "copy"], READ_REPAIR, Plain),
     HANDS_OFF = note("hands-off", &["replica", "copy"], HINTS, Detail),
     ASKS_STAND_IN = note("asks-stand-in", &["replica", "other"], HINTS, Disturbance),

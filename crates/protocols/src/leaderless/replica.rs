@@ -34,8 +34,8 @@ pub(super) fn on_store(
     if is_new {
         copy.merge(&versions);
         if copy.has_siblings() {
-            let siblings = copy.label(key).into();
-            cx.note(|| Note::new(note::KEEPS_SIBLINGS, &[siblings]));
+            let args = [copy.label(key).into(), (copy.iter().count() as u64).into()];
+            cx.note(|| Note::new(note::KEEPS_SIBLINGS, &args));
         }
     } else if *copy != versions {
         let args = [versions.label(key).into(), copy.label(key).into()];

@@ -3,7 +3,6 @@
 use crate::kv_store::Key;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use core::fmt::Write;
 use faultline_kernel::{NodeId, ShortText};
 
 /// The number of a version. Two nodes may choose the same counter, so the node decides between
@@ -23,8 +22,10 @@ pub struct Version {
     pub stamp: Stamp,
     /// The value.
     pub value: u32,
-    /// With siblings, its vector clock: for each node the last of its versions that is part of the
-    /// history of this one. Otherwise empty.
+    /// With siblings, its vector clock: for each node the last of its versions that the writer
+    /// knew. The version itself is not in it, because its node may have coordinated others of
+    /// which the writer knew nothing (Preguiça and others 2010, dotted version vectors). Without
+    /// siblings it is empty.
     pub clock: BTreeMap<NodeId, u64>,
 }
 
@@ -37,8 +38,14 @@ impl Version {
         if self.clock.is_empty() && other.clock.is_empty() {
             return (self.stamp, self.value) < (other.stamp, other.value);
         }
-        let known = |(node, counter)| other.clock.get(node).is_some_and(|seen| seen >= counter);
-        self != other && self.clock.iter().all(known)
+        let known = |(node, counter)| other.clock.get(&node).is_some_and(|seen| *seen >= counter);
+        self != other && self.history().all(known)
+    }
+
+    /// For some nodes the last of their versions that is this one, or was known to its writer.
+    fn history(&self) -> impl Iterator<Item = (NodeId, u64)> {
+        let known = self.clock.iter().map(|(node, counter)| (*node, *counter));
+        known.chain([(self.stamp.by, self.stamp.counter)]).filter(|(_, counter)| *counter > 0)
     }
 }
 
@@ -82,7 +89,7 @@ impl Versions {
         self.0.sort_unstable();
     }
 
-    fn has(&self, version: &Version) -> bool {
+    pub(super) fn has(&self, version: &Version) -> bool {
         self.iter().any(|own| own == version || version.is_replaced_by(own))
     }
 
@@ -94,27 +101,44 @@ impl Versions {
     /// The vector clock of a write that has found these versions.
     pub(super) fn joined_clock(&self) -> BTreeMap<NodeId, u64> {
         let mut joined = BTreeMap::new();
-        for (node, counter) in self.iter().flat_map(|version| &version.clock) {
-            let known: &mut u64 = joined.entry(*node).or_default();
-            *known = (*known).max(*counter);
+        for (node, counter) in self.iter().flat_map(Version::history) {
+            let known: &mut u64 = joined.entry(node).or_default();
+            *known = (*known).max(counter);
         }
         joined
     }
 
+    /// The versions that hold a write of this node which came after the one with this counter.
+    pub(super) fn after(&self, node: NodeId, counter: u64) -> Self {
+        let is_after = |it: &&Version| it.history().any(|(by, own)| by == node && own > counter);
+        Self(self.iter().filter(is_after).cloned().collect())
+    }
+
     /// The values: `2`, or `2|3` if there are siblings. `None` if there is none.
     pub(super) fn values(&self) -> Option<ShortText> {
-        let mut label = ShortText::default();
-        for (place, version) in self.iter().enumerate() {
-            let separator = if place > 0 { "|" } else { "" };
-            // Writing into a label cannot fail: it drops what does not fit.
-            let _ = write!(label, "{separator}{}", version.value);
-        }
-        (!self.is_empty()).then_some(label)
+        self.values_after(ShortText::default())
     }
 
     /// The variable with its values, such as `x=2`.
     pub(super) fn label(&self, key: Key) -> Option<ShortText> {
-        self.values().map(|values| ShortText::format(format_args!("{key}={values}")))
+        self.values_after(ShortText::format(format_args!("{key}=")))
+    }
+
+    /// No value is cut: `…` stands for those that do not fit.
+    fn values_after(&self, mut label: ShortText) -> Option<ShortText> {
+        let mut shortened = ShortText::format(format_args!("{label}…"));
+        for (place, version) in self.iter().enumerate() {
+            let separator = if place > 0 { "|" } else { "" };
+            let value = ShortText::format(format_args!("{separator}{}", version.value));
+            if label.as_str().len() + value.as_str().len() > ShortText::MAX {
+                return Some(shortened);
+            }
+            label = ShortText::format(format_args!("{label}{value}"));
+            if label.as_str().len() + "…".len() <= ShortText::MAX {
+                shortened = ShortText::format(format_args!("{label}…"));
+            }
+        }
+        (!self.is_empty()).then_some(label)
     }
 }
 
@@ -164,5 +188,13 @@ mod tests {
         assert_eq!(merged(&both), Some(ShortText::new("2|3")));
         let after = sibling(1, 5, [2, 3, 2]);
         assert_eq!(merged(&[&both[..], &[after]].concat()), Some(ShortText::new("5")));
+    }
+
+    #[test]
+    fn values_that_do_not_fit_into_a_label_are_left_out_whole() {
+        let of_node =
+            |by: u32| Version { clock: [(NodeId(by), 0)].into(), ..version(1, by, 10_000 + by) };
+        assert_eq!(merged(&[0, 1].map(of_node)), Some(ShortText::new("10000|10001")));
+        assert_eq!(merged(&[0, 1, 2].map(of_node)), Some(ShortText::new("10000|10001…")));
     }
 }

@@ -28,6 +28,7 @@
 mod protocol_info;
 mod config;
 mod disk;
+mod earlier_operations;
 mod election;
 mod learn;
 mod lease;
@@ -117,6 +118,10 @@ impl faultline_kernel::Protocol for MultiPaxos {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(&write);
+    }
+
+    fn earlier_operations(_: &Config, disks: &[Disk]) -> Vec<faultline_kernel::EarlierOperation> {
+        earlier_operations::on_disks(disks)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

@@ -38,6 +38,7 @@ mod config;
 mod cluster_configuration;
 mod heartbeat_rounds;
 mod disk;
+mod earlier_operations;
 mod election;
 mod voting;
 mod entry;
@@ -180,6 +181,10 @@ impl faultline_kernel::Protocol for Raft {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(&write);
+    }
+
+    fn earlier_operations(_: &Config, disks: &[Disk]) -> Vec<faultline_kernel::EarlierOperation> {
+        earlier_operations::on_disks(disks)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
