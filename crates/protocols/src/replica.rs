@@ -27,7 +27,11 @@ pub struct Update {
 
 /// The updates of a server, in order. The first one has number 1.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct UpdateLog(CowVec<Update>);
+pub struct UpdateLog {
+    updates: CowVec<Update>,
+    /// For each variable, from a to z, the last update that is about it; 0 if there is none.
+    last_changes: [u64; 26],
+}
 
 /// The memory of a server that keeps a copy of the data.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -90,34 +94,46 @@ impl UpdateLog {
     /// How many updates there are.
     #[must_use]
     pub fn len(&self) -> u64 {
-        self.0.len() as u64
+        self.updates.len() as u64
     }
 
     /// Whether there are none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.updates.is_empty()
     }
 
     /// The update with this number.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<Update> {
-        self.0.get(usize::try_from(number.checked_sub(1)?).ok()?).copied()
+        self.updates.get(usize::try_from(number.checked_sub(1)?).ok()?).copied()
     }
 
     /// The updates after this number, each with its own.
     pub(crate) fn after(&self, number: u64) -> impl Iterator<Item = (u64, Update)> + '_ {
-        let start = usize::try_from(number).unwrap_or(usize::MAX).min(self.0.len());
-        (number + 1..).zip(self.0.iter_from(start).copied())
+        let start = usize::try_from(number).unwrap_or(usize::MAX).min(self.updates.len());
+        (number + 1..).zip(self.updates.iter_from(start).copied())
     }
 
     /// The last of the first `upto` updates that is about this variable; 0 if there is none.
     pub(crate) fn last_change(&self, key: Key, upto: u64) -> u64 {
-        let mut numbers = (1..=upto.min(self.len())).rev();
+        let mut numbers = (1..=upto.min(self.last_changes[place(key)])).rev();
         numbers
             .find(|number| self.get(*number).is_some_and(|update| update.key() == Some(key)))
             .unwrap_or(0)
     }
+
+    fn push(&mut self, update: Update) {
+        self.updates.push(update);
+        if let Some(key) = update.key() {
+            self.last_changes[place(key)] = self.len();
+        }
+    }
+}
+
+/// The place of a variable in the alphabet.
+fn place(key: Key) -> usize {
+    char::from(key) as usize - 'a' as usize
 }
 
 impl PartialOrd for UpdateLog {
@@ -128,7 +144,7 @@ impl PartialOrd for UpdateLog {
 
 impl Ord for UpdateLog {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.0.iter().cmp(other.0.iter())
+        self.updates.iter().cmp(other.updates.iter())
     }
 }
 
@@ -160,18 +176,19 @@ impl Replica {
         replica
     }
 
-    /// Replaces all updates by those of another server, and carries out the first `upto` of them.
+    /// Replaces all updates by those of another server and those that have overtaken them, and
+    /// carries out the first `upto`.
     pub(crate) fn install(&mut self, log: UpdateLog, upto: u64) {
         self.durable.log = log;
         self.applied = 0;
         self.store = KvStore::default();
-        self.apply_silently(upto);
         self.take_early();
+        self.apply_silently(upto);
     }
 
     /// Adds an update after all others, and returns its number.
     pub(crate) fn append(&mut self, update: Update) -> u64 {
-        self.durable.log.0.push(update);
+        self.durable.log.push(update);
         self.durable.log.len()
     }
 
@@ -188,7 +205,7 @@ impl Replica {
         let before = self.durable.log.len();
         self.early.retain(|number, _| *number > before);
         while let Some(update) = self.early.remove(&(self.durable.log.len() + 1)) {
-            self.durable.log.0.push(update);
+            self.durable.log.push(update);
         }
         self.durable.log.len() > before
     }

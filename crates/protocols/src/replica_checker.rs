@@ -6,15 +6,13 @@ use crate::progress_deadlines::{is_late, stable_period};
 use crate::replica::{Replica, Update};
 use crate::replica_group::{GroupConfig, ReplicaGroup, ServerStatus};
 use alloc::collections::BTreeMap;
-use faultline_kernel::{
-    ClusterState, CowVec, NodeId, RequestId, Span, StablePeriod, Time, Violations,
-};
+use faultline_kernel::{ClusterState, NodeId, RequestId, Span, StablePeriod, Time, Violations};
 
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    /// The updates that clients were told are done, and all before them, in order.
-    confirmed: CowVec<Update>,
+    /// The last update that a client was told is done, with its number.
+    confirmed: Option<(u64, Update)>,
     /// For each variable the latest update that a client knows: because it was confirmed, or
     /// because a read has returned its value.
     known: BTreeMap<Key, u64>,
@@ -87,12 +85,12 @@ impl CheckerState {
 
     /// A server may have told clients that more updates are done.
     fn add_confirmed(&mut self, replica: &Replica, upto: u64) {
-        let first = self.confirmed.len() as u64;
+        let first = self.confirmed.map_or(0, |(number, _)| number);
         for (number, update) in replica.durable.log.after(first) {
             if number > upto {
                 break;
             }
-            self.confirmed.push(update);
+            self.confirmed = Some((number, update));
             if let Some(key) = update.key() {
                 let known = self.known.entry(key).or_default();
                 *known = number.max(*known);
@@ -113,8 +111,9 @@ impl CheckerState {
             return;
         }
         self.view = view.number;
-        let last = self.confirmed.len() as u64;
-        if replica.durable.log.get(last) != self.confirmed.last().copied() {
+        if let Some((last, update)) = self.confirmed
+            && replica.durable.log.get(last) != Some(update)
+        {
             violations.report(P::PROPERTIES.writes_survive, last, server, None);
         }
     }

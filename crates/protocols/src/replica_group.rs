@@ -15,7 +15,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::fmt::Write;
 use faultline_kernel::{
-    AnswerKind, Cx, Knob, NodeId, NodeSpec, Note, Protocol, ProtocolAnswer, ShortText, Span,
+    AnswerKind, Cx, Knob, NodeId, NodeSpec, Note, Protocol, ProtocolAnswer, ShortText, Span, Time,
     TimerKind, TimerName,
 };
 use serde::{Deserialize, Serialize};
@@ -55,6 +55,17 @@ pub(crate) struct GroupNotes {
     pub(crate) lacks_data: u8,
     /// A server recognises a request that was carried out before. The update, and the client.
     pub(crate) knows_request: u8,
+    /// A server starts with an empty disk in the middle of a run. The view service.
+    pub(crate) starts_empty: u8,
+    /// The view service learns of that. The server.
+    pub(crate) is_empty: u8,
+    /// No server is left that is known to have all the data. The one whose data count now.
+    pub(crate) loses_data: u8,
+    /// The view service starts with an empty disk in the middle of a run.
+    pub(crate) forgets_view: u8,
+    /// It has heard from all servers since. The highest view among them, and the server whose data
+    /// count.
+    pub(crate) learns_view: u8,
 }
 
 /// The properties of [`ReplicaGroup::PROPERTIES`]: see `replica_checker.rs`.
@@ -69,7 +80,9 @@ pub(crate) struct GroupProperties {
 pub struct View {
     /// Its number. Each view has a higher one than the last; 0 means that there is none yet.
     pub number: u64,
-    /// The servers that have had all the data when it began. The first one takes the updates.
+    /// The servers that have had all the data when it began. The first one takes the updates. If
+    /// all such servers have lost their disks there is none, and the data of the first one that
+    /// joins count.
     pub ready: Vec<NodeId>,
     /// Those behind them, which are to get the data.
     pub joining: Vec<NodeId>,
@@ -90,7 +103,7 @@ pub enum ServerStatus {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "EmptyDisk", into = "EmptyDisk")]
 pub struct Disk {
-    /// The last view that the node knows.
+    /// The last view that the node knows; none if it has lost its disk.
     pub view: View,
     /// View service: the servers of the view that have all the data.
     pub up_to_date: BTreeSet<NodeId>,
@@ -198,6 +211,14 @@ impl GroupConfig {
         members
     }
 
+    /// The properties that break if this node loses its disk: the only server has the only copy.
+    pub(crate) fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        match self.servers == 1 && node != self.view_service() {
+            true => &["writes-survive", "fresh-reads", "linearizable"],
+            false => &[],
+        }
+    }
+
     /// The view with which every run begins.
     pub(crate) fn first_view(&self) -> View {
         View { number: 1, ready: self.servers().collect(), joining: Vec::new() }
@@ -298,17 +319,20 @@ impl ProtocolAnswer for ClientAnswer {
 }
 
 /// Starts a server. One that has crashed may have missed updates, and does not know whether another
-/// one has taken its place. So it does nothing until the next view.
+/// one has taken its place. So it does nothing until the next view. With an empty disk it knows
+/// no view, and its pings say so.
 pub(crate) fn start<P: ReplicaGroup>(disk: &Disk, cx: &mut impl Cx<P>) -> Replica {
     let mut replica = Replica::of(disk.clone());
-    if disk.view.number == 0 {
+    if disk.view.number == 0 && cx.now() == Time::ZERO {
         replica.durable.view = P::group(cx.config()).first_view();
         replica.status = ServerStatus::UpToDate;
         cx.save(replica.durable.clone());
         cx.set_timer(Timer::Ping, P::group(cx.config()).ping);
     } else {
         let service = P::group(cx.config()).view_service();
-        cx.note(|| Note::new(P::NOTES.asks_for_view, &[service.into()]));
+        let is_empty = disk.view.number == 0;
+        let kind = if is_empty { P::NOTES.starts_empty } else { P::NOTES.asks_for_view };
+        cx.note(|| Note::new(kind, &[service.into()]));
         ping(&replica, cx);
     }
     replica
@@ -325,13 +349,15 @@ pub(crate) fn ping<P: ReplicaGroup>(replica: &Replica, cx: &mut impl Cx<P>) {
 /// in it, or has lost its place.
 ///
 /// After a restart it may be behind the others although the view service thought that it was not.
-/// Then it waits for one view more, in which it gets the data.
+/// Then it waits for one view more, in which it gets the data. With an empty disk it ignores a
+/// view that counts on its data.
 pub(crate) fn adopt_view<P: ReplicaGroup>(
     replica: &mut Replica,
     view: View,
     cx: &mut impl Cx<P>,
 ) -> bool {
-    if view.number <= replica.durable.view.number {
+    let lacks_data = replica.durable.view.number == 0 && view.ready.contains(&cx.me());
+    if view.number <= replica.durable.view.number || lacks_data {
         return false;
     }
     let may_be_behind = replica.status == ServerStatus::Restarted

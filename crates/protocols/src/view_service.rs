@@ -4,13 +4,16 @@
 //! from again gets the last place. The first place needs a server that has all the data: every
 //! update that was confirmed in a view is on all servers of that view, so each of them will do.
 //!
+//! A server that has lost its disk no longer counts as one that has the data. A view service that
+//! has lost its own learns the view from the pings of the servers.
+//!
 //! The view service is a single node here. If it is down, the servers go on in the last view, but
 //! none of them can be replaced. In practice it is replicated itself, by Raft or Paxos.
 
 use crate::replica_group::{Disk, ReplicaGroup, ServerStatus, Timer, View, names};
-use alloc::collections::BTreeSet;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, NodeId, Note};
+use faultline_kernel::{Cx, NodeId, Note, Time};
 
 /// The memory of a node; `S` is that of a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -31,12 +34,26 @@ pub struct ViewService {
     /// The servers that have shown since the view began that they do not know it. At first the
     /// message that tells them may still be on its way.
     pub behind: BTreeSet<NodeId>,
+    /// What it has heard, while it knows no view.
+    pub(crate) recovery: Option<Recovery>,
+}
+
+/// What a view service has heard since it started with an empty disk.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Recovery {
+    since: Time,
+    /// The last ping of each server: its view, and whether it has the data.
+    pings: BTreeMap<NodeId, (u64, ServerStatus)>,
 }
 
 /// Starts the view service. It gives every server of the view time to show that it runs.
 pub(crate) fn start<P: ReplicaGroup>(disk: &Disk, cx: &mut impl Cx<P>) -> ViewService {
     let mut durable = disk.clone();
-    if durable.view.number == 0 {
+    let mut recovery = None;
+    if durable.view.number == 0 && cx.now() > Time::ZERO {
+        cx.note(|| Note::new(P::NOTES.forgets_view, &[]));
+        recovery = Some(Recovery { since: cx.now(), pings: BTreeMap::new() });
+    } else if durable.view.number == 0 {
         durable.view = P::group(cx.config()).first_view();
         durable.up_to_date = durable.view.servers().collect();
         cx.save(durable.clone());
@@ -45,7 +62,7 @@ pub(crate) fn start<P: ReplicaGroup>(disk: &Disk, cx: &mut impl Cx<P>) -> ViewSe
     for server in &running {
         cx.set_timer(Timer::Silence(*server), P::group(cx.config()).timeout);
     }
-    ViewService { durable, running, behind: BTreeSet::new() }
+    ViewService { durable, running, behind: BTreeSet::new(), recovery }
 }
 
 /// A server shows that it runs. `view` is the last view that it knows.
@@ -57,8 +74,17 @@ pub(crate) fn on_ping<P: ReplicaGroup>(
 ) {
     cx.set_timer(Timer::Silence(from), P::group(cx.config()).timeout);
     service.running.insert(from);
+    if let Some(recovery) = &mut service.recovery {
+        recovery.pings.insert(from, (view, status));
+        recover(service, cx);
+        return;
+    }
     let current = service.durable.view.number;
     let is_member = service.durable.view.servers().any(|server| server == from);
+    if view == 0 && is_member {
+        on_empty_server(service, from, cx);
+        return;
+    }
     let has_restarted = is_member && view == current && status == ServerStatus::Restarted;
     if has_restarted {
         service.set_back(from);
@@ -82,6 +108,60 @@ pub(crate) fn on_ping<P: ReplicaGroup>(
     }
 }
 
+/// A server of the view has lost its disk. It gets the data in a new view, from a server that has
+/// all of it. If it was the last such server, what the others still have is the best there is.
+fn on_empty_server<P: ReplicaGroup>(
+    service: &mut ViewService,
+    server: NodeId,
+    cx: &mut impl Cx<P>,
+) {
+    let had_data = service.durable.up_to_date.remove(&server);
+    if had_data {
+        cx.note(|| Note::new(P::NOTES.is_empty, &[server.into()]));
+    }
+    if service.durable.up_to_date.is_empty() {
+        let others = service.running.iter().copied().filter(|other| *other != server);
+        let joining: Vec<NodeId> = others.chain([server]).collect();
+        cx.note(|| Note::new(P::NOTES.loses_data, &[joining[0].into()]));
+        let number = service.durable.view.number + 1;
+        announce(service, View { number, ready: Vec::new(), joining }, cx);
+    } else if service.next_view().is_some() {
+        begin_view(service, cx);
+    } else if had_data {
+        cx.save(service.durable.clone());
+        begin_view(service, cx);
+    }
+}
+
+/// Begins a view after the highest one that a server knows, once all of them have pinged. It listens
+/// for one timeout at least, because its own last view may still be on the way to them.
+fn recover<P: ReplicaGroup>(service: &mut ViewService, cx: &mut impl Cx<P>) {
+    let Some(Recovery { since, pings }) = &service.recovery else { return };
+    let config = P::group(cx.config());
+    if pings.len() < config.servers as usize || cx.now().since(*since) < config.timeout {
+        return;
+    }
+    let rank = |(_, (view, status)): &(&NodeId, &(u64, ServerStatus))| {
+        (*status != ServerStatus::Behind, *view, *status == ServerStatus::UpToDate)
+    };
+    let Some((&first, &(view, _))) = pings.iter().rev().max_by_key(rank) else { return };
+    let last = pings.values().map(|(view, _)| *view).max().unwrap_or(0);
+    cx.note(|| Note::new(P::NOTES.learns_view, &[last.into(), first.into()]));
+    let mut ready = Vec::from([first]);
+    let mut joining: Vec<NodeId> =
+        service.running.iter().copied().filter(|it| *it != first).collect();
+    if view == 0 {
+        // Not even this one has anything.
+        joining.insert(0, first);
+        ready.clear();
+    }
+    service.recovery = None;
+    if service.running.insert(first) {
+        cx.set_timer(Timer::Silence(first), P::group(cx.config()).timeout);
+    }
+    announce(service, View { number: last.max(1) + 1, ready, joining }, cx);
+}
+
 /// A server has been silent for too long.
 pub(crate) fn on_silence<P: ReplicaGroup>(
     service: &mut ViewService,
@@ -91,7 +171,7 @@ pub(crate) fn on_silence<P: ReplicaGroup>(
     let waited = P::group(cx.config()).timeout;
     service.running.remove(&server);
     cx.note(|| Note::new(P::NOTES.is_silent, &[server.into(), waited.into()]));
-    if service.needs_view() {
+    if service.recovery.is_none() && service.needs_view() {
         begin_view(service, cx);
     }
 }
@@ -103,13 +183,17 @@ fn begin_view<P: ReplicaGroup>(service: &mut ViewService, cx: &mut impl Cx<P>) {
         cx.note(|| Note::new(P::NOTES.lacks_data, &[number.into()]));
         return;
     };
+    announce(service, view, cx);
+}
+
+fn announce<P: ReplicaGroup>(service: &mut ViewService, view: View, cx: &mut impl Cx<P>) {
     cx.note(|| {
         let servers: Vec<NodeId> = view.servers().collect();
         let (others, all) = (names(&servers[1..]).into(), names(&servers).into());
         let args = [view.number.into(), view.first().into(), others, all];
         Note::new(P::NOTES.begins_view, &args)
     });
-    service.durable.up_to_date = view.ready.iter().copied().collect();
+    service.durable.up_to_date = view.ready.iter().copied().chain(view.first()).collect();
     service.durable.view = view.clone();
     service.behind.clear();
     cx.save(service.durable.clone());
@@ -180,7 +264,7 @@ mod tests {
     fn service(ready: &[u32], joining: &[u32], running: &[u32]) -> ViewService {
         let view = View { number: 4, ready: list(ready), joining: list(joining) };
         let durable = Disk { view, up_to_date: set(ready), ..Disk::default() };
-        ViewService { durable, running: set(running), behind: BTreeSet::new() }
+        ViewService { durable, running: set(running), behind: BTreeSet::new(), recovery: None }
     }
 
     fn next(service: &ViewService) -> Option<(Vec<NodeId>, Vec<NodeId>)> {

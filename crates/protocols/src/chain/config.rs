@@ -3,7 +3,7 @@
 use crate::knob_values::KnobValues;
 use crate::replica_group::{GroupConfig, PING, SERVERS, TIMEOUT};
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -41,6 +41,9 @@ impl ProtocolConfig for Config {
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("servers", &[2, 3, 4, 5]), ("ping_ms", &[100, 30]), ("read_anywhere", &[0, 1])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("servers", &[1, 2, 5]), ("ping_ms", &[250]), ("timeout_ms", &[350, 700])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let sabotage = Sabotage {
@@ -54,6 +57,14 @@ impl ProtocolConfig for Config {
 
     fn members(&self) -> Vec<NodeSpec> {
         self.group.members()
+    }
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        self.group.needs_disk(node)
+    }
+
+    fn is_linearizable(&self) -> bool {
+        self.sabotage == Sabotage::default()
     }
 
     /// A server that is silent has to be one that has crashed.

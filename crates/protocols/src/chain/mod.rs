@@ -17,6 +17,9 @@
 //! that. If it takes a tail to have crashed that is only cut off, this tail goes on answering reads
 //! with old values. In practice a tail needs a lease for that reason.
 //!
+//! Left out: the lease of the tail; snapshots, so the log of updates is never shortened; and a
+//! replicated view service.
+//!
 //! Read [`Message`] first, then `updates.rs`, `reads.rs` and `views.rs`; `view_service.rs` and
 //! `replica.rs`, beside this folder, are shared with primary-backup replication.
 
@@ -64,6 +67,11 @@ impl ReplicaGroup for Chain {
         begins_view: note::BEGINS_VIEW,
         lacks_data: note::LACKS_DATA,
         knows_request: note::KNOWS_REQUEST,
+        starts_empty: note::STARTS_EMPTY,
+        is_empty: note::IS_EMPTY,
+        loses_data: note::LOSES_DATA,
+        forgets_view: note::FORGETS_VIEW,
+        learns_view: note::LEARNS_VIEW,
     };
     const PROPERTIES: GroupProperties = GroupProperties {
         writes_survive: property::WRITES_SURVIVE,

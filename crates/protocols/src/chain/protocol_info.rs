@@ -20,7 +20,7 @@ const ONCE: &str = "Birrell and Nelson 1984, identifiers of calls";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "chain",
-    version: 1,
+    version: 2,
     sources: &[
         "Robbert van Renesse and Fred B. Schneider, \"Chain replication for supporting high \
          throughput and availability\", 2004.",
@@ -83,6 +83,11 @@ table! { note: NoteKind {
     IS_CLEAN = note("is-clean", &["key"], CRAQ, Plain),
     ASKS_TAIL = note("asks-tail", &["key", "tail"], CRAQ, Plain),
     READS_DIRTY = note("reads-dirty", &["key"], CRAQ, Disturbance),
+    STARTS_EMPTY = note("starts-empty", &["service"], MASTER, Disturbance),
+    IS_EMPTY = note("is-empty", &["server"], MASTER, Disturbance),
+    LOSES_DATA = note("loses-data", &["first"], MASTER, Disturbance),
+    FORGETS_VIEW = note("forgets-view", &[], MASTER, Disturbance),
+    LEARNS_VIEW = note("learns-view", &["view", "first"], MASTER, Plain),
 } }
 
 table! { property: PropertyKind {

@@ -20,7 +20,8 @@ pub(super) fn on_view(server: &mut Server, view: View, cx: &mut impl Cx<Chain>) 
         return;
     }
     let view = &server.replica.durable.view;
-    let (number, is_ready) = (view.number.into(), view.ready.contains(&server.id));
+    let number = view.number.into();
+    let is_ready = view.ready.contains(&server.id) || view.first() == Some(server.id);
     let [before, after] = server.neighbours();
     let is_in_chain = server.is_in_chain();
     cx.note(|| match (before, after) {

@@ -63,7 +63,12 @@ primarybackup-note-has-restarted = { $server } has restarted, and may have misse
 primarybackup-note-lets-join = { $node } hears from { $server }, which is not in the current view, and lets it join.
 primarybackup-note-begins-view = { $node } begins view { $view }. Primary: { $first }. Backups: { $others }.
 primarybackup-note-lacks-data = No running server is known to have all the data. So { $node } cannot begin a new view, and view { $view } stays.
-primarybackup-note-knows-request = { $node } has already carried out this request of client { $client }. It does not carry out { $update } again.
+primarybackup-note-knows-request = { $node } has already carried out this request of client { $client }, or a later one. So { $update } has no effect now.
+primarybackup-note-starts-empty = { $node } finds its disk empty, while the other nodes may have gone on. It tells { $service }, the view service, and waits for a view.
+primarybackup-note-is-empty = { $server } has started with an empty disk. { $node } no longer counts it among the servers that have the data.
+primarybackup-note-loses-data = No server is left that is known to have all the data. { $node } goes on with what { $first } has, so confirmed updates may be lost.
+primarybackup-note-forgets-view = { $node } finds its disk empty, and does not know the view. It begins none until it has heard from every server.
+primarybackup-note-learns-view = { $node } has heard from every server, and none knows a view after view { $view }. It goes on with the data of { $first }.
 primarybackup-note-becomes-primary = { $node } is the primary of view { $view }. { $backups ->
     [0] It has no backup.
     [one] It sends all its data to its backup, so that both begin with the same data.
@@ -123,11 +128,11 @@ primarybackup-answer-elsewhere = { $value ->
 primarybackup-answer-busy = busy, too many clients are waiting
 
 primarybackup-property-writes-survive = Confirmed writes survive
-primarybackup-property-writes-survive-says = When a server becomes the primary, it has every update that was confirmed to a client. This is not promised if the primary answers before its backups have the update.
+primarybackup-property-writes-survive-says = When a server becomes the primary, it has every update that was confirmed to a client. This is not promised if the primary answers before its backups have the update. An update can be lost if the last server that has all the data loses its disk.
 primarybackup-property-one-primary = Only one primary is obeyed
 primarybackup-property-one-primary-says = Two servers may both believe that they are the primary. But they never confirm different updates under the same number. This is promised only if backups refuse old primaries, and if the primary waits for its backups.
 primarybackup-property-fresh-reads = Reads are up to date
-primarybackup-property-fresh-reads-says = Once a client has been told that a value is stored, or has read it, no later read returns an older one. This is promised only if the primary waits for its backups, and if no server reads its own copy without asking others.
+primarybackup-property-fresh-reads-says = Once a client has been told that a value is stored, or has read it, no later read returns an older one. This is promised only if the primary waits for its backups, and if no server reads its own copy without asking others. It can break, too, if the last server that has all the data loses its disk.
 primarybackup-property-all-agree = All agree in the end
 primarybackup-property-all-agree-says = Soon after all nodes run and no message is lost, every update is on all servers, or on none.
 

@@ -14,6 +14,9 @@
 //! updates of an earlier primary may have reached only some of them. A real system sends only what
 //! is missing.
 //!
+//! Left out: snapshots, so the log of updates is never shortened; leases, so every read costs a
+//! round of messages; and a replicated view service.
+//!
 //! Sources: Alsberg and Day, "A principle for resilient sharing of distributed resources", 1976;
 //! Oki and Liskov, "Viewstamped replication", 1988; Budhiraja and others, "The primary-backup
 //! approach", 1993; Lamport, Malkhi and Zhou, "Vertical Paxos and primary-backup replication",
@@ -66,6 +69,11 @@ impl ReplicaGroup for PrimaryBackup {
         begins_view: note::BEGINS_VIEW,
         lacks_data: note::LACKS_DATA,
         knows_request: note::KNOWS_REQUEST,
+        starts_empty: note::STARTS_EMPTY,
+        is_empty: note::IS_EMPTY,
+        loses_data: note::LOSES_DATA,
+        forgets_view: note::FORGETS_VIEW,
+        learns_view: note::LEARNS_VIEW,
     };
     const PROPERTIES: GroupProperties = GroupProperties {
         writes_survive: property::WRITES_SURVIVE,

@@ -19,7 +19,7 @@ const ONCE: &str = "Birrell and Nelson 1984, identifiers of calls";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "primarybackup",
-    version: 1,
+    version: 2,
     sources: &[
         "Peter A. Alsberg and John D. Day, \"A principle for resilient sharing of distributed \
          resources\", 1976.",
@@ -83,6 +83,11 @@ table! { note: NoteKind {
     OBEYS_OLD_VIEW = note("obeys-old-view", &["sender", "old", "view"], VIEWS, Disturbance),
     DROPS_UPDATES = note("drops-updates", &["count", "primary"], VIEWS, Disturbance),
     SENDS_AGAIN = note("sends-again", &["backup"], UPDATES, Detail),
+    STARTS_EMPTY = note("starts-empty", &["service"], SERVICE, Disturbance),
+    IS_EMPTY = note("is-empty", &["server"], SERVICE, Disturbance),
+    LOSES_DATA = note("loses-data", &["first"], SERVICE, Disturbance),
+    FORGETS_VIEW = note("forgets-view", &[], SERVICE, Disturbance),
+    LEARNS_VIEW = note("learns-view", &["view", "first"], SERVICE, Plain),
 } }
 
 table! { property: PropertyKind {

@@ -81,7 +81,7 @@ fn service_view(service: &ViewService) -> NodeView {
         overlay_links: Some(service.running.iter().map(link).collect()),
         fields: [
             Field::disk("primary", servers.first().copied()),
-            Field::disk("backups", names(&servers[1..])),
+            Field::disk("backups", names(servers.get(1..).unwrap_or_default())),
         ]
         .into(),
         ..NodeView::default()
