@@ -179,6 +179,7 @@ pub(super) fn execute(replica: &mut Replica, cx: &mut impl Cx<Pbft>) {
             });
         }
         replica.executed = number;
+        let is_repeated = replica.store.is_duplicate(command).then_some(1_u32);
         let outcome = Rc::make_mut(&mut replica.store).apply(command, true);
         replica.waiting.retain(|_, waiting| !replica.store.is_duplicate(*waiting));
         if command.operation != Operation::NoOp {
@@ -188,7 +189,7 @@ pub(super) fn execute(replica: &mut Replica, cx: &mut impl Cx<Pbft>) {
         }
         if let (Some(command_id), Some(outcome)) = (command.command_id, outcome) {
             let client = cx.config().client(command_id.client);
-            let args = [command.value(), number.into(), client.into()];
+            let args = [command.value(), number.into(), client.into(), is_repeated.into()];
             note_if_correct(cx, || Note::new(note::EXECUTES, &args));
             replica.tell(client, Message::Reply { view: replica.view, command_id, outcome });
         }

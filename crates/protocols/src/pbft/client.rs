@@ -6,10 +6,21 @@ use super::message::Message;
 use super::node_state::{Client, ClientAnswer, DiskWrite, Timer};
 use super::protocol_info::note;
 use crate::kv_store::{Command, CommandId, Outcome};
-use faultline_kernel::{Cx, NodeId, Note, RequestId};
+use faultline_kernel::{Cx, NodeId, Note, RequestId, Span};
 
 /// How many users of one client may wait. They learn nothing if the client crashes.
 const USERS_MAX: usize = 4;
+
+/// The time that counts as one request for a client that has lost its disk. A request takes five
+/// messages.
+const SERIAL_TICK: Span = Span(100);
+
+/// Starts a client from the number on its disk. Without one it goes on from its clock, as in the
+/// paper: under a number that it has used, replicas would repeat the reply to another request.
+pub(super) fn start(serial: u32, cx: &impl Cx<Pbft>) -> Client {
+    let by_clock = u32::try_from(cx.now().0 / SERIAL_TICK.0).unwrap_or(u32::MAX);
+    Client { serial: if serial > 0 { serial } else { by_clock }, ..Client::default() }
+}
 
 /// A user wants something. The requests of a client go one after the other.
 pub(super) fn on_request(
@@ -31,7 +42,7 @@ pub(super) fn on_request(
 /// Numbers the first request of the queue, and sends it to the primary.
 fn send_first(client: &mut Client, cx: &mut impl Cx<Pbft>) {
     let Some((_, command)) = client.queue.front_mut() else { return };
-    client.serial += 1;
+    client.serial = client.serial.saturating_add(1);
     client.replies.clear();
     let number = cx.config().client_number(cx.me());
     command.command_id = Some(CommandId { client: number, serial: client.serial });

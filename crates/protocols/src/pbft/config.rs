@@ -67,6 +67,14 @@ impl ProtocolConfig for Config {
         ("checkpoint_every", &[4, 1, 10]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("clients", &[1, 4]),
+        ("traitor", &[0, 4]),
+        ("patience_ms", &[20, 120]),
+        ("retry_ms", &[40, 400]),
+        ("checkpoint_every", &[1, 2, 100]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let f = knobs.count("f");
@@ -101,10 +109,26 @@ impl ProtocolConfig for Config {
         add_group(&mut members, "client", &clients, &[&replicas]);
         members
     }
+
+    /// A replica that has forgotten what it said is faulty, and may be one too many.
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        let is_correct = self.is_replica(node) && !self.is_traitor(node);
+        match is_correct && self.traitors.len() >= self.f as usize {
+            true => &["same-order", "right-answers", "answered-in-time", "linearizable"],
+            false => &[],
+        }
+    }
+
+    fn is_linearizable(&self) -> bool {
+        self.sabotage == Sabotage::default()
+    }
 }
 
-/// How often replicas double the time that they wait.
-const DOUBLINGS_MAX: u32 = 2;
+/// How often replicas double the time that they wait, while faulty primaries can explain the delay.
+const FIRST_DOUBLINGS: u32 = 2;
+
+/// How often they double it in all: from a millisecond to four hours.
+const DOUBLINGS_MAX: u32 = 24;
 
 impl Config {
     /// How many replicas there are.
@@ -157,14 +181,17 @@ impl Config {
     }
 
     /// How long a replica waits after so many changes of the view in a row: twice as long after
-    /// each one but the first.
+    /// each one but the first. At four times as long it stays for f + 1 views, of which one has a
+    /// correct primary. If that is not enough, messages are slow, and it doubles again (§4.5.2).
     pub(super) fn patience(&self, changes: u32) -> Span {
-        Span(self.patience.0 << changes.saturating_sub(1).min(DOUBLINGS_MAX))
+        let first = changes.saturating_sub(1).min(FIRST_DOUBLINGS);
+        let later = changes.saturating_sub(1 + FIRST_DOUBLINGS + self.f);
+        Span(self.patience.0 << first.saturating_add(later).min(DOUBLINGS_MAX))
     }
 
-    /// The longest that it waits.
-    pub(super) fn patience_max(&self) -> Span {
-        self.patience(u32::MAX)
+    /// The longest that it waits while faulty primaries can explain the delay.
+    pub(super) fn usual_patience_max(&self) -> Span {
+        self.patience(1 + FIRST_DOUBLINGS)
     }
 }
 

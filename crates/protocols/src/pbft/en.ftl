@@ -84,10 +84,13 @@ pbft-note-accepts = { $primary } has told { $node } that { $command } is number 
 pbft-note-finds-contradiction = { $primary } tells { $node } that number { $number } is { $command }. It said before that number { $number } was { $known }, so { $node } ignores the message.
 pbft-note-prepares = { $count } replicas, including { $node }, say that { $command } is number { $number }. That is a quorum, so { $node } has prepared { $command }.
 pbft-note-commits = { $count } replicas, including { $node }, say that they have prepared { $command } as number { $number }. That is a quorum, so { $command } is committed.
-pbft-note-executes = { $node } executes { $command } as number { $number }, and sends the result to { $whom }.
+pbft-note-executes = { $repeated ->
+    [none] { $node } executes { $command } as number { $number }, and sends the result to { $whom }.
+   *[other] { $command } is number { $number }, but { $node } has executed it under an earlier number. It only sends that result to { $whom }.
+    }
 pbft-note-executes-early = { $node } executes { $command } as number { $number } before it is committed. The rule is broken on purpose.
-pbft-note-takes-checkpoint = { $node } has executed { $number } requests, and takes a checkpoint.
-pbft-note-has-stable = { $count } replicas, including { $node }, have the checkpoint after request { $number }. So { $node } can delete what is older.
+pbft-note-takes-checkpoint = { $node } takes a checkpoint: the state after request { $number }.
+pbft-note-has-stable = { $count } replicas, including { $node }, have the checkpoint after request { $number }, or a later one. So { $node } can delete what is older.
 pbft-note-takes-state = { $node } has missed some requests. It takes over the state after request { $number }, which a quorum has signed.
 pbft-note-suspects = { $node } has waited { $waited } for a request to be executed. It suspects the primary { $old }, and wants to enter view { $view }.
 pbft-note-waits-for-view = { $node } has waited { $waited } for { $old } to begin its view. It suspects { $old } as well, and wants to enter view { $view }.
@@ -134,11 +137,11 @@ pbft-answer-busy = busy, too many requests are waiting
 pbft-answer-ask-client = { $node } is a replica, and takes requests only from clients such as { $value }
 
 pbft-property-same-order = Correct replicas execute the same
-pbft-property-same-order-says = No two correct replicas execute different requests as the same number. This is promised if at most f replicas are traitors.
+pbft-property-same-order-says = No two correct replicas execute different requests as the same number. This is promised if at most f replicas are traitors or have lost their disks.
 pbft-property-right-answers = Clients believe no lies
-pbft-property-right-answers-says = A client believes a result only if it is what a correct replica would reply. This is promised under the same condition.
+pbft-property-right-answers-says = A client believes a result only if it is what a correct replica would reply. This is promised if at most f replicas are traitors or have lost their disks.
 pbft-property-answered-in-time = Answered in time
-pbft-property-answered-in-time-says = Once all nodes are up and no message is lost, every request gets its result, even if f replicas are traitors. This is not checked if messages take so long that the replicas would suspect a correct primary.
+pbft-property-answered-in-time-says = Once all nodes are up and no message is lost, every request gets its result, even if f replicas are traitors or have lost their disks. This is not checked if messages take so long that the replicas suspect a correct primary: then they wait longer and longer, until it is enough.
 
 pbft-knob-f = number of faulty replicas that the protocol copes with (f); there are 3 f + 1 replicas
 pbft-knob-clients = clients

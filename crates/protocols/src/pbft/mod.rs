@@ -14,6 +14,9 @@
 //! disk what it says, so that it counts as correct after a restart. The replicas that a knob names
 //! are traitors: see `traitor.rs`.
 //!
+//! Left out: proactive recovery, so a replica that has lost its disk counts as one of the f faulty
+//! ones; batches of requests; and the shortcut for reads.
+//!
 //! Source: Castro and Liskov, "Practical Byzantine fault tolerance", 1999.
 //!
 //! Read [`Message`] first, then `client.rs`, `agreement.rs`, `view_change.rs`, `checkpoints.rs` and
@@ -41,7 +44,9 @@ pub use node_state::{Client, ClientAnswer, Disk, DiskWrite, Node, Replica, Reque
 pub use properties::CheckerState;
 
 use crate::kv_requests;
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -106,11 +111,11 @@ impl faultline_kernel::Protocol for Pbft {
 
     fn boot(disk: &Disk, _: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
         if !cx.config().is_replica(cx.me()) {
-            return Node::Client(Client { serial: disk.serial, ..Client::default() });
+            return Node::Client(client::start(disk.serial, cx));
         }
         let mut replica = disk.replica.as_deref().cloned().unwrap_or_default();
         (replica.loses_patience, replica.retries) = (false, false);
-        if disk.replica.is_some() {
+        if disk.replica.is_some() || cx.now() > Time::ZERO {
             // It asks what it has missed.
             catch_up::on_retry(&mut replica, cx);
         }

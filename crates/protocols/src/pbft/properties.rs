@@ -6,22 +6,29 @@ use super::protocol_info::property;
 use super::{Config, Node, Pbft};
 use crate::kv_store::{Command, KvStore};
 use crate::progress_deadlines::{is_late, stable_period};
+use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    ClusterState, CowVec, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,
+    ClusterState, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,
 };
 
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    /// The request of each number, and the first correct replica that has executed it there.
-    executed: CowVec<(Command, NodeId)>,
+    /// The request of each number that a replica may still have in its log, and the first correct
+    /// replica that has executed it there.
+    executed: VecDeque<(Command, NodeId)>,
+    /// How many numbers come before these.
+    forgotten: u64,
     /// The variables after all these.
     store: KvStore,
     /// Up to which number each replica was compared with that.
     compared: Vec<u64>,
     /// For each client the first request of its queue, and since when that has been the first.
     first_requests: Vec<Option<(RequestId, Time)>>,
+    /// For each client the most changes of the view in a row that a replica had behind it when the
+    /// time for that request began to count.
+    changes: Vec<u32>,
 }
 
 impl PropertyChecker<Pbft> for CheckerState {
@@ -33,9 +40,11 @@ impl PropertyChecker<Pbft> for CheckerState {
     ) {
         self.compared.resize(cluster.storages.len(), 0);
         self.first_requests.resize(cluster.storages.len(), None);
+        self.changes.resize(cluster.storages.len(), 0);
         match cluster.node(changed) {
             Some(Node::Replica(replica)) if !cluster.config.is_traitor(changed) => {
                 compare_order(self, changed, replica, violations);
+                forget_old_requests(self, cluster);
             }
             Some(Node::Client(client)) => {
                 check_answer(self, changed, client, violations);
@@ -59,18 +68,28 @@ fn compare_order(
     *compared = replica.executed;
     for (number, slot) in replica.log.range(first..=replica.executed.max(first)) {
         let Some(command) = slot.executed else { continue };
-        let place = usize::try_from(*number - 1).unwrap_or(usize::MAX);
+        let Some(place) = number.checked_sub(state.forgotten + 1) else { continue };
+        let place = usize::try_from(place).unwrap_or(usize::MAX);
         match state.executed.get(place) {
             Some((other, node)) if *other != command => {
                 violations.report(property::SAME_ORDER, *number, changed, Some(*node));
             }
             Some(_) => {}
             None if place == state.executed.len() => {
-                state.executed.push((command, changed));
+                state.executed.push_back((command, changed));
                 state.store.apply(command, true);
             }
             None => {}
         }
+    }
+}
+
+/// No replica executes again what is before the stable checkpoint on its disk.
+fn forget_old_requests(state: &mut CheckerState, cluster: &ClusterState<'_, Pbft>) {
+    let disks = cluster.storages.iter().take(cluster.config.replicas() as usize);
+    let stable = disks.map(|it| it.disk.replica.as_ref().map_or(0, |it| it.stable.number)).min();
+    while Some(state.forgotten) < stable && state.executed.pop_front().is_some() {
+        state.forgotten += 1;
     }
 }
 
@@ -106,7 +125,16 @@ fn check_progress(
     let known = observed.filter(|(user, _)| Some(*user) == first);
     *observed = known.or_else(|| first.map(|user| (user, cluster.now)));
     let (Some((user, since)), Some(period)) = (*observed, stable_period(cluster)) else { return };
-    let deadline = deadline(cluster.config, period);
+    let changes = &mut state.changes[changed.index()];
+    if cluster.now <= since.max(period.since) + cluster.config.retry {
+        let of_replica = |node: &Node| match node {
+            Node::Replica(replica) => replica.changes,
+            Node::Client(_) => 0,
+        };
+        let nodes = cluster.storages.iter().filter_map(|storage| storage.node.as_ref());
+        *changes = nodes.map(of_replica).max().unwrap_or(0);
+    }
+    let deadline = deadline(cluster.config, *changes, period);
     if deadline.is_some_and(|deadline| is_late(cluster.now, period, since, deadline)) {
         violations.report(property::ANSWERED_IN_TIME, user.0.into(), changed, None);
     }
@@ -116,12 +144,14 @@ fn check_progress(
 /// may be replaced again and again.
 ///
 /// Each of f faulty primaries costs a change of the view, and so does the one that is still going
-/// on when the last fault ends.
-fn deadline(config: &Config, period: StablePeriod) -> Option<Span> {
+/// on when the last fault ends. After `changes` of them in a row, replicas wait for longer.
+fn deadline(config: &Config, changes: u32, period: StablePeriod) -> Option<Span> {
     /// A change of the view, the three phases, and two repetitions.
     const MESSAGES: u64 = 10;
-    let view = config.patience_max().0 + config.retry.0 + MESSAGES * period.max_delay.0;
+    let patience =
+        config.patience(changes.saturating_add(config.f + 1)).max(config.usual_patience_max());
+    let view = patience.0 + config.retry.0 + MESSAGES * period.max_delay.0;
     let is_long_enough =
-        config.patience_max().0 > 2 * config.retry.0 + MESSAGES * period.max_delay.0;
+        config.usual_patience_max().0 > 2 * config.retry.0 + MESSAGES * period.max_delay.0;
     is_long_enough.then_some(Span(view * u64::from(config.f + 1)))
 }

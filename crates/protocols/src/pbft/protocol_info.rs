@@ -16,7 +16,7 @@ const TRAITORS: &str = "Castro and Liskov 1999 §2";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "pbft",
-    version: 1,
+    version: 2,
     sources: &["Miguel Castro and Barbara Liskov, \"Practical Byzantine fault tolerance\", 1999."],
     roles: role::ROWS,
     messages: message::ROWS,
@@ -70,7 +70,7 @@ table! { note: NoteKind {
         note("finds-contradiction", &["primary", "number", "command", "known"], PHASES, Plain),
     PREPARES = note("prepares", &["count", "command", "number"], PHASES, Plain),
     COMMITS = note("commits", &["count", "command", "number"], PHASES, Plain),
-    EXECUTES = note("executes", &["command", "number", "whom"], PHASES, Plain),
+    EXECUTES = note("executes", &["command", "number", "whom", "repeated"], PHASES, Plain),
     EXECUTES_EARLY = note("executes-early", &["command", "number"], PHASES, Disturbance),
     TAKES_CHECKPOINT = note("takes-checkpoint", &["number"], CHECKPOINTS, Detail),
     HAS_STABLE_CHECKPOINT = note("has-stable", &["count", "number"], CHECKPOINTS, Detail),
