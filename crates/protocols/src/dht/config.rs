@@ -56,6 +56,13 @@ impl ProtocolConfig for Config {
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("nodes", &[8, 5, 12]), ("stabilize_ms", &[100]), ("no_fingers", &[0, 0, 1])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 3, 4]),
+        ("founders", &[1, 2]),
+        ("successors", &[2, 3, 16]),
+        ("answer_ms", &[35, 90]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let nodes = knobs.count("nodes");

@@ -47,15 +47,18 @@ dht-field-key = position of the key
 dht-field-closer = nearer to the key
 
 dht-note-asks = { $node } asks { $next } who has “{ $text }”.
-dht-note-finds = { $node } has asked { $hops ->
-    [0] no other node
-    [one] one node
-   *[other] { $hops } nodes
-}. The result: “{ $text }” belongs to { $owner }.
+dht-note-finds = { $node } has asked { $repeated ->
+    [none] { $hops ->
+        [0] no other node
+        [one] one node
+       *[other] { $hops } nodes
+    }
+   *[other] { $hops } times, and has had to begin again
+    }. The result: “{ $text }” belongs to { $owner }.
 dht-note-no-answer = { $of } does not answer { $node }, and is taken to be down.
 dht-note-joins = { $node } wants to join the ring, and asks { $contact } for its place.
 dht-note-joined = { $node } is in the ring now. Its successor is { $successor }.
-dht-note-starts-ring = No node that { $node } has asked is in a ring, so it starts a new one.
+dht-note-starts-ring = { $node } has asked every other node, and has found no place in a ring. So it starts a new one.
 dht-note-loses-ring = { $node } has lost all its successors, and has to join the ring again.
 dht-note-new-successor = { $node } hears from { $by } that { $new } is between them. So { $new } is its successor now.
 dht-note-new-predecessor = { $node } has a new predecessor: { $new }.
@@ -69,7 +72,7 @@ dht-request-find = { $client } asks { $node } who has “{ $text }”. The key i
 dht-request-join = { $client } lets { $node } join the ring.
 
 dht-answer-found = found
-dht-answer-joined = joining the ring
+dht-answer-joined = in the ring, or joining it
 dht-answer-not-in-ring = { $node } is not in the ring
 
 dht-property-one-ring = One ring

@@ -3,6 +3,8 @@
 //! A new node asks any node of the ring to whom its own position belongs. That is its successor,
 //! from which it gets the list of the next ones (Zave 2017: it needs the whole list before it
 //! belongs to the ring). Its predecessor notices it when it stabilises.
+//!
+//! If no ring answers, one node has to start a new one: the lowest of those that run.
 
 use super::Dht;
 use super::lookup::{self, Purpose};
@@ -12,8 +14,12 @@ use super::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
-/// The node that starts a new ring if no other is in one.
+/// The node that need not wait for any other before it starts a new ring.
 const FIRST: NodeId = NodeId(0);
+
+/// Any other node asks all the others so many times. A lower one that asks it meanwhile sets it
+/// back to the first round, and has a ring before the last.
+const ROUNDS: u32 = 3;
 
 /// A client wants the node to be in the ring.
 pub(super) fn on_join_request(node: &mut Node, client: RequestId, cx: &mut impl Cx<Dht>) {
@@ -28,7 +34,11 @@ pub(super) fn join(node: &mut Node, cx: &mut impl Cx<Dht>) {
     node.stage = Stage::Joining(0);
     node.predecessor = None;
     node.asked_successor = None;
-    node.lookups.clear();
+    for lookup in core::mem::take(&mut node.lookups).into_values() {
+        if let Purpose::Client(client, _) = lookup.purpose {
+            cx.answer(client, ClientAnswer::NotInRing);
+        }
+    }
     ask_contact(node, 0, cx);
 }
 
@@ -48,7 +58,8 @@ pub(super) fn try_next_contact(node: &mut Node, cx: &mut impl Cx<Dht>) {
     let Stage::Joining(tries) = node.stage else { return };
     let tries = tries + 1;
     node.stage = Stage::Joining(tries);
-    if cx.me() == FIRST && tries >= cx.config().nodes {
+    let rounds = if cx.me() == FIRST { 1 } else { ROUNDS };
+    if tries >= rounds * cx.config().nodes {
         cx.note(|| Note::new(note::STARTS_RING, &[]));
         node.stage = Stage::Member;
         node.successors.clear();
@@ -57,8 +68,31 @@ pub(super) fn try_next_contact(node: &mut Node, cx: &mut impl Cx<Dht>) {
     ask_contact(node, tries, cx);
 }
 
+/// There is a ring, or a lower node that will start one. So a node that joins starts none for now.
+pub(super) fn defer_own_ring(node: &mut Node, cx: &impl Cx<Dht>) {
+    if let Stage::Joining(tries) = &mut node.stage
+        && cx.me() != FIRST
+    {
+        *tries %= cx.config().nodes - 1;
+    }
+}
+
+/// A node that is alone in its ring may only be cut off. So it goes on asking others.
+pub(super) fn look_for_others(node: &mut Node, cx: &mut impl Cx<Dht>) {
+    if cx.me() == FIRST || node.lookups.values().any(|lookup| lookup.purpose == Purpose::Join) {
+        return;
+    }
+    let turn = cx.choose(cx.config().nodes - 1);
+    let contact = cx.config().others(cx.me()).nth(turn as usize);
+    lookup::begin(node, cx.config().position(cx.me()), Purpose::Join, contact, cx);
+}
+
 /// The node knows its successor, and asks it for the next ones.
 pub(super) fn on_place_found(node: &mut Node, owners: &[NodeId], cx: &mut impl Cx<Dht>) {
+    if node.is_member() && !node.successors.is_empty() {
+        // It was alone, and another node has found it meanwhile.
+        return;
+    }
     // The others may not have noticed yet that this node was away.
     let me = cx.me();
     match owners.iter().find(|owner| **owner != me) {

@@ -72,7 +72,7 @@ pub(super) fn begin(
     first: Option<NodeId>,
     cx: &mut impl Cx<Dht>,
 ) {
-    node.lookups_begun += 1;
+    node.lookups_begun = node.lookups_begun.wrapping_add(1).max(1);
     let number = node.lookups_begun;
     let lookup = Lookup {
         key,
@@ -118,13 +118,16 @@ fn distance(config: &Config, node: NodeId, key: Position) -> u16 {
 
 /// Another node looks up a key, and has come to this one.
 pub(super) fn on_question(
-    node: &Node,
+    node: &mut Node,
     from: NodeId,
     number: u32,
     key: Position,
     cx: &mut impl Cx<Dht>,
 ) {
     if !node.is_member() {
+        if from < cx.me() {
+            join::defer_own_ring(node, cx);
+        }
         return;
     }
     let answer = match route(node, key, cx) {
@@ -159,6 +162,7 @@ pub(super) fn on_owner(
 /// Goes on with what `from` has said.
 fn follow(node: &mut Node, number: u32, from: NodeId, route: Route, cx: &mut impl Cx<Dht>) {
     let me = cx.me();
+    join::defer_own_ring(node, cx);
     let Some(lookup) = node.lookups.get_mut(&number).filter(|lookup| lookup.asked == from) else {
         return;
     };
@@ -232,7 +236,9 @@ fn finish(node: &mut Node, number: u32, lookup: &Lookup, owners: &[NodeId], cx: 
         Purpose::Client(client, text) => {
             let Lookup { hops, since, .. } = *lookup;
             node.last_found = Some(Found { number, text, owner, hops, since });
-            cx.note(|| Note::new(note::FINDS, &[text.into(), owner.into(), hops.into()]));
+            // If all were asked in vain, the lookup has begun again.
+            let repeated = (hops as usize > lookup.tried.len()).then_some(1_u32).into();
+            cx.note(|| Note::new(note::FINDS, &[text.into(), owner.into(), hops.into(), repeated]));
             cx.answer(client, ClientAnswer::Found(owner));
         }
         Purpose::Finger(bit) => node.fingers[usize::from(bit)] = Some(owner),

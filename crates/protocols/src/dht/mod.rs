@@ -13,6 +13,9 @@
 //!
 //! The table says who is responsible for a key. What is stored there is not part of it.
 //!
+//! Left out: the stored values and their copies; nodes that leave in good order; and anything that
+//! unites two rings of several nodes each.
+//!
 //! Sources: Stoica, Morris, Karger, Kaashoek and Balakrishnan, "Chord: a scalable peer-to-peer
 //! lookup service for Internet applications", 2001, and its longer version of 2003; Zave, "Using
 //! lightweight modeling to understand Chord", 2012, which shows that neither repairs every ring,

@@ -31,7 +31,8 @@ pub struct Node {
     pub asked_successor: Option<NodeId>,
     /// What it is looking up.
     pub lookups: BTreeMap<u32, Lookup>,
-    /// How many lookups it has begun.
+    /// The number of the last lookup that it has begun. After a restart the numbers go on from its
+    /// clock, so that no late answer is taken for that to a new question.
     pub lookups_begun: u32,
     /// The last key that a client has looked up here.
     pub last_found: Option<Found>,
@@ -71,8 +72,11 @@ pub struct Disk {
     pub started: bool,
 }
 
+/// The time that counts as one lookup when a node restarts.
+const LOOKUP_TICK: Span = Span(100);
+
 /// Starts a node. A run begins with a complete ring of the founders. A node that has crashed has
-/// to join again.
+/// to join again, even if it has lost its disk.
 pub(super) fn boot(disk: Disk, cx: &mut impl Cx<Dht>) -> Node {
     let mut node = Node {
         stage: Stage::Outside,
@@ -83,13 +87,14 @@ pub(super) fn boot(disk: Disk, cx: &mut impl Cx<Dht>) -> Node {
         next_finger: 0,
         asked_successor: None,
         lookups: BTreeMap::new(),
-        lookups_begun: 0,
+        lookups_begun: (cx.now().0 / LOOKUP_TICK.0) as u32,
         last_found: None,
     };
     cx.save(Disk { started: true });
-    if disk.started {
+    let is_founder = cx.me().0 < cx.config().founders;
+    if disk.started || is_founder && cx.now() > Time::ZERO {
         super::join::join(&mut node, cx);
-    } else if cx.me().0 < cx.config().founders {
+    } else if is_founder {
         found_ring(&mut node, cx);
     }
     // The nodes do not do it all at the same time.

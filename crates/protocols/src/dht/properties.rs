@@ -93,7 +93,7 @@ fn settling_time(config: &Config, changes: u64) -> Span {
     Span((changes + 8) * config.stabilize.0)
 }
 
-/// A node may have to ask all others in vain, until the first one has started a new ring.
+/// A node may have to ask all others in vain, a few times, until one has started a new ring.
 fn joining_time(config: &Config) -> Span {
     Span(4 * u64::from(config.nodes) * config.answer.0 + 4 * config.stabilize.0)
 }

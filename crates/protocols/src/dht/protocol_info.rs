@@ -15,7 +15,7 @@ const JOIN: &str = "Zave 2017, joining";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "dht",
-    version: 1,
+    version: 2,
     sources: &[
         "Ion Stoica, Robert Morris, David Karger, M. Frans Kaashoek and Hari Balakrishnan, \
          \"Chord: a scalable peer-to-peer lookup service for Internet applications\", 2001.",
@@ -62,7 +62,7 @@ table! { timer: TimerKind {
 
 table! { note: NoteKind {
     ASKS = note("asks", &["next", "text"], LOOKUP, Plain),
-    FINDS = note("finds", &["text", "owner", "hops"], LOOKUP, Decision),
+    FINDS = note("finds", &["text", "owner", "hops", "repeated"], LOOKUP, Decision),
     NO_ANSWER = note("no-answer", &["of"], FAILURES, Disturbance),
     JOINS = note("joins", &["contact"], JOIN, Plain),
     JOINED = note("joined", &["successor"], JOIN, Decision),

@@ -41,6 +41,8 @@ pub(super) fn on_stabilize_timeout(node: &mut Node, cx: &mut impl Cx<Dht>) {
         node.asked_successor = Some(successor);
         cx.send(successor, Message::AskNeighbours);
         update_finger(node, cx);
+    } else if node.is_member() {
+        super::join::look_for_others(node, cx);
     }
 }
 
