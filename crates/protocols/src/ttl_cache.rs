@@ -104,8 +104,37 @@ impl<K: Ord + Copy, V: Ord + Copy> Originals<K, V> {
         }
     }
 
-    /// For how long the original has not had this value any more; `None` if it has never had it. At
-    /// the beginning of the run it had the value `first`.
+    /// The originals are on a disk, which has these values now. What is not on it has its first
+    /// value: that of a disk that was lost, too.
+    pub(crate) fn observe_disk<T: Copy + Into<V>>(
+        &mut self,
+        disk: &BTreeMap<K, T>,
+        first: impl Fn(K) -> V,
+        now: Time,
+    ) {
+        let lost: Vec<K> =
+            self.present.keys().filter(|key| !disk.contains_key(key)).copied().collect();
+        for key in lost {
+            self.observe(key, first(key), first(key), now);
+            self.present.remove(&key);
+        }
+        for (key, value) in disk {
+            self.observe(*key, (*value).into(), first(*key), now);
+        }
+    }
+
+    /// Forgets the values of a key, from `lowest` on, that have been wrong for longer than this.
+    pub(crate) fn forget(&mut self, key: K, lowest: V, longer_than: Span, now: Time) {
+        while let Some((&old, replaced)) = self.replaced.range((key, lowest)..).next()
+            && old.0 == key
+            && now.since(*replaced) > longer_than
+        {
+            self.replaced.remove(&old);
+        }
+    }
+
+    /// For how long the original has not had this value any more; `None` if it has never had it, or
+    /// that is forgotten. At the beginning of the run it had the value `first`.
     pub(crate) fn wrong_for(&self, key: K, value: V, first: V, now: Time) -> Option<Span> {
         if *self.present.get(&key).unwrap_or(&first) == value {
             return Some(Span::ZERO);

@@ -23,6 +23,8 @@ pub struct Config {
     pub coalesce: bool,
     /// Whether the origin tells the edges which pages have changed.
     pub purge: bool,
+    /// Whether an edge stores no answer to a question that it asked before a purge of the page.
+    pub leases: bool,
     /// How long an edge waits for an answer before it asks again.
     pub retry: Span,
     /// The rules that are broken on purpose.
@@ -54,6 +56,7 @@ impl ProtocolConfig for Config {
         Knob::sabotage("renew_on_use", "never-too-old"),
         Knob::sabotage("write_back", "changes-survive"),
         Knob::sabotage("ask_once", "answered-in-time"),
+        Knob::switch("leases"),
     ];
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
@@ -67,6 +70,14 @@ impl ProtocolConfig for Config {
         ("retry_ms", &[100]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("capacity", &[1]),
+        ("ttl_ms", &[5, 2_000]),
+        ("work_ms", &[40, 300]),
+        ("retry_ms", &[15, 500]),
+        ("leases", &[1]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {
@@ -77,6 +88,7 @@ impl ProtocolConfig for Config {
             work: knobs.optional_millis("work_ms"),
             coalesce: knobs.is_on("coalesce"),
             purge: knobs.is_on("purge"),
+            leases: knobs.is_on("leases"),
             retry: knobs.millis("retry_ms"),
             sabotage: Sabotage {
                 renew_on_use: knobs.is_on("renew_on_use"),

@@ -49,7 +49,9 @@ fn ask(edge: &mut Edge, id: RequestId, page: u32, cx: &mut impl Cx<Caching>) {
 /// The origin sends a page. It was right when the edge asked, or later.
 pub(super) fn on_page(edge: &mut Edge, id: RequestId, version: u32, cx: &mut impl Cx<Caching>) {
     let Some(OpenRead { page, since, .. }) = edge.reads.get(&id).copied() else { return };
-    store(edge, (page, version), since, cx);
+    if has_lease(edge, id, page, cx) {
+        store(edge, (page, version), since, cx);
+    }
     let waits = |(other, read): (&RequestId, &OpenRead)| {
         *other == id || cx.config().coalesce && read.page == page
     };
@@ -57,9 +59,24 @@ pub(super) fn on_page(edge: &mut Edge, id: RequestId, version: u32, cx: &mut imp
         edge.reads.iter().filter(|read| waits(*read)).map(|(id, _)| *id).collect();
     for id in served {
         edge.reads.remove(&id);
+        edge.void_leases.remove(&id);
         cx.answer(id, ClientAnswer::Page);
     }
     stop_retry_timer(edge, cx);
+}
+
+/// Whether the edge may store the answer to this request: no purge has come since it asked.
+pub(super) fn has_lease(
+    edge: &mut Edge,
+    id: RequestId,
+    page: u32,
+    cx: &mut impl Cx<Caching>,
+) -> bool {
+    let is_void = edge.void_leases.remove(&id);
+    if is_void {
+        cx.note(|| Note::new(note::LACKS_LEASE, &[page.into()]));
+    }
+    !is_void
 }
 
 /// Keeps a copy, for which another one may have to go. Its time to live began with the question.
@@ -85,6 +102,11 @@ pub(super) fn store(
 
 /// The origin says that a page has changed.
 pub(super) fn on_purge(edge: &mut Edge, page: u32, cx: &mut impl Cx<Caching>) {
+    if cx.config().leases {
+        let reads = edge.reads.iter().map(|(id, read)| (*id, read.page));
+        let open = reads.chain(edge.writes.iter().map(|(id, write)| (*id, write.page)));
+        edge.void_leases.extend(open.filter(|(_, other)| *other == page).map(|(id, _)| id));
+    }
     if edge.cache.remove(&page) {
         cx.note(|| Note::new(note::PURGES, &[page.into()]));
         set_expiry_timer(edge, cx);

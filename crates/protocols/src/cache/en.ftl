@@ -42,7 +42,7 @@ cache-field-page = page
 cache-field-hits = requests answered from the cache
 cache-field-misses = requests for pages not in the cache
 cache-field-waiting = clients that wait for a page
-cache-field-unsent = changes that the origin has not confirmed
+cache-field-unsent = changes that it has called stored, and the origin has not confirmed
 cache-field-copy = copy of page
 cache-field-version = version
 
@@ -58,7 +58,8 @@ cache-note-purges = Page { $page } has changed, so { $node } removes its copy.
 cache-note-changes = Page { $page } changes. It has version { $version } now.
 cache-note-writes-through = { $node } passes the change of page { $page } to the origin.
 cache-note-writes-back = { $node } says that the change of page { $page } is stored. The origin does not have it yet.
-cache-note-own-change = { $node } answers with its own change of page { $page }, which the origin does not have yet.
+cache-note-own-change = { $node } answers with its own change of page { $page }, which the origin has not confirmed yet.
+cache-note-lacks-lease = A purge of page { $page } has reached { $node } while it waited for this answer. So its lease is void, and it keeps no copy.
 
 cache-request-read = { $client } asks { $node } for page { $page }.
 cache-request-write = { $client } changes page { $page } at { $node }.
@@ -69,7 +70,7 @@ cache-answer-written = stored
 cache-property-never-too-old = Never older than its time to live
 cache-property-never-too-old-says = If a client gets a page from a cache, that version was still the current one less than one time to live ago.
 cache-property-changes-survive = Changes are not lost
-cache-property-changes-survive-says = If a client is told that a change is stored, the origin has it, or will get it. With write back, a crash of the edge breaks this.
+cache-property-changes-survive-says = If a client is told that a change is stored, the origin has it, or will get it. With write back, a crash of the edge breaks this. What the origin has, it keeps only as long as its disk.
 cache-property-answered-in-time = Answered in time
 cache-property-answered-in-time-says = Once all nodes are up and no message is lost, every request is answered.
 
@@ -84,3 +85,4 @@ cache-knob-retry_ms = how long an edge waits for the origin before it asks again
 cache-knob-renew_on_use = the time to live begins anew whenever a copy is used
 cache-knob-write_back = edges answer before the origin has a change (write back)
 cache-knob-ask_once = edges never repeat a question
+cache-knob-leases = with purges: an edge keeps no page that it had asked for before a purge of it (leases)

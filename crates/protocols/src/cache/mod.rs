@@ -5,11 +5,18 @@
 //! that. The origin can also tell the edges to remove a page that has changed. That is faster, but
 //! the message may be lost, and so the time to live remains the limit.
 //!
+//! A purge may also overtake the old page on its way to the edge, which then stores it. With
+//! `leases` each question gives the edge the right to store its answer, and a purge takes it away.
+//!
 //! When the cache is full, one copy has to go: the one that has not been used for longest, or the
 //! one that was stored first.
 //!
 //! Clients also change pages through an edge. It answers when the origin has the change (*write
 //! through*), or sooner, which is a switch because the change may be lost then (*write back*).
+//!
+//! Left out: asking the origin whether an old copy is still good, and using one while the origin is
+//! down. An origin that has lost its disk begins again with version 1 of every page. It recognises
+//! the last 1 024 changes if they come twice.
 //!
 //! Sources: Belady, "A study of replacement algorithms for a virtual-storage computer", 1966;
 //! Belady, Nelson and Shedler, "An anomaly in space-time characteristics of certain programs
@@ -52,7 +59,7 @@ impl faultline_kernel::Protocol for Caching {
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
-    /// The new content.
+    /// What is added.
     type Write = Disk;
     type Message = Message;
     type Timer = Timer;
@@ -113,7 +120,7 @@ impl faultline_kernel::Protocol for Caching {
     }
 
     fn write(disk: &mut Disk, write: Disk) {
-        *disk = write;
+        disk.add(&write);
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -43,6 +43,8 @@ pub struct Edge {
     pub misses: u32,
     /// The last page that a client has got from its cache, and its version.
     pub last_hit: Option<(u32, u32)>,
+    /// With leases: the open requests whose page was purged after the edge had asked.
+    pub(crate) void_leases: BTreeSet<RequestId>,
 }
 
 /// A client waits for a page.
@@ -76,12 +78,32 @@ pub struct Disk {
     /// The versions of the pages that have changed.
     #[serde(skip)]
     pub pages: BTreeMap<u32, u32>,
-    /// The changes that were made, by the requests of the clients.
+    /// The last changes that were made, by the requests of the clients.
     #[serde(skip)]
     pub writes: BTreeSet<RequestId>,
 }
 
+/// How many changes the origin recognises if they come again. An older one is made once more.
+const WRITES_MAX: usize = 1_024;
+
 impl Disk {
+    /// Takes over the versions and the changes of another disk.
+    pub(super) fn add(&mut self, other: &Self) {
+        self.pages.extend(&other.pages);
+        for write in &other.writes {
+            if self.writes.len() >= WRITES_MAX && !self.writes.contains(write) {
+                self.writes.pop_first();
+            }
+            self.writes.insert(*write);
+        }
+    }
+
+    /// Whether this change was made, or is too old to tell.
+    pub(super) fn may_have(&self, write: RequestId) -> bool {
+        let is_too_old = self.writes.len() >= WRITES_MAX && self.writes.first() > Some(&write);
+        is_too_old || self.writes.contains(&write)
+    }
+
     /// The version of a page. Every page exists from the beginning.
     pub(super) fn version(&self, page: u32) -> u32 {
         self.pages.get(&page).copied().unwrap_or(1)

@@ -1,6 +1,6 @@
 //! The origin has all pages on its disk.
 
-use super::node_state::{Origin, Timer};
+use super::node_state::{Disk, Origin, Timer};
 use super::protocol_info::note;
 use super::{Caching, Message};
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
@@ -46,13 +46,14 @@ pub(super) fn change(
     cx: &mut impl Cx<Caching>,
 ) -> u32 {
     let version = origin.durable.version(page);
-    if !origin.durable.writes.insert(write) {
+    if origin.durable.writes.contains(&write) {
         return version;
     }
     let version = version.saturating_add(1);
-    origin.durable.pages.insert(page, version);
+    let change = Disk { pages: [(page, version)].into(), writes: [write].into() };
+    origin.durable.add(&change);
     cx.note(|| Note::new(note::CHANGES, &[page.into(), version.into()]));
-    cx.save(origin.durable.clone());
+    cx.save(change);
     if cx.config().purge {
         for edge in cx.config().edge_nodes().filter(|edge| Some(*edge) != by) {
             cx.send(edge, Message::Purge { page });

@@ -42,8 +42,10 @@ impl PropertyChecker<Caching> for CheckerState {
     ) {
         self.edges.resize(cluster.storages.len(), ObservedEdge::default());
         if changed == ORIGIN {
-            for (page, version) in &cluster.disk(ORIGIN).pages {
-                self.originals.observe(*page, *version, 1, cluster.now);
+            let pages = &cluster.disk(ORIGIN).pages;
+            self.originals.observe_disk(pages, |_| 1, cluster.now);
+            for page in pages.keys() {
+                self.originals.forget(*page, 0, cluster.config.ttl, cluster.now);
             }
             if let Some(Node::Origin(origin)) = cluster.node(ORIGIN) {
                 self.queue_max = self.queue_max.max(origin.queue.len() as u64);
@@ -75,7 +77,7 @@ fn check_promises(
         writes.filter(|(_, write)| write.is_answered).map(|(id, _)| *id).collect();
     let before = core::mem::replace(&mut state.edges[changed.index()].promised, promised);
     for lost in before.difference(&state.edges[changed.index()].promised) {
-        if !cluster.disk(ORIGIN).writes.contains(lost) {
+        if !cluster.disk(ORIGIN).may_have(*lost) {
             violations.report(property::CHANGES_SURVIVE, lost.0.into(), changed, None);
         }
     }
@@ -92,7 +94,7 @@ fn check_age(
     let known = core::mem::replace(&mut state.edges[changed.index()].hits, edge.hits);
     let Some((page, version)) = edge.last_hit.filter(|_| edge.hits != known) else { return };
     let wrong_for = state.originals.wrong_for(page, version, 1, cluster.now);
-    if wrong_for.is_some_and(|wrong_for| wrong_for > cluster.config.ttl) {
+    if wrong_for.is_none_or(|wrong_for| wrong_for > cluster.config.ttl) {
         violations.report(property::NEVER_TOO_OLD, page.into(), changed, Some(ORIGIN));
     }
 }

@@ -15,7 +15,7 @@ const WRITES: &str = "Hennessy and Patterson, write strategies of caches";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "cache",
-    version: 1,
+    version: 2,
     sources: &[
         "László A. Belady, \"A study of replacement algorithms for a virtual-storage computer\", \
          1966.",
@@ -73,6 +73,7 @@ table! { note: NoteKind {
     WRITES_THROUGH = note("writes-through", &["page"], WRITES, Detail),
     WRITES_BACK = note("writes-back", &["page"], WRITES, Disturbance),
     OWN_CHANGE = note("own-change", &["page"], WRITES, Detail),
+    LACKS_LEASE = note("lacks-lease", &["page"], LEASES, Plain),
 } }
 
 table! { request: RequestKind {

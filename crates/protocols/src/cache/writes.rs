@@ -1,7 +1,7 @@
 //! Clients change pages through an edge.
 
 use super::config::{ORIGIN, WRITE_BACK_DELAY};
-use super::edge::{set_retry_timer, stop_retry_timer, store};
+use super::edge::{has_lease, set_retry_timer, stop_retry_timer, store};
 use super::node_state::{ClientAnswer, Edge, OpenWrite, Timer};
 use super::protocol_info::note;
 use super::{Caching, Message};
@@ -33,7 +33,9 @@ pub(super) fn send_writes(edge: &Edge, cx: &mut impl Cx<Caching>) {
 /// The origin has the change on disk.
 pub(super) fn on_written(edge: &mut Edge, id: RequestId, version: u32, cx: &mut impl Cx<Caching>) {
     let Some(write) = edge.writes.remove(&id) else { return };
-    store(edge, (write.page, version), write.since, cx);
+    if has_lease(edge, id, write.page, cx) {
+        store(edge, (write.page, version), write.since, cx);
+    }
     if !write.is_answered {
         cx.answer(id, ClientAnswer::Written);
     }

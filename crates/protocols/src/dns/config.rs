@@ -58,6 +58,13 @@ impl ProtocolConfig for Config {
         ("forge_ms", &[0, 40]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("ttl_ms", &[1, 30, 3_000]),
+        ("negative_ttl_ms", &[1, 3_000]),
+        ("zone_ttl_ms", &[1, 40]),
+        ("retry_ms", &[10, 500]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

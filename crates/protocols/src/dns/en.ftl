@@ -43,7 +43,7 @@ dns-field-answers = answers given
 dns-field-waiting = clients that wait
 dns-field-name = name
 dns-field-address = address
-dns-field-zone = knows the server of
+dns-field-zone = has learned the server of
 dns-field-number = number of the query
 dns-field-ttl = time to live
 dns-word-root = the root
@@ -52,17 +52,23 @@ dns-word-example = “example.org”
 dns-word-none = does not exist
 
 dns-note-asks = { $node } asks { $server }, the server of { $zone }, for the address of { $name }.
-dns-note-asks-again = { $node } has heard nothing about { $name }, and asks { $server } again.
+dns-note-asks-again = { $node } has no reply from { $server } about { $name }, and asks again.
 dns-note-is-referred = { $node } is told to ask { $server }, the server of { $zone }.
-dns-note-learns = { $node } is told that { $name } has the address { $address }. It may remember this for { $ttl }.
-dns-note-learns-none = { $node } is told that there is no { $name }. It may remember this for { $ttl }.
+dns-note-learns = { $node } is told that { $name } has the address { $address }. { $took ->
+    [none] It may remember this for { $ttl }, counted from its query.
+   *[other] The answer has taken { $took }, so its time to live of { $ttl } is over already.
+    }
+dns-note-learns-none = { $node } is told that there is no { $name }. { $took ->
+    [none] It may remember this for { $ttl }, counted from its query.
+   *[other] The answer has taken { $took }, so its time to live of { $ttl } is over already.
+    }
 dns-note-remembers = { $node } still remembers { $address } as the address of { $name }, and asks no name server.
 dns-note-remembers-none = { $node } still remembers the answer that there is no { $name }, and asks no name server.
 dns-note-joins = { $node } is already looking for { $name }, and this client waits for the same answer.
 dns-note-forgets = The time to live of { $name } is over, and { $node } forgets what it knows of it.
 dns-note-sets = { $name } has the address { $address } now.
 dns-note-ignores = { $node } ignores a reply, because it has no open query with this number.
-dns-note-forges = { $node } sends each resolver { $count } forged answers about { $name }, with different numbers.
+dns-note-forges = { $node } sends each resolver { $count } forged answers with different numbers, meant for a query about { $name }.
 
 dns-request-find = { $client } asks { $node } for the address of { $name }.
 dns-request-set = { $client } gives { $name } the address { $address }, at { $node }.
@@ -76,7 +82,7 @@ dns-answer-ask-owner = ask the server of “example.org”
 dns-property-never-too-old = Never older than its time to live
 dns-property-never-too-old-says = If a resolver answers from memory, the answer was right less than one time to live ago.
 dns-property-from-the-owner = Answers come from the owner
-dns-property-from-the-owner-says = A resolver gives clients only addresses that the owner of the name has entered.
+dns-property-from-the-owner-says = A resolver gives clients only addresses that the owner of the name has entered. This holds as long as no stranger guesses the number of a query.
 dns-property-answered-in-time = Answered in time
 dns-property-answered-in-time-says = Once all nodes are up and no message is lost, every client soon gets an answer.
 

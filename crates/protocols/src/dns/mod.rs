@@ -12,6 +12,11 @@
 //! Anybody can send a resolver an answer and claim to be the right server. So each question has a
 //! random number, and an answer without it is ignored.
 //!
+//! Left out: secondary servers, so the server of `example.org` that loses its disk has the
+//! addresses of the beginning again; aliases; signatures (DNSSEC); and old answers while a server
+//! is down. Names that differ in capitals are different names. A reply is matched to its query by
+//! the number alone, not by the name too.
+//!
 //! Sources: Mockapetris, "Domain names: concepts and facilities", RFC 1034, and "Domain names:
 //! implementation and specification", RFC 1035, both 1987; Andrews, "Negative caching of DNS
 //! queries", RFC 2308, 1998; Hubert and van Mook, "Measures for making DNS more resilient against

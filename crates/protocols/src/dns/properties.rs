@@ -37,10 +37,8 @@ impl PropertyChecker<NameService> for CheckerState {
         self.resolvers.resize(cluster.storages.len(), ObservedResolver::default());
         let owner = cluster.config.server_of(Zone::Example);
         if changed == owner {
-            for (name, address) in &cluster.disk(owner).addresses {
-                let first = name.first_address();
-                self.originals.observe(*name, Some(*address), first, cluster.now);
-            }
+            let addresses = &cluster.disk(owner).addresses;
+            self.originals.observe_disk(addresses, DomainName::first_address, cluster.now);
         }
         if let Some(Node::Resolver(resolver)) = cluster.node(changed) {
             check_answer(self, changed, resolver, cluster, violations);

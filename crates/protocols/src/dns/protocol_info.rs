@@ -15,7 +15,7 @@ const FORGERY: &str = "RFC 5452 §9.1, query matching rules";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "dns",
-    version: 1,
+    version: 2,
     sources: &[
         "Paul Mockapetris, \"Domain names: concepts and facilities\", RFC 1034, 1987.",
         "Paul Mockapetris, \"Domain names: implementation and specification\", RFC 1035, 1987.",
@@ -58,8 +58,8 @@ table! { note: NoteKind {
     ASKS = note("asks", &["server", "zone", "name"], RESOLVING, Plain),
     ASKS_AGAIN = note("asks-again", &["server", "name"], RESOLVING, Detail),
     IS_REFERRED = note("is-referred", &["server", "zone"], ANSWERING, Plain),
-    LEARNS = note("learns", &["name", "ttl", "address"], TTL, Decision),
-    LEARNS_NONE = note("learns-none", &["name", "ttl"], NEGATIVE, Decision),
+    LEARNS = note("learns", &["name", "ttl", "address", "took"], TTL, Decision),
+    LEARNS_NONE = note("learns-none", &["name", "ttl", "address", "took"], NEGATIVE, Decision),
     REMEMBERS = note("remembers", &["name", "address"], TTL, Plain),
     REMEMBERS_NONE = note("remembers-none", &["name"], NEGATIVE, Plain),
     JOINS = note("joins", &["name"], RESOLVING, Detail),

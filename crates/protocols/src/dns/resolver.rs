@@ -72,7 +72,9 @@ pub(super) fn on_reply(
         }
         Reply::Address { address, ttl } => {
             let kind = if address.is_some() { note::LEARNS } else { note::LEARNS_NONE };
-            cx.note(|| Note::new(kind, &[name.into(), ttl.into(), address.into()]));
+            let took = cx.now().since(since);
+            let too_long = (took >= ttl).then_some(took).into();
+            cx.note(|| Note::new(kind, &[name.into(), ttl.into(), address.into(), too_long]));
             remember(resolver, name, address, (since, ttl), cx);
             give(resolver, Given { name, address, from_cache: false }, &lookup.clients, cx);
         }
@@ -104,7 +106,7 @@ fn give(
     clients: &[RequestId],
     cx: &mut impl Cx<NameService>,
 ) {
-    resolver.answers = resolver.answers.saturating_add(1);
+    resolver.answers = resolver.answers.saturating_add(clients.len() as u32);
     resolver.last_given = Some(given);
     for client in clients {
         let found = given.address.is_some();
