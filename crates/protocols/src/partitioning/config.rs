@@ -89,6 +89,16 @@ impl ProtocolConfig for Config {
         ("churn_ms", &[80, 250]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("servers", &[2, 3]),
+        ("first", &[1, 2]),
+        ("keys", &[1, 3, 60]),
+        ("work_ms", &[30, 200]),
+        ("hot_percent", &[100]),
+        ("churn_ms", &[0, 20]),
+        ("retry_ms", &[20, 500]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let servers = knobs.count("servers");
@@ -134,6 +144,11 @@ impl ProtocolConfig for Config {
             member.links.iter_mut().for_each(|links| links.retain(|other| *other != me));
         }
         members
+    }
+
+    /// A key is on one server only.
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if node == ROUTER { &[] } else { &["never-lost", "found"] }
     }
 }
 

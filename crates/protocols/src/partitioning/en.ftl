@@ -28,7 +28,7 @@ partitioning-message-reply = reply
     .meaning = The value of the key, or that the sender does not have it.
 partitioning-message-change = new list
     .article = a
-    .meaning = The router sends the new list of servers.
+    .meaning = The router sends the new list of servers. If it has lost its disk, it asks the servers for theirs with an empty one.
 partitioning-message-keys = transfer
     .article = a
     .meaning = Keys that belong to the receiver under the new list, with their values.
@@ -55,7 +55,7 @@ partitioning-field-key = key
 partitioning-field-found = has the key
 partitioning-field-server = server
 partitioning-field-moved = keys moved by the last change
-partitioning-field-given = keys given away
+partitioning-field-given = keys given away since it last started
 partitioning-word-yes = yes
 partitioning-word-no = no
 
@@ -80,7 +80,13 @@ partitioning-note-keeps-copies = { $server } has its keys, but { $node } does no
 partitioning-note-changed = All servers have reported to { $node }, so the change to the new list of { $count ->
     [one] one server
    *[other] { $count } servers
-    } is complete. They have given away { $moved } of { $keys } keys.
+    } is complete. { $moved } of { $keys } keys have a new owner.
+partitioning-note-asks-for-lists = { $node } finds its disk empty, and does not know the list of servers. It asks every server for its own.
+partitioning-note-learns-list = The newest list that a server has holds { $count ->
+    [one] one server
+   *[other] { $count } servers
+    }. The change to it may have been cut short, so { $node } sends it to every server.
+partitioning-note-holds-all = { $node } does not know yet where the keys are, and holds the request for key { $key }.
 
 partitioning-request-read = { $client } asks { $node } for key { $key }.
 partitioning-request-any = { $client } asks { $node } for a key.
@@ -98,9 +104,9 @@ partitioning-property-one-owner-says = While no server is joining or leaving, a 
 partitioning-property-only-what-must = Only what must move does
 partitioning-property-only-what-must-says = If a server joins, keys move only to it. If a server leaves, only its keys move. Hashing by the remainder of a division does not promise this.
 partitioning-property-never-lost = No key is lost
-partitioning-property-never-lost-says = At every moment, each key is on the disk of at least one server.
+partitioning-property-never-lost-says = At every moment, each key is on the disk of at least one server. There are no copies, so a server that loses its disk breaks this.
 partitioning-property-found = Every key is found
-partitioning-property-found-says = No client is told that a key does not exist, although it does.
+partitioning-property-found-says = No client is told that a key does not exist, although it does. A key that was lost with a disk breaks this.
 partitioning-property-ends-in-time = Every change ends
 partitioning-property-ends-in-time-says = Once all nodes are up and no message is lost, all keys soon are in their places, and every request is answered.
 

@@ -39,7 +39,8 @@ pub enum Message {
         /// Whether it has the key.
         found: bool,
     },
-    /// There is a new list of servers.
+    /// There is a new list of servers. One with the number 0 asks a server for its own, which it
+    /// sends in the same way.
     Change {
         /// It.
         list: ServerList,

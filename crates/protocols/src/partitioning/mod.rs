@@ -11,6 +11,9 @@
 //! Lists have numbers, and a server ignores all messages about older ones. So no message that is
 //! late or comes twice can bring a key back.
 //!
+//! Left out: copies. A key is on one server, so it cannot be read while that one is down, and is
+//! lost with its disk. Clients do not write.
+//!
 //! Sources: Karger, Lehman, Leighton, Panigrahy, Levine and Lewin, "Consistent hashing and random
 //! trees", 1997; Thaler and Ravishankar, "Using name-based mappings to increase hit rates", 1998;
 //! DeCandia and others, "Dynamo: Amazon's highly available key-value store", 2007.
@@ -23,6 +26,7 @@ mod message;
 mod node_state;
 mod owner;
 mod properties;
+mod recovery;
 mod router;
 mod server;
 mod show;
@@ -38,7 +42,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use config::ROUTER;
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -62,6 +66,9 @@ impl faultline_kernel::Protocol for Partitioning {
     type CheckerState = CheckerState;
 
     fn boot(disk: &Disk, _member: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
+        if cx.me() == ROUTER && disk.list.version == 0 && cx.now() > Time::ZERO {
+            return Node::Router(recovery::start(cx));
+        }
         let durable = node_state::first_disk(disk, cx);
         match cx.me() {
             ROUTER => Node::Router(router::start(durable, cx)),
@@ -76,6 +83,9 @@ impl faultline_kernel::Protocol for Partitioning {
             }
             (Node::Router(node), Message::Finished { version, moved }) => {
                 router::on_finished(node, from, (version, moved), cx);
+            }
+            (Node::Router(node), Message::Change { list }) => {
+                recovery::on_list(node, from, list, cx)
             }
             (Node::Server(node), Message::Read { request, key, version }) => {
                 server::on_read(node, (request, key, version), cx);

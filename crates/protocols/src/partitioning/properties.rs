@@ -55,7 +55,8 @@ impl PropertyChecker<Partitioning> for CheckerState {
             check_moves(&before, changed, cluster, violations);
         }
         let Disk { list, next, .. } = cluster.disk(ROUTER);
-        if next.is_none() && list.version != self.checked {
+        // A router that has lost its disk has no list.
+        if next.is_none() && list.version > self.checked {
             self.checked = list.version;
             check_owners(cluster, violations);
         }

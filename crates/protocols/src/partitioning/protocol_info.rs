@@ -14,7 +14,7 @@ const MONOTONE: &str = "Karger and others 1997, monotonicity";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "partitioning",
-    version: 1,
+    version: 2,
     sources: &[
         "David Karger, Eric Lehman, Tom Leighton, Rina Panigrahy, Matthew Levine and Daniel Lewin, \
          \"Consistent hashing and random trees\", 1997.",
@@ -66,6 +66,9 @@ table! { note: NoteKind {
     DELETES_EARLY = note("deletes-early", &[], MOVING, Disturbance),
     KEEPS_COPIES = note("keeps-copies", &["server"], MOVING, Disturbance),
     CHANGED = note("changed", &["moved", "keys", "count"], MOVING, Decision),
+    ASKS_FOR_LISTS = note("asks-for-lists", &[], ROUTING, Disturbance),
+    LEARNS_LIST = note("learns-list", &["count"], ROUTING, Plain),
+    HOLDS_ALL = note("holds-all", &["key"], ROUTING, Plain),
 } }
 
 table! { request: RequestKind {

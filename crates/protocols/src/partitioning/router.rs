@@ -58,6 +58,10 @@ fn read(router: &mut Router, id: RequestId, key: u32, cx: &mut impl Cx<Partition
 /// the request waits until the key is there.
 fn pass(router: &mut Router, id: RequestId, cx: &mut impl Cx<Partitioning>) {
     let Some(key) = router.open.get(&id).map(|open| open.key) else { return };
+    if !router.has_list() {
+        cx.note(|| Note::new(note::HOLDS_ALL, &[key.into()]));
+        return;
+    }
     let Disk { list, next, .. } = &router.durable;
     let (mut owner, mut version) = (cx.config().owner(list, key), list.version);
     if let Some(next) = next {
@@ -122,11 +126,18 @@ fn change(
     announce(router, client, cx);
 }
 
-/// Sends the next list to all servers that are in it, or were in the last one.
-fn announce(router: &mut Router, client: Option<RequestId>, cx: &mut impl Cx<Partitioning>) {
+/// Sends the next list to all servers that are in it, or were in the last one. Without a last one,
+/// any server may have keys.
+pub(super) fn announce(
+    router: &mut Router,
+    client: Option<RequestId>,
+    cx: &mut impl Cx<Partitioning>,
+) {
     let Disk { list, next: Some(next), .. } = &router.durable else { return };
-    let concerned = list.servers.iter().chain(&next.servers);
-    let unfinished: BTreeSet<NodeId> = concerned.copied().collect();
+    let unfinished: BTreeSet<NodeId> = match router.has_list() {
+        true => list.servers.iter().chain(&next.servers).copied().collect(),
+        false => cx.config().all_servers().collect(),
+    };
     router.change = Change { client, unfinished, moved: 0 };
     send_list(router, cx);
     set_retry_timer(router, cx);
@@ -158,8 +169,14 @@ pub(super) fn on_finished(
 }
 
 fn complete(router: &mut Router, next: ServerList, cx: &mut impl Cx<Partitioning>) {
-    let Change { client, moved, .. } = core::mem::take(&mut router.change);
+    let Change { client, mut moved, .. } = core::mem::take(&mut router.change);
     let (count, keys) = (next.servers.len() as u32, cx.config().keys);
+    if router.has_list() {
+        // A server that has restarted does not remember how many keys it has given away.
+        let (config, list) = (cx.config(), &router.durable.list);
+        let has_moved = |key: &u32| config.owner(list, *key) != config.owner(&next, *key);
+        moved = (1..=keys).filter(has_moved).count() as u32;
+    }
     cx.note(|| Note::new(note::CHANGED, &[moved.into(), keys.into(), count.into()]));
     router.last_moved = Some(moved);
     router.durable = Disk { list: next, next: None, ..Disk::default() };

@@ -46,9 +46,11 @@ fn reply(
     cx.send(ROUTER, Message::Reply { request, version, found });
 }
 
-/// The router sends a new list, or repeats it.
+/// The router sends a new list, repeats it, or asks for that of the server.
 pub(super) fn on_change(server: &mut Server, list: ServerList, cx: &mut impl Cx<Partitioning>) {
-    if adopt(server, list, cx) {
+    if list.version == 0 {
+        cx.send(ROUTER, Message::Change { list: server.durable.list.clone() });
+    } else if adopt(server, list, cx) {
         give_keys(server, cx);
     }
 }
