@@ -10,9 +10,9 @@ before(async () => { browser = await launch(); });
 after(() => browser?.close());
 
 /** Opens a page that embeds the lab and collects all its messages in `received`. */
-async function openHost(t) {
+async function openHost(t, panels = "sentence") {
   const site = await servePage(t);
-  const url = `${site}?embed=1&autoplay=0&panels=sentence#${scenarioFragment("first-leader")}`;
+  const url = `${site}?embed=1&autoplay=0&panels=${panels}#${scenarioFragment("first-leader")}`;
   const host = await serveHost(t, `<!doctype html><html lang="en"><title>A course</title>
     <script>
       const received = [];
@@ -107,5 +107,28 @@ test("an invalid message changes nothing and gets an error as its reply", async 
   const { id: __, ...asBefore } = before;
   assert.deepEqual(after, asBefore);
   assert.equal((await messages("error")).length, 7);
+  assert.deepEqual(pageErrors, []);
+});
+
+test("load opens a whole link with its story and its moment, and a scenario in TOML", async (t) => {
+  const { page, ask, messages, pageErrors } = await openHost(t, "captions");
+  const story = page.frameLocator("iframe").getByRole("region", { name: "Story" });
+  const state = async () => {
+    const { protocol, timeUs, playing } = await ask("getState");
+    return [protocol, timeUs, playing];
+  };
+  const toml = 'format = 1\nprotocol = "Echo"\nversion = 1\nseed = 1';
+  assert.equal((await ask("load", { scenario: toml })).type, "reply");
+  assert.deepEqual(await state(), ["echo", 0, false]);
+  await story.waitFor({ state: "detached" });
+  const link = "<https://example.org/lab/?embed=1&amp;t=5#p=Paxos>";
+  assert.equal((await ask("load", { link })).type, "reply");
+  assert.deepEqual(await state(), ["paxos", 5_000, false]);
+  await story.waitFor();
+  for (const link of ["https://example.org/lab/", "#c=gossip", "p=raft&scene=first-le"]) {
+    assert.equal((await ask("load", { link })).code, "scenario", link);
+  }
+  assert.deepEqual(await state(), ["paxos", 5_000, false]);
+  assert.equal((await messages("reply")).length, 2);
   assert.deepEqual(pageErrors, []);
 });

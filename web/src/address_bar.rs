@@ -68,9 +68,10 @@ impl AddressBar {
     }
 
     /// Leaves the address as it is until [`AddressBar::follow_run`]: what it names could not be
-    /// loaded, and can be tried again.
+    /// opened, and can be tried again or mended.
     pub(crate) fn leave_alone(&mut self) {
-        self.known_fragment.clear();
+        // No fragment begins like this, not even an empty one.
+        self.known_fragment = "#".to_owned();
     }
 
     /// Whether the user has asked for another scenario that is not open yet. Writing the address

@@ -12,7 +12,7 @@ pub(crate) struct HostMessagesChunk {
     pub(crate) is_ours: fn(&JsValue) -> bool,
     pub(crate) read: fn(&JsValue) -> ReadMessage,
     pub(crate) write: fn(&OutgoingMessage) -> JsValue,
-    pub(crate) execute: fn(&mut Session, HostRequest) -> MessageToHost,
+    pub(crate) control: fn(&mut Session, HostRequest) -> MessageToHost,
     pub(crate) event: fn(&EventRow) -> Option<MessageToHost>,
     pub(crate) tick: fn(&Session) -> MessageToHost,
 }
@@ -24,7 +24,7 @@ static HOST_MESSAGES: HostMessagesChunk = HostMessagesChunk {
     is_ours: handler::is_ours,
     read: handler::read,
     write: handler::write,
-    execute: handler::execute,
+    control: handler::control,
     event: handler::event,
     tick: handler::tick,
 };

@@ -8,6 +8,7 @@
 use crate::first_paint::end_of_task;
 use crate::host_messages::host_messages;
 use crate::lab::{LabHandle, Session};
+use crate::page_url::ViewOptions;
 use crate::scenario_loading::{LoadOutcome, ScenarioRequest};
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use gloo::events::EventListener;
@@ -44,6 +45,8 @@ thread_local! {
 pub(crate) struct ReceivedRequest {
     pub(crate) id: Option<f64>,
     pub(crate) request: HostRequest,
+    /// Not so for what an option in a loaded link asks for.
+    pub(crate) is_answered: bool,
 }
 
 /// The embedding page, and what it was told last.
@@ -57,9 +60,9 @@ pub(crate) struct HostPage {
 /// The scenario that a request opens, if it opens one.
 pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioRequest> {
     match request {
-        HostRequest::Load { scenario: Some(json), .. } => Some(ScenarioRequest::file(json.clone())),
+        HostRequest::Load { scenario: Some(text), .. } => Some(ScenarioRequest::file(text.clone())),
         HostRequest::Load { link: Some(link), .. } => {
-            Some(ScenarioRequest::link(link.trim_start_matches('#').to_owned()))
+            Some(ScenarioRequest::link_of_host(link.clone()))
         }
         _ => None,
     }
@@ -165,7 +168,8 @@ async fn carry_out(parent: Window, waiting: Rc<RefCell<VecDeque<JsValue>>>) {
         match ours.map(|messages| (messages.read)(&message)) {
             None => {}
             Some(Ok((id, request))) => {
-                pass_on(&parent, &message, ReceivedRequest { id, request }).await;
+                pass_on(&parent, &message, ReceivedRequest { id, request, is_answered: true })
+                    .await;
             }
             Some(Err(refusal)) => post(&parent, &refusal),
         }
@@ -178,7 +182,11 @@ async fn pass_on(parent: &Window, value: &JsValue, message: ReceivedRequest) {
     let scenario = requested_scenario(&message.request);
     if let Some(scenario) = &scenario {
         match scenario.load(|| {}).await {
-            LoadOutcome::Scenario(_) => {}
+            LoadOutcome::Scenario(read) => {
+                if let Err(reason) = *read {
+                    return refuse(parent, value, &reason);
+                }
+            }
             LoadOutcome::Unavailable => {
                 return refuse(parent, value, "its protocol could not be loaded");
             }
@@ -187,13 +195,33 @@ async fn pass_on(parent: &Window, value: &JsValue, message: ReceivedRequest) {
             }
         }
     }
-    if let Some(receiver) = RECEIVER.with_borrow(Clone::clone) {
-        receiver.emit(message);
-    }
+    let emit = |message| RECEIVER.with_borrow(Clone::clone).map(|receiver| receiver.emit(message));
+    let options = requests_of_options(&message.request);
+    emit(message);
     if scenario.is_some() {
         // Another page may take the place of this one, and the next message is for that.
         end_of_task().await;
     }
+    for request in options.into_iter().flatten() {
+        emit(ReceivedRequest { id: None, request, is_answered: false });
+    }
+}
+
+/// What the options `speed`, `t` and `autoplay` of a loaded link ask for. The frame keeps its own
+/// layout.
+fn requests_of_options(request: &HostRequest) -> [Option<HostRequest>; 3] {
+    let query = match request {
+        HostRequest::Load { scenario: None, link: Some(link) } => {
+            link.split('#').next().and_then(|address| Some(address.split_once('?')?.1))
+        }
+        _ => None,
+    };
+    let options = ViewOptions::parse(query.unwrap_or_default(), false);
+    [
+        options.speed.map(|speed| HostRequest::SetSpeed { speed: Some(speed) }),
+        options.at_ms.map(|ms| HostRequest::Seek { time_us: Some(ms as f64 * 1e3), events: None }),
+        options.autoplay.map(|plays| if plays { HostRequest::Play } else { HostRequest::Pause }),
+    ]
 }
 
 /// Answers a message that is not carried out.

@@ -6,7 +6,7 @@ pub(crate) use faultline_lab::{
     MessageShape, MessageState, NodeId, PropertyRow, QuestionView, RequestRow, RequestState,
     RoleShape, Scenario, Scene, SceneMessage, SceneNode, Session, StepView, StoredIn, StoryDraft,
     StoryPhase, StoryView, StripCell, Tempo, Time, VoteCount, library, link, load_protocol,
-    missing_protocol, missing_protocol_in_json, protocol_title, read_json,
+    missing_protocol, protocol_title, read_json,
 };
 
 use crate::stage::painter::Painter;

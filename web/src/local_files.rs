@@ -3,14 +3,15 @@
 use crate::scenario_loading::ScenarioRequest;
 use crate::user_actions::UserAction;
 use crate::words;
-use js_sys::Array;
+use faultline_lab::ScenarioFile;
+use js_sys::{Array, Uint8Array};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
 use yew::Callback;
 
 /// Larger files are not read, in bytes.
-const FILE_BYTES_MAX: f64 = 1_048_576.0;
+const FILE_BYTES_MAX: f64 = ScenarioFile::BYTES_MAX as f64;
 
 /// Offers a text for download as a file with this name; `None` if the browser refuses.
 pub(crate) fn save(name: &str, text: &str) -> Option<()> {
@@ -55,15 +56,15 @@ pub(crate) fn read(file: &File, send: Callback<UserAction>) {
     let ended = {
         let reader = reader.clone();
         Closure::once_into_js(move || {
-            // There is no text if the file has disappeared or may not be read.
-            let text = reader.result().ok().and_then(|text| text.as_string());
-            send.emit(text.map_or_else(
+            // There is nothing if the file has disappeared or may not be read.
+            let buffer = reader.result().ok().filter(JsValue::is_object);
+            send.emit(buffer.map_or_else(
                 || UserAction::Banner(Some(words::plain("page-file-unreadable"))),
-                |json| UserAction::Request(ScenarioRequest::file(json)),
+                |it| UserAction::Request(ScenarioRequest::file(Uint8Array::new(&it).to_vec())),
             ));
         })
     };
     reader.set_onloadend(Some(ended.unchecked_ref()));
     // Fails only for an object that is not a file.
-    let _ = reader.read_as_text(file);
+    let _ = reader.read_as_array_buffer(file);
 }

@@ -28,6 +28,7 @@ mod keyboard_shortcuts;
 mod lab;
 mod ring_layout;
 mod live_region;
+mod scenario_files;
 mod scenario_loading;
 mod shared_widgets;
 mod page_url;

@@ -25,6 +25,8 @@ pub(crate) struct RunPageProps {
     pub(crate) place: Option<ConceptsPage>,
     /// The scenario in the address, if it could not be loaded.
     pub(crate) opening: OpeningStatus,
+    /// Whether the address names something that could not be opened, and stays as it is.
+    pub(crate) keeps_address: bool,
     /// The moment at which the run opens. With the option `loop` it plays again from here.
     pub(crate) start_time: Time,
 }
@@ -57,7 +59,9 @@ pub(crate) async fn open_initial_scenario() {
     }
     let first = link::decode("").map_err(|error| error.to_string());
     match first.and_then(|first| run_page(first, &view_options, banner)) {
-        Ok(props) => first_paint::render(RunPageProps { opening, ..props }).await,
+        Ok(props) => {
+            first_paint::render(RunPageProps { opening, keeps_address: true, ..props }).await
+        }
         Err(reason) => panic!("the first scenario of the library does not open: {reason}"),
     }
 }
@@ -151,7 +155,15 @@ fn run_page(
     let start_time = lab.read(|session| session.moment().time);
     let view_options = view_options.clone();
     let opening = OpeningStatus::Hidden;
-    Ok(RunPageProps { lab, view_options, banner, place: None, opening, start_time })
+    Ok(RunPageProps {
+        lab,
+        view_options,
+        banner,
+        place: None,
+        opening,
+        keeps_address: false,
+        start_time,
+    })
 }
 
 /// What the view options do with a run when the page opens. `plays` is the command that lets it
@@ -190,7 +202,7 @@ fn invalid_options_text(view_options: &ViewOptions) -> Option<String> {
 
 /// A warning about the first part of a link's fragment that could not be understood.
 pub(crate) fn unknown_fragment_text(fragment: &str) -> Option<String> {
-    link::unknown_param(fragment).map(unknown_part_text)
+    link::unknown_param(&link::clean(fragment).ok()?).map(unknown_part_text)
 }
 
 fn unknown_part_text(part: &str) -> String {

@@ -8,11 +8,21 @@ pub(crate) use crate::view_options::{ShownControls, ViewOptions};
 
 /// The view options in the query.
 pub(crate) fn view_options() -> ViewOptions {
-    let search = window().and_then(|window| window.location().search().ok()).unwrap_or_default();
     let prefers_reduced_motion = window()
         .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?)
         .is_some_and(|list| list.matches());
-    ViewOptions::parse(&search, prefers_reduced_motion)
+    ViewOptions::parse(&query(), prefers_reduced_motion)
+}
+
+fn query() -> String {
+    window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+}
+
+/// What names the scenario: the fragment, or the query if the `#` was encoded and is part of it.
+pub(crate) fn link() -> String {
+    let fragment = fragment();
+    let query = query();
+    if fragment.is_empty() && link::is_in(&query) { query } else { ["#", &fragment].concat() }
 }
 
 /// The fragment, without `#`.

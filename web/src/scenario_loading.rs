@@ -1,18 +1,18 @@
-//! Opening a scenario. Its protocol and the page of swarms are chunks of the program, which may
-//! have to be loaded first. Meanwhile the current run goes on.
+//! Opening a scenario. Its protocol, the reader of files and the page of swarms are chunks of the
+//! program, which may have to be loaded first. Meanwhile the current run goes on.
 
 use crate::concepts::{self, ConceptsPage, Fetched};
-use crate::lab::{
-    Scenario, link, load_protocol, missing_protocol, missing_protocol_in_json, protocol_title,
-};
+use crate::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
 use crate::open_from_address::unknown_fragment_text;
 use crate::page_url;
+use crate::scenario_files::scenario_files;
 use crate::shared_widgets::close_button;
 use crate::swarm;
 use crate::user_actions::UserAction;
 use crate::words;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -36,10 +36,10 @@ pub(crate) struct ScenarioRequest {
 
 #[derive(Clone, PartialEq, Debug)]
 enum Source {
-    /// The fragment of a link.
+    /// A link as it came: the lab cleans it.
     Link(String),
     /// The content of a file.
-    File(String),
+    File(Rc<[u8]>),
     /// The map or the page of a concept, with the run that it shows.
     ConceptsPage(ConceptsPage),
 }
@@ -75,19 +75,28 @@ impl ScenarioRequest {
 
     /// The scenario of a link.
     pub(crate) fn link(fragment: String) -> Self {
-        let place = ConceptsPage::in_fragment(&fragment);
+        let place = link::clean(&fragment).ok().and_then(|it| ConceptsPage::in_fragment(&it));
         let source = place.map_or(Source::Link(fragment), Source::ConceptsPage);
         Self { source, adds_to_history: true, opens_editor: false }
     }
 
     /// The scenario that the address names now.
     pub(crate) fn address() -> Self {
-        Self { adds_to_history: false, ..Self::link(page_url::fragment()) }
+        Self { adds_to_history: false, ..Self::link(page_url::link()) }
+    }
+
+    /// The scenario of a link from the embedding page, which cannot lead to a concept.
+    pub(crate) fn link_of_host(link: String) -> Self {
+        Self { source: Source::Link(link), adds_to_history: false, opens_editor: false }
     }
 
     /// The scenario in a file.
-    pub(crate) fn file(json: String) -> Self {
-        Self { source: Source::File(json), adds_to_history: true, opens_editor: false }
+    pub(crate) fn file(content: impl Into<Vec<u8>>) -> Self {
+        Self {
+            source: Source::File(content.into().into()),
+            adds_to_history: true,
+            opens_editor: false,
+        }
     }
 
     /// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.
@@ -149,15 +158,21 @@ impl ScenarioRequest {
     pub(crate) fn unknown_part(&self) -> Option<String> {
         match &self.source {
             Source::Link(fragment) => unknown_fragment_text(fragment),
-            Source::File(_) | Source::ConceptsPage(_) => None,
+            Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
+            Source::ConceptsPage(_) => None,
         }
     }
 
     /// The fragment of a link to the scenario.
     pub(crate) fn fragment(&self) -> String {
         match &self.source {
-            Source::Link(fragment) => fragment.clone(),
-            Source::File(json) => link::encode_json(json),
+            Source::Link(text) => text.trim_start_matches('#').to_owned(),
+            Source::File(bytes) => match (self.read(), str::from_utf8(bytes)) {
+                (Ok(scenario), _) => link::encode(&scenario),
+                // What reads it is not loaded. Only JSON fits into a link as it is.
+                (_, Ok(json)) if json.starts_with('{') => link::encode_json(json),
+                _ => page_url::fragment(),
+            },
             Source::ConceptsPage(place) => place.fragment(),
         }
     }
@@ -175,6 +190,9 @@ impl ScenarioRequest {
 
 impl Source {
     async fn load_and_read(&self) -> LoadOutcome {
+        if matches!(self, Self::File(_)) && !scenario_files::load().await {
+            return LoadOutcome::Unavailable;
+        }
         if let Some(protocol) = self.missing_protocol()
             && !load_protocol(protocol).await
         {
@@ -190,7 +208,10 @@ impl Source {
     fn read(&self) -> Result<Scenario, String> {
         match self {
             Self::Link(fragment) => link::decode(fragment),
-            Self::File(json) => Scenario::from_json(json),
+            Self::File(bytes) => match scenario_files::loaded() {
+                Some(files) => (files.scenario)(bytes),
+                None => return Err(words::plain("page-file-unreadable")),
+            },
             // Its scenario is known only after its text is fetched.
             Self::ConceptsPage(_) => link::decode(""),
         }
@@ -200,7 +221,7 @@ impl Source {
     fn missing_protocol(&self) -> Option<&'static str> {
         match self {
             Self::Link(fragment) => missing_protocol(fragment),
-            Self::File(json) => missing_protocol_in_json(json),
+            Self::File(bytes) => (scenario_files::loaded()?.missing_protocol)(bytes),
             Self::ConceptsPage(_) => None,
         }
     }

@@ -15,7 +15,6 @@ mod link;
 mod list;
 mod network_option;
 pub mod out;
-mod error_position;
 mod row_format;
 mod row_output;
 mod run;
@@ -48,8 +47,8 @@ faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 faultline link encode SCENARIO           turn a scenario into a link
 faultline link decode LINK               turn a link into a scenario file
 
-SCENARIO is a file (.toml or .json), an id such as raft/figure-8-lost, or a link, of which the part
-after the # is enough.
+SCENARIO is a file (TOML, JSON, or a text with a link), an id such as raft/figure-8-lost, or a link,
+of which the part after the # is enough.
 faultline COMMAND --help says more about a command.
 
 Exit code: 0 success; 1 a property broke, or a history is not linearizable; 2 bad input;

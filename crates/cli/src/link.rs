@@ -47,8 +47,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         "decode" => {
             let name = name.ok_or_else(|| missing("a link"))?;
             let text = if name == "-" { scenario_source::read("-", JSON_BYTES_MAX)? } else { name };
-            let fragment = text.split_once('#').map_or(&*text, |(_, fragment)| fragment);
-            out.line(&to_pretty_json(&scenario_source::from_link(fragment)?))?;
+            out.line(&to_pretty_json(&scenario_source::from_link(&text)?))?;
         }
         _ => {
             return Err(CliError::bad_input(format!(

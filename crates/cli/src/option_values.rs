@@ -2,7 +2,7 @@
 
 use crate::out::CliError;
 use faultline_lab::scenario::TIME_MAX;
-use faultline_lab::{Scenario, Time};
+use faultline_lab::{Error, Scenario, Time, read_knob};
 use lexopt::{Parser, ValueExt};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -47,16 +47,7 @@ pub fn time(parser: &mut Parser, option: &str) -> Result<Time, CliError> {
 
 /// A time such as `10s`, `1.5s`, `250ms` or `300us`.
 pub(crate) fn duration(text: &str) -> Option<Time> {
-    let units = [("us", 0), ("µs", 0), ("ms", 3), ("s", 6)];
-    let (number, places) =
-        units.into_iter().find_map(|(unit, places)| Some((text.strip_suffix(unit)?, places)))?;
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() || !digits(whole) || !digits(part) || part.len() > places {
-        return None;
-    }
-    let zeros = "0".repeat(places - part.len());
-    format!("{whole}{part}{zeros}").parse().ok().map(Time)
+    faultline_lab::read_span(text).map(|span| Time(span.0))
 }
 
 /// The value of an option, as a range of seeds that includes both ends, or as a single seed.
@@ -90,10 +81,17 @@ pub fn seeds(parser: &mut Parser) -> Result<RangeInclusive<u64>, CliError> {
 pub fn set(scenario: &mut Scenario, written: &str) -> Result<(), CliError> {
     let bad = |what: &str| CliError::bad_input(format!("--set: “{written}” {what}"));
     let (knob, value) = written.split_once('=').ok_or_else(|| bad("is not knob=value"))?;
-    let value = self::value(value).ok_or_else(|| bad("needs a number, on or off as its value"))?;
-    scenario.config.insert(knob.to_owned(), value);
+    let (knob, value) = setting(&scenario.protocol, knob, value)
+        .map_err(|error| bad(&format!("is not knob=value: {error}")))?;
+    scenario.config.insert(knob, value);
     scenario.remove_descriptions();
     Ok(())
+}
+
+/// The id of a knob and its value. Here `on` and `off` are 1 and 0 for any knob.
+fn setting(protocol: &str, knob: &str, text: &str) -> Result<(String, u64), Error> {
+    let number = value(text).map(|number| number.to_string());
+    read_knob(protocol, knob, number.as_deref().unwrap_or(text))
 }
 
 /// The value of a knob: a number, `on` or `off`.
@@ -123,13 +121,31 @@ pub fn metrics(text: &str) -> Result<Vec<String>, CliError> {
 /// # Errors
 /// What is wrong with it.
 pub fn values(written: &str) -> Result<(String, Vec<u64>), CliError> {
+    read_values(written, |knob, text| {
+        Ok((knob.to_owned(), value(text).ok_or("a value is no number, on or off")?))
+    })
+}
+
+/// The same for a protocol's knob, whose values may also be times or the names of choices.
+pub(crate) fn values_of(protocol: &str, written: &str) -> Result<(String, Vec<u64>), CliError> {
+    read_values(written, |knob, text| setting(protocol, knob, text).map_err(|it| it.to_string()))
+}
+
+fn read_values(
+    written: &str,
+    read: impl Fn(&str, &str) -> Result<(String, u64), String>,
+) -> Result<(String, Vec<u64>), CliError> {
     let bad = |what: &str| CliError::bad_input(format!("--set: “{written}” {what}"));
-    let (knob, values) = written.split_once('=').ok_or_else(|| bad("is not knob=1,2,3"))?;
-    let values = values.split(',').map(|text| value(text).ok_or_else(|| bad("is not knob=1,2,3")));
-    let values = values.collect::<Result<Vec<u64>, _>>()?;
+    let (name, texts) = written.split_once('=').ok_or_else(|| bad("is not knob=1,2,3"))?;
+    let (mut knob, mut values) = (String::new(), Vec::new());
+    for text in texts.split(',') {
+        let read = read(name, text).map_err(|why| bad(&format!("is not knob=1,2,3: {why}")))?;
+        knob = read.0;
+        values.push(read.1);
+    }
     let mut known = BTreeSet::new();
     match values.iter().all(|value| known.insert(value)) {
-        true => Ok((knob.to_owned(), values)),
+        true => Ok((knob, values)),
         false => Err(bad("has the same value twice")),
     }
 }
@@ -160,7 +176,7 @@ mod tests {
         assert_eq!(read("0.000001s"), Some(1));
         assert_eq!(read("2.25ms"), Some(2_250));
         assert_eq!(read("7us"), Some(7));
-        for bad in ["", "s", "10", ".5s", "1e3s", "-1s", "0.5us", "99999999999999999999s", "1 s"] {
+        for bad in ["", "s", "10", ".5s", "1e3s", "-1s", "0.5us", "99999999999999999999s", "1,5s"] {
             assert_eq!(read(bad), None, "{bad}");
         }
     }

@@ -1,24 +1,21 @@
 //! Finds the scenario that a command is given: a file, an id of the library, or a link.
 
-use crate::error_position;
 use crate::network_option::NetworkOption;
 use crate::option_values::{set, text};
 use crate::out::{CliError, print_to_stderr, shorten_lines};
-use faultline_lab::scenario::JSON_BYTES_MAX;
-use faultline_lab::{Error, Scenario, link};
+use faultline_lab::{Error, Scenario, ScenarioFile, link};
 use lexopt::Parser;
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
-use toml::de::DeTable;
 
 /// Ends the help of each command that takes a scenario.
 pub(crate) const HELP: &str = "\
 SCENARIO is
-  a file          my.toml or my.json, with the same keys as the scenarios of the library;
-                  - is the standard input, in TOML or JSON
+  a file          TOML or JSON with the same keys as the scenarios of the library, or a text with
+                  a link in it; - is the standard input
   an id           raft/figure-8-lost, or raft for its first scenario; faultline list prints them all
-  a link          the part after the # is enough: '#s1=…' or '#p=raft&seed=7'
+  a link          as it came, or the part after the #: '#s1=…' or '#p=raft&seed=7'
 ";
 
 /// What the options `--set` and `--network` change in a scenario.
@@ -61,46 +58,44 @@ pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
 /// Finds a scenario, with all its branches.
 pub(crate) fn scenario_with_branches(name: &str) -> Result<Scenario, CliError> {
     let path = Path::new(name);
-    let extension = path.extension().and_then(|extension| extension.to_str());
-    let is_file_name = matches!(extension, Some("toml" | "json")) && !name.contains('#');
+    let is_link = name.contains(['#', '=', '&']) || name.contains("://") || link::is_in(name);
+    let ending = path.extension().map(|ending| ending.to_ascii_lowercase());
+    let has_ending = ending.is_some_and(|it| ["toml", "json", "txt"].iter().any(|one| it == *one));
     // A pipe exists as well, though it is no regular file.
-    if name == "-" || (path.exists() && !path.is_dir()) || is_file_name {
-        let text = read(name, JSON_BYTES_MAX)?;
-        let is_toml = match extension {
-            Some("toml") => true,
-            Some("json") => false,
-            _ => !text.trim_start().starts_with('{'),
-        };
-        let scenario = if is_toml { from_toml(&text) } else { from_json(&text) };
-        scenario.map_err(|error| in_file(name, error))
-    } else if let Some((_, fragment)) = name.split_once('#') {
-        from_link(fragment)
-    } else if name.starts_with("s1=") || name.starts_with("p=") {
+    if name == "-" || (path.exists() && !path.is_dir()) || has_ending && !link::is_in(name) {
+        from_file(name).map_err(|error| in_file(name, error))
+    } else if name.split_once('&').is_some_and(|(id, _)| faultline_lab::find_scenario(id).is_ok()) {
+        from_link(&format!("p={name}"))
+    } else if is_link {
         from_link(name)
-    } else if let Some((protocol, id)) = name.split_once('/') {
-        faultline_lab::library_scenario(protocol, id).map_err(|error| unknown(name, &error))
     } else {
-        decode(&format!("p={name}")).map_err(|error| unknown(name, &error))
+        faultline_lab::find_scenario(name).map_err(|error| unknown(name, &error))
     }
 }
 
-/// Reads the part of a link after its #. The page opens the library's first scenario if it is
-/// empty; on the command line that is a mistake.
-pub(crate) fn from_link(fragment: &str) -> Result<Scenario, CliError> {
-    match fragment.trim() {
-        "" => Err(CliError::bad_input("the link is empty: no scenario follows its #")),
-        fragment => Ok(decode(fragment)?),
-    }
+fn from_file(name: &str) -> Result<Scenario, CliError> {
+    let file = ScenarioFile::from_bytes(&read_bytes(name, ScenarioFile::BYTES_MAX)?)?;
+    file.link().map_or_else(|| Ok(file.scenario()?), from_link)
 }
 
-/// Reads a link. As on the page, an unknown parameter is reported and ignored.
-fn decode(fragment: &str) -> Result<Scenario, Error> {
-    let scenario = link::decode(fragment)?;
-    if let Some(parameter) = link::unknown_param(fragment) {
+/// Reads a link. As on the page, an unknown parameter is reported and ignored. The page opens the
+/// library's first scenario if a link is empty; on the command line that is a mistake.
+pub(crate) fn from_link(text: &str) -> Result<Scenario, CliError> {
+    let fragment = link::clean(text)?;
+    if fragment.is_empty() {
+        return Err(CliError::bad_input("the link is empty: no scenario follows its #"));
+    }
+    let scenario = link::decode(text)?;
+    if let Some(parameter) = link::unknown_param(&fragment) {
         let parameter = parameter.escape_debug();
         print_to_stderr(&shorten_lines(&format!(
             "the link asks for “{parameter}”, which means nothing here; it is ignored"
         )));
+    }
+    if !link::is_in(text) {
+        print_to_stderr(
+            "the link names no protocol; it is about the first scenario of the library",
+        );
     }
     Ok(scenario)
 }
@@ -128,33 +123,24 @@ fn in_file(name: &str, error: CliError) -> CliError {
     }
 }
 
-/// Reads a file of at most `bytes_max` bytes; `-` is the standard input.
+/// Reads a text of at most `bytes_max` bytes; `-` is the standard input.
 pub(crate) fn read(name: &str, bytes_max: usize) -> Result<String, CliError> {
-    let bad_file = |what: String| CliError::bad_input(format!("{name}: {what}"));
+    let text = read_bytes(name, bytes_max).and_then(|it| Ok(faultline_lab::decode_text(&it)?));
+    text.map_err(|error| in_file(name, error))
+}
+
+fn read_bytes(name: &str, bytes_max: usize) -> Result<Vec<u8>, CliError> {
     let mut bytes = Vec::new();
     let limit = bytes_max as u64 + 1;
     let outcome = match name {
         "-" => std::io::stdin().lock().take(limit).read_to_end(&mut bytes),
         _ => File::open(name).and_then(|file| file.take(limit).read_to_end(&mut bytes)),
     };
-    outcome.map_err(|error| bad_file(format!("cannot be read: {error}")))?;
-    // Some editors begin a file with a byte order mark.
-    if bytes.starts_with("\u{feff}".as_bytes()) {
-        bytes.drain(.."\u{feff}".len());
+    outcome.map_err(|error| CliError::bad_input(format!("cannot be read: {error}")))?;
+    match bytes.len() <= bytes_max {
+        true => Ok(bytes),
+        false => Err(CliError::bad_input(format!("it has more than {bytes_max} bytes"))),
     }
-    if bytes.len() > bytes_max {
-        return Err(bad_file(format!("it has more than {bytes_max} bytes")));
-    }
-    String::from_utf8(bytes).map_err(|error| {
-        let good = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = good.iter().filter(|byte| **byte == b'\n').count() + 1;
-        bad_file(format!("line {line}: this is not text in UTF-8"))
-    })
-}
-
-fn from_json(text: &str) -> Result<Scenario, CliError> {
-    Scenario::from_json(text)
-        .map_err(|error| with_position(error_position::in_json(text, error.path()), &error))
 }
 
 /// Reads TOML. The key `order` is the place of a scenario in the library, and no part of it.
@@ -162,42 +148,5 @@ fn from_json(text: &str) -> Result<Scenario, CliError> {
 /// # Errors
 /// What is wrong, and in which line.
 pub fn from_toml(text: &str) -> Result<Scenario, CliError> {
-    let mut value: serde_json::Value =
-        toml::from_str(text).map_err(|error| syntax_error(text, &error))?;
-    if let Some(keys) = value.as_object_mut()
-        && keys.get("order").is_some_and(serde_json::Value::is_i64)
-    {
-        keys.remove("order");
-    }
-    Scenario::from_value(&value)
-        .map_err(|error| with_position(error_position::in_toml(text, error.path()), &error))
-}
-
-fn with_position(position: Option<(usize, usize)>, error: &Error) -> CliError {
-    CliError::BadInput(match position {
-        Some((line, column)) => format!("line {line}, column {column}: {error}"),
-        None => error.to_string(),
-    })
-}
-
-fn syntax_error(text: &str, error: &toml::de::Error) -> CliError {
-    if error.span().is_some() {
-        return CliError::bad_input(error.to_string().trim_end());
-    }
-    let message = match error.message() {
-        "recursion limit" => "a key has too many parts",
-        other => other,
-    };
-    CliError::BadInput(format!("line {}: {message}", line_of(text, error)))
-}
-
-/// The line of an error that has no position, as for a key with too many parts: the first line with
-/// which the text up to there has the same error.
-fn line_of(text: &str, error: &toml::de::Error) -> usize {
-    let ends: Vec<usize> = text.match_indices('\n').map(|(end, _)| end + 1).collect();
-    let is_good = |end: &usize| {
-        let (_, errors) = DeTable::parse_recoverable(&text[..*end]);
-        errors.iter().all(|other| other.message() != error.message())
-    };
-    ends.partition_point(is_good) + 1
+    Ok(ScenarioFile::from_toml(text)?.scenario()?)
 }

@@ -1,7 +1,7 @@
 //! `faultline sweep`.
 
 use crate::network_option;
-use crate::option_values::{metrics, seeds, shard, text, time, values};
+use crate::option_values::{metrics, seeds, shard, text, time, values_of};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
 use crate::row_format::RowFormat;
 use crate::row_output::{ExistingRowKeys, RowOutput};
@@ -69,7 +69,7 @@ struct Options {
     name: Option<String>,
     seeds: Option<RangeInclusive<u64>>,
     metrics: Option<Vec<String>>,
-    knobs: Vec<(String, Vec<u64>)>,
+    knobs: Vec<String>,
     network: ScenarioChanges,
     chaos: bool,
     swarm: SwarmConversion,
@@ -89,7 +89,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             }
             Arg::Long("seeds") => options.seeds = Some(seeds(parser)?),
             Arg::Long("metrics") => options.metrics = Some(metrics(&text(parser)?)?),
-            Arg::Long("set") => options.knobs.push(values(&text(parser)?)?),
+            Arg::Long("set") => options.knobs.push(text(parser)?),
             Arg::Long("network") => options.network.add_network(parser)?,
             Arg::Long("chaos") => options.chaos = true,
             Arg::Long("time") => options.swarm.time = Some(read_time(&text(parser)?)?),
@@ -112,7 +112,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     {
         print_to_stderr(&format!("{file}: the rows are JSON; --csv writes a table"));
     }
-    let knobs: Vec<&str> = options.knobs.iter().map(|(knob, _)| &**knob).collect();
+    let knobs: Vec<&str> = sweep.settings[0].iter().map(|(knob, _)| &**knob).collect();
     let format = if options.csv { RowFormat::csv(&knobs, &sweep.metrics) } else { RowFormat::Json };
     let mut rows = RowOutput::open(options.file.as_deref(), options.resume, format, out)?;
     let exit = sweep.work(sweep.part(shard), sweep.runs().div_ceil(shard.1 as u64), &mut rows)?;
@@ -138,8 +138,10 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
         ));
     }
     let mut settings = vec![Vec::new()];
-    for (place, (knob, values)) in options.knobs.iter().enumerate() {
-        if options.knobs[..place].iter().any(|(known, _)| known == knob) {
+    let knobs = options.knobs.iter().map(|written| values_of(&scenario.protocol, written));
+    let knobs = knobs.collect::<Result<Vec<_>, _>>()?;
+    for (place, (knob, values)) in knobs.iter().enumerate() {
+        if knobs[..place].iter().any(|(known, _)| known == knob) {
             return Err(CliError::bad_input(format!(
                 "--set: {knob} is given twice; write {knob}=1,2,3"
             )));

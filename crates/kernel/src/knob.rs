@@ -39,6 +39,10 @@ pub trait ProtocolConfig: Sized {
     /// All knobs. A scenario may set these and no others.
     const KNOBS: &'static [Knob];
 
+    /// The knobs that choose one of several variants, each with the names of its values from 0 up.
+    /// Scenario files may have these names, so a name never changes.
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[];
+
     /// Knobs of older versions of the protocol. A scenario of such a version may still set them,
     /// and they are ignored.
     const RETIRED: &'static [&'static str] = &[];

@@ -11,6 +11,9 @@ const MESSAGE_CHARS_MAX: usize = 500;
 /// How many characters of a key or a text from outside are quoted.
 const QUOTED_CHARS_MAX: usize = 80;
 
+/// The error for a value that may have one of several forms, and has none.
+pub(crate) const NO_FORM_FITS: &str = "its keys and values fit none of the forms that it may have";
+
 /// What is wrong, and where. The function that returned it has changed nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Error {
@@ -82,7 +85,10 @@ impl std::error::Error for Error {}
 
 impl serde::de::Error for Error {
     fn custom<T: fmt::Display>(message: T) -> Self {
-        Self::new(message.to_string())
+        let message = message.to_string();
+        // All that serde says if no variant of such an enum fits.
+        let is_untagged = message.starts_with("data did not match any variant of untagged enum");
+        Self::new(if is_untagged { NO_FORM_FITS.to_owned() } else { message })
     }
 
     fn invalid_type(found: Unexpected<'_>, expected: &dyn Expected) -> Self {
@@ -115,7 +121,7 @@ impl serde::de::Error for Error {
 }
 
 /// As much of a text from outside as an error repeats.
-fn quoted(text: &str) -> String {
+pub(crate) fn quoted(text: &str) -> String {
     truncate_middle(text.to_owned(), QUOTED_CHARS_MAX)
 }
 

@@ -49,6 +49,7 @@ mod read_json;
 mod request_form;
 mod run_until;
 pub mod scenario;
+mod scenario_file;
 mod scenario_validation;
 mod scene;
 mod scene_clients;
@@ -61,6 +62,7 @@ mod story;
 mod navigation;
 mod swarm_validation;
 mod text_encoding;
+mod typography;
 mod playback_clock;
 mod branch_run;
 pub mod violation_search;
@@ -88,8 +90,8 @@ pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
 pub use headless_run::HeadlessRun;
 pub use json_export::{ExportedEvent, Exporter, NodeState};
 pub use library::{
-    first as default_scenario, missing_protocol, missing_protocol_in_json, protocol_title,
-    protocols, rows as library, scenario as library_scenario,
+    find as find_scenario, first as default_scenario, missing_protocol, missing_protocol_in_json,
+    protocol_title, protocols, rows as library, scenario as library_scenario,
 };
 pub use log_export::{ARROWS_MAX, EXPORTED_EVENTS_MAX};
 pub use node_table::NodeTable;
@@ -103,6 +105,8 @@ pub use read_json::read_json;
 pub use request_form::{RequestField, RequestForm};
 pub use run_until::StopCondition;
 pub use scenario::{Expectation, OpenView, Scenario};
+pub use scenario_file::ScenarioFile;
+pub use scenario_file::values::{read_knob, read_span};
 pub use scene::{
     Condition, Countdown, CutLink, LinkKind, MessageId, MessageState, Moment, Scene, SceneMessage,
     SceneNode,

@@ -2,6 +2,7 @@
 
 use crate::panels_and_rows::LibraryRow;
 use crate::protocol_catalogue::{self, BundledScenario};
+use crate::typography::find_name;
 use crate::unknown_names::nearest_first;
 use crate::{Error, Scenario, link, words};
 use faultline_kernel::{Knob, ProtocolInfo};
@@ -52,16 +53,31 @@ pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {
 /// The protocol that has to be loaded before a link can be opened, if there is one.
 #[must_use]
 pub fn missing_protocol(fragment: &str) -> Option<&'static str> {
-    let entry = protocol_catalogue::entry(&link::protocol_of(fragment)?)?;
+    let fragment = link::clean(fragment).ok()?;
     let scenario = fragment.split('&').find_map(|part| part.strip_prefix("scene="));
-    (!entry.has(scenario)).then_some(entry.id)
+    if_missing(&link::protocol_of(&fragment)?, scenario)
 }
 
 /// The same for the JSON of a scenario, which may be too long for a link.
 #[must_use]
 pub fn missing_protocol_in_json(json: &str) -> Option<&'static str> {
-    let entry = protocol_catalogue::entry(&link::protocol_of_json(json)?)?;
-    (!entry.has(None)).then_some(entry.id)
+    if_missing(&link::protocol_of_json(json)?, None)
+}
+
+/// The id of a protocol if it exists and has to be loaded for this scenario, or for its first one.
+pub(crate) fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'static str> {
+    let entry = protocol_catalogue::entry(protocol)?;
+    (!entry.has(scenario)).then_some(entry.id)
+}
+
+/// The ids of all protocols, loaded or not.
+pub(crate) fn protocol_ids() -> Vec<&'static str> {
+    protocol_catalogue::entries().iter().map(|entry| entry.id).collect()
+}
+
+/// The ids of the scenarios of a protocol; none if it is not loaded.
+pub(crate) fn scenario_ids(protocol: &str) -> Vec<&'static str> {
+    scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id).collect()
 }
 
 /// The id of the protocol that every program has.
@@ -94,6 +110,20 @@ pub fn scenario(protocol: &str, id: &str) -> Result<Scenario, Error> {
     let mut scenario = Scenario::from_json(found.json)?;
     scenario.library_id = id.to_owned();
     Ok(scenario)
+}
+
+/// The scenario that a user calls `raft/figure-8-lost`, or `raft` for the first one. Capitals make
+/// no difference.
+///
+/// # Errors
+/// If there is no such protocol or scenario.
+pub fn find(name: &str) -> Result<Scenario, Error> {
+    let (protocol, id) = name.split_once('/').map_or((name, None), |it| (it.0, Some(it.1)));
+    let protocol = find_name(protocol, &protocol_ids()).unwrap_or(protocol);
+    match id {
+        Some(id) => scenario(protocol, find_name(id, &scenario_ids(protocol)).unwrap_or(id)),
+        None => first_scenario_of(protocol),
+    }
 }
 
 /// Whether a scenario is the one of the library whose id it has. The moment that is shown and how

@@ -2,6 +2,7 @@
 //!
 //! This and the simulator's `DynProtocol` are all that is compiled once for each protocol.
 
+use crate::error::NO_FORM_FITS;
 use crate::input_validation::check_bounds;
 use crate::read_json::read;
 use crate::scenario::Branch;
@@ -22,6 +23,8 @@ use std::rc::Rc;
 pub(crate) struct ProtocolEntry {
     pub(crate) about: &'static ProtocolInfo,
     pub(crate) knobs: &'static [Knob],
+    /// The names of the values of knobs that choose.
+    pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
     /// Knobs that older versions had.
     retired_knobs: &'static [&'static str],
     pub(crate) metrics: &'static [Metric],
@@ -52,6 +55,7 @@ impl ProtocolEntry {
         Self {
             about: const { &P::INFO },
             knobs: P::Config::KNOBS,
+            choices: P::Config::CHOICES,
             retired_knobs: P::Config::RETIRED,
             metrics: P::METRICS,
             members: members::<P>,
@@ -147,7 +151,7 @@ impl ProtocolEntry {
         members: usize,
     ) -> Result<faultline_sim::Input<ErasedValue>, Error> {
         let decode = |request: &Value| {
-            let request = (self.decode_request)(request)?;
+            let request = (self.decode_request)(request).map_err(|it| self.with_examples(it))?;
             let nodes = (self.request_view)(&request).args;
             let missing = nodes.into_iter().find_map(|value| match value {
                 faultline_kernel::Value::Node(node) if node.index() >= members => Some(node),
@@ -161,6 +165,16 @@ impl ProtocolEntry {
             }
         };
         input.try_map(|request| decode(request).map_err(|error| error.within("request")))
+    }
+
+    /// Adds the requests that there are to an error that names no cause.
+    fn with_examples(&self, error: Error) -> Error {
+        if error.message() != NO_FORM_FITS {
+            return error;
+        }
+        let examples: Vec<String> = (self.example_requests)().iter().map(as_toml).collect();
+        let (id, examples) = (self.about.id, examples.join(", "));
+        Error::new(format!("{id} has no request with these keys and values; it has {examples}"))
     }
 
     pub(crate) fn decode_inputs(
@@ -245,6 +259,13 @@ impl ProtocolEntry {
         };
         Error::new(format!("{} has no such knob; it has {names}", self.about.id))
     }
+}
+
+/// A request as a scenario file has it: `{ put = "x", value = 1 }`.
+fn as_toml(request: &Value) -> String {
+    let Some(fields) = request.as_object() else { return request.to_string() };
+    let fields: Vec<String> = fields.iter().map(|(key, it)| format!("{key} = {it}")).collect();
+    format!("{{ {} }}", fields.join(", "))
 }
 
 fn invalid_config(contradiction: &str) -> Error {

@@ -29,9 +29,9 @@ pub enum HostRequest {
     Hello,
     /// Open a scenario.
     Load {
-        /// A link, of which the part after the `#` is enough.
+        /// A whole link, or the part after its `#`.
         link: Option<String>,
-        /// The JSON of a scenario, as text. It counts if both are given.
+        /// The text of a scenario file, in JSON or TOML. It counts if both are given.
         scenario: Option<String>,
     },
     /// Let time run.

@@ -5,8 +5,8 @@ use crate::host_message::{
 };
 use faultline_lab::scenario::{JSON_BYTES_MAX, TIME_MAX};
 use faultline_lab::{
-    Command, Condition, Error, EventRow, MarkLevel, Moment, Scenario, SceneNode, Session, Tempo,
-    Time, link, words,
+    Command, Condition, Error, EventRow, MarkLevel, Moment, ScenarioFile, SceneNode, Session,
+    Tempo, Time, link, words,
 };
 use js_sys::{JsString, Reflect};
 use serde::Serialize;
@@ -62,29 +62,51 @@ pub fn write(outgoing: &OutgoingMessage) -> JsValue {
 
 /// Executes a request. Opening a scenario replaces the session.
 pub fn execute(session: &mut Session, request: HostRequest) -> MessageToHost {
+    let outcome = match &request {
+        HostRequest::Load { scenario: Some(text), .. } => {
+            ScenarioFile::from_bytes(text.as_bytes()).and_then(|file| file.scenario())
+        }
+        HostRequest::Load { link: Some(link), .. } => link::decode(link),
+        _ => return control(session, request),
+    };
+    match outcome.and_then(Session::open) {
+        Ok(opened) => {
+            *session = opened;
+            MessageToHost::Reply
+        }
+        Err(error) => MessageToHost::Error { code: "scenario", message: error.to_string() },
+    }
+}
+
+/// Executes a request about the open run, and refuses `load`. The page opens scenarios itself, and
+/// so loads the reader of files only when it needs it.
+pub fn control(session: &mut Session, request: HostRequest) -> MessageToHost {
     if let Some(invalid_numbers) = invalid_numbers(&request) {
         return invalid_numbers;
     }
-    let (code, outcome) = match request {
+    let outcome = match request {
         HostRequest::Hello => return ready(),
         HostRequest::GetState => return MessageToHost::State(state(session)),
         HostRequest::GetLink => {
             return MessageToHost::Link { link: link::encode(&session.scenario_for_link()) };
         }
-        HostRequest::Load { link, scenario } => ("scenario", load(session, link, scenario)),
-        HostRequest::Play => ("command", session.play_through()),
-        HostRequest::Pause => ("command", session.apply(Command::Pause)),
-        HostRequest::Step => ("command", session.step_through()),
-        HostRequest::StepBack => ("command", session.apply(Command::StepBack)),
-        HostRequest::Seek { time_us, events } => ("command", seek(session, time_us, events)),
+        HostRequest::Load { .. } => {
+            let message = "load is no request about the open run".to_owned();
+            return MessageToHost::Error { code: "command", message };
+        }
+        HostRequest::Play => session.play_through(),
+        HostRequest::Pause => session.apply(Command::Pause),
+        HostRequest::Step => session.step_through(),
+        HostRequest::StepBack => session.apply(Command::StepBack),
+        HostRequest::Seek { time_us, events } => seek(session, time_us, events),
         HostRequest::SetSpeed { speed } => {
             let tempo = speed.map_or(Tempo::Adaptive, Tempo::Fixed);
-            ("command", session.apply(Command::Tempo(tempo)))
+            session.apply(Command::Tempo(tempo))
         }
     };
     match outcome {
         Ok(()) => MessageToHost::Reply,
-        Err(error) => MessageToHost::Error { code, message: error.to_string() },
+        Err(error) => MessageToHost::Error { code: "command", message: error.to_string() },
     }
 }
 
@@ -118,19 +140,6 @@ pub fn invalid_numbers(request: &HostRequest) -> Option<MessageToHost> {
 #[must_use]
 pub fn ready() -> MessageToHost {
     MessageToHost::Ready { version: env!("CARGO_PKG_VERSION"), features: FEATURES }
-}
-
-fn load(
-    session: &mut Session,
-    link: Option<String>,
-    scenario: Option<String>,
-) -> Result<(), Error> {
-    let scenario = match scenario {
-        Some(json) => Scenario::from_json(&json)?,
-        None => link::decode(&link.unwrap_or_default())?,
-    };
-    *session = Session::open(scenario)?;
-    Ok(())
 }
 
 fn seek(session: &mut Session, time_us: Option<f64>, events: Option<f64>) -> Result<(), Error> {
@@ -217,6 +226,8 @@ mod tests {
             (seek(Some(f64::NAN), None), "must be numbers"),
             (load(None), "needs link or scenario"),
             (load(Some("javascript:alert(1)")), "neither p="),
+            (load(Some("https://example.org/lab/?embed=1")), "the link is empty"),
+            (load(Some("https://example.org/lab/#c=gossip")), "concept"),
         ] {
             let reply = execute(&mut session, request.clone());
             let MessageToHost::Error { message, .. } = &reply else { panic!("{reply:?}") };
@@ -225,5 +236,18 @@ mod tests {
         }
         assert_eq!(execute(&mut session, seek(Some(0.0), None)), MessageToHost::Reply);
         assert_eq!(session.moment().time, Time::ZERO);
+    }
+
+    #[test]
+    fn load_takes_a_whole_link_and_any_scenario_file() {
+        let address = "https://example.org/lab/?embed=1#p=echo&amp;seed=7";
+        let toml = "format = 1\nprotocol = \"echo\"\nversion = 1\nseed = 7";
+        for (link, scenario) in [(Some(address), None), (None, Some(toml)), (None, Some(address))] {
+            let mut session = Session::open(link::decode("").expect("it is there")).expect("valid");
+            let (link, scenario) = (link.map(str::to_owned), scenario.map(str::to_owned));
+            let reply = execute(&mut session, HostRequest::Load { link, scenario });
+            assert_eq!(reply, MessageToHost::Reply);
+            assert_eq!((session.protocol(), session.scenario().seed), ("echo", 7));
+        }
     }
 }

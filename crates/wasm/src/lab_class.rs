@@ -14,8 +14,8 @@ pub struct Lab {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Opens a link, of which the part after the `#` is given. An empty one opens the first
-    /// scenario of the library.
+    /// Opens a whole link, or the part after its `#`. An empty text opens the first scenario of the
+    /// library.
     ///
     /// # Errors
     /// A string with the error in the link.

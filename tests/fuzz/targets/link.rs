@@ -1,7 +1,10 @@
-//! The fragment of the page's address: a record, or a name.
+//! A link as it arrives: a record or a name, with whatever mail has done to it.
 
 #![no_main]
 
 use faultline_lab::link;
 
-libfuzzer_sys::fuzz_target!(|fragment: &str| faultline_fuzz::play(link::decode(fragment)));
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    let _ = (link::is_in(text), faultline_lab::missing_protocol(text));
+    faultline_fuzz::play(link::decode(text));
+});

@@ -10,5 +10,5 @@ use view_options::ViewOptions;
 libfuzzer_sys::fuzz_target!(|query: &str| {
     let options = ViewOptions::parse(query, query.len().is_multiple_of(2));
     assert!(options.class().len() < 500);
-    assert!(options.unknown_params.iter().all(|param| param.value.len() < 500));
+    assert!(options.invalid_options.iter().all(|param| param.value.len() < 500));
 });

@@ -1,4 +1,4 @@
-//! A scenario as JSON: what is in a link, or in a file that is dropped on the page.
+//! A scenario as JSON: what is in a link.
 
 #![no_main]
 

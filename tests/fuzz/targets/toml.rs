@@ -1,12 +1,9 @@
-//! A scenario as TOML, as the command line reads it from a file.
+//! The bytes of a scenario file: TOML, JSON or a link, in any encoding.
 
 #![no_main]
-use faultline_cli::{out, scenario_source};
 
-libfuzzer_sys::fuzz_target!(|text: &str| {
-    match scenario_source::from_toml(text) {
-        Ok(scenario) => faultline_fuzz::play(Ok(scenario)),
-        Err(out::CliError::BadInput(what)) => assert!(what.len() < 20_000 + 4 * text.len()),
-        Err(out::CliError::OutputClosed) => unreachable!("nothing is written"),
-    }
+use faultline_lab::ScenarioFile;
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    faultline_fuzz::play(ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()));
 });

@@ -4,10 +4,11 @@ use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts, pick};
 use crate::damaged_input;
 use crate::goldens::{golden_path, scenarios, swarms};
 use crate::random_sessions::random_session;
-use faultline_cli::{out::CliError, scenario_source};
 use faultline_kernel::{KeyedRng, NodeId, Time};
 use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Error, Input, Scenario, Session, library, link, scenario};
+use faultline_lab::{
+    Command, Error, Input, Scenario, ScenarioFile, Session, library, link, scenario,
+};
 use serde_json::Value;
 
 /// How many steps of what was accepted are played.
@@ -138,7 +139,8 @@ fn hostile_names_are_read_or_refused() {
     let name = |row: faultline_lab::LibraryRow| {
         format!("#{}&n=5&seed=42", link::library_link(row.protocol, row.id))
     };
-    let names: Vec<String> = library().into_iter().map(name).collect();
+    let names = library().into_iter().map(name).enumerate();
+    let names: Vec<String> = names.map(|(place, name)| as_mailed(&name, place)).collect();
     let read = |text: &str| {
         // Whatever it is, what is told of it is a part of it.
         assert!(link::unknown_param(text).is_none_or(|part| text.contains(part)));
@@ -147,19 +149,43 @@ fn hostile_names_are_read_or_refused() {
     check_mutations("names", 4, PLAY_BYTES_MAX, mutate_texts(&names), read);
 }
 
+/// Half of all links as they are, and the others in one of the forms in which mail delivers them.
+fn as_mailed(link: &str, place: usize) -> String {
+    let encoded = || link.replace('#', "%23").replace('=', "%3D").replace('&', "%26");
+    match place % 8 {
+        0 => format!("See <https://example.org/?a=1{}>.", link.replace('&', "\r\n> &amp;")),
+        1 => format!("https://redirect.example/?url=https%3A%2F%2Fa.example{}&e=1", encoded()),
+        2 => link.replace('=', "=3D").replace('-', "-=\r\n"),
+        3 => format!("[“{link}…”](https://example.org/{link}?utm_source=mail)"),
+        _ => link.to_owned(),
+    }
+}
+
+/// Half of all files as they are, and the others as people type them or paste them.
+fn as_typed(file: String, place: usize) -> String {
+    match place % 6 {
+        0 => file.replace("= \"", "=\u{a0}“").replace("\"\n", "”\n"),
+        1 => file.replace("\"n", "\"N").replace("_us = ", "_ms = ").replace("_000\n", ".0\n"),
+        2 => file.replace("at_us = ", "At = \"1.5 s\" # ").replace(" = 1\n", " = \"1\"\n"),
+        _ => file,
+    }
+}
+
 #[test]
 fn hostile_scenario_files_are_read_or_refused() {
     let file = |(id, _): (String, Scenario)| {
         std::fs::read_to_string(golden_path(&id).with_extension("toml")).expect("it is there")
     };
-    let files: Vec<String> = scenarios().into_iter().map(file).collect();
-    let read = |text: &str| match scenario_source::from_toml(text) {
-        Ok(scenario) => play(Ok(scenario)),
-        Err(CliError::BadInput(what)) => {
-            assert!(what.len() < 20_000 + 4 * text.len(), "an error shows a line at most");
-            false
-        }
-        Err(CliError::OutputClosed) => unreachable!("nothing is written"),
+    let files = scenarios().into_iter().map(file).enumerate();
+    let mut files: Vec<String> = files.map(|(place, file)| as_typed(file, place)).collect();
+    files.extend([library_text().replace("\":", "”\u{a0}:"), as_mailed("#p=echo&seed=7", 0)]);
+    let read = |text: &str| {
+        let bytes: Vec<u8> = match text.len() % 8 {
+            0 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            1 => text.chars().map(|letter| u32::from(letter).to_le_bytes()[0]).collect(),
+            _ => text.into(),
+        };
+        play(ScenarioFile::from_bytes(&bytes).and_then(|file| file.scenario()))
     };
     check_mutations("files", 6, PLAY_BYTES_MAX, mutate_texts(&files), read);
 }

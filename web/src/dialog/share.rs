@@ -132,8 +132,7 @@ pub(crate) fn file_buttons(send: &Callback<UserAction>) -> Html {
             </button>
             <label class="button">
                 { words::plain("page-share-open") }
-                <input class="visually-hidden" type="file" accept=".json,application/json"
-                    onchange={open} />
+                <input class="visually-hidden" type="file" onchange={open} />
             </label>
         </p>
     }

@@ -114,7 +114,7 @@ impl Component for RunPage {
         let link = ctx.link();
         let mut address_bar =
             AddressBar::new(view_options.embed, link.callback(|()| Msg::AddressDue));
-        if *opening != OpeningStatus::Hidden {
+        if ctx.props().keeps_address {
             address_bar.leave_alone();
         }
         Self {

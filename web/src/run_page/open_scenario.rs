@@ -27,8 +27,10 @@ impl RunPage {
         if request.adds_to_history {
             // The browser's back button returns to the run as it is now.
             self.update_address();
-        } else {
+        } else if scenario.is_ok() {
             self.address_bar.follow_run();
+        } else {
+            self.address_bar.leave_alone();
         }
         let scenario = match scenario {
             Ok(scenario) if scenario.is_swarm() => {
@@ -70,11 +72,7 @@ impl RunPage {
         let session = scenario.and_then(|scenario| open_session(scenario, view_options));
         match session {
             Ok(session) => {
-                self.lab.replace(session);
-                self.reset_for_scenario();
-                self.lower_view = None;
-                self.tool = None;
-                self.open_view_of_story();
+                self.show_session(session);
                 if let Some(command) = self.lab.read(Session::opening_command) {
                     self.command(command);
                 }
@@ -85,6 +83,14 @@ impl RunPage {
                 false
             }
         }
+    }
+
+    fn show_session(&mut self, session: Session) {
+        self.lab.replace(session);
+        self.reset_for_scenario();
+        self.lower_view = None;
+        self.tool = None;
+        self.open_view_of_story();
     }
 
     /// Plays the run with other settings up to the same time, and keeps it as it was.
@@ -157,20 +163,17 @@ impl RunPage {
     /// Answers a message of the embedding page.
     pub(super) fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
         let reply = self.execute(message.request, view_options);
-        if let Some(host_page) = &self.host_page {
+        if let Some(host_page) = self.host_page.as_ref().filter(|_| message.is_answered) {
             host_page.reply(reply, message.id);
         }
     }
 
     fn execute(&mut self, request: HostRequest, view_options: &ViewOptions) -> MessageToHost {
-        let loaded = requested_scenario(&request);
-        let unknown_part = loaded.as_ref().and_then(ScenarioRequest::unknown_part);
-        if let Some(request) = &loaded
-            && let Ok(swarm) = request.read()
-            && swarm.is_swarm()
-        {
-            leave_page(&self.send, swarm, view_options, request);
-            return MessageToHost::Reply;
+        if let Some(request) = requested_scenario(&request) {
+            return match self.load_for_host(&request, view_options) {
+                Ok(()) => MessageToHost::Reply,
+                Err(message) => MessageToHost::Error { code: "scenario", message },
+            };
         }
         // The host is told of a draft only if it was written in its frame, with the settings.
         let editor = settings::loaded().filter(|_| matches!(request, HostRequest::GetLink));
@@ -179,14 +182,25 @@ impl RunPage {
         }
         // The request was read with them.
         let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };
-        let reply = self.lab.change(|session| (messages.execute)(session, request));
-        if loaded.is_some() && reply == MessageToHost::Reply {
-            self.lab.clear_picture();
-            self.reset_for_scenario();
-            self.opening = OpeningStatus::Hidden;
-            self.banner = unknown_part;
+        self.lab.change(|session| (messages.control)(session, request))
+    }
+
+    /// Opens a scenario as its link does. The run waits for the embedding page to play it.
+    fn load_for_host(
+        &mut self,
+        request: &ScenarioRequest,
+        view_options: &ViewOptions,
+    ) -> Result<(), String> {
+        let scenario = request.read()?;
+        if scenario.is_swarm() {
+            leave_page(&self.send, scenario, view_options, request);
+            return Ok(());
         }
-        reply
+        self.show_session(open_session(scenario, view_options)?);
+        self.place = None;
+        self.opening = OpeningStatus::Hidden;
+        self.banner = request.unknown_part();
+        Ok(())
     }
 }
 

@@ -13,7 +13,7 @@ impl SwarmPage {
     /// Answers a message of the embedding page.
     pub(super) fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
         let reply = self.execute(message.request, view_options);
-        if let Some(host_page) = &self.host_page {
+        if let Some(host_page) = self.host_page.as_ref().filter(|_| message.is_answered) {
             host_page.reply(reply, message.id);
         }
     }

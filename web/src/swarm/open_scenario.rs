@@ -23,8 +23,10 @@ impl SwarmPage {
         if request.adds_to_history {
             // The browser's back button returns to the swarm as it is now.
             self.update_address();
-        } else {
+        } else if scenario.is_ok() {
             self.address_bar.follow_run();
+        } else {
+            self.address_bar.leave_alone();
         }
         let scenario = match scenario {
             Ok(scenario) if !scenario.is_swarm() => {

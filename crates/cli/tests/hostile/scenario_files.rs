@@ -67,7 +67,7 @@ fn a_scenario_file_is_refused_with_the_line_and_the_key() {
                 {\"at_us\": 1, \"do\": \"heal\"},\n{\"at_us\": 1, \"do\": \"heel\"}]}";
     let file = Temporary::new("input.json", json.as_bytes());
     refused(&["run", file.name()], "line 5, column 20: inputs: number 2: do: there is no “heel”");
-    let file = Temporary::new("bytes.json", b"{\n\xff");
+    let file = Temporary::new("bytes.json", b"{\n\xff\0");
     refused(&["run", file.name()], "line 2: this is not text");
 }
 
@@ -104,7 +104,7 @@ fn an_error_in_a_setting_or_an_input_names_its_line_and_key() {
         ("[load]\nevery_us = 5", "load: every_us: 5 is out of range"),
         (
             "[load]\nevery = 5",
-            "line 13, column 1: load: every: there is no such key; there are every_us",
+            "line 13, column 1: load: every: 5 has no unit and is ambiguous; write every = ",
         ),
         (
             "[config]\nserver = 5",
@@ -173,8 +173,7 @@ fn an_error_in_any_other_part_of_a_scenario_names_its_line_and_key() {
         ),
         (
             "[[branches]]\nid = 1\nat = { events = 1, time = 1 }\ninputs = []",
-            "line 14, column 20: branches: number 1: at: time: there is no such key; \
-             there are time_us",
+            "line 14, column 20: branches: number 1: at: time: 1 has no unit",
         ),
         (
             "[[branches]]\nid = 1\nparent = 7\nat = { events = 1, time_us = 1 }\ninputs = []",

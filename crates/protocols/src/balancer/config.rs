@@ -55,6 +55,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("policy", &["random", "round-robin", "least-requests", "two-choices"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("servers", 1, 4, 100),
         Knob::count("policy", 0, 0, 3),

@@ -45,6 +45,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("order_by", &["wall", "lamport", "vector", "hybrid"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("nodes", 2, 3, NODES_MAX as u64),
         Knob::count("order_by", 0, 0, 3),

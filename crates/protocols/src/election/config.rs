@@ -52,6 +52,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("algorithm", &["ring", "bully"]), ("order", &["rising", "falling", "mixed"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("servers", 2, 6, 32),
         Knob::count("algorithm", 0, 0, 1),

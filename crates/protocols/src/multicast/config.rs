@@ -51,6 +51,9 @@ pub struct Sabotage {
 pub(super) const SEQUENCER: NodeId = NodeId(0);
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("order", &["arrival", "fifo", "causal", "sequencer", "timestamps"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("servers", 2, 3, 8),
         Knob::count("order", 0, 0, 4),

@@ -54,6 +54,9 @@ pub struct Sabotage {
 const NODES_MAX: u64 = 13;
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("algorithm", &["coordinator", "token-ring", "lamport", "ricart-agrawala", "maekawa"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("nodes", 2, 4, NODES_MAX),
         Knob::count("algorithm", 0, 0, 4),

@@ -64,6 +64,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("rule", &["modulo", "ring", "rendezvous"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("servers", 2, 5, 32),
         Knob::count("first", 0, 0, 32),

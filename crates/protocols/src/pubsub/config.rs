@@ -42,6 +42,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("level", &["at-most-once", "at-least-once", "exactly-once"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("level", 0, 1, 2),
         Knob::count("subscribers", 1, 3, 20),

@@ -50,6 +50,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("level", &["at-most-once", "at-least-once", "effectively-once"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("level", 0, 1, 2),
         Knob::count("consumers", 1, 2, 20),

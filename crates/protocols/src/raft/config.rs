@@ -70,6 +70,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("read_mode", &["log", "read-index", "lease"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("servers", 1, 5, SERVERS_MAX as u64),
         Knob::millis("election_min_ms", 1, 150, 60_000),

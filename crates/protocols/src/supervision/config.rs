@@ -46,6 +46,9 @@ pub struct Sabotage {
 }
 
 impl ProtocolConfig for Config {
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
+        &[("strategy", &["one-for-one", "one-for-all", "rest-for-one"])];
+
     const KNOBS: &'static [Knob] = &[
         Knob::count("workers", 1, 3, 7),
         Knob::count("strategy", 0, 0, 2),

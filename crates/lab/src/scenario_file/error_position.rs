@@ -1,6 +1,7 @@
 //! Where in the text of a scenario file the part is that an error is about.
 
-use faultline_lab::PathStep;
+use super::spelling::stem;
+use crate::PathStep;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -8,7 +9,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 /// The line and the column, both from 1, of the last step of a path that is there in a TOML text.
-pub(crate) fn in_toml(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
+pub(super) fn in_toml(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
     let root = DeTable::parse(text).ok()?;
     let mut found: Option<Range<usize>> = None;
     let mut table = Some(root.get_ref());
@@ -16,11 +17,9 @@ pub(crate) fn in_toml(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
     for step in path {
         let value: &Spanned<DeValue<'_>> = match step {
             PathStep::Key(key) => {
-                let Some((name, value)) =
-                    table.and_then(|table| table.iter().find(|(name, _)| name.get_ref() == key))
-                else {
-                    break;
-                };
+                let entries = table.into_iter().flat_map(DeTable::iter);
+                let entries = entries.map(|entry| (&**entry.0.get_ref(), entry));
+                let Some((name, value)) = find(key, entries) else { break };
                 found = Some(name.span());
                 value
             }
@@ -39,13 +38,13 @@ pub(crate) fn in_toml(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
 }
 
 /// The same in a JSON text. Of an object only its values have a place.
-pub(crate) fn in_json(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
+pub(super) fn in_json(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
     let mut part: &str = text;
     for step in path {
         let next = match step {
             PathStep::Key(key) => serde_json::from_str::<BTreeMap<String, &RawValue>>(part)
                 .ok()
-                .and_then(|entries| entries.get(key).map(|value| value.get())),
+                .and_then(|all| find(key, all.iter().map(|(key, value)| (&**key, value.get())))),
             PathStep::Item(item) => serde_json::from_str::<Vec<&RawValue>>(part)
                 .ok()
                 .and_then(|items| items.get(*item).map(|value| value.get())),
@@ -57,8 +56,15 @@ pub(crate) fn in_json(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
     (start > 0).then(|| line_and_column(text, start))
 }
 
-fn line_and_column(text: &str, at: usize) -> (usize, usize) {
-    let before = &text[..at];
+/// The entry with this key, or else with another spelling of it.
+fn find<'a, T>(key: &str, entries: impl Iterator<Item = (&'a str, T)>) -> Option<T> {
+    let wanted = stem(key);
+    let alike = entries.filter(|(written, _)| stem(written) == wanted);
+    alike.min_by_key(|(written, _)| *written != key).map(|(_, entry)| entry)
+}
+
+pub(super) fn line_and_column(text: &str, at: usize) -> (usize, usize) {
+    let before = &text[..text.floor_char_boundary(at)];
     let line = before.matches('\n').count() + 1;
     let column = before.rsplit('\n').next().unwrap_or("").chars().count() + 1;
     (line, column)

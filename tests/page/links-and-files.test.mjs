@@ -1,0 +1,70 @@
+// Links as mail delivers them, and scenario files as editors save them.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { launch, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser?.close());
+
+/** Goes to another fragment, as a user does who pastes a link into the address bar. */
+const paste = (user, fragment) => user.page.evaluate((it) => { location.hash = it; }, fragment);
+
+test("a link that mail has touched opens the same run, with its options", async (t) => {
+  const site = await servePage(t);
+  const user = await PageUser.open(t, browser, site, {
+    query: "autoplay=0&amp;theme=dark",
+    fragment: "p=Raft&amp;scene=figure-8-%0D%0A%3E%20lost?utm_source=mail).",
+  });
+  await user.heading(/Figure 8/).waitFor();
+  assert.equal(await user.page.locator("html").getAttribute("data-theme"), "dark");
+  assert.equal(await user.scope.getByRole("alert").count(), 0);
+  await paste(user, "p%253DEcho%2526n%253D4.");
+  await user.heading(/Echo/).waitFor();
+  assert.equal((await user.nodes()).length, 4);
+  await paste(user, "c=gossip.");
+  await user.heading(/Gossip/).waitFor();
+  await user.visit(`${site}?autoplay=0%23p%3Dpaxos`);
+  await user.heading(/Paxos/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a cut link is called incomplete, and stays in the address", async (t) => {
+  const site = await servePage(t);
+  const cut = "p=paxos&sce";
+  const user = await PageUser.open(t, browser, site, { fragment: cut });
+  await user.page.clock.install();
+  const staysAfterAStep = async (fragment, reason) => {
+    await user.scope.getByRole("alert").filter({ hasText: reason }).waitFor();
+    await user.actOnNode("n1", fragment === cut ? "Crash" : "Restart");
+    // The address follows a run within two seconds.
+    await user.page.clock.fastForward(3_000);
+    assert.equal(new URL(user.page.url()).hash, `#${fragment}`);
+  };
+  await staysAfterAStep(cut, /incomplete: it ends in “sce”/);
+  await paste(user, "s1=RY7dCsIwDIVfRXLd");
+  await staysAfterAStep("s1=RY7dCsIwDIVfRXLd", /incomplete: its end is cut off/);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the page reads TOML, other encodings, and a file with a link", async (t) => {
+  const site = await servePage(t);
+  const user = await PageUser.open(t, browser, site);
+  const choose = async (name, buffer) => {
+    await user.press("Share");
+    await user.scope.locator("input[type=file]").setInputFiles({ name, mimeType: "", buffer });
+  };
+  const toml = (title) => `format = 1\nprotocol = "Mutex"\nversion = 1\ntitle = "${title}"\n`
+    + 'seed\u00a0= 1\nuntil = "2s"\n[config]\nalgorithm = "maekawa"\n';
+  await choose("run.toml", Buffer.from(toml("Größe"), "latin1"));
+  await user.heading(/Größe/).waitFor();
+  await choose("run", Buffer.from(`\ufeff${toml("Замок")}`, "utf16le"));
+  await user.heading(/Замок/).waitFor();
+  await user.dropFile("See <https://example.org/lab/#p=echo>.\r\n");
+  await user.heading(/Echo/).waitFor();
+  await user.dropFile(toml("Late").replace('"2s"', "2"));
+  await user.scope.getByRole("alert").filter({ hasText: /line 6.*2 has no unit/ }).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
