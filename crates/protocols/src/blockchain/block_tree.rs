@@ -2,30 +2,77 @@
 //! of a chain.
 
 use super::message::{Block, BlockId, Payment};
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 
 /// The blocks. The parent of each of them is there, too; only the first block of all is not kept.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct BlockTree(BTreeMap<BlockId, Block>);
+pub struct BlockTree {
+    entries: BTreeMap<BlockId, Entry>,
+    /// Each payment with each block that has it, on whichever chain.
+    payments: BTreeSet<(u32, BlockId, Payment)>,
+}
+
+/// A block, and what spares a walk along its whole chain.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Entry {
+    block: Block,
+    /// A block further back on its chain. By these jumps any other one is found in a logarithmic
+    /// number of steps (Myers, "An applicative random-access stack", 1983).
+    jump: BlockId,
+    /// How many blocks of its chain are of the same miner, with this one.
+    of_its_miner: u32,
+}
 
 impl BlockTree {
     /// Adds a block whose parent is there.
     pub(super) fn insert(&mut self, block: Block) {
-        self.0.insert(block.id, block);
+        let Block { id, parent, .. } = block;
+        let near = self.jump_from(parent);
+        let far = self.jump_from(near);
+        let are_equally_long = parent.height - near.height == near.height - far.height;
+        let jump = if are_equally_long { far } else { parent };
+        let of_its_miner = self.count_of(id.miner, parent) + 1;
+        self.payments.extend(block.payments.iter().map(|payment| (payment.coin, id, *payment)));
+        self.entries.insert(id, Entry { block, jump, of_its_miner });
     }
 
     pub(super) fn has(&self, id: BlockId) -> bool {
-        id == BlockId::default() || self.0.contains_key(&id)
+        id == BlockId::default() || self.entries.contains_key(&id)
     }
 
     pub(super) fn get(&self, id: BlockId) -> Option<&Block> {
-        self.0.get(&id)
+        self.entries.get(&id).map(|entry| &entry.block)
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.entries.len()
     }
 
     /// All blocks, by their heights.
-    pub(super) fn iter(&self) -> impl Iterator<Item = &Block> {
-        self.0.values()
+    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Block> {
+        self.entries.values().map(|entry| &entry.block)
+    }
+
+    /// How many blocks this miner has found on the chain that ends with `tip`.
+    pub(super) fn count_of(&self, miner: NodeId, tip: BlockId) -> u32 {
+        let last = self.back_from(tip).find(|block| block.id.miner == miner);
+        last.map_or(0, |block| self.entries[&block.id].of_its_miner)
+    }
+
+    /// Whether this block is on the chain that ends with `tip`.
+    pub(super) fn is_on_chain(&self, tip: BlockId, id: BlockId) -> bool {
+        let mut at = tip;
+        while at.height > id.height {
+            let Some(Entry { block, jump, .. }) = self.entries.get(&at) else { return false };
+            at = if jump.height >= id.height { *jump } else { block.parent };
+        }
+        at == id
+    }
+
+    fn jump_from(&self, id: BlockId) -> BlockId {
+        self.entries.get(&id).map(|entry| entry.jump).unwrap_or_default()
     }
 
     /// The chain that ends with this block, from there back to its beginning.
@@ -35,8 +82,10 @@ impl BlockTree {
 
     /// The last block of the longest chain. Of several the one that was found first.
     pub(super) fn longest(&self) -> BlockId {
-        let rank = |id: &&BlockId| (id.height, core::cmp::Reverse(id.found_at));
-        self.0.keys().max_by_key(rank).copied().unwrap_or_default()
+        let Some((last, _)) = self.entries.last_key_value() else { return BlockId::default() };
+        let first = BlockId { height: last.height, ..BlockId::default() };
+        let highest = self.entries.range(first..).map(|(id, _)| *id);
+        highest.max_by_key(|id| core::cmp::Reverse(id.found_at)).unwrap_or(*last)
     }
 
     /// The last block that two chains share.
@@ -50,16 +99,32 @@ impl BlockTree {
         one
     }
 
+    /// The blocks of the chain that ends with `tip` that are not on the other one, the last first.
+    pub(super) fn not_on(&self, tip: BlockId, other: BlockId) -> impl Iterator<Item = &Block> {
+        let shared = self.common_ancestor(tip, other);
+        self.back_from(tip).take_while(move |block| block.id != shared)
+    }
+
+    /// The payments with this coin on the chain that ends with `tip`, and their blocks, by height.
+    pub(super) fn spends(
+        &self,
+        tip: BlockId,
+        coin: u32,
+    ) -> impl Iterator<Item = (BlockId, Payment)> {
+        let first = (coin, BlockId::default(), Payment { coin, to_shop: false });
+        let all = self.payments.range(first..).take_while(move |(spent, ..)| *spent == coin);
+        all.map(|(_, id, payment)| (*id, *payment))
+            .filter(move |(id, _)| self.is_on_chain(tip, *id))
+    }
+
     /// Whether this coin is spent on the chain that ends with `tip`.
     pub(super) fn is_spent(&self, tip: BlockId, coin: u32) -> bool {
-        let mut payments = self.back_from(tip).flat_map(|block| &block.payments);
-        payments.any(|payment| payment.coin == coin)
+        self.spends(tip, coin).next().is_some()
     }
 
     /// The block with this payment on the chain that ends with `tip`.
     pub(super) fn block_of(&self, tip: BlockId, payment: Payment) -> Option<BlockId> {
-        let mut chain = self.back_from(tip);
-        chain.find(|block| block.payments.contains(&payment)).map(|block| block.id)
+        self.spends(tip, payment.coin).find(|(_, other)| *other == payment).map(|(id, _)| id)
     }
 
     /// Up to `count` blocks that end with this one, the first one first.

@@ -46,6 +46,10 @@ impl ProtocolConfig for Config {
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[("miners", &[5, 4, 7])];
 
+    /// Fewer confirmations or quicker blocks would now and then undo a payment by chance.
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("miners", &[3, 2, 8]), ("confirmations", &[30]), ("block_ms", &[1000])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

@@ -30,7 +30,7 @@ blockchain-field-last-miner = last block found by
 blockchain-field-abandoned = blocks that are not on its chain
 blockchain-field-own-blocks = own blocks on its chain
 blockchain-field-secret-height = blocks on its secret chain
-blockchain-field-confirmed = payments that it has confirmed
+blockchain-field-confirmed = payments that it has confirmed since it started
 blockchain-field-waits = confirmations of a payment
 blockchain-field-miner = found by
 blockchain-field-coin = spends coin
@@ -72,11 +72,11 @@ blockchain-answer-confirmed = the payment is confirmed
 blockchain-answer-spent-elsewhere = the coin was spent on something else
 
 blockchain-property-confirmed-stays = Confirmed stays confirmed
-blockchain-property-confirmed-stays-says = A block that one miner has taken as final is never replaced by another one. This is not certain: it holds with a probability that grows with each confirmation, and only if all miners reach each other and no attacker does half of the work.
+blockchain-property-confirmed-stays-says = A block that one miner has taken as final is never replaced by another one. This is not certain: it holds with a probability that grows with each confirmation, and only if all miners reach each other, a message takes much less time than a block, and no attacker does half of the work.
 blockchain-property-spent-once = Each coin is spent once
 blockchain-property-spent-once-says = No chain has two payments with the same coin.
 blockchain-property-catches-up = All learn the longest chain
-blockchain-property-catches-up-says = Once no message is lost, no miner stays behind the others for long.
+blockchain-property-catches-up-says = Once all miners are up and no message is lost, no miner stays behind the others for long: with the next block that it hears of, it fetches those that it lacks.
 
 blockchain-knob-miners = miners
 blockchain-knob-block_ms = average time from one block to the next

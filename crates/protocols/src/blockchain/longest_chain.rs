@@ -4,12 +4,18 @@ use super::block_tree::BlockTree;
 use super::message::{Block, BlockId, Message};
 use super::node_state::Node;
 use super::protocol_info::note;
-use super::{Blockchain, attacker, mining, payments};
+use super::{Blockchain, attacker, mempool, mining, payments};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// How many blocks a miner sends at once.
-const BLOCKS_PER_MESSAGE: usize = 10;
+pub(super) const BLOCKS_PER_MESSAGE: u32 = 10;
+
+/// Whether the miner has heard of a much longer chain, and is still fetching it. That can take so
+/// long that it finds several blocks of its own, which count for nothing.
+pub(super) fn is_far_behind(node: &Node) -> bool {
+    node.waiting.iter().any(|block| block.id.height > node.tip.height + BLOCKS_PER_MESSAGE)
+}
 
 pub(super) fn send_to_all(message: &Message, cx: &mut impl Cx<Blockchain>) {
     let others = (0..cx.config().miners).map(NodeId).filter(|node| *node != cx.me());
@@ -29,7 +35,7 @@ pub(super) fn on_question(
         tip.into_iter().for_each(|block| cx.send(from, Message::Block(block)));
         return;
     };
-    let blocks = node.blocks.last_blocks(last, BLOCKS_PER_MESSAGE);
+    let blocks = node.blocks.last_blocks(last, BLOCKS_PER_MESSAGE as usize);
     if !blocks.is_empty() {
         cx.send(from, Message::Blocks(blocks));
     }
@@ -71,9 +77,7 @@ pub(super) fn on_blocks(
 /// A block whose parent is there.
 fn accept(node: &mut Node, block: Block, cx: &mut impl Cx<Blockchain>) {
     for payment in &block.payments {
-        if !node.payments.contains(payment) {
-            node.payments.push(*payment);
-        }
+        mempool::add(node, *payment);
     }
     node.blocks.insert(block.clone());
     cx.save(block);
@@ -103,6 +107,7 @@ pub(super) fn follow(node: &mut Node, tip: BlockId, cx: &mut impl Cx<Blockchain>
         let args = [tip.miner.into(), tip.height.into(), abandoned.into()];
         cx.note(|| Note::new(note::REORGANIZES, &args));
     }
+    payments::take_back_abandoned(node, old, cx);
     payments::look_for_confirmed(node, cx);
     attacker::on_longer_chain(node, cx);
     // An attacker may have gone over to his own chain by now.

@@ -5,6 +5,7 @@ use super::message::{Block, BlockId, Message, Payment};
 use super::node_state::{Node, Timer};
 use super::protocol_info::note;
 use super::{Blockchain, attacker};
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, Note, Span};
 
@@ -57,19 +58,20 @@ pub(super) fn add_block(
 
 /// The payments that the miner has heard of and whose coins are not spent yet. Of two payments with
 /// one coin it takes the first.
-fn open_payments(node: &Node, cx: &mut impl Cx<Blockchain>) -> Vec<Payment> {
+fn open_payments(node: &mut Node, cx: &mut impl Cx<Blockchain>) -> Vec<Payment> {
     let mut open: Vec<Payment> = Vec::new();
-    for payment in &node.payments {
-        if node.blocks.block_of(node.tip, *payment).is_some() {
+    let mut coins = BTreeSet::new();
+    // Each of them goes into this block, or its coin is spent already.
+    for place in core::mem::take(&mut node.mempool.open) {
+        let payment = node.payments[place];
+        if node.blocks.block_of(node.tip, payment).is_some() {
             continue;
         }
-        let is_spent = node.blocks.is_spent(node.tip, payment.coin)
-            || open.iter().any(|other| other.coin == payment.coin);
-        if !is_spent {
-            open.push(*payment);
+        if !node.blocks.is_spent(node.tip, payment.coin) && coins.insert(payment.coin) {
+            open.push(payment);
         } else if cx.config().sabotage.skip_coin_check {
             cx.note(|| Note::new(note::SPENDS_TWICE, &[payment.coin.into()]));
-            open.push(*payment);
+            open.push(payment);
         }
     }
     open

@@ -13,6 +13,11 @@
 //! small probability. The paper searches for a number that gives a block a certain hash. Coins are
 //! numbers here, all exist from the beginning, and nobody can spend the coin of another.
 //!
+//! Left out: the difficulty, which is constant, so the longest chain is the one with the most work;
+//! fees and a limit on the size of a block; and passing blocks on, because each miner sends to all
+//! others. A miner that is far behind goes on mining, and only confirms nothing until it has caught
+//! up.
+//!
 //! Source: Nakamoto, "Bitcoin: a peer-to-peer electronic cash system", 2008.
 //!
 //! Read [`Message`] first, then `mining.rs`, `longest_chain.rs`, `payments.rs` and `attacker.rs`.
@@ -22,6 +27,7 @@ mod attacker;
 mod block_tree;
 mod config;
 mod longest_chain;
+mod mempool;
 mod message;
 mod mining;
 mod node_state;
@@ -34,6 +40,7 @@ mod tests;
 pub use attacker::SecretChain;
 pub use block_tree::BlockTree;
 pub use config::{Config, Sabotage};
+pub use mempool::Mempool;
 pub use message::{Block, BlockId, Message, Payment};
 pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;

@@ -2,12 +2,13 @@
 
 use super::attacker::SecretChain;
 use super::block_tree::BlockTree;
+use super::mempool::Mempool;
 use super::message::{Block, BlockId, Message, Payment};
 use super::protocol_info::{answer, request, timer};
 use super::{Blockchain, longest_chain, mining};
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Cx, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
+    Cx, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -28,6 +29,8 @@ pub struct Node {
     pub confirmed: Vec<Payment>,
     /// What an attacker keeps to himself.
     pub secret: Option<SecretChain>,
+    /// Which payments may still belong into a block.
+    pub mempool: Mempool,
 }
 
 /// Disk: survives a crash. A run begins with empty disks.
@@ -43,7 +46,8 @@ pub struct Disk {
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Blockchain>) -> Node {
     let blocks = disk.blocks.clone();
     let node = Node { tip: blocks.longest(), blocks, ..Node::default() };
-    if node.tip != BlockId::default() {
+    // An empty disk does not mean that there is no chain yet: the disk may have been lost.
+    if node.tip != BlockId::default() || cx.now() > Time::ZERO {
         longest_chain::send_to_all(&Message::AskForBlocks { last: None }, cx);
     }
     mining::begin(cx);

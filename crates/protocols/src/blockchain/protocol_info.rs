@@ -14,7 +14,7 @@ const ATTACK: &str = "Nakamoto 2008 §11";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "blockchain",
-    version: 1,
+    version: 2,
     sources: &["Satoshi Nakamoto, \"Bitcoin: a peer-to-peer electronic cash system\", 2008."],
     roles: role::ROWS,
     messages: message::ROWS,

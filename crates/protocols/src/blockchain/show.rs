@@ -9,7 +9,6 @@ use super::message::{Block, BlockId};
 use super::node_state::{Disk, Node};
 use super::protocol_info::role;
 use super::{Config, payments};
-use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{CellState, Field, NodeId, NodeView, ShortText, StripCell};
 
@@ -20,29 +19,29 @@ const CELLS_MAX: usize = 8;
 pub(super) fn node_view(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> NodeView {
     let blocks = node.map_or(&disk.blocks, |node| &node.blocks);
     let tip = node.map_or_else(|| blocks.longest(), |node| node.tip);
-    let cells = cells(blocks, tip);
-    let before = cells.len().saturating_sub(CELLS_MAX);
+
     let attacks = node.is_some_and(|node| node.secret.is_some());
     NodeView {
         role: if attacks { role::ATTACKER } else { role::MINER },
-        strip_before: before as u64,
-        strip: cells.into_iter().skip(before).collect(),
+        strip_before: blocks.len().saturating_sub(CELLS_MAX) as u64,
+        strip: last_cells(blocks, tip),
         fields: fields(config, me, node, blocks, tip),
         ..NodeView::default()
     }
 }
 
-fn cells(blocks: &BlockTree, tip: BlockId) -> Vec<StripCell> {
-    let chain: BTreeSet<BlockId> = blocks.back_from(tip).map(|block| block.id).collect();
+fn last_cells(blocks: &BlockTree, tip: BlockId) -> Vec<StripCell> {
     let cell = |block: &Block| StripCell {
         hue: u64::from(block.id.miner.0) + 1,
         text: ShortText::format(format_args!("{}", block.id.height)),
-        state: match chain.contains(&block.id) {
+        state: match blocks.is_on_chain(tip, block.id) {
             true => CellState::Settled,
             false => CellState::Tentative,
         },
     };
-    blocks.iter().map(cell).collect()
+    let mut cells: Vec<StripCell> = blocks.iter().rev().take(CELLS_MAX).map(cell).collect();
+    cells.reverse();
+    cells
 }
 
 fn fields(
@@ -52,15 +51,14 @@ fn fields(
     blocks: &BlockTree,
     tip: BlockId,
 ) -> Vec<Field> {
-    let known = u32::try_from(blocks.iter().count()).unwrap_or(u32::MAX);
+    let known = u32::try_from(blocks.len()).unwrap_or(u32::MAX);
     let mut fields = Vec::from([
         Field::disk("height", tip.height),
         Field::disk("last-miner", (tip.height > 0).then_some(tip.miner)),
         Field::disk("abandoned", known - tip.height),
     ]);
     let Some(node) = node else { return fields };
-    let own = blocks.back_from(tip).filter(|block| block.id.miner == me).count();
-    fields.push(Field::memory("own-blocks", u32::try_from(own).unwrap_or(u32::MAX)));
+    fields.push(Field::memory("own-blocks", blocks.count_of(me, tip)));
     if let Some(SecretChain { tip, .. }) = node.secret {
         fields.push(Field::memory("secret-height", tip.height));
     }

@@ -2,10 +2,10 @@
 
 use super::message::{Block, BlockId, Message, Payment};
 use super::node_state::{ClientAnswer, Node, Request, Timer};
-use super::{Blockchain, payments};
+use super::{BlockTree, Blockchain, payments};
 use crate::test_helpers::{RecordingCx, config_with};
 use alloc::vec::Vec;
-use faultline_kernel::{NodeId, NodeSpec, Protocol, RequestId, Time};
+use faultline_kernel::{KeyedRng, NodeId, NodeSpec, Protocol, RequestId, RngPurpose, Time};
 
 const TO_SHOP: Payment = Payment { coin: 1, to_shop: true };
 
@@ -100,4 +100,54 @@ fn an_attacker_shows_his_chain_when_it_is_longer_and_the_shop_is_satisfied() {
     let to_himself = Payment { to_shop: false, ..TO_SHOP };
     assert_eq!(blocks[0].payments, [to_himself]);
     assert_eq!(attacker.node.tip, blocks[1].id);
+}
+
+#[test]
+fn the_index_of_the_tree_agrees_with_a_walk_along_each_chain() {
+    let mut rng = KeyedRng::new(1, RngPurpose::Choose, &[]);
+    let (mut tree, mut ids) = (BlockTree::default(), Vec::from([BlockId::default()]));
+    for found_at in (1..=120).map(Time) {
+        let back = (rng.below_u32(3) as usize).min(ids.len() - 1);
+        let payment = Payment { coin: rng.below_u32(60), to_shop: true };
+        let mut new = block(ids[ids.len() - 1 - back], rng.below_u32(3), &[payment]);
+        new.id.found_at = found_at;
+        ids.push(new.id);
+        tree.insert(new);
+    }
+    for tip in ids.iter().copied() {
+        let chain: Vec<&Block> = tree.back_from(tip).collect();
+        for id in &ids[1..] {
+            assert_eq!(tree.is_on_chain(tip, *id), chain.iter().any(|block| block.id == *id));
+        }
+        for coin in 0..60 {
+            let spends = chain.iter().filter(|block| block.payments[0].coin == coin);
+            assert_eq!(tree.spends(tip, coin).count(), spends.count());
+        }
+        let own = chain.iter().filter(|block| block.id.miner == NodeId(0));
+        assert_eq!(tree.count_of(NodeId(0), tip) as usize, own.count());
+    }
+}
+
+#[test]
+fn a_payment_of_an_abandoned_block_is_reversed_and_goes_into_the_next_one() {
+    let mut miner = TestMiner::new(0, &[("confirmations", 1)]);
+    miner.pay(Request::Pay { pay: 1 });
+    miner.find_block();
+    assert_eq!(miner.node.confirmed, [TO_SHOP]);
+    let rival = block(BlockId::default(), 1, &[]);
+    miner.receive(1, Message::Blocks([rival.clone(), block(rival.id, 1, &[])].into()));
+    assert_eq!(miner.node.confirmed, []);
+    miner.find_block();
+    assert_eq!(payments::confirmations(&miner.node, TO_SHOP), 1);
+}
+
+#[test]
+fn a_miner_that_is_still_fetching_a_long_chain_confirms_nothing_on_its_own() {
+    let mut miner = TestMiner::new(0, &[("confirmations", 1)]);
+    let far_ahead = BlockId { height: 50, ..BlockId::default() };
+    miner.receive(1, Message::Block(block(far_ahead, 1, &[])));
+    miner.pay(Request::Pay { pay: 1 });
+    miner.find_block();
+    assert_eq!(payments::confirmations(&miner.node, TO_SHOP), 1);
+    assert_eq!(miner.cx.answered, []);
 }
