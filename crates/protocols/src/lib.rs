@@ -57,6 +57,7 @@ pub mod echo;
 mod ballot;
 mod ballot_history;
 mod delivery;
+mod incarnation;
 mod knob_values;
 mod kv_requests;
 mod kv_store;

@@ -1,5 +1,6 @@
 //! The knobs.
 
+use crate::incarnation::NODES_MAX;
 use crate::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
@@ -23,7 +24,7 @@ pub struct Config {
 
 impl ProtocolConfig for Config {
     const KNOBS: &'static [Knob] = &[
-        Knob::count("replicas", 2, 3, 8),
+        Knob::count("replicas", 2, 3, NODES_MAX as u64),
         Knob::switch("by_operation"),
         Knob::millis("compare_ms", 1, 100, 60_000),
         Knob::sabotage("overwrite", "same-updates-same-data"),
@@ -33,6 +34,9 @@ impl ProtocolConfig for Config {
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("replicas", &[3, 2, 4]), ("by_operation", &[0, 1])];
+
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("replicas", &[2, 6]), ("compare_ms", &[20, 400])];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);

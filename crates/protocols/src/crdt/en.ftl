@@ -47,6 +47,7 @@ crdt-note-applies = { $node } applies an update of { $by }: { $change }.
 crdt-note-comes-early = An update of { $by } reaches { $node }: { $change }. { $by } made it after another one that { $node } lacks, so { $node } applies it later.
 crdt-note-applies-again = { $node } applies an update a second time: { $change }. The rule is broken on purpose.
 crdt-note-applies-early = { $node } applies an update before an earlier one has arrived: { $change }. The rule is broken on purpose.
+crdt-note-takes-new-name = The disk of { $node } is empty, so { $node } cannot know which numbers it has given to updates. It will number the next ones under a new name.
 
 crdt-request-increment = { $client } adds { $amount } to the counter at { $node }.
 crdt-request-decrement = { $client } subtracts { $amount } from the counter at { $node }.
@@ -54,7 +55,10 @@ crdt-request-write = { $client } writes { $value } into the register at { $node 
 crdt-request-add = { $client } adds { $item } to the set at { $node }.
 crdt-request-remove = { $client } removes { $item } from the set at { $node }.
 crdt-request-type = { $client } types “{ $text }” into the text at { $node }, after { $at } characters.
-crdt-request-erase = { $client } erases { $count } characters from the text at { $node }, after { $at } characters.
+crdt-request-erase = { $client } asks { $node } to erase { $count ->
+        [one] one character
+       *[other] { $count } characters
+    } of the text, from position { $at } on.
 
 crdt-answer-done = done at { $node }
 crdt-answer-not-there = there is nothing to remove at { $node }
@@ -62,7 +66,7 @@ crdt-answer-not-there = there is nothing to remove at { $node }
 crdt-property-same-updates-same-data = Same updates, same data
 crdt-property-same-updates-same-data-says = The data of a replica depend only on which updates it has: not on their order, nor on how often or in what way they came.
 crdt-property-updates-arrive = Every update arrives
-crdt-property-updates-arrive-says = Once all replicas are up and no message is lost, each soon gets the updates that the others have.
+crdt-property-updates-arrive-says = Once all replicas are up and no message is lost, each soon gets the updates that the others have. An update that was only on a lost disk is gone.
 
 crdt-knob-replicas = replicas
 crdt-knob-by_operation = replicas send single updates, not all their data

@@ -2,18 +2,42 @@
 
 use super::VersionVector;
 use super::node_state::{Disk, DiskWrite, Node, Timer};
+use super::protocol_info::note;
 use super::request::{ClientAnswer, Request};
 use super::update::{Stamp, Update};
-use super::{Crdt, Message};
+use super::{Crdt, Message, Replica};
+use crate::incarnation;
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, NodeId, RequestId};
+use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
-/// Starts a replica with what is on its disk.
+/// Starts a replica with what is on its disk. If that is empty, the replica may have made updates
+/// that it does not know of any more, so it makes the next ones under a new name.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Crdt>) -> Node {
     cx.set_timer(Timer::Compare, cx.config().compare);
-    Node { durable: disk.clone(), early: BTreeMap::new(), comparisons: 0, started_at: cx.now() }
+    let mut node = Node {
+        durable: disk.clone(),
+        early: BTreeMap::new(),
+        comparisons: 0,
+        started_at: cx.now(),
+        last_update: None,
+    };
+    let name = incarnation::new_name(cx.me(), cx.now());
+    if disk.revision == 0 && name != cx.me() {
+        let mut replica = Replica::default();
+        replica.seen.add(name, 0);
+        cx.note(|| Note::new(note::TAKES_NEW_NAME, &[]));
+        save(&mut node, DiskWrite::Merged(Arc::new(replica)), cx);
+    }
+    node
+}
+
+/// The name under which a replica makes updates: the newest of its names in its version vector.
+fn name(replica: &Replica, me: NodeId) -> NodeId {
+    let names = replica.seen.iter().map(|(name, _)| name);
+    names.filter(|name| incarnation::node_of(*name) == me).max().unwrap_or(me)
 }
 
 /// A client wants to change something. The replica does it at once, and asks no other.
@@ -28,13 +52,22 @@ pub(super) fn on_request(
         cx.answer(client, ClientAnswer::NotThere);
         return;
     };
+    let by = name(replica, cx.me());
     let update = Update {
-        stamp: Stamp { clock: replica.clock + 1, by: cx.me() },
-        number: replica.seen.of(cx.me()) + 1,
+        stamp: Stamp { clock: replica.clock + 1, by },
+        number: replica.seen.of(by) + 1,
         after: replica.seen.clone(),
         change,
     };
-    save(node, DiskWrite::Update(Box::new(update.clone())), cx);
+    let write = match cx.config().by_operation {
+        true => DiskWrite::Update(Box::new(update.clone())),
+        false => {
+            let mut changed = Replica::clone(replica);
+            changed.apply(&update);
+            DiskWrite::Merged(Arc::new(changed))
+        }
+    };
+    save(node, write, cx);
     cx.answer(client, ClientAnswer::Done);
     for other in cx.config().others(cx.me()) {
         let message = match cx.config().by_operation {
@@ -43,6 +76,7 @@ pub(super) fn on_request(
         };
         cx.send(other, message);
     }
+    node.last_update = Some(update);
 }
 
 /// Changes the memory, and in the same way the disk.
@@ -71,8 +105,8 @@ pub(super) fn on_seen(node: &Node, from: NodeId, seen: &VersionVector, cx: &mut 
         cx.send(from, Message::State { state: replica.clone() });
         return;
     }
-    let missing = log.values().filter(|update| update.number > seen.of(update.stamp.by));
-    let mut missing: Vec<&Update> = missing.collect();
+    let newer = |(author, _)| log.range((author, seen.of(author) + 1)..=(author, u32::MAX));
+    let mut missing: Vec<&Update> = replica.seen.iter().flat_map(newer).map(|(_, it)| it).collect();
     missing.sort_unstable_by_key(|update| update.stamp);
     for update in missing {
         cx.send(from, Message::Update { update: update.clone() });

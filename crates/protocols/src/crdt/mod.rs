@@ -11,6 +11,12 @@
 //! operation it sends only the last update, and then each must be applied exactly once, and after
 //! those that its author knew.
 //!
+//! Left out: deltas, so by state each message has all data; and garbage collection, so erased
+//! characters stay in the text, and by operation all updates stay on disk, from where a replica
+//! that has lost its own gets them again. The register is ordered by logical clocks, not by the
+//! time of day. The sources assume that no disk is lost; here such a replica goes on under a new
+//! name (`../incarnation.rs`).
+//!
 //! Sources: Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", 2011,
 //! and "A comprehensive study of convergent and commutative replicated data types", 2011; for the
 //! text, Roh, Jeon, Kim and Lee, "Replicated abstract data types", 2011.

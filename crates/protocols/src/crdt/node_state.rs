@@ -20,6 +20,8 @@ pub struct Node {
     pub comparisons: u32,
     /// When it was started.
     pub started_at: Time,
+    /// The last update that it has made since then. Only the checker needs this.
+    pub last_update: Option<Update>,
 }
 
 /// Disk: survives a crash. A scenario cannot set it, because the replicas would have data that no
@@ -30,8 +32,8 @@ pub struct Disk {
     /// The replica. Messages and the disk share it as long as it does not change.
     #[serde(skip)]
     pub replica: Arc<Replica>,
-    /// The updates that it has applied one by one, by replica and number. By state these are only
-    /// its own.
+    /// The updates that it has applied one by one, by replica and number. By state there are
+    /// none.
     #[serde(skip)]
     pub log: BTreeMap<(NodeId, u32), Update>,
     /// The number of writes, by which the checker sees whether anything has changed.
@@ -44,7 +46,7 @@ pub struct Disk {
 pub enum DiskWrite {
     /// An update is applied.
     Update(Box<Update>),
-    /// The replica was merged with another one. This is the result.
+    /// The replica was changed as a whole, by a merge for example. This is the result.
     Merged(Arc<Replica>),
 }
 

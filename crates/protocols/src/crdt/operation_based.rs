@@ -6,6 +6,7 @@ use super::exchange::save;
 use super::node_state::{DiskWrite, Node};
 use super::protocol_info::note;
 use super::update::Update;
+use crate::incarnation::node_of;
 use alloc::boxed::Box;
 use faultline_kernel::{Cx, Note};
 
@@ -24,7 +25,9 @@ pub(super) fn on_update(node: &mut Node, update: Update, cx: &mut impl Cx<Crdt>)
         return;
     }
     if is_early {
-        cx.note(|| Note::new(note::COMES_EARLY, &[update.change.label().into(), by.into()]));
+        cx.note(|| {
+            Note::new(note::COMES_EARLY, &[update.change.label().into(), node_of(by).into()])
+        });
         node.early.insert((by, number), update);
         return;
     }
@@ -35,7 +38,8 @@ pub(super) fn on_update(node: &mut Node, update: Update, cx: &mut impl Cx<Crdt>)
 }
 
 fn apply(node: &mut Node, update: Update, cx: &mut impl Cx<Crdt>) {
-    cx.note(|| Note::new(note::APPLIES, &[update.change.label().into(), update.stamp.by.into()]));
+    let by = node_of(update.stamp.by);
+    cx.note(|| Note::new(note::APPLIES, &[update.change.label().into(), by.into()]));
     save(node, DiskWrite::Update(Box::new(update)), cx);
 }
 

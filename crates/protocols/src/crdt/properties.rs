@@ -10,6 +10,7 @@ use super::protocol_info::property;
 use super::update::Update;
 use super::{Crdt, Replica, VersionVector};
 use crate::progress_deadlines::{is_late, stable_period};
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
@@ -21,6 +22,10 @@ pub struct CheckerState {
     replicas: Vec<ObservedReplica>,
     /// When a replica was last started.
     last_start: Time,
+    /// The updates that every replica has had, applied one by one.
+    common: Replica,
+    /// All others, by author and number.
+    updates: BTreeMap<(NodeId, u32), Update>,
 }
 
 /// What the checker remembers of a replica.
@@ -44,40 +49,71 @@ impl PropertyChecker<Crdt> for CheckerState {
         violations: &mut Violations,
     ) {
         self.replicas.resize(cluster.storages.len(), ObservedReplica::default());
+        let (node, disk) = (cluster.node(changed), cluster.disk(changed));
+        if let Some(update) = node.and_then(|node| node.last_update.as_ref()) {
+            self.remember(update);
+        }
+        if disk.revision < self.replicas[changed.index()].revision {
+            // Its disk is lost, and with it the updates that no other replica has.
+            self.replicas.iter_mut().for_each(|replica| replica.awaited = None);
+            self.replicas[changed.index()].expected = self.common.clone();
+        }
         let observed = &mut self.replicas[changed.index()];
-        let started_at = cluster.node(changed).map(|node: &Node| node.started_at);
+        let started_at = node.map(|node: &Node| node.started_at);
         if core::mem::replace(&mut observed.started_at, started_at) != started_at {
             self.last_start = cluster.now;
         }
         check_arrival(observed, self.last_start, changed, cluster, violations);
-        let disk = cluster.disk(changed);
-        if core::mem::replace(&mut observed.revision, disk.revision) == disk.revision {
+        let is_changed = core::mem::replace(&mut observed.revision, disk.revision) != disk.revision;
+        // After a lost disk there is nothing to compare with until it has the common updates again.
+        if !is_changed || !disk.replica.seen.covers(&observed.expected.seen) {
             return;
         }
-        for update in new_updates(&observed.expected.seen, &disk.replica.seen, cluster) {
-            observed.expected.apply(update);
-        }
+        apply_up_to(&mut observed.expected, &disk.replica.seen, &self.updates);
         if observed.expected.data != disk.replica.data {
             let place = disk.replica.seen.total();
             violations.report(property::SAME_UPDATES_SAME_DATA, place.into(), changed, None);
         }
+        self.forget_common_updates();
     }
 }
 
-/// The updates that are in the second vector and not in the first, in the order of their stamps. So
-/// each comes after its causes. All of them are on the disks of their authors.
-fn new_updates<'a>(
-    before: &VersionVector,
-    after: &VersionVector,
-    cluster: &'a ClusterState<'_, Crdt>,
-) -> Vec<&'a Update> {
+impl CheckerState {
+    /// A replica has made this update. If a crash undoes it, the next one has the same number.
+    fn remember(&mut self, update: &Update) {
+        let key @ (author, number) = (update.stamp.by, update.number);
+        if number > self.common.seen.of(author) && self.updates.get(&key) != Some(update) {
+            self.updates.insert(key, update.clone());
+        }
+    }
+
+    fn forget_common_updates(&mut self) {
+        let mut common = VersionVector::default();
+        for (author, _) in self.replicas[0].expected.seen.iter() {
+            let counts = self.replicas.iter().map(|replica| replica.expected.seen.of(author));
+            common.add(author, counts.min().unwrap_or_default());
+        }
+        for key in apply_up_to(&mut self.common, &common, &self.updates) {
+            self.updates.remove(&key);
+        }
+    }
+}
+
+/// Applies the updates of this vector that the replica lacks, in the order of their stamps. So each
+/// comes after its causes. Returns their authors and numbers.
+fn apply_up_to(
+    replica: &mut Replica,
+    seen: &VersionVector,
+    updates: &BTreeMap<(NodeId, u32), Update>,
+) -> Vec<(NodeId, u32)> {
     let of_author = |(author, count): (NodeId, u32)| {
-        let log = &cluster.disk(author).log;
-        (before.of(author) + 1..=count).filter_map(move |number| log.get(&(author, number)))
+        let numbers = replica.seen.of(author) + 1..=count;
+        numbers.filter_map(move |number| updates.get(&(author, number)))
     };
-    let mut updates: Vec<&Update> = after.iter().flat_map(of_author).collect();
-    updates.sort_unstable_by_key(|update| update.stamp);
-    updates
+    let mut new: Vec<&Update> = seen.iter().flat_map(of_author).collect();
+    new.sort_unstable_by_key(|update| update.stamp);
+    new.iter().for_each(|update| replica.apply(update));
+    new.iter().map(|update| (update.stamp.by, update.number)).collect()
 }
 
 /// After the last fault, a replica gets in time what the others had.
@@ -117,8 +153,8 @@ fn deadline(cluster: &ClusterState<'_, Crdt>, period: StablePeriod) -> Span {
 
 #[cfg(test)]
 mod tests {
+    use super::super::Request;
     use super::super::test_helpers::{TestReplica, word};
-    use super::super::{Disk, Request};
     use super::*;
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig};
 
@@ -127,16 +163,14 @@ mod tests {
     fn broken(knobs: &[(&str, u64)], requests: [Request; 2]) -> Vec<u8> {
         let mut pair = [0, 1].map(|me| TestReplica::new(me, knobs));
         let sent = [0, 1].map(|me| pair[me].ask(requests[me])[0].clone());
-        let disks = |pair: &[TestReplica; 2]| -> Vec<Disk> {
-            pair.iter().map(|one| one.node.durable.clone()).collect()
-        };
-        let before = disks(&pair);
+        let nodes = |pair: &[TestReplica; 2]| pair.each_ref().map(|one| one.node.clone());
+        let before = nodes(&pair);
         pair[0].receive(1, sent[1].clone());
         pair[1].receive(0, sent[0].clone());
         let (mut state, mut violations) = (CheckerState::default(), Violations::default());
-        for disks in [before, disks(&pair)] {
-            let storages: Vec<_> =
-                disks.into_iter().map(|disk| NodeStorage::<Crdt> { node: None, disk }).collect();
+        for nodes in [before, nodes(&pair)] {
+            let storages = nodes
+                .map(|node| NodeStorage::<Crdt> { disk: node.durable.clone(), node: Some(node) });
             let config = &pair[0].cx.config;
             let cluster = ClusterState {
                 config,

@@ -13,7 +13,7 @@ const SET: &str = "Shapiro and others 2011, the set with observed removals";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "crdt",
-    version: 1,
+    version: 2,
     sources: &[
         "Marc Shapiro, Nuno Preguiça, Carlos Baquero and Marek Zawirski, \"Conflict-free \
          replicated data types\", 2011.",
@@ -55,6 +55,7 @@ table! { note: NoteKind {
     COMES_EARLY = note("comes-early", &["change", "by"], OPERATION_BASED, Disturbance),
     APPLIES_AGAIN = note("applies-again", &["change"], OPERATION_BASED, Disturbance),
     APPLIES_EARLY = note("applies-early", &["change"], OPERATION_BASED, Disturbance),
+    TAKES_NEW_NAME = note("takes-new-name", &[], "", Plain),
 } }
 
 table! { request: RequestKind {

@@ -44,7 +44,7 @@ impl Replica {
             Change::Decrement { amount } => counter.decrement(stamp.by, *amount),
             Change::Write { value } => register.write(*stamp, *value),
             Change::Add { item } => set.add(*stamp, *item),
-            Change::Remove { entries, .. } => set.remove(entries),
+            Change::Remove { item, entries } => set.remove(*item, entries),
             Change::Insert { behind, text: typed } => {
                 let label = typed.label();
                 clock += label.as_str().chars().count() as u64 - 1;

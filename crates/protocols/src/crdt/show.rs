@@ -4,6 +4,7 @@ use super::node_state::{Disk, Node};
 use super::protocol_info::role;
 use super::replica::Data;
 use super::rga_text::{Character, RgaText};
+use crate::incarnation::node_of;
 use alloc::string::String;
 use alloc::vec::Vec;
 use faultline_kernel::{CellState, Field, NodeId, NodeView, NumberBadge, ShortText, StripCell};
@@ -27,7 +28,7 @@ pub(super) fn node_view(node: Option<&Node>, disk: &Disk) -> NodeView {
 /// The data, without what is empty: the counter, the register, each item of the set, and the text.
 fn strip(data: &Data) -> Vec<StripCell> {
     let cell = |hue: u64, text| StripCell { hue, text, state: CellState::Settled };
-    let by = |author: NodeId| u64::from(author.0) + 1;
+    let by = |author: NodeId| u64::from(node_of(author).0) + 1;
     let counter = counter(data).map(|value| cell(0, value));
     let register = data.register.0.map(|(at, value)| cell(by(at.by), value.label()));
     let items = data.set.items();

@@ -19,7 +19,7 @@ pub(super) fn on_state(node: &mut Node, from: NodeId, state: &Replica, cx: &mut 
     merged.merge(state, cx.config());
     let news = merged.seen.total() - own.seen.total();
     let (removed, others) = (&own.data.set.removed, &state.data.set.removed);
-    let is_back = |entry| !merged.data.set.removed.contains(entry);
+    let is_back = |entry| merged.data.set.has(entry);
     let forgets = || removed.union(others).any(is_back);
     let kind = match *cx.config() {
         Config { overwrite: true, .. } if state.clock > own.clock => note::REPLACES,

@@ -11,7 +11,7 @@ use faultline_kernel::{NodeId, ShortText};
 pub struct Stamp {
     /// The logical clock of the replica.
     pub clock: u64,
-    /// The replica.
+    /// The replica, by the name that it had then. That is its id unless it has lost its disk.
     pub by: NodeId,
 }
 
