@@ -48,9 +48,9 @@ fn send_proposal(
     timestamp: Timestamp,
     cx: &mut impl Cx<Multicast>,
 ) {
-    match id.sender == cx.me() {
+    match id.server() == cx.me() {
         true => on_proposal(node, cx.me(), id, timestamp, cx),
-        false => cx.send(id.sender, Message::Proposal { id, timestamp }),
+        false => cx.send(id.server(), Message::Proposal { id, timestamp }),
     }
 }
 

@@ -1,5 +1,6 @@
 //! The knobs.
 
+use crate::incarnation::NODES_MAX;
 use crate::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
@@ -55,7 +56,7 @@ impl ProtocolConfig for Config {
         &[("order", &["arrival", "fifo", "causal", "sequencer", "timestamps"])];
 
     const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 2, 3, 8),
+        Knob::count("servers", 2, 3, NODES_MAX as u64),
         Knob::count("order", 0, 0, 4),
         Knob::millis("compare_ms", 1, 200, 60_000),
         Knob::sabotage("deliver_copies", "once"),
@@ -67,6 +68,9 @@ impl ProtocolConfig for Config {
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("servers", &[3, 4, 5]), ("order", &[0, 1, 2, 3, 4])];
+
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("servers", &[2, 2, 6]), ("compare_ms", &[40, 400])];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
@@ -92,6 +96,16 @@ impl ProtocolConfig for Config {
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.servers, "server")
+    }
+
+    /// A server that gives messages their places has to remember which it has given.
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        let gives_places = self.order == Order::AgreedTimestamps
+            || (self.order == Order::Sequencer && node == SEQUENCER);
+        match gives_places {
+            true => &["fifo-order", "causal-order", "total-order", "all-deliver"],
+            false => &[],
+        }
     }
 }
 

@@ -9,9 +9,10 @@ use super::message::{GroupMessage, MessageId};
 use super::node_state::{ClientAnswer, Disk, DiskWrite, Node, save};
 use super::protocol_info::note;
 use super::{Multicast, agreed_timestamps, sequencer};
+use crate::incarnation::node_of;
 use faultline_kernel::{Cx, NodeId, Note, Value};
 
-/// A message is new here, sent by this server or by another one.
+/// A message is new here, sent by this server or by another one; or a crash has interrupted this.
 pub(super) fn on_new_message(node: &mut Node, cx: &mut impl Cx<Multicast>) {
     match cx.config().order {
         Order::Arrival | Order::Fifo | Order::Causal => {}
@@ -47,9 +48,9 @@ fn next(disk: &Disk, config: &Config) -> Option<MessageId> {
 fn deliver(node: &mut Node, id: MessageId, cx: &mut impl Cx<Multicast>) {
     let message = &node.durable.messages[&id];
     let text = message.content.label().into();
-    match id.sender == cx.me() {
+    match id.sender == node.name {
         true => cx.note(|| Note::new(note::DELIVERS_OWN, &[text])),
-        false => cx.note(|| Note::new(note::DELIVERS, &[text, id.sender.into()])),
+        false => cx.note(|| Note::new(note::DELIVERS, &[text, id.server().into()])),
     }
     if let Some(of) = node.durable.missing_cause(message) {
         explain_mistake(message, of, cx);
@@ -68,6 +69,7 @@ fn explain_mistake(message: &GroupMessage, of: NodeId, cx: &mut impl Cx<Multicas
     let (text, by): (Value, _) = (message.content.label().into(), message.id.sender);
     let Config { order, sabotage, .. } = *cx.config();
     let is_from_sender = of == by;
+    let (by, of) = (node_of(by), node_of(of));
     let skips = is_from_sender && sabotage.skip_missing && order == Order::Fifo;
     let ignores = sabotage.ignore_causes && order == Order::Causal;
     cx.note(|| match is_from_sender {
@@ -85,14 +87,14 @@ pub(super) fn explain_wait(node: &Node, id: MessageId, cx: &mut impl Cx<Multicas
         return;
     }
     let message = &disk.messages[&id];
-    let (text, by) = (message.content.label().into(), id.sender.into());
+    let (text, by) = (message.content.label().into(), id.server().into());
     let missing = disk.missing_cause(message).filter(|_| !cx.config().is_total());
     match missing {
         _ if id.number > disk.received.of(id.sender) => {
             cx.note(|| Note::new(note::WAITS_FOR_EARLIER, &[text, by]));
         }
         Some(of) if of != id.sender => {
-            cx.note(|| Note::new(note::WAITS_FOR_CAUSE, &[text, by, of.into()]));
+            cx.note(|| Note::new(note::WAITS_FOR_CAUSE, &[text, by, node_of(of).into()]));
         }
         _ => {}
     }

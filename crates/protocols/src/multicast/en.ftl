@@ -69,15 +69,15 @@ multicast-request-interest = { $client } adds { $percent } % interest to the acc
 multicast-answer-delivered = { $node } has delivered the message
 
 multicast-property-once = Each message once
-multicast-property-once-says = A server delivers a message at most once, and only if it was sent.
+multicast-property-once-says = A server delivers a message at most once, and only if it was sent. A server that has lost its disk begins again.
 multicast-property-fifo-order = FIFO order
-multicast-property-fifo-order-says = All servers deliver the messages of one sender in the order in which it sent them. Every order promises this, except that of arrival.
+multicast-property-fifo-order-says = All servers deliver the messages of one sender in the order in which it sent them. Every order promises this, except that of arrival. A server that has lost its disk counts as a new sender. In a total order this holds only while the sequencer, or with agreed timestamps every server, keeps its disk.
 multicast-property-causal-order = Causal order
-multicast-property-causal-order-says = No server delivers a message before one that the sender had delivered when it sent it. Causal order and the total orders promise this.
+multicast-property-causal-order-says = No server delivers a message before one that the sender had delivered when it sent it. Causal order and the total orders promise this. In a total order this holds only while the sequencer, or with agreed timestamps every server, keeps its disk.
 multicast-property-total-order = Total order
-multicast-property-total-order-says = All servers deliver the same messages in the same order. Only the sequencer and the agreed timestamps promise this.
+multicast-property-total-order-says = All servers deliver the same messages in the same order. Only the sequencer and the agreed timestamps promise this. It holds only while the sequencer, or with agreed timestamps every server, keeps its disk.
 multicast-property-all-deliver = All deliver
-multicast-property-all-deliver-says = Once all servers are up and no message is lost, each soon delivers every message.
+multicast-property-all-deliver-says = Once all servers are up and no message is lost, each soon delivers every message. A message that was only on a lost disk is gone. In a total order this holds only while the sequencer, or with agreed timestamps every server, keeps its disk.
 
 multicast-knob-servers = servers
 multicast-knob-order = order of delivery (0: as messages arrive, 1: FIFO, 2: causal, 3: total, by a sequencer, 4: total, by agreed timestamps)

@@ -16,12 +16,12 @@ pub(super) fn on_request(
     content: Content,
     cx: &mut impl Cx<Multicast>,
 ) {
-    let sender = cx.me();
+    let sender = node.name;
     let id = MessageId { sender, number: node.durable.received.of(sender) + 1 };
     let message = GroupMessage { id, after: node.durable.delivered.clone(), content };
     node.clients.insert(id, client);
     save(node, DiskWrite::Send(message.clone()), cx);
-    for other in cx.config().others(sender) {
+    for other in cx.config().others(cx.me()) {
         cx.send(other, Message::Multicast(message.clone()));
     }
     delivery::on_new_message(node, cx);
@@ -67,13 +67,12 @@ pub(super) fn on_seen(
 ) {
     let disk = &node.durable;
     if !received.covers(&disk.received) {
-        let missing = disk.messages.values().filter(|it| it.id.number > received.of(it.id.sender));
-        for message in missing {
+        for message in disk.messages_beyond(received) {
             cx.send(from, Message::Multicast(message.clone()));
         }
     }
-    if cx.config().is_total() && delivered < disk.deliveries {
-        for message in disk.deliveries().skip(delivered as usize) {
+    if cx.config().is_total() {
+        for message in disk.last_deliveries(disk.deliveries.saturating_sub(delivered) as usize) {
             send_place(node, message.id, from, cx);
         }
     }

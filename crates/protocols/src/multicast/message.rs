@@ -2,6 +2,7 @@
 
 use super::content::Content;
 use super::protocol_info::message;
+use crate::incarnation;
 use crate::lamport_clock::Timestamp;
 use crate::version_vector::VersionVector;
 use alloc::vec::Vec;
@@ -10,10 +11,18 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 /// The name of a message to the group.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MessageId {
-    /// The server that sent it.
+    /// The server that sent it, by the name that it had then: its id, or a new name if it had
+    /// restarted without a message of its own on its disk.
     pub sender: NodeId,
     /// Its number among those of this sender, from 1.
     pub number: u32,
+}
+
+impl MessageId {
+    /// The server that sent it.
+    pub(super) fn server(self) -> NodeId {
+        incarnation::node_of(self.sender)
+    }
 }
 
 /// A message to the group.
@@ -95,14 +104,14 @@ impl ProtocolMessage for Message {
         match self {
             Self::Multicast(message) => Vec::from([
                 ("text", message.content.label().into()),
-                ("sender", message.id.sender.into()),
+                ("sender", message.id.server().into()),
                 ("number-of-sender", message.id.number.into()),
             ]),
             Self::Number { id, number } => {
-                Vec::from([("sender", id.sender.into()), ("number", (*number).into())])
+                Vec::from([("sender", id.server().into()), ("number", (*number).into())])
             }
             Self::Proposal { id, timestamp } | Self::Timestamp { id, timestamp } => {
-                Vec::from([("sender", id.sender.into()), ("timestamp", timestamp.clock.into())])
+                Vec::from([("sender", id.server().into()), ("timestamp", timestamp.clock.into())])
             }
             Self::Seen { received, .. } => Vec::from([("received", received.total().into())]),
         }

@@ -18,6 +18,10 @@
 //! another in turn what they have missed, and what a server has promised is on disk before a
 //! message says so.
 //!
+//! Left out: views of the group, by which Isis goes on without a server that has crashed and
+//! chooses another sequencer; and the discarding of messages that all have. A server that has lost
+//! its disk gets all messages again, and sends its own under a new name (`../incarnation.rs`).
+//!
 //! Sources: Birman, Schiper and Stephenson, "Lightweight causal and atomic group multicast", 1991;
 //! Birman and Joseph, "Reliable communication in the presence of failures", 1987; Défago, Schiper
 //! and Urbán, "Total order broadcast and multicast algorithms: taxonomy and survey", 2004.

@@ -1,12 +1,14 @@
 //! What a server keeps in memory and on disk, and its timer.
 
-use super::Multicast;
 use super::message::{GroupMessage, MessageId};
 use super::protocol_info::{answer, timer};
+use super::{Multicast, delivery};
+use crate::incarnation;
 use crate::lamport_clock::Timestamp;
 use crate::version_vector::VersionVector;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
+use core::ops::Bound::{Excluded, Unbounded};
 use faultline_kernel::{Cx, NodeId, ProtocolAnswer, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +25,8 @@ pub struct Node {
     pub comparisons: u32,
     /// When it was started.
     pub started_at: Time,
+    /// The name under which it numbers its messages: see [`MessageId::sender`].
+    pub name: NodeId,
 }
 
 /// Disk: survives a crash. A scenario cannot set it, because the checker has to know the causes of
@@ -93,16 +97,25 @@ pub enum DiskWrite {
     Deliver(MessageId),
 }
 
-/// Starts a server with what is on its disk.
+/// Starts a server with what is on its disk. If none of its own messages is there, it may have lost
+/// them with a disk, so it sends the next ones under a new name.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Multicast>) -> Node {
     cx.set_timer(Timer::Compare, cx.config().compare);
-    Node {
+    let name = disk.history.iter().find_map(|event| match event {
+        HistoryEvent::Sent(id) => Some(id.sender),
+        HistoryEvent::Delivered(_) => None,
+    });
+    let mut node = Node {
         durable: disk.clone(),
         clients: BTreeMap::new(),
         proposals: BTreeMap::new(),
         comparisons: 0,
         started_at: cx.now(),
-    }
+        name: name.unwrap_or_else(|| incarnation::new_name(cx.me(), cx.now())),
+    };
+    // A message may be on disk, and its place or its delivery not yet.
+    delivery::on_new_message(&mut node, cx);
+    node
 }
 
 /// Changes the memory, and in the same way the disk.
@@ -156,6 +169,26 @@ impl Disk {
             !self.messages.contains_key(&cause) || self.held_back.contains(&cause)
         };
         message.after.iter().find(is_missing).map(|(sender, _)| sender)
+    }
+
+    /// The messages that it has beyond those of this vector, by sender and number.
+    pub(super) fn messages_beyond(&self, received: &VersionVector) -> Vec<&GroupMessage> {
+        let after = |id| self.messages.range((Excluded(id), Unbounded)).map(|(_, message)| message);
+        let mut beyond = Vec::new();
+        let mut first_of_sender = self.messages.values().next();
+        while let Some(sender) = first_of_sender.map(|message| message.id.sender) {
+            let newer = after(MessageId { sender, number: received.of(sender) });
+            beyond.extend(newer.take_while(|message| message.id.sender == sender));
+            first_of_sender = after(MessageId { sender, number: u32::MAX }).next();
+        }
+        beyond
+    }
+
+    /// The last messages that it has delivered, up to so many, in this order.
+    pub(super) fn last_deliveries(&self, count: usize) -> Vec<&GroupMessage> {
+        let mut last: Vec<&GroupMessage> = self.deliveries().rev().take(count).collect();
+        last.reverse();
+        last
     }
 
     /// The messages that it has delivered, in this order.

@@ -9,6 +9,7 @@ use super::config::{Config, Order};
 use super::message::MessageId;
 use super::node_state::{HistoryEvent, Node};
 use super::protocol_info::property;
+use crate::incarnation::node_of;
 use crate::progress_deadlines::{is_late, stable_period};
 use crate::version_vector::VersionVector;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -52,11 +53,12 @@ impl PropertyChecker<Multicast> for CheckerState {
     ) {
         self.servers.resize(cluster.storages.len(), ObservedServer::default());
         let history = &cluster.disk(changed).history;
-        let server = &mut self.servers[changed.index()];
-        if history.len() < server.events {
-            // The user has taken its disk away.
-            *server = ObservedServer::default();
+        if cluster.node(changed).is_none() && cluster.disk(changed).messages.is_empty() {
+            // It may have lost its disk, and with it the messages that no other server has.
+            self.servers.iter_mut().for_each(|server| server.awaited = None);
+            self.servers[changed.index()] = ObservedServer::default();
         }
+        let server = &mut self.servers[changed.index()];
         let started_at = cluster.node(changed).map(|node: &Node| node.started_at);
         if core::mem::replace(&mut server.started_at, started_at) != started_at {
             self.last_start = cluster.now;
@@ -96,7 +98,7 @@ impl CheckerState {
         let place = observed.delivered.len();
         let before = observed.counts.of(id.sender);
         let mut report = |property, other| {
-            violations.report(property, place as u64 + 1, server, Some(other));
+            violations.report(property, place as u64 + 1, server, Some(node_of(other)));
         };
         let causes = self.causes.get(&id);
         if causes.is_none() || !observed.delivered.insert(id) {

@@ -15,7 +15,7 @@ const SKEEN: &str = "Birman and Joseph 1987, ABCAST";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "multicast",
-    version: 1,
+    version: 2,
     sources: &[
         "Kenneth P. Birman, André Schiper and Pat Stephenson, \"Lightweight causal and atomic \
          group multicast\", 1991.",

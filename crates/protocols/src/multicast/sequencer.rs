@@ -23,7 +23,7 @@ pub(super) fn number_messages(node: &mut Node, cx: &mut impl Cx<Multicast>) {
     while let Some(id) = node.durable.next_without_place() {
         let number = node.durable.clock + 1;
         let text = node.durable.messages[&id].content.label().into();
-        cx.note(|| Note::new(note::NUMBERS, &[text, id.sender.into(), number.into()]));
+        cx.note(|| Note::new(note::NUMBERS, &[text, id.server().into(), number.into()]));
         let timestamp = Timestamp { clock: number, node: SEQUENCER };
         save(node, DiskWrite::Place(id, Place { timestamp, is_final: true }), cx);
         for other in cx.config().others(SEQUENCER) {

@@ -12,8 +12,9 @@ const CELLS_MAX: usize = 8;
 
 /// A server: the messages that it has delivered, and those that it holds back.
 pub(super) fn node_view(config: &Config, disk: &Disk, id: NodeId) -> NodeView {
-    let strip = full_strip(disk);
-    let before = strip.len().saturating_sub(CELLS_MAX);
+    let mut strip = cells(disk, CELLS_MAX);
+    strip.drain(..strip.len().saturating_sub(CELLS_MAX));
+    let before = disk.deliveries as usize + disk.held_back.len() - strip.len();
     let numbers = config.order == Order::Sequencer && id == SEQUENCER;
     NodeView {
         role: match disk {
@@ -22,7 +23,7 @@ pub(super) fn node_view(config: &Config, disk: &Disk, id: NodeId) -> NodeView {
             _ => role::IN_ORDER,
         },
         badge: disk.balance.map(|number| NumberBadge { number }),
-        strip: strip[before..].to_vec(),
+        strip,
         strip_before: before as u64,
         marks: numbers.then_some(StatusWord { id: "sequencer", about: None }).into_iter().collect(),
         fields: fields(config, disk),
@@ -32,12 +33,18 @@ pub(super) fn node_view(config: &Config, disk: &Disk, id: NodeId) -> NodeView {
 
 /// All messages: delivered ones in this order, then those that are held back.
 pub(super) fn full_strip(disk: &Disk) -> Vec<StripCell> {
+    cells(disk, usize::MAX)
+}
+
+/// Up to so many of the last delivered messages, then those that are held back.
+fn cells(disk: &Disk, count: usize) -> Vec<StripCell> {
     let cell = |message: &GroupMessage, state| StripCell {
-        hue: u64::from(message.id.sender.0) + 1,
+        hue: u64::from(message.id.server().0) + 1,
         text: message.content.label(),
         state,
     };
-    let delivered = disk.deliveries().map(|message| cell(message, CellState::Settled));
+    let delivered = disk.last_deliveries(count).into_iter();
+    let delivered = delivered.map(|message| cell(message, CellState::Settled));
     let held_back = disk.held_back.iter().filter_map(|id| disk.messages.get(id));
     delivered.chain(held_back.map(|message| cell(message, CellState::Tentative))).collect()
 }
