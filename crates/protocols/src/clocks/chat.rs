@@ -4,7 +4,7 @@ use super::config::Order;
 use super::message::{Message, Post};
 use super::node_state::{ClientAnswer, Node};
 use super::protocol_info::note;
-use super::{Clocks, EventId, post_order, timestamps};
+use super::{Clocks, EventId, post_order, timestamps, wall_clock_sync};
 use crate::ballot::Decree;
 use crate::role_groups::nodes;
 use faultline_kernel::{Cx, Note, RequestId};
@@ -30,14 +30,22 @@ pub(super) fn on_request(
     cx.answer(client, ClientAnswer::Posted);
 }
 
-/// A post of another server has arrived.
+/// A post of another server has arrived. If it is from too far in the future, the server refuses
+/// it: one wall clock that is wrong would otherwise take all hybrid clocks with it.
 pub(super) fn on_post(node: &mut Node, post: Post, cx: &mut impl Cx<Clocks>) {
+    let ahead = post.timestamps.hybrid.time.since(wall_clock_sync::read(node, cx));
+    if let Some(limit) = cx.config().offset_max.filter(|limit| ahead > *limit) {
+        let args = [post.text.into(), post.id.node.into(), ahead.into(), limit.into()];
+        cx.note(|| Note::new(note::REFUSES_POST, &args));
+        return;
+    }
     timestamps::advance(node, Some(&post), cx);
     add(node, post, cx);
 }
 
 /// Puts a post where it belongs by its timestamp, and saves all. It may have arrived before.
 fn add(node: &mut Node, post: Post, cx: &mut impl Cx<Clocks>) {
+    node.last_post = Some(post);
     let order = cx.config().order;
     let posts = &mut node.durable.posts;
     if let Err(place) = posts.binary_search_by_key(&order.key(&post), |known| order.key(known)) {

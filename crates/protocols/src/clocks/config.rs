@@ -3,7 +3,7 @@
 use super::vector_clock::NODES_MAX;
 use crate::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Copy, Debug)]
@@ -16,6 +16,9 @@ pub struct Config {
     pub sync_interval: Option<Span>,
     /// A server ignores an answer if its clock could then be off by more than this.
     pub sync_error_max: Span,
+    /// A server refuses a post whose hybrid timestamp is further ahead of its own wall clock than
+    /// this; `None` for no limit.
+    pub offset_max: Option<Span>,
     /// The rules that are broken on purpose.
     pub sabotage: Sabotage,
 }
@@ -56,10 +59,18 @@ impl ProtocolConfig for Config {
         Knob::sabotage("ignore_timestamps", "lamport-order"),
         Knob::sabotage("merge_sender_only", "vector-exact"),
         Knob::sabotage("count_in_time", "hybrid-time"),
+        Knob::millis("max_offset_ms", 0, 0, 60_000),
     ];
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("nodes", &[3, 2, 5]), ("order_by", &[0, 1, 2, 3])];
+
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 4]),
+        ("sync_ms", &[50, 300]),
+        ("sync_error_ms", &[5, 500]),
+        ("max_offset_ms", &[1, 50, 250]),
+    ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
@@ -73,6 +84,7 @@ impl ProtocolConfig for Config {
             },
             sync_interval: knobs.optional_millis("sync_ms"),
             sync_error_max: knobs.millis("sync_error_ms"),
+            offset_max: knobs.optional_millis("max_offset_ms"),
             sabotage: Sabotage {
                 ignore_timestamps: knobs.is_on("ignore_timestamps"),
                 merge_sender_only: knobs.is_on("merge_sender_only"),
@@ -96,5 +108,16 @@ impl ProtocolConfig for Config {
     fn needs_synchrony(&self) -> bool {
         // A clock that is set by another one is off by more if the answer takes longer.
         self.order == Order::WallClock && self.sync_interval.is_some()
+    }
+
+    /// Without its disk, the logical clocks of a server begin again at 0.
+    fn needs_disk(&self, _: NodeId) -> &'static [&'static str] {
+        let wall_clocks_differ = self.sync_interval.is_some();
+        match wall_clocks_differ {
+            true => {
+                &["causes-first", "lamport-order", "vector-exact", "hybrid-order", "hybrid-time"]
+            }
+            false => &["causes-first", "lamport-order", "vector-exact"],
+        }
     }
 }

@@ -40,25 +40,28 @@ clocks-field-author = author
 clocks-field-asked-at = asked at
 
 clocks-note-stamps = { $node } timestamps the event. Wall clock: { $wall }. Lamport: { $lamport }. Vector: { $vector }. Hybrid: { $hybrid }.
-clocks-note-misplaces = { $node } sorts the posts, and puts “{ $late }” before “{ $early }”, although “{ $early }” was posted first.
+clocks-note-misplaces = { $node } sorts the posts, and puts “{ $late }” before “{ $early }”, although by their vectors “{ $early }” was posted first.
 clocks-note-finds-conflict = By their vectors, the authors of “{ $one }” and “{ $other }” had not read each other’s post. So { $node } shows a conflict.
-clocks-note-sets-clock = The request and its answer took { $round-trip } together. So { $node } sets its clock from { $before } to { $estimate }, which is wrong by at most { $error }.
+clocks-note-sets-clock = The request and its answer took { $round-trip } together. So { $node } sets its clock from { $before } to { $estimate }, which is wrong by at most { $error } if both clocks run at the right speed.
 clocks-note-ignores-time = The request and its answer took { $round-trip } together. That is too long to set a clock by, so { $node } ignores the answer.
+clocks-note-refuses-post = The hybrid timestamp of “{ $text }” from { $author } is { $ahead } ahead of the wall clock of { $node }, and the largest offset is { $limit }. So { $node } refuses the post, and its clocks stay as they are.
 
 clocks-request-post = { $client } posts “{ $text }” at { $node }.
 
 clocks-answer-posted = posted
 
 clocks-property-causes-first = Causes before effects
-clocks-property-causes-first-says = No post stands before one that its author had read. By the wall clocks this is promised only while they agree.
+clocks-property-causes-first-says = No post stands before one that its author had read. By the wall clocks this is promised only while they agree. By the other clocks it is promised only while the author keeps its disk.
 clocks-property-lamport-order = Lamport: causes first
-clocks-property-lamport-order-says = If one event happened before another, its Lamport timestamp is lower.
+clocks-property-lamport-order-says = If one event happened before another, its Lamport timestamp is lower. This holds only while each server keeps its disk: without it, the counter begins again at 0.
 clocks-property-vector-exact = Vectors: exactly the causes
-clocks-property-vector-exact-says = The vector of an event counts exactly this event and all that happened before it. So of two vectors one is lower only if its event happened before the other.
+clocks-property-vector-exact-says = The vector of an event counts exactly this event and all that happened before it. So of two vectors one is lower only if its event happened before the other. This holds only while each server keeps its disk.
 clocks-property-hybrid-order = Hybrid: causes first
-clocks-property-hybrid-order-says = If one event happened before another, its hybrid timestamp is lower.
+clocks-property-hybrid-order-says = If one event happened before another, its hybrid timestamp is lower. After a server has lost its disk, this holds only if its wall clock has passed its last timestamp.
 clocks-property-hybrid-time = Hybrid: a time that was read
-clocks-property-hybrid-time-says = The time in a hybrid timestamp is the latest that any wall clock showed at this event, or at one that happened before it. So it is never ahead of all wall clocks.
+clocks-property-hybrid-time-says = The time in a hybrid timestamp is the latest that any wall clock showed at this event, or at one that happened before it. So it is never ahead of all wall clocks. After a server has lost its disk, this holds only if its wall clock has passed its last timestamp.
+clocks-property-hybrid-offset = Hybrid: close to the wall clock
+clocks-property-hybrid-offset-says = If a largest offset is set, no hybrid clock is further ahead of the wall clock of its own server than that.
 
 clocks-knob-nodes = servers
 clocks-knob-order_by = clock that decides the order (0: wall clock, 1: Lamport, 2: vector, 3: hybrid)
@@ -67,3 +70,4 @@ clocks-knob-sync_error_ms = largest error that a server accepts when it sets its
 clocks-knob-ignore_timestamps = Lamport’s clocks ignore the timestamps of posts
 clocks-knob-merge_sender_only = vector clocks take over only the counter of the sender
 clocks-knob-count_in_time = hybrid clocks add 1 µs instead of counting
+clocks-knob-max_offset_ms = largest offset: a server refuses posts whose hybrid timestamp is further ahead of its wall clock (0: no limit)

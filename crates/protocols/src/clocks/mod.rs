@@ -16,6 +16,10 @@
 //!
 //! The messages with which a server sets its wall clock are no events for the other clocks.
 //!
+//! Left out: sending a post again, so one that is lost, or refused for its offset
+//! (`max_offset_ms`), never reaches that server. A server whose own clock is too far off is not
+//! shut down, and there are no reads that wait out the uncertainty of the clocks, as in Spanner.
+//!
 //! Read [`Timestamps`] first, then a file for each clock: `wall_clock_sync.rs`,
 //! `../lamport_clock.rs`, `vector_clock.rs` and `hybrid_clock.rs`. `chat.rs` uses them.
 

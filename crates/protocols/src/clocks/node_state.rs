@@ -13,11 +13,13 @@ use serde::{Deserialize, Serialize};
 pub struct Node {
     /// What is on its disk as well, or soon will be.
     pub durable: Disk,
+    /// The post that it has written or received last since it started. Only the checker needs this.
+    pub last_post: Option<Post>,
 }
 
 /// Starts a node. Its clocks go on from what is on its disk.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Clocks>) -> Node {
-    let mut node = Node { durable: disk.clone() };
+    let mut node = Node { durable: disk.clone(), last_post: None };
     if disk.event.number == 0 {
         node.durable.clocks.vector = VectorClock::new(cx.config().nodes);
     }

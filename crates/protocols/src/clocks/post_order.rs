@@ -3,20 +3,22 @@
 use super::config::Order;
 use super::message::{EventId, Post};
 use alloc::vec::Vec;
+use faultline_kernel::Time;
 
 impl Order {
     /// Posts are ordered by this, and those with equal timestamps by their authors.
     ///
     /// Vectors do not say which of two concurrent posts goes first. Their sums do, and agree with
     /// them for all others.
-    pub(super) fn key(self, post: &Post) -> (u64, u32, EventId) {
+    pub(super) fn key(self, post: &Post) -> (u64, u32, EventId, Time) {
         let (time, counter) = match self {
             Self::WallClock => (post.timestamps.wall.0, 0),
             Self::Lamport => (post.timestamps.lamport, 0),
             Self::Vector => (post.timestamps.vector.sum(), 0),
             Self::Hybrid => (post.timestamps.hybrid.time.0, post.timestamps.hybrid.counter),
         };
-        (time, counter, post.id)
+        // A server that has lost its disk uses its numbers again, but not its times of day.
+        (time, counter, post.id, post.timestamps.wall)
     }
 
     /// The posts that count, of all in this order: the last one. Only vector clocks show that there

@@ -11,17 +11,37 @@
 //! Only the order of the posts depends on the knob `order_by`. By the wall clocks it is promised
 //! only while they agree: see [`faultline_kernel::ProtocolConfig::clock_rates`].
 
-use super::message::{EventId, Post};
-use super::node_state::LastEvent;
+use super::message::Post;
+use super::node_state::Node;
 use super::protocol_info::property;
 use super::vector_clock::NODES_MAX;
-use super::{Clocks, HybridTime, Timestamps};
-use faultline_kernel::{ClusterState, CowVec, NodeId, PropertyChecker, Time, Violations};
+use super::{Clocks, Config, HybridTime, Timestamps};
+use alloc::collections::VecDeque;
+use alloc::vec::Vec;
+use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
-/// What the checker remembers: all events of each node.
+/// Of how many posts of each server the checker remembers the causes. For older ones it trusts
+/// their timestamps, which it has checked when they were written.
+const POSTS_MAX: usize = 64;
+
+/// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    events: [CowVec<CheckedEvent>; NODES_MAX],
+    servers: [ObservedServer; NODES_MAX],
+}
+
+#[derive(Clone, Hash, Debug, Default)]
+struct ObservedServer {
+    /// The number of the last event on its disk.
+    saved: u32,
+    /// That event; after a lost disk, the last one that other servers can know of.
+    last_saved: Option<CheckedEvent>,
+    /// The writing of its last post that has been on disk, and so was sent.
+    last_sent: Option<CheckedEvent>,
+    /// The events after the saved one, and whether each was the writing of a post.
+    unsaved: VecDeque<(CheckedEvent, bool)>,
+    /// Its last posts.
+    posts: VecDeque<(Post, CheckedEvent)>,
 }
 
 #[derive(Clone, Copy, Hash, Debug, Default)]
@@ -41,26 +61,44 @@ impl PropertyChecker<Clocks> for CheckerState {
         cluster: &ClusterState<'_, Clocks>,
         violations: &mut Violations,
     ) {
-        let Some(node) = cluster.node(changed) else { return };
-        let LastEvent { number, cause } = node.durable.event;
-        let events = &mut self.events[changed.index()];
-        if number as usize <= events.len() {
-            // A crash has undone events that were not on disk yet. No other node has heard of them.
-            events.truncate(number as usize);
-            return;
+        let server = &self.servers[changed.index()];
+        let known = server.saved as usize + server.unsaved.len();
+        let node = cluster.node(changed);
+        if let Some(node) = node.filter(|node| node.durable.event.number as usize > known) {
+            self.check_event(changed, node, cluster.config, violations);
+            check_posts(self, changed, &node.durable.posts, violations);
         }
-        let before = events.last().copied();
-        let sent = cause.and_then(|cause| self.event(cause).copied());
-        let causes = [(changed, before), (cause.unwrap_or_default().node, sent)];
-        let causes = causes.into_iter().filter_map(|(node, event)| Some((node, event?)));
-        let clocks = node.durable.clocks;
+        let server = &mut self.servers[changed.index()];
+        server.follow_disk(cluster.disk(changed).event.number);
+        if node.is_none() {
+            // A crash has undone events that were not on disk yet. No other node has heard of them.
+            server.unsaved.clear();
+        }
+    }
+}
+
+impl CheckerState {
+    /// A server has written or received a post.
+    fn check_event(
+        &mut self,
+        changed: NodeId,
+        node: &Node,
+        config: &Config,
+        violations: &mut Violations,
+    ) {
+        let Some(post) = node.last_post else { return };
+        let (clocks, number) = (node.durable.clocks, node.durable.event.number);
+        let is_written = node.durable.event.cause.is_none();
+        let server = &self.servers[changed.index()];
+        let before = server.unsaved.back().map(|(event, _)| *event).or(server.last_saved);
+        let sent = (!is_written).then(|| (post.id.node, self.writing_of(&post)));
         let mut event = CheckedEvent {
             latest_wall: clocks.wall,
             lamport: clocks.lamport,
             hybrid: clocks.hybrid,
             ..CheckedEvent::default()
         };
-        for (cause, earlier) in causes {
+        for (cause, earlier) in before.map(|event| (changed, event)).into_iter().chain(sent) {
             event.add_cause(&earlier);
             let mut report =
                 |property| violations.report(property, number.into(), changed, Some(cause));
@@ -71,10 +109,44 @@ impl PropertyChecker<Clocks> for CheckerState {
                 report(property::HYBRID_ORDER);
             }
         }
-        event.past[changed.index()] = number;
+        event.past[changed.index()] += 1;
         check_exactness(&event, clocks, (changed, number), violations);
-        self.events[changed.index()].push(event);
-        check_posts(self, changed, &node.durable.posts, violations);
+        if config.offset_max.is_some_and(|limit| clocks.hybrid.time.since(clocks.wall) > limit) {
+            violations.report(property::HYBRID_OFFSET, number.into(), changed, None);
+        }
+        let server = &mut self.servers[changed.index()];
+        server.unsaved.push_back((event, is_written));
+        if is_written {
+            server.posts.push_front((post, event));
+            server.posts.truncate(POSTS_MAX);
+        }
+    }
+
+    /// The event in which this post was written.
+    fn writing_of(&self, post: &Post) -> CheckedEvent {
+        let mut posts = self.servers[post.id.node.index()].posts.iter();
+        let Timestamps { lamport, vector, hybrid, .. } = post.timestamps;
+        let by_its_timestamps =
+            CheckedEvent { past: vector.counters, latest_wall: hybrid.time, lamport, hybrid };
+        posts.find(|(known, _)| known == post).map_or(by_its_timestamps, |(_, event)| *event)
+    }
+}
+
+impl ObservedServer {
+    /// The last event on its disk has this number now.
+    fn follow_disk(&mut self, number: u32) {
+        if number < self.saved {
+            // The disk is lost. That undoes what the server has read since its last post.
+            self.last_saved = self.last_sent;
+        }
+        for _ in self.saved..number {
+            let Some((event, is_written)) = self.unsaved.pop_front() else { break };
+            self.last_saved = Some(event);
+            if is_written {
+                self.last_sent = Some(event);
+            }
+        }
+        self.saved = number;
     }
 }
 
@@ -95,12 +167,11 @@ fn check_exactness(
 
 /// No post stands before one that its author had read.
 fn check_posts(state: &CheckerState, changed: NodeId, posts: &[Post], violations: &mut Violations) {
-    for (place, post) in posts.iter().enumerate() {
-        let Some(event) = state.event(post.id) else { continue };
-        let had_read = |it: &&Post| event.past[it.id.node.index()] >= it.id.number;
-        if posts[place + 1..].iter().any(|post| had_read(&post)) {
-            let number = post.id.number.into();
-            violations.report(property::CAUSES_FIRST, number, changed, None);
+    let pasts: Vec<_> = posts.iter().map(|post| (post.id, state.writing_of(post).past)).collect();
+    for (place, (id, past)) in pasts.iter().enumerate() {
+        let mut later = pasts[place + 1..].iter();
+        if later.any(|(other, its_past)| past[other.node.index()] >= its_past[other.node.index()]) {
+            violations.report(property::CAUSES_FIRST, id.number.into(), changed, None);
         }
     }
 }
@@ -114,17 +185,10 @@ impl CheckedEvent {
     }
 }
 
-impl CheckerState {
-    fn event(&self, id: EventId) -> Option<&CheckedEvent> {
-        self.events[id.node.index()].get((id.number as usize).checked_sub(1)?)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::test_helpers::TestNode;
     use super::*;
-    use alloc::vec::Vec;
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig};
 
     /// The properties that break if the second server answers a question, and the third one then

@@ -12,11 +12,12 @@ const HAPPENED_BEFORE: &str = "Lamport 1978, “The partial ordering”";
 const LAMPORT_CLOCKS: &str = "Lamport 1978, the clock condition";
 const VECTOR_CLOCKS: &str = "Fidge 1988; Mattern 1989, vector time";
 const HYBRID_CLOCKS: &str = "Kulkarni and others 2014, the HLC algorithm";
+const HYBRID_BOUND: &str = "Kulkarni and others 2014, resilience of HLC";
 const READING: &str = "Cristian 1989, reading remote clocks";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "clocks",
-    version: 1,
+    version: 2,
     sources: &[
         "Leslie Lamport, \"Time, clocks, and the ordering of events in a distributed system\", \
          1978.",
@@ -60,6 +61,8 @@ table! { note: NoteKind {
     SETS_CLOCK =
         note("sets-clock", &["before", "estimate", "round-trip", "error"], READING, Plain),
     IGNORES_TIME = note("ignores-time", &["round-trip"], READING, Disturbance),
+    REFUSES_POST =
+        note("refuses-post", &["text", "author", "ahead", "limit"], HYBRID_BOUND, Disturbance),
 } }
 
 table! { request: RequestKind {
@@ -76,9 +79,11 @@ table! { property: PropertyKind {
     VECTOR_EXACT = property("vector-exact", VECTOR_CLOCKS),
     HYBRID_ORDER = property("hybrid-order", HYBRID_CLOCKS),
     HYBRID_TIME = property("hybrid-time", HYBRID_CLOCKS),
+    HYBRID_OFFSET = property("hybrid-offset", HYBRID_BOUND),
 } }
 
 pub(super) const METRICS: &[Metric] = &[
     metric("wrong_orders", MetricDefinition::NoteCount(&[note::MISPLACES])),
     metric("conflicts", MetricDefinition::NoteCount(&[note::FINDS_CONFLICT])),
+    metric("refused_posts", MetricDefinition::NoteCount(&[note::REFUSES_POST])),
 ];
