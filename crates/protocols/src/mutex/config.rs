@@ -72,6 +72,9 @@ impl ProtocolConfig for Config {
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("nodes", &[3, 4, 5, 7]), ("algorithm", &[0, 1, 2, 3, 4]), ("stay_ms", &[40, 5])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("nodes", &[2, 2, 9, 13]), ("stay_ms", &[1, 300]), ("retry_ms", &[20, 100])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {
@@ -101,6 +104,18 @@ impl ProtocolConfig for Config {
             ..NodeSpec::peer(index, "server")
         };
         (0..self.nodes).map(member).collect()
+    }
+
+    /// Without its disk a node forgets whom it has let in, and uses the numbers of requests and
+    /// tokens again.
+    fn needs_disk(&self, _: NodeId) -> &'static [&'static str] {
+        match self.algorithm {
+            Algorithm::Coordinator | Algorithm::TokenRing | Algorithm::Maekawa => {
+                &["one-at-a-time"]
+            }
+            Algorithm::RicartAgrawala => &["one-at-a-time", "in-order"],
+            Algorithm::Lamport => &["one-at-a-time", "in-order", "enters-in-time"],
+        }
     }
 }
 

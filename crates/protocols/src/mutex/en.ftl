@@ -49,7 +49,7 @@ mutex-timer-retry = retry
 mutex-field-clock = logical clock
 mutex-field-token = number of the token
 mutex-field-granted = has granted the request of
-mutex-field-entries = times it has entered
+mutex-field-entries = times it has entered since it started
 mutex-field-waiting = requests that wait for this server
 mutex-field-request = timestamp of its request
 mutex-field-for-request = timestamp of the receiver’s request
@@ -69,7 +69,7 @@ mutex-note-relinquishes = { $node } cannot enter yet, because another request go
 mutex-note-delays-reply = The request of { $node } goes before that of { $to }. So { $node } replies to { $to } only when it has left the critical section.
 mutex-note-skips-acknowledgements = { $node } knows of no other request, and does not wait for the acknowledgements. The rule is broken on purpose.
 mutex-note-forgets-clock = The disk of { $node } says that its clock was { $clock }, but { $node } starts at 0. The rule is broken on purpose.
-mutex-note-passes-again = { $node } has not seen the token for { $waited }. It may be lost, so { $node } sends it to { $next } again.
+mutex-note-passes-again = { $node } has waited { $waited } for the token to come round. It may be lost, so { $node } sends it to { $next } again.
 mutex-note-ignores-old-token = { $node } has already had token { $number }, and ignores this copy.
 mutex-note-accepts-old-token = { $node } has already had token { $number }, and accepts it again. The rule is broken on purpose.
 
@@ -79,11 +79,11 @@ mutex-answer-done = the work is done
 mutex-answer-busy = busy, because { $node } still has the request of another client
 
 mutex-property-one-at-a-time = One at a time
-mutex-property-one-at-a-time-says = No two servers are in the critical section at once.
+mutex-property-one-at-a-time-says = No two servers are in the critical section at once. This holds only while each server keeps its disk, where its clock, its grant or its token is.
 mutex-property-in-order = In the order of the requests
-mutex-property-in-order-says = No server enters while another server has an earlier request: one with a lower timestamp, or with the same timestamp and a lower server number. Only the algorithms of Lamport and of Ricart and Agrawala promise this.
+mutex-property-in-order-says = No server enters while another server has an earlier request: one with a lower timestamp, or with the same timestamp and a lower server number. Only the algorithms of Lamport and of Ricart and Agrawala promise this. A server that has lost its disk begins with low timestamps again, and can break it.
 mutex-property-enters-in-time = All get in
-mutex-property-enters-in-time-says = Once all servers are up and no message is lost, every server that wants to enter gets in soon.
+mutex-property-enters-in-time-says = Once all servers are up and no message is lost, every server that wants to enter gets in soon. With Lamport’s algorithm this holds only while each server keeps its disk: the others ignore messages with timestamps that they have seen before.
 
 mutex-knob-nodes = servers
 mutex-knob-algorithm = algorithm (0: coordinator, 1: token ring, 2: Lamport, 3: Ricart and Agrawala, 4: Maekawa)

@@ -16,6 +16,10 @@
 //! says so. So no fault lets two nodes in, and after the last one all get in. A crash ends the stay
 //! of a node in the critical section.
 //!
+//! Left out: failure detection and leases. So all wait while the coordinator, a node of the ring,
+//! or a node whose permission they need is down, and no new token is made. A node that has lost its
+//! disk does not know what it has promised, and may let a second one in.
+//!
 //! Read [`Message`] first, then `critical_section.rs`, which all five share, and a file for each:
 //! `coordinator_and_maekawa.rs` (the coordinator, and Maekawa), `token_ring.rs`, `lamport.rs` and
 //! `ricart_agrawala.rs`. `config.rs` says whom a node asks.

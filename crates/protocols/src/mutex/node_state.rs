@@ -21,8 +21,10 @@ pub struct Node {
     pub waiting: Vec<Timestamp>,
     /// Lamport: what it knows of the others.
     pub peers: BTreeMap<NodeId, Peer>,
-    /// How often it has entered.
+    /// How often it has entered since it started.
     pub entries: u32,
+    /// On a ring: when it last passed the token on, or started.
+    pub passed_at: Time,
 }
 
 /// The request of a node to enter the critical section.
@@ -82,7 +84,7 @@ pub struct Grant {
 
 /// Starts a node. A crash has ended its stay in the critical section, and its request.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Mutex>) -> Node {
-    let mut node = Node { durable: *disk, ..Node::default() };
+    let mut node = Node { durable: *disk, passed_at: cx.now(), ..Node::default() };
     if cx.config().sabotage.forget_clock && disk.clock > 0 {
         super::logical_clock::forget(&mut node, cx);
     }

@@ -20,7 +20,7 @@ const QUORUMS: &str = "Maekawa 1985, the algorithm";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "mutex",
-    version: 1,
+    version: 2,
     sources: &[
         "Edsger W. Dijkstra, \"Solution of a problem in concurrent programming control\", 1965.",
         "Maarten van Steen and Andrew S. Tanenbaum, \"Distributed systems\", 3rd edition, 2017.",

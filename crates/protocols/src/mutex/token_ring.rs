@@ -45,6 +45,7 @@ pub(super) fn on_token(node: &mut Node, number: u64, cx: &mut impl Cx<Mutex>) {
 pub(super) fn pass(node: &mut Node, cx: &mut impl Cx<Mutex>) {
     node.durable.token = node.durable.token.saturating_add(1);
     node.durable.has_token = false;
+    node.passed_at = cx.now();
     cx.save(node.durable);
     send(node, cx);
 }
@@ -52,7 +53,7 @@ pub(super) fn pass(node: &mut Node, cx: &mut impl Cx<Mutex>) {
 /// The token has not come round in time.
 pub(super) fn pass_again(node: &Node, cx: &mut impl Cx<Mutex>) {
     if !node.durable.has_token && node.durable.token > 0 {
-        let args = [cx.config().successor(cx.me()).into(), cx.config().retry.into()];
+        let args = [cx.config().successor(cx.me()).into(), cx.now().since(node.passed_at).into()];
         cx.note(|| Note::new(note::PASSES_AGAIN, &args));
         send(node, cx);
     }
