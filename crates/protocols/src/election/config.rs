@@ -72,6 +72,9 @@ impl ProtocolConfig for Config {
         ("watch_ms", &[100]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("servers", &[2, 2, 12]), ("answer_ms", &[31, 150]), ("watch_ms", &[35, 500])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

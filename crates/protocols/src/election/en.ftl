@@ -62,12 +62,12 @@ election-note-skips-question = { $node } does not ask the servers with higher nu
 
 election-request-elect = { $client } asks { $node } for the leader.
 
-election-answer-elected = there is a leader
+election-answer-elected = { $node } knows of a leader
 
 election-property-one-leader = One leader
-election-property-one-leader-says = Some time after the last crash or restart, all servers that are up have the same leader. This is promised only while messages arrive in time.
+election-property-one-leader-says = Some time after the last crash or restart, the elections end, and all servers that are up have the same leader. This is promised only while each answer is back before the server stops waiting for it, and before its next check of the leader.
 election-property-highest-leads = The highest leads
-election-property-highest-leads-says = Some time after the last crash or restart, the leader is the server with the highest number that is up. This is promised only while messages arrive in time.
+election-property-highest-leads-says = Some time after the last crash or restart, the leader is the server with the highest number that is up. This is promised only while each answer is back before the server stops waiting for it, and before its next check of the leader.
 
 election-knob-servers = servers
 election-knob-algorithm = algorithm (0: ring, 1: bully)

@@ -10,6 +10,10 @@
 //! Both take a server that does not answer in time to be down. If it is only slow, there may be two
 //! leaders. To choose a leader safely in spite of that takes a majority, as in Raft.
 //!
+//! Left out: terms and majorities, so each side of a partition elects a leader of its own; and the
+//! halting of all work during an election, by which Garcia-Molina's servers never act under two
+//! leaders.
+//!
 //! Sources: Chang and Roberts, "An improved algorithm for decentralized extrema-finding in circular
 //! configurations of processes", 1979; Garcia-Molina, "Elections in a distributed computing
 //! system", 1982.

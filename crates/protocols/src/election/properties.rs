@@ -33,7 +33,17 @@ impl PropertyChecker<Election> for CheckerState {
         let since = self.last_change.max(period.since);
         let in_time = 2 * period.max_delay.0 < cluster.config.answer.0;
         let Some(node) = cluster.node(changed) else { return };
-        if !in_time || cluster.now <= since + settling_time(cluster.config) || node.takes_part {
+        let settling_time = settling_time(cluster.config);
+        if !in_time || cluster.now <= since + settling_time {
+            return;
+        }
+        if node.takes_part {
+            // A server that checks on its leader before the last answer can be there begins one
+            // election after the other. Otherwise they have to end, also those that began again.
+            let hears_leader = 2 * period.max_delay.0 < cluster.config.watch.0;
+            if hears_leader && cluster.now > since + settling_time + settling_time {
+                violations.report(property::ONE_LEADER, 0, changed, None);
+            }
             return;
         }
         let other = up().find(|other| {

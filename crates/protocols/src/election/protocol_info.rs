@@ -13,7 +13,7 @@ const BULLY: &str = "Garcia-Molina 1982, the bully algorithm";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "election",
-    version: 1,
+    version: 2,
     sources: &[
         "Ernest Chang and Rosemary Roberts, \"An improved algorithm for decentralized \
          extrema-finding in circular configurations of processes\", 1979.",

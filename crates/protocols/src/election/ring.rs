@@ -41,10 +41,23 @@ fn send_first(node: &mut Node, cx: &mut impl Cx<Election>) {
 pub(super) fn on_received(node: &mut Node, content: RingMessage, cx: &mut impl Cx<Election>) {
     if node.outgoing.front().is_some_and(|(sent, _)| *sent == content) {
         node.outgoing.pop_front();
-        node.skipped = 0;
+        node.skipped = still_skipped(node, cx);
         cx.cancel_timer(Timer::Ring);
         send_first(node, cx);
     }
+}
+
+/// The messages that have waited skip the same servers. If each waited for all of them again, the
+/// election could take longer than its timeout, and new ones would add messages for ever. But the
+/// server that a message names may be back, and has to get it.
+fn still_skipped(node: &Node, cx: &impl Cx<Election>) -> u32 {
+    let Some((RingMessage::Candidate(named) | RingMessage::Elected(named), _)) =
+        node.outgoing.front()
+    else {
+        return 0;
+    };
+    let is_named = |skipped: &u32| cx.config().after(cx.me(), 1 + skipped) == *named;
+    (0..node.skipped).find(is_named).unwrap_or(node.skipped)
 }
 
 /// The next server has not answered.
