@@ -2,7 +2,7 @@
 
 use crate::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Copy, Debug)]
@@ -37,6 +37,9 @@ impl ProtocolConfig for Config {
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[("nodes", &[3, 2, 5])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("nodes", &[2, 2, 6]), ("money", &[10, 1000000]), ("retry_ms", &[25, 600])];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {
@@ -52,6 +55,11 @@ impl ProtocolConfig for Config {
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.nodes, "server")
+    }
+
+    /// The account is on the disk, and so are the numbers that make the channels reliable.
+    fn needs_disk(&self, _: NodeId) -> &'static [&'static str] {
+        &["sum-is-right", "no-effect-without-cause", "ends-in-time"]
     }
 }
 

@@ -49,7 +49,7 @@ globalsnapshot-note-tells-balance = { $node } says that it has { $balance } doll
 globalsnapshot-note-records-balance = { $node } records its balance: { $balance } dollars.
 globalsnapshot-note-records-money = { $node } also records { $amount } dollars as money on its way from { $from }: they arrived after { $node } had recorded its balance, and before the marker of { $from }.
 globalsnapshot-note-adds-up = { $node } adds up all parts: { $sum } dollars. No money is missing.
-globalsnapshot-note-miscounts = { $node } adds up all parts: { $sum } dollars. But there are { $all }.
+globalsnapshot-note-miscounts = { $node } adds up all parts: { $sum } dollars. But the servers began with { $all }.
 globalsnapshot-note-asks-balances = { $node } asks all others for their balances, and sends no markers. The rule is broken on purpose.
 globalsnapshot-note-keeps-early = An earlier message from { $from } has not arrived yet. { $node } waits for it before it reads this one.
 globalsnapshot-note-takes-early = An earlier message from { $from } has not arrived yet, but { $node } reads this one at once. The rule is broken on purpose.
@@ -67,11 +67,11 @@ globalsnapshot-answer-counted = the parts add up to { $value } dollars
 globalsnapshot-answer-busy = busy
 
 globalsnapshot-property-sum-is-right = The sum is right
-globalsnapshot-property-sum-is-right-says = The parts of a snapshot add up to all the money there is: nothing is missing, and nothing is counted twice.
+globalsnapshot-property-sum-is-right-says = The parts of a snapshot add up to all the money there is: nothing is missing, and nothing is counted twice. This holds only while each server keeps its disk, where its account is.
 globalsnapshot-property-no-effect-without-cause = No effect without its cause
-globalsnapshot-property-no-effect-without-cause-says = If a server has recorded money as received, its sender has recorded it as paid. So the recorded state is one that could have been.
+globalsnapshot-property-no-effect-without-cause-says = If a server has recorded money as received, its sender has recorded it as paid. So the recorded state is one that could have been. A server that has lost its disk does not know what it has paid, and can break this.
 globalsnapshot-property-ends-in-time = Every snapshot ends
-globalsnapshot-property-ends-in-time-says = Once all servers are up and no message is lost, a snapshot is soon complete.
+globalsnapshot-property-ends-in-time-says = Once all servers are up and no message is lost, a snapshot is soon complete. This holds only while each server keeps its disk: without it, the numbers of its messages begin again, and its channels do not deliver any more.
 
 globalsnapshot-knob-nodes = servers
 globalsnapshot-knob-money = money that each server has at first

@@ -14,6 +14,10 @@
 //! makes them from a network that does neither, and what a server has done is on disk before a
 //! message says so. So no fault makes a sum wrong.
 //!
+//! Left out: restoring the servers from a snapshot, which is what stream processors take one for;
+//! and giving up a snapshot that does not end. So a server that has lost its disk begins with its
+//! first money again, and the channels to it and from it stay broken.
+//!
 //! Read [`Message`] first, then `marker_rules.rs`, which has the two rules of the paper.
 //! `payments.rs` is the system that is recorded, and `collect_parts.rs` adds the parts up.
 

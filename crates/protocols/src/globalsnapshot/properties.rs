@@ -6,7 +6,7 @@
 //! has not recorded as paid.
 
 use super::protocol_info::property;
-use super::{Config, GlobalSnapshot, LocalSnapshot, SnapshotId};
+use super::{Config, Disk, GlobalSnapshot, LocalSnapshot, SnapshotId};
 use crate::progress_deadlines::{is_late, stable_period};
 use crate::role_groups::nodes;
 use alloc::collections::BTreeMap;
@@ -39,7 +39,9 @@ impl PropertyChecker<GlobalSnapshot> for CheckerState {
         cluster: &ClusterState<'_, GlobalSnapshot>,
         violations: &mut Violations,
     ) {
-        let Some(node) = cluster.node(changed) else { return };
+        let Some(node) = cluster.node(changed) else {
+            return self.forget_unsaved(changed, cluster.disk(changed));
+        };
         let number = node.durable.collected.as_ref().map_or(0, |collected| collected.number);
         if self.snapshots.get(&changed).is_some_and(|observed| observed.number > number) {
             // A crash has undone the beginning of the snapshot. No other server has heard of it.
@@ -58,8 +60,8 @@ impl PropertyChecker<GlobalSnapshot> for CheckerState {
             }
         }
         for local in &node.durable.snapshots {
-            let observed = self.observe(local.snapshot, cluster.now);
-            if observed.number == local.snapshot.number {
+            let observed = self.snapshots.get_mut(&local.snapshot.initiator);
+            if let Some(observed) = observed.filter(|it| it.number == local.snapshot.number) {
                 observed.check_local_snapshot(changed, local, violations);
             }
         }
@@ -87,6 +89,17 @@ fn deadline(config: &Config, stable_period: StablePeriod) -> Span {
 }
 
 impl CheckerState {
+    /// A server has crashed. What it had recorded only in memory is undone: it may pay more before
+    /// it records its balance again.
+    fn forget_unsaved(&mut self, server: NodeId, disk: &Disk) {
+        for (initiator, observed) in &mut self.snapshots {
+            let snapshot = SnapshotId { initiator: *initiator, number: observed.number };
+            if !disk.snapshots.iter().any(|local| local.snapshot == snapshot) {
+                observed.payments.remove(&server);
+            }
+        }
+    }
+
     /// What is known of the last snapshot of this server, which is the given one or a newer one.
     fn observe(&mut self, snapshot: SnapshotId, now: Time) -> &mut ObservedSnapshot {
         let number = snapshot.number;

@@ -17,7 +17,7 @@ const TERMINATION: &str = "Chandy and Lamport 1985, termination of the algorithm
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "globalsnapshot",
-    version: 1,
+    version: 2,
     sources: &[
         "K. Mani Chandy and Leslie Lamport, \"Distributed snapshots: determining global states of \
          distributed systems\", 1985.",
