@@ -17,7 +17,7 @@ generals-badge = { $number ->
     [one] one attack
    *[other] { $number } attacks
 }
-    .meaning = How often he has attacked, alone or with the other general.
+    .meaning = How often he has attacked since he started, alone or with the other general.
 
 generals-message-plan = attack plan
     .article = an
@@ -31,7 +31,7 @@ generals-timer-attack = attack
 generals-field-attack-at = time of the attack
 generals-field-confirmations = confirmations
 generals-field-wanted = confirmations that he wants
-generals-field-attacks = attacks so far
+generals-field-attacks = attacks since he started
 generals-field-number = number of the message
 
 generals-note-plans = { $node } plans to attack in { $after }, and tells the other general.
@@ -55,7 +55,7 @@ generals-answer-busy = busy, an attack is planned already
 generals-answer-not-first = { $node } makes no plans
 
 generals-property-both-or-neither = Both attack, or neither
-generals-property-both-or-neither-says = No general attacks while the other one stays. This is promised only if every message arrives before the time of the attack, and only to generals who have not crashed since the plan was made. If messages can be lost, no protocol with which they ever attack can promise it.
+generals-property-both-or-neither-says = No general attacks while the other one stays. This is promised only if their clocks agree, if the plan and all confirmations, one after the other, arrive before the time of the attack, and only to generals who have not crashed since the plan was made. If messages can be lost, no protocol with which they ever attack can promise it.
 generals-property-attack-if-all-arrive = If all messages arrive, both attack
 generals-property-attack-if-all-arrive-says = A general stays only if a message can have been lost or late. Without this, two generals who never attack would solve the problem.
 

@@ -14,6 +14,9 @@
 //! A message that comes too late is as bad as a lost one, and so is one that finds a general who is
 //! down. `properties.rs` says what is promised all the same.
 //!
+//! Left out: sending a message again when no confirmation comes. It would make a lone attack rarer,
+//! as more messengers do, and never impossible.
+//!
 //! Read [`Message`] first, then `exchange.rs`.
 
 mod protocol_info;

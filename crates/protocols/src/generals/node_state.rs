@@ -35,6 +35,13 @@ impl ProtocolConfig for Config {
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("first_wants", &[1, 0, 2, 3]), ("second_wants", &[0, 1, 3]), ("messengers", &[1, 3])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("first_wants", &[0, 6]),
+        ("second_wants", &[0, 5]),
+        ("messengers", &[10]),
+        ("attack_ms", &[190, 1000]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {
