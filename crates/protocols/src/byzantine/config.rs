@@ -54,6 +54,14 @@ impl ProtocolConfig for Config {
         ("second_traitor", &[0, 2, 4]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("signed", &[1]),
+        ("generals", &[3, 4]),
+        ("traitor", &[0, 1]),
+        ("m", &[0, 3]),
+        ("round_ms", &[15, 200]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let generals = knobs.count("generals");

@@ -46,8 +46,14 @@ byzantine-word-retreat = retreat
 byzantine-note-gives-order = { $node } is the commander. He is to give the order to { $order }.
 byzantine-note-lies = { $node } is a traitor. He has been told to { $order }, and passes on whatever he likes.
 byzantine-note-comes-too-late = A message from { $from } reaches { $node } too late, and does not count.
-byzantine-note-attacks = { $node } attacks: of the { $of } other generals, he counts { $votes } for an attack.
-byzantine-note-retreats = { $node } retreats: of the { $of } other generals, he counts only { $votes } for an attack, and that is not more than half.
+byzantine-note-attacks = { $node } attacks: { $of ->
+        [one] that is what the commander has told him, and nothing is passed on
+       *[other] of the { $of } other generals, he counts { $votes } for an attack
+    }.
+byzantine-note-retreats = { $node } retreats: { $of ->
+        [one] he has no order to attack from the commander, and nothing is passed on
+       *[other] of the { $of } other generals, he counts only { $votes } for an attack, and that is not more than half
+    }.
 byzantine-note-has-one-order = { $node } has a single signed order, to { $order }, and carries it out.
 byzantine-note-has-no-order = { $node } has no signed order, and retreats.
 byzantine-note-has-two-orders = { $node } believes that the commander has signed two different orders. So { $node } takes him for a traitor, and retreats.
@@ -63,7 +69,7 @@ byzantine-answer-busy = busy, because messages about another order may still be 
 byzantine-answer-not-commander = { $node } is not the commander
 
 byzantine-property-same-order = Loyal lieutenants do the same
-byzantine-property-same-order-says = No loyal lieutenant attacks while another one retreats. This is promised only if every message arrives in time and there are not too many traitors. With t traitors, m must be at least t, and if orders are not signed, there must be more than 2 t + m generals.
+byzantine-property-same-order-says = No loyal lieutenant attacks while another one retreats. This is promised only if the clocks agree, every message arrives within the time of a round, and there are not too many traitors. A general who crashes counts as one. With t traitors, m must be at least t, and if orders are not signed, there must be more than 2 t + m generals.
 byzantine-property-loyal-commander = They obey a loyal commander
 byzantine-property-loyal-commander-says = If the commander is loyal, every loyal lieutenant does what he ordered. This is promised under the same conditions.
 

@@ -14,6 +14,9 @@
 //! random; only when an order begins and who has passed it on he does not lie about. A general who
 //! crashes is counted as a traitor too, as he may have told only some of the others.
 //!
+//! Left out: traitors who plan their lies, so a run in which all goes well proves nothing; generals
+//! who cannot reach each other directly; and slow messages, for which see `pbft`.
+//!
 //! Source: Lamport, Shostak and Pease, "The Byzantine generals problem", 1982.
 //!
 //! Read [`Message`] first, then `order_rounds.rs`, which both algorithms share,
