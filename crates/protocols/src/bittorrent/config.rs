@@ -59,6 +59,15 @@ impl ProtocolConfig for Config {
         ("damages", &[0, 2]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("leechers", &[1, 1, 8]),
+        ("pieces", &[1, 2, 16]),
+        ("piece_ms", &[10, 200]),
+        ("slots", &[1, 20]),
+        ("rarest_first", &[0]),
+        ("swarm", &[0, 1]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let leechers = knobs.count("leechers");

@@ -12,6 +12,11 @@
 //! divides pieces into blocks and notices lost connections; here a peer sends whole pieces, one
 //! after the other, and one that has had no new piece for long asks again what the others have.
 //!
+//! Left out: peers that leave when they have the file, and the order of the messages of a
+//! connection. The first seed has the original file beside its disk, and publishes it again if that
+//! is lost. A round is two pieces long, not ten seconds, so a request that comes just after the end
+//! of an unused turn is still served.
+//!
 //! Sources: Cohen, "Incentives build robustness in BitTorrent", 2003; Legout, Urvoy-Keller and
 //! Michiardi, "Rarest first and choke algorithms are enough", 2006.
 //!

@@ -59,6 +59,9 @@ pub struct Peer {
     pub unchoked_at: Time,
     /// When its last turn ended: this peer sent it a piece, or it did not ask for any.
     pub served_at: Time,
+    /// Whether a turn of the other one has run out before a request came. It may still ask for one
+    /// piece.
+    pub missed_turn: bool,
 }
 
 impl Node {

@@ -38,18 +38,16 @@ impl PropertyChecker<BitTorrent> for CheckerState {
         let count = node.file.pieces.len();
         *waiting = waiting_since(*waiting, lacks.then_some(count), cluster.now);
         let (Some((_, since)), Some(period)) = (*waiting, stable_period(cluster)) else { return };
-        let within = deadline(config, period);
-        if within.is_some_and(|within| is_late(cluster.now, period, since, within)) {
+        if is_late(cluster.now, period, since, deadline(config, period)) {
             violations.report(property::GETS_FILE, count as u64, changed, None);
         }
     }
 }
 
 /// Messages may have been lost, so the peer first has to begin anew. Then all other leechers may
-/// have their turns before it. `None` if messages are so slow that peers lose their patience too
-/// early.
-fn deadline(config: &Config, period: StablePeriod) -> Option<Span> {
+/// have their turns before it.
+fn deadline(config: &Config, period: StablePeriod) -> Span {
     let messages = 4 * period.max_delay.0;
     let turn = config.round().0 + config.patience().0 + messages;
-    (messages < config.patience().0).then(|| Span((u64::from(config.leechers) + 2) * turn))
+    Span((u64::from(config.leechers) + 2) * turn)
 }

@@ -18,7 +18,7 @@ const SEED_STATE: &str = "Legout and others 2006, choke algorithm in seed state"
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "bittorrent",
-    version: 1,
+    version: 2,
     sources: &[
         "Bram Cohen, \"Incentives build robustness in BitTorrent\", 2003.",
         "Arnaud Legout, Guillaume Urvoy-Keller and Pietro Michiardi, \"Rarest first and choke \

@@ -18,6 +18,7 @@ pub(super) fn on_round(node: &mut Node, cx: &mut impl Cx<BitTorrent>) {
         // It has its turn, and wants nothing.
         if peer.unchoked && now.since(peer.unchoked_at.max(peer.served_at)) >= patience {
             peer.served_at = now;
+            peer.missed_turn = true;
         }
     }
     let is_seed = node.is_complete(cx.config());
@@ -72,10 +73,13 @@ fn choose(node: &Node, me: NodeId, slots: usize, is_seed: bool) -> Vec<NodeId> {
     chosen.into_iter().take(slots).map(|(id, _)| *id).collect()
 }
 
-/// Another peer wants a piece.
+/// Another peer wants a piece. If its link is so slow that its turn was over before the request
+/// came, it gets the piece all the same: otherwise it would miss every turn.
 pub(super) fn on_request(node: &mut Node, upload: (NodeId, u32), cx: &mut impl Cx<BitTorrent>) {
     let (to, piece) = upload;
-    let may_send = node.peers[&to].unchoked && node.file.pieces.contains(&piece);
+    let Some(peer) = node.peers.get_mut(&to) else { return };
+    let has_turn = core::mem::take(&mut peer.missed_turn) || peer.unchoked;
+    let may_send = has_turn && node.file.pieces.contains(&piece);
     if may_send && !node.uploads.contains(&upload) {
         node.uploads.push_back(upload);
         if node.uploads.len() == 1 {
