@@ -47,6 +47,13 @@ impl ProtocolConfig for Config {
         ("places", &[100_000, 3]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("participants", &[2, 6]),
+        ("acceptors", &[1, 2]),
+        ("timeout_ms", &[70, 300]),
+        ("places", &[0, 1]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let config = Self {
@@ -77,6 +84,12 @@ impl ProtocolConfig for Config {
 
     fn needs_synchrony(&self) -> bool {
         self.three_phases
+    }
+
+    /// Every node's word rests on its disk. The coordinator also has the number of the last
+    /// transaction there, and without it takes the votes on an old one for those on a new one.
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if node == COORDINATOR { &["one-outcome", "all-voted-yes"] } else { &["one-outcome"] }
     }
 }
 

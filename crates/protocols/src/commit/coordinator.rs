@@ -54,7 +54,7 @@ pub(super) fn on_missing_votes(
     missing: &BTreeSet<NodeId>,
     cx: &mut impl Cx<Commit>,
 ) {
-    let args = [cx.config().timeout.into(), missing.first().copied().into()];
+    let args = [cx.now().since(node.waits_since).into(), missing.first().copied().into()];
     cx.note(|| Note::new(note::LACKS_VOTE, &args));
     decide(node, false, cx);
 }
@@ -102,6 +102,21 @@ pub(super) fn decide(node: &mut Node, commit: bool, cx: &mut impl Cx<Commit>) {
     if commit && cx.me() == COORDINATOR {
         let participants = cx.config().participants().collect();
         node.wait(Waiting::Acknowledgements(participants), cx.config().timeout, cx);
+    }
+}
+
+/// The coordinator has lost its disk, and hears how a transaction ended that it does not know. That
+/// says nothing about one that it has begun since.
+pub(super) fn on_forgotten_outcome(
+    node: &mut Node,
+    transaction: u32,
+    commit: bool,
+    cx: &mut impl Cx<Commit>,
+) {
+    node.client = None;
+    node.conclude(transaction, commit, cx);
+    if commit {
+        repeat_commit(node, cx.config().participants().collect(), cx);
     }
 }
 

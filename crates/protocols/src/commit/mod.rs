@@ -16,6 +16,11 @@
 //!
 //! Every vote and every outcome is on disk before a message tells of it.
 //!
+//! Left out: several transactions at a time, and locks; timeouts that grow; and decisions by an
+//! operator for a participant that is blocked. Transactions have numbers, not unique names: a
+//! coordinator that has lost its disk counts from 1 again, and the participants ignore it until it
+//! has passed the last number that they know.
+//!
 //! Sources: Gray, "Notes on data base operating systems", 1978; Skeen, "Nonblocking commit
 //! protocols", 1981; Bernstein, Hadzilacos and Goodman, "Concurrency control and recovery in
 //! database systems", 1987, chapter 7; Gray and Lamport, "Consensus on transaction commit", 2006.

@@ -7,7 +7,7 @@ use super::{Commit, Content, Message, coordinator, termination};
 use crate::ballot::Ballot;
 use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{
-    Cx, NodeId, Note, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Span,
+    Cx, NodeId, Note, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Span, Time,
     TimerName,
 };
 use serde::{Deserialize, Serialize};
@@ -25,6 +25,8 @@ pub struct Node {
     pub waiting: Waiting,
     /// The client of the coordinator.
     pub client: Option<RequestId>,
+    /// When it last began to wait.
+    pub waits_since: Time,
 }
 
 /// What a node waits for until its timer runs out.
@@ -71,6 +73,7 @@ pub(super) fn start(disk: &Disk, cx: &mut impl Cx<Commit>) -> Node {
         blocked: false,
         waiting: Waiting::Idle,
         client: None,
+        waits_since: cx.now(),
     };
     if cx.me() == COORDINATOR {
         coordinator::restart(&mut node, cx);
@@ -143,6 +146,7 @@ impl Node {
     /// Begins to wait for something, for so long.
     pub(super) fn wait(&mut self, waiting: Waiting, timeout: Span, cx: &mut impl Cx<Commit>) {
         self.waiting = waiting;
+        self.waits_since = cx.now();
         cx.set_timer(Timer::Answer, timeout);
     }
 

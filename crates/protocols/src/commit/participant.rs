@@ -71,7 +71,8 @@ pub(super) fn on_outcome(
     let is_decided = transaction == node.transaction() && node.state().outcome().is_some();
     if transaction >= node.transaction() && !is_decided {
         match cx.me() == COORDINATOR {
-            true => coordinator::decide(node, commit, cx),
+            true if transaction == node.transaction() => coordinator::decide(node, commit, cx),
+            true => coordinator::on_forgotten_outcome(node, transaction, commit, cx),
             false => node.conclude(transaction, commit, cx),
         }
     }

@@ -1,10 +1,11 @@
 //! The checker of the properties. It looks at disks only: no message tells of a vote or an outcome
 //! that is not on disk.
 
+use super::config::COORDINATOR;
 use super::disk::TransactionState;
 use super::protocol_info::property;
 use super::{Commit, Config, Node};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{
@@ -16,10 +17,12 @@ use faultline_kernel::{
 pub struct CheckerState {
     /// The last transaction on the disk of each node, and its state.
     last: Vec<Option<(u32, TransactionState)>>,
-    /// Since when each node has not known the outcome.
-    in_doubt_since: Vec<Option<Time>>,
+    /// The transaction whose outcome each node does not know, and since when.
+    in_doubt_since: Vec<Option<(u32, Time)>>,
     /// The transactions that a node may still be concerned with.
     transactions: BTreeMap<u32, TransactionHistory>,
+    /// All nodes have been past the transactions before this one.
+    oldest: u32,
 }
 
 /// What has happened to a transaction.
@@ -40,6 +43,9 @@ impl PropertyChecker<Commit> for CheckerState {
         cluster: &ClusterState<'_, Commit>,
         violations: &mut Violations,
     ) {
+        if self.last.is_empty() {
+            record_first_votes(self, cluster);
+        }
         self.last.resize(cluster.storages.len(), None);
         self.in_doubt_since.resize(cluster.storages.len(), None);
         check_deadline(self, changed, cluster, violations);
@@ -49,8 +55,13 @@ impl PropertyChecker<Commit> for CheckerState {
         if before == Some((transaction, after)) {
             return;
         }
-        if let Some((earlier, was)) = before {
+        // A node whose disk is lost has changed no outcome, and aborted nothing: it knows of none.
+        if let Some((earlier, was)) = before.filter(|_| transaction > 0) {
             let is_same = earlier == transaction;
+            if changed == COORDINATOR && !is_same && after == TransactionState::Prepared {
+                // This is a new transaction, even if a coordinator without its disk repeats a number.
+                self.transactions.insert(transaction, TransactionHistory::default());
+            }
             if earlier > transaction || (is_same && was.outcome().is_some()) {
                 violations.report(property::OUTCOME_IS_FINAL, earlier.into(), changed, None);
             }
@@ -69,7 +80,23 @@ impl PropertyChecker<Commit> for CheckerState {
         // Acceptors do not commit, so it does not matter if one of them is far behind.
         let concerned = self.last.iter().take(1 + cluster.config.participants().count());
         let oldest = concerned.flatten().map(|(transaction, _)| *transaction).min();
-        self.transactions = self.transactions.split_off(&oldest.unwrap_or_default());
+        let oldest = oldest.unwrap_or_default();
+        self.transactions = self.transactions.split_off(&oldest);
+        self.oldest = self.oldest.max(oldest);
+    }
+}
+
+/// The disks with which a run begins: a participant that has committed, or has gone on to a later
+/// transaction, may have voted yes before that.
+fn record_first_votes(state: &mut CheckerState, cluster: &ClusterState<'_, Commit>) {
+    for transaction in cluster.storages.iter().map(|storage| storage.disk.transaction) {
+        let has_voted = |node: &NodeId| {
+            let disk = cluster.disk(*node);
+            disk.transaction > transaction
+                || (disk.transaction == transaction && disk.state != TransactionState::Aborted)
+        };
+        let voted_yes = cluster.config.participants().filter(has_voted).collect();
+        state.transactions.entry(transaction).or_default().voted_yes = voted_yes;
     }
 }
 
@@ -81,6 +108,10 @@ fn record(
     config: &Config,
     violations: &mut Violations,
 ) {
+    if transaction < state.oldest && !state.transactions.contains_key(&transaction) {
+        // A late message has told a node without its disk of a transaction that is long over.
+        return;
+    }
     let history = state.transactions.entry(transaction).or_default();
     let place = transaction.into();
     match reached {
@@ -116,8 +147,8 @@ fn check_deadline(
 ) {
     let node = cluster.node(changed).filter(|node| node.state().is_in_doubt());
     let since = &mut state.in_doubt_since[changed.index()];
-    *since = node.map(|_| since.unwrap_or(cluster.now));
-    let Some((node, since)) = node.zip(*since) else { return };
+    *since = waiting_since(*since, node.map(Node::transaction), cluster.now);
+    let Some((node, (_, since))) = node.zip(*since) else { return };
     let period = match needs_all_nodes(node, cluster) {
         true => stable_period(cluster),
         false => cluster.stable_period,
@@ -142,9 +173,15 @@ fn needs_all_nodes(node: &Node, cluster: &ClusterState<'_, Commit>) -> bool {
 }
 
 /// In the worst case each participant takes over and crashes, and the next one waits for longer.
+/// Only in two-phase commit an answer counts however late it is.
 fn within(config: &Config, period: StablePeriod) -> Option<Span> {
     let waits = u64::from(config.participants + 2).pow(2);
-    (config.timeout.0 > 4 * period.max_delay.0).then(|| Span(config.timeout.0 * waits))
+    let messages = 4 * period.max_delay.0;
+    if config.timeout.0 > messages {
+        return Some(Span(config.timeout.0 * waits));
+    }
+    let has_two_phases = !config.three_phases && config.acceptors == 0;
+    has_two_phases.then(|| Span(config.timeout.0 * waits + messages))
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ const INQUIRY: &str = "Bernstein and others 1987 §7.4; Gray and Lamport 2006 §
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "commit",
-    version: 1,
+    version: 2,
     sources: &[
         "Jim Gray, \"Notes on data base operating systems\", 1978.",
         "Dale Skeen, \"Nonblocking commit protocols\", 1981.",
@@ -117,7 +117,7 @@ table! { property: PropertyKind {
     DECIDED_IN_TIME = property("decided-in-time", "Gray and Lamport 2006 §2; Skeen 1981"),
 } }
 
-const OUTCOMES: &[u8] = &[note::COMMITS, note::ABORTS];
+const OUTCOMES: &[u8] = &[note::COMMITS, note::ABORTS, note::INFERS_ABORT];
 
 pub(super) const METRICS: &[Metric] = &[
     metric("latency_ms", MetricDefinition::ClientLatency),

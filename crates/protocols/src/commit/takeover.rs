@@ -81,7 +81,7 @@ pub(super) fn on_refuse(node: &mut Node, promised: Ballot, cx: &mut impl Cx<Comm
 /// voted: then the coordinator starts a ballot.
 pub(super) fn on_missing_majority(node: &mut Node, cx: &mut impl Cx<Commit>) {
     if node.record.ballots.promised == Ballot::NONE {
-        let waited = cx.config().timeout;
+        let waited = cx.now().since(node.waits_since);
         cx.note(|| Note::new(note::LACKS_ACCEPTANCES, &[waited.into()]));
         start_ballot(node, cx);
         return;
