@@ -62,6 +62,7 @@ mod knob_values;
 mod kv_requests;
 mod kv_store;
 mod lamport_clock;
+mod number_set;
 mod progress_deadlines;
 mod replica;
 mod replica_checker;

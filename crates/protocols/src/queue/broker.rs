@@ -2,9 +2,10 @@
 
 use super::node_state::{DiskWrite, Timer};
 use super::protocol_info::note;
-use super::{Message, MessageQueue, Payment, QueuedPayment};
+use super::{Config, Message, MessageQueue, Payment, QueuedPayment};
 use crate::delivery::Unacknowledged;
-use alloc::collections::{BTreeMap, VecDeque};
+use crate::number_set::NumberSet;
+use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Time};
 use serde::{Deserialize, Serialize};
@@ -20,6 +21,8 @@ pub struct Broker {
     pub waiting: VecDeque<(NodeId, Time)>,
     /// For each consumer that it has served, the last such time, and when it delivered a payment.
     pub served: BTreeMap<NodeId, (Time, Time)>,
+    /// The payments of the queue, by their partitions.
+    pub partitions: BTreeMap<u32, BTreeSet<QueuedPayment>>,
 }
 
 /// The disk of the broker.
@@ -32,6 +35,10 @@ pub struct BrokerRecord {
     pub dead_letters: Vec<QueuedPayment>,
     /// How many payments it has stored.
     pub stored: u32,
+    /// Their numbers, also of those that have left the queue.
+    pub known: NumberSet,
+    /// The numbers of the payments that it has refused.
+    pub refused: NumberSet,
 }
 
 /// A change to the disk of the broker.
@@ -43,38 +50,69 @@ pub enum BrokerWrite {
     Delete(u32),
     /// The payment with this offset goes to the dead letters.
     SetAside(u32),
+    /// The payment with this number is refused, for good.
+    Refuse(u32),
 }
 
 impl BrokerRecord {
-    pub(super) fn apply(&mut self, write: BrokerWrite) {
+    /// Returns the payment that enters or leaves the queue.
+    pub(super) fn apply(&mut self, write: BrokerWrite) -> Option<QueuedPayment> {
         match write {
             BrokerWrite::Store(payment) => {
-                self.queue.push(QueuedPayment { offset: self.stored, payment });
-                self.stored = self.stored.saturating_add(1);
+                // A scenario may fill the queue, and leave the count out.
+                let free = self.queue.last().map_or(0, |last| last.offset.saturating_add(1));
+                let queued = QueuedPayment { offset: self.stored.max(free), payment };
+                self.queue.push(queued);
+                self.stored = queued.offset.saturating_add(1);
+                self.known.insert(payment.number);
+                Some(queued)
             }
-            BrokerWrite::Delete(offset) => drop(self.take(offset)),
+            BrokerWrite::Delete(offset) => Some(self.queue.remove(self.place(offset)?)),
             BrokerWrite::SetAside(offset) => {
-                let taken = self.take(offset);
-                self.dead_letters.extend(taken);
+                let taken = self.queue.remove(self.place(offset)?);
+                self.dead_letters.push(taken);
+                Some(taken)
+            }
+            BrokerWrite::Refuse(number) => {
+                self.refused.insert(number);
+                None
             }
         }
     }
 
-    fn take(&mut self, offset: u32) -> Option<QueuedPayment> {
-        let place = self.queue.iter().position(|queued| queued.offset == offset)?;
-        Some(self.queue.remove(place))
+    /// Where a payment is in the queue. Only a scenario can put offsets out of their order.
+    fn place(&self, offset: u32) -> Option<usize> {
+        let found = self.queue.binary_search_by_key(&offset, |queued| queued.offset).ok();
+        found.or_else(|| self.queue.iter().position(|queued| queued.offset == offset))
     }
 }
 
 impl Broker {
-    /// After a crash it does not know any more which payments are at a consumer. So it delivers all
-    /// of them again.
-    pub(super) fn starting_from(disk: &BrokerRecord) -> Self {
-        Self { record: disk.clone(), ..Self::default() }
+    /// After a crash it does not know any more which payments are at a consumer, nor how often it
+    /// has delivered them. So it delivers all of them again.
+    pub(super) fn starting_from(disk: &BrokerRecord, config: &Config) -> Self {
+        let mut broker = Self { record: disk.clone(), ..Self::default() };
+        for queued in &disk.queue {
+            broker.record.known.insert(queued.payment.number);
+            broker.partition(*queued, config).insert(*queued);
+        }
+        broker
+    }
+
+    fn partition(&mut self, of: QueuedPayment, config: &Config) -> &mut BTreeSet<QueuedPayment> {
+        self.partitions.entry(config.partition(of.payment.account)).or_default()
     }
 
     fn save(&mut self, write: BrokerWrite, cx: &mut impl Cx<MessageQueue>) {
-        self.record.apply(write);
+        if let Some(queued) = self.record.apply(write) {
+            let partition = self.partition(queued, cx.config());
+            match write {
+                BrokerWrite::Store(_) => partition.insert(queued),
+                BrokerWrite::Delete(_) | BrokerWrite::SetAside(_) | BrokerWrite::Refuse(_) => {
+                    partition.remove(&queued)
+                }
+            };
+        }
         cx.save(DiskWrite::Broker(write));
     }
 }
@@ -87,15 +125,19 @@ pub(super) fn on_put(
     cx: &mut impl Cx<MessageQueue>,
 ) {
     let acknowledges = cx.config().level.acknowledges();
-    let queue = &broker.record.queue;
-    let length = queue.len() as u32;
-    if acknowledges && queue.iter().any(|queued| queued.payment.number == payment.number) {
-        cx.note(|| Note::new(note::HAS_PAYMENT, &[payment.label().into()]));
-        cx.send(from, Message::Stored(payment));
+    let length = broker.record.queue.len() as u32;
+    let is_full = cx.config().capacity.is_some_and(|capacity| length >= capacity);
+    let repeated = acknowledges.then(|| earlier_reply(&broker.record, payment, is_full));
+    if let Some((kind, reply)) = repeated.flatten() {
+        cx.note(|| Note::new(kind, &[payment.label().into()]));
+        cx.send(from, reply);
         return;
     }
-    if cx.config().capacity.is_some_and(|capacity| length >= capacity) {
+    if is_full {
         cx.note(|| Note::new(note::REFUSES, &[payment.label().into(), length.into()]));
+        if acknowledges {
+            broker.save(BrokerWrite::Refuse(payment.number), cx);
+        }
         cx.send(from, Message::Full(payment));
         return;
     }
@@ -107,6 +149,24 @@ pub(super) fn on_put(
         cx.send(from, Message::Stored(payment));
     }
     deliver(broker, cx);
+}
+
+/// The note and the reply for a payment that comes again, unless it goes into the queue again.
+///
+/// The client is told whichever reply reaches the producer first. So all copies of a payment get
+/// the same one: otherwise a client could be told to repeat a payment that is recorded.
+fn earlier_reply(record: &BrokerRecord, payment: Payment, is_full: bool) -> Option<(u8, Message)> {
+    let is_in = |list: &[QueuedPayment]| list.iter().rev().any(|it| it.payment == payment);
+    if record.refused.contains(payment.number) {
+        Some((note::REFUSES_AGAIN, Message::Full(payment)))
+    } else if !record.known.contains(payment.number) {
+        None
+    } else if is_in(&record.queue) {
+        Some((note::HAS_PAYMENT, Message::Stored(payment)))
+    } else {
+        let stays_out = is_full || is_in(&record.dead_letters);
+        stays_out.then_some((note::HAD_PAYMENT, Message::Stored(payment)))
+    }
 }
 
 /// A consumer is free. It asks again if it hears nothing. If the broker has just served it, the
@@ -172,12 +232,11 @@ fn next_payment(broker: &Broker, cx: &impl Cx<MessageQueue>) -> Option<QueuedPay
             config.sabotage.deliver_once || !sent.is_overdue(now, config.visibility)
         })
     };
-    let mut begun = [false; 4];
-    broker.record.queue.iter().copied().find(|queued| {
-        let partition = config.partition(queued.payment.account) as usize;
-        let is_first = !core::mem::replace(&mut begun[partition], true);
-        (is_first || config.sabotage.ignore_partitions) && !is_hidden(queued)
-    })
+    if config.sabotage.ignore_partitions {
+        return broker.record.queue.iter().copied().find(|queued| !is_hidden(queued));
+    }
+    let firsts = broker.partitions.values().filter_map(|partition| partition.first().copied());
+    firsts.filter(|queued| !is_hidden(queued)).min()
 }
 
 /// A payment that was delivered often enough without an acknowledgement goes to the dead letters,
@@ -186,11 +245,10 @@ fn set_aside_dead_letters(broker: &mut Broker, cx: &mut impl Cx<MessageQueue>) {
     let Some(max) = cx.config().deliveries_max else { return };
     for offset in broker.delivered.overdue(cx.now(), cx.config().visibility) {
         let deliveries = broker.delivered.get(offset).map_or(0, |sent| sent.attempts);
-        let mut queue = broker.record.queue.iter();
-        let Some(queued) = queue.find(|it| it.offset == offset && deliveries >= max) else {
+        let Some(place) = broker.record.place(offset).filter(|_| deliveries >= max) else {
             continue;
         };
-        let payment = queued.payment.label().into();
+        let payment = broker.record.queue[place].payment.label().into();
         cx.note(|| Note::new(note::SETS_ASIDE, &[payment, deliveries.into()]));
         broker.delivered.remove(offset);
         broker.save(BrokerWrite::SetAside(offset), cx);
@@ -198,15 +256,16 @@ fn set_aside_dead_letters(broker: &mut Broker, cx: &mut impl Cx<MessageQueue>) {
 }
 
 /// A consumer has done its work on a payment. If the payment was delivered to others as well, the
-/// first acknowledgement counts.
+/// first acknowledgement counts. The offset alone does not name the payment: a broker that has lost
+/// its disk uses the same offsets again.
 pub(super) fn on_acknowledge(
     broker: &mut Broker,
     from: NodeId,
     queued: QueuedPayment,
     cx: &mut impl Cx<MessageQueue>,
 ) {
-    broker.delivered.remove(queued.offset);
-    if broker.record.queue.iter().any(|it| it.offset == queued.offset) {
+    if broker.partition(queued, cx.config()).contains(&queued) {
+        broker.delivered.remove(queued.offset);
         let args = [from.into(), queued.payment.label().into()];
         cx.note(|| Note::new(note::DELETES, &args));
         broker.save(BrokerWrite::Delete(queued.offset), cx);

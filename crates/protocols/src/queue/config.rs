@@ -81,6 +81,19 @@ impl ProtocolConfig for Config {
         ("capacity", &[0, 0, 20]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("consumers", &[1, 6]),
+        ("work_ms", &[1, 150, 500]),
+        ("visibility_ms", &[10, 1000]),
+        ("deliveries_max", &[1, 2]),
+        ("capacity", &[1, 2]),
+        ("retry_ms", &[20, 300]),
+    ];
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if node == BROKER || node == self.ledger() { &["nothing-lost"] } else { &[] }
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

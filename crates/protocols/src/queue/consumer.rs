@@ -13,6 +13,8 @@ pub struct Consumer {
     pub state: ConsumerState,
     /// How many payments it has finished since it started.
     pub done: u32,
+    /// Whether it has given up waiting for a receipt since it started.
+    pub has_given_up: bool,
 }
 
 /// What a consumer does.
@@ -28,7 +30,8 @@ pub enum ConsumerState {
 
 /// A consumer starts.
 pub(super) fn start(cx: &mut impl Cx<MessageQueue>) -> Consumer {
-    let mut consumer = Consumer { state: ConsumerState::Free(cx.now()), done: 0 };
+    let mut consumer =
+        Consumer { state: ConsumerState::Free(cx.now()), done: 0, has_given_up: false };
     fetch_next(&mut consumer, cx);
     consumer
 }
@@ -74,17 +77,23 @@ pub(super) fn on_work_done(consumer: &mut Consumer, cx: &mut impl Cx<MessageQueu
     cx.set_timer(Timer::Retry, cx.config().retry);
 }
 
-/// The payment is recorded.
+/// The payment is recorded. A receipt that comes after the consumer has given up says so as well.
+/// If it counted for nothing, no payment would ever be acknowledged while the ledger is far away.
 pub(super) fn on_recorded(
     consumer: &mut Consumer,
     queued: QueuedPayment,
     cx: &mut impl Cx<MessageQueue>,
 ) {
+    let acknowledges = cx.config().level.acknowledges() && !cx.config().sabotage.acknowledge_early;
     if consumer.state != ConsumerState::Recording(queued) {
+        if acknowledges && consumer.has_given_up {
+            cx.note(|| Note::new(note::HAS_LATE_RECEIPT, &[queued.payment.label().into()]));
+            cx.send(BROKER, Message::Acknowledge(queued));
+        }
         return;
     }
     consumer.done = consumer.done.saturating_add(1);
-    if cx.config().level.acknowledges() && !cx.config().sabotage.acknowledge_early {
+    if acknowledges {
         cx.send(BROKER, Message::Acknowledge(queued));
     }
     fetch_next(consumer, cx);
@@ -101,6 +110,7 @@ pub(super) fn on_retry_time(consumer: &mut Consumer, cx: &mut impl Cx<MessageQue
         ConsumerState::Recording(queued) => {
             let ledger = cx.config().ledger().into();
             cx.note(|| Note::new(note::GIVES_UP, &[queued.payment.label().into(), ledger]));
+            consumer.has_given_up = true;
             fetch_next(consumer, cx);
         }
         ConsumerState::Working(_) => {}

@@ -32,7 +32,7 @@ queue-message-stored = confirmation
     .meaning = The payment is in the queue.
 queue-message-full = refusal
     .article = a
-    .meaning = The queue is full.
+    .meaning = The queue was full when the payment first came.
 queue-message-fetch = fetch request
     .article = a
     .meaning = The consumer is free, and asks for the next payment.
@@ -56,11 +56,11 @@ queue-timer-visibility = visibility
     .meaning = If it runs out before an acknowledgement has come, the broker delivers the payment again, or moves it to the dead letters.
 
 queue-field-open = payments without a confirmation
-queue-field-stored = payments confirmed by the broker
+queue-field-stored = payments confirmed by the broker since its own start
 queue-field-queue = payments in the queue
 queue-field-dead-letters = dead letters
 queue-field-payment = payment
-queue-field-done = payments done
+queue-field-done = payments done since its start
 queue-field-payments = payments recorded
 
 queue-note-puts = { $node } sends payment { $payment } to { $broker }, which keeps the queue.
@@ -81,7 +81,7 @@ queue-note-delivers-and-deletes = { $node } deletes payment { $payment } from th
 queue-note-sets-aside = { $node } has delivered payment { $payment } { $deliveries ->
     [one] once
    *[other] { $deliveries } times
-    }, and no consumer has acknowledged it in time. { $node } moves it to the dead letters.
+    } in a row since its own last start or restart, and no consumer has acknowledged it in time. { $node } moves it to the dead letters.
 queue-note-deletes = { $consumer } has acknowledged payment { $payment }, so { $node } deletes it from the queue.
 queue-note-is-busy = { $node } is busy, and ignores payment { $payment }.
 queue-note-acknowledges-early = { $node } acknowledges payment { $payment } before it has checked it. The rule is broken on purpose.
@@ -91,6 +91,9 @@ queue-note-records = { $node } records payment { $payment }.
 queue-note-records-again = { $node } records payment { $payment } again.
 queue-note-recognises = { $node } has recorded payment { $payment } before. It does not record it again, and only repeats its receipt.
 queue-note-forgets-numbers = { $node } starts without the numbers of the payments that it has recorded. The rule is broken on purpose.
+queue-note-had-payment = { $node } recognises payment { $payment }, which has been in the queue before. It only repeats its confirmation.
+queue-note-refuses-again = { $node } has refused payment { $payment } before, and its client may have been told so. It repeats its refusal.
+queue-note-has-late-receipt = { $node } is not waiting for this receipt, but it shows that payment { $payment } is recorded. So { $node } acknowledges the payment.
 
 queue-request-pay = { $client } sends { $node } a payment from account { $account }.
 queue-request-faulty = { $client } sends { $node } a payment from account { $account } with a mistake in it: the program of every consumer will fail on it.
@@ -101,9 +104,9 @@ queue-answer-try-later = the queue is full, try again later
 queue-answer-ask-producer = ask the producer
 
 queue-property-nothing-lost = No payment is lost
-queue-property-nothing-lost-says = A payment that the broker has confirmed is in the queue, recorded, or among the dead letters. The level “at most once” does not promise this.
+queue-property-nothing-lost-says = A payment that the broker has confirmed is in the queue, recorded, or among the dead letters. The level “at most once” does not promise this. Nor is it promised if the broker or the ledger loses its disk.
 queue-property-recorded-once = Recorded once
-queue-property-recorded-once-says = No payment is recorded twice. The level “effectively once” promises this, “at least once” does not, and “at most once” does only if the network delivers no message twice.
+queue-property-recorded-once-says = No payment is recorded twice. The level “effectively once” promises this, “at least once” does not, and “at most once” does only if the network delivers no message twice. What the ledger has lost with its disk does not count.
 queue-property-order-kept = The order is kept
 queue-property-order-kept-says = Payments of the same partition are recorded in the order in which they came into the queue, except for dead letters and for payments that are recorded again. The level “at most once” does not promise this.
 queue-property-done-in-time = Done in time
@@ -115,7 +118,7 @@ queue-knob-partitions = partitions of the queue
 queue-knob-work_ms = how long a consumer works on a payment
 queue-knob-slow = how many times as long the last consumer needs
 queue-knob-visibility_ms = visibility timeout: how long the broker waits for an acknowledgement
-queue-knob-deliveries_max = after how many deliveries a payment goes to the dead letters (0: never)
+queue-knob-deliveries_max = after how many deliveries a payment goes to the dead letters, counted since the broker last started (0: never)
 queue-knob-capacity = how many payments the queue can hold (0: no limit)
 queue-knob-retry_ms = how long producer and consumers wait for a reply
 queue-knob-confirm_early = the broker confirms a payment before it is on disk

@@ -19,6 +19,11 @@
 //! Kafka instead gives each partition to one consumer; Amazon's queues do what is done here, and
 //! call the partitions message groups.
 //!
+//! Left out: replicas of the broker, so its queue is lost with its disk. It counts deliveries in
+//! memory, and from zero after a restart. The producer has several payments under way at once, and
+//! they enter the queue in the order in which they arrive; Kafka's idempotent producer numbers them
+//! to prevent that. Consumers cannot extend the visibility timeout.
+//!
 //! Sources: Kreps, Narkhede and Rao, "Kafka: a distributed messaging system for log processing",
 //! 2011; the developer guide of Amazon's Simple Queue Service (SQS); the specification of AMQP
 //! 0-9-1, 2008.
@@ -75,7 +80,7 @@ impl faultline_kernel::Protocol for MessageQueue {
     fn boot(disk: &Disk, member: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
         match member.id {
             config::PRODUCER => Node::Producer(Producer::default()),
-            config::BROKER => Node::Broker(Broker::starting_from(&disk.broker)),
+            config::BROKER => Node::Broker(Broker::starting_from(&disk.broker, cx.config())),
             id if id == cx.config().ledger() => Node::Ledger(ledger::start(&disk.ledger, cx)),
             _ => Node::Consumer(consumer::start(cx)),
         }

@@ -45,7 +45,9 @@ pub enum DiskWrite {
 impl Disk {
     pub(super) fn apply(&mut self, write: DiskWrite) {
         match write {
-            DiskWrite::Broker(write) => self.broker.apply(write),
+            DiskWrite::Broker(write) => {
+                self.broker.apply(write);
+            }
             DiskWrite::Ledger(queued) => self.ledger.push(queued),
         }
     }

@@ -19,7 +19,7 @@ const DELIVERY_ARGS: &[&str] = &["payment", "earlier", "waited", "consumer"];
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "queue",
-    version: 1,
+    version: 2,
     sources: &[
         "Jay Kreps, Neha Narkhede and Jun Rao, \"Kafka: a distributed messaging system for log \
          processing\", 2011.",
@@ -80,6 +80,9 @@ table! { note: NoteKind {
     RECORDS_AGAIN = note("records-again", &["payment"], KAFKA, Disturbance),
     RECOGNISES = note("recognises", &["payment"], KAFKA, Plain),
     FORGETS_NUMBERS = note("forgets-numbers", &[], KAFKA, Disturbance),
+    HAD_PAYMENT = note("had-payment", &["payment"], DEDUPLICATION, Plain),
+    REFUSES_AGAIN = note("refuses-again", &["payment"], "", Plain),
+    HAS_LATE_RECEIPT = note("has-late-receipt", &["payment"], CONFIRM, Plain),
 } }
 
 table! { request: RequestKind {
