@@ -1,12 +1,15 @@
 //! The broker knows the subscribers, and passes each event to those who want it.
 
+use super::config::PUBLISHER;
 use super::node_state::{DiskWrite, Timer};
 use super::protocol_info::note;
-use super::{Event, Filter, Message, PubSub};
+use super::{
+    BrokerRecord, BrokerWrite, Event, Filter, HeldEvents, Message, Place, PubSub, Stamp, Stamps,
+};
 use crate::delivery::Unacknowledged;
+use crate::number_set::NumberSet;
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, NodeId, Note};
-use serde::{Deserialize, Serialize};
+use faultline_kernel::{Cx, NodeId, Note, Time};
 
 /// The memory of the broker.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -15,106 +18,56 @@ pub struct Broker {
     pub record: BrokerRecord,
     /// The event that each subscriber has been sent and has not acknowledged yet.
     pub sent: Unacknowledged<NodeId, Event>,
-}
-
-/// The disk of the broker.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct BrokerRecord {
-    /// The subscribers.
-    pub sessions: Vec<Session>,
-    /// The last event of each topic that retains it.
-    pub retained: Vec<Event>,
     /// The numbers of all events that it has stored.
-    pub known: Vec<u32>,
-}
-
-/// What the broker keeps for a subscriber, also while that is down.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Session {
-    /// The subscriber.
-    pub subscriber: NodeId,
-    /// Which events it wants.
-    pub filter: Filter,
-    /// The events that it has not acknowledged, in their order.
-    pub queue: Vec<Event>,
-}
-
-/// A change to the disk of the broker.
-#[derive(Clone, Copy, Debug)]
-pub enum BrokerWrite {
-    /// There is a new subscriber. If `queue` is set, the retained events wait for it.
-    Subscribe {
-        /// The subscriber.
-        subscriber: NodeId,
-        /// Which events it wants.
-        filter: Filter,
-        /// Whether events wait until they are acknowledged.
-        queue: bool,
-    },
-    /// There is an event. If `queue` is set, it waits for the subscribers of its topic.
-    Store {
-        /// The event.
-        event: Event,
-        /// Whether events wait until they are acknowledged.
-        queue: bool,
-        /// Whether it waits for all subscribers, which is a mistake.
-        ignore_filters: bool,
-    },
-    /// A subscriber has acknowledged its first event.
-    Remove {
-        /// The subscriber.
-        subscriber: NodeId,
-    },
-}
-
-impl BrokerRecord {
-    pub(super) fn apply(&mut self, write: BrokerWrite) {
-        match write {
-            BrokerWrite::Subscribe { subscriber, filter, queue } => {
-                let wanted = self.retained.iter().filter(|it| queue && filter.matches(it.topic));
-                let queue = wanted.copied().collect();
-                self.sessions.push(Session { subscriber, filter, queue });
-            }
-            BrokerWrite::Store { event, queue, ignore_filters } => {
-                self.known.push(event.number);
-                self.retain(event);
-                for session in &mut self.sessions {
-                    if queue && (ignore_filters || session.filter.matches(event.topic)) {
-                        session.queue.push(event);
-                    }
-                }
-            }
-            BrokerWrite::Remove { subscriber } => {
-                let session = self.sessions.iter_mut().find(|it| it.subscriber == subscriber);
-                if let Some(session) = session.filter(|session| !session.queue.is_empty()) {
-                    session.queue.remove(0);
-                }
-            }
-        }
-    }
-
-    /// An event that comes late, because it was sent again, replaces no newer one.
-    fn retain(&mut self, event: Event) {
-        let known = self.retained.iter_mut().find(|it| it.topic == event.topic);
-        match known {
-            Some(known) => *known = event.max(*known),
-            None if event.topic.is_retained() => self.retained.push(event),
-            None => {}
-        }
-    }
-
-    /// The first event that this subscriber has not acknowledged.
-    fn first(&self, subscriber: NodeId) -> Option<Event> {
-        self.sessions.iter().find(|it| it.subscriber == subscriber)?.queue.first().copied()
-    }
+    pub known: NumberSet,
+    /// Events that have overtaken an earlier one.
+    pub held: HeldEvents,
+    /// The order of the events that it sends without waiting for acknowledgements.
+    pub stamps: Stamps,
 }
 
 impl Broker {
     fn save(&mut self, write: BrokerWrite, cx: &mut impl Cx<PubSub>) {
         self.record.apply(write);
         cx.save(DiskWrite::Broker(write));
+    }
+
+    /// Sends an event once. It may be lost.
+    fn send_once(&mut self, to: NodeId, event: Event, cx: &mut impl Cx<PubSub>) {
+        let place = self.stamps.next(to, event.topic, cx);
+        cx.send(to, Message::DeliverInOrder(event, place));
+    }
+
+    /// What a subscriber gets about its first event, until it replies.
+    fn message(&self, to: NodeId, event: Event) -> Message {
+        if self.record.released.contains(&to) {
+            Message::Release(event)
+        } else {
+            Message::Deliver(event)
+        }
+    }
+}
+
+/// The broker starts, and goes on with the events on its disk.
+pub(super) fn start(disk: &BrokerRecord, cx: &mut impl Cx<PubSub>) -> Broker {
+    let known = disk.known.clone().into();
+    let mut broker = Broker { record: disk.clone(), known, ..Broker::default() };
+    if cx.now() > Time::ZERO {
+        report_missing_sessions(&broker, cx);
+        deliver(&mut broker, cx);
+    }
+    broker
+}
+
+/// A broker that has restarted may have lost subscriptions with its disk. In MQTT the subscribers
+/// connect again, and learn from the reply that their sessions are gone (§3.2.2.1.1). Here there
+/// are no connections, so the broker tells them until they have subscribed.
+pub(super) fn report_missing_sessions(broker: &Broker, cx: &mut impl Cx<PubSub>) {
+    for subscriber in cx.config().subscriber_nodes() {
+        if broker.record.sessions.iter().all(|session| session.subscriber != subscriber) {
+            cx.send(subscriber, Message::NoSession);
+            cx.set_timer(Timer::Subscribe, cx.config().retry);
+        }
     }
 }
 
@@ -130,11 +83,11 @@ pub(super) fn on_subscribe(
     if broker.record.sessions.iter().all(|session| session.subscriber != subscriber) {
         cx.note(|| Note::new(note::ADDS_SUBSCRIBER, &[subscriber.into(), filter.into()]));
         broker.save(BrokerWrite::Subscribe { subscriber, filter, queue }, cx);
-        for event in broker.record.retained.iter().filter(|it| filter.matches(it.topic)) {
+        for event in broker.record.retained.clone().iter().filter(|it| filter.matches(it.topic)) {
             let args = [subscriber.into(), event.topic.into(), event.number.into()];
             cx.note(|| Note::new(note::HAS_RETAINED, &args));
             if !queue {
-                cx.send(subscriber, Message::Deliver(*event));
+                broker.send_once(subscriber, *event, cx);
             }
         }
     }
@@ -142,18 +95,43 @@ pub(super) fn on_subscribe(
     deliver(broker, cx);
 }
 
-/// An event comes from the publisher. The acknowledgement waits until the event is on disk.
+/// An event comes from the publisher, perhaps before its turn, or after a later one.
 pub(super) fn on_publish(
     broker: &mut Broker,
-    from: NodeId,
     event: Event,
+    place: Place,
+    cx: &mut impl Cx<PubSub>,
+) {
+    let latest = broker.record.latest.get(&event.topic).copied();
+    match broker.held.arrive((event, place), latest, cx) {
+        Some(in_turn) => {
+            in_turn.into_iter().for_each(|(it, stamp)| take(broker, it, Some(stamp), cx))
+        }
+        None if cx.config().level.acknowledges() && broker.known.contains(event.number) => {
+            recognise(event, cx);
+        }
+        // It is sent at most once, or its publisher has crashed: no acknowledgement is awaited.
+        None => {
+            cx.note(|| Note::new(note::IS_OVERTAKEN, &[event.number.into(), event.topic.into()]))
+        }
+    }
+}
+
+fn recognise(event: Event, cx: &mut impl Cx<PubSub>) {
+    cx.note(|| Note::new(note::RECOGNISES, &[event.number.into()]));
+    cx.send(PUBLISHER, Message::Stored(event));
+}
+
+/// It is the turn of this event. The acknowledgement waits until the event is on disk.
+pub(super) fn take(
+    broker: &mut Broker,
+    event: Event,
+    stamp: Option<Stamp>,
     cx: &mut impl Cx<PubSub>,
 ) {
     let (level, sabotage) = (cx.config().level, cx.config().sabotage);
-    if level.recognises() && broker.record.known.contains(&event.number) {
-        cx.note(|| Note::new(note::RECOGNISES, &[event.number.into()]));
-        cx.send(from, Message::Stored(event));
-        return;
+    if level.recognises() && broker.known.contains(event.number) {
+        return recognise(event, cx);
     }
     let ignore_filters = sabotage.ignore_filters;
     let sessions = broker.record.sessions.iter();
@@ -163,12 +141,16 @@ pub(super) fn on_publish(
     let kind = if ignore_filters { note::PASSES_TO_ALL } else { note::PASSES_ON };
     cx.note(|| Note::new(kind, &[event.number.into(), event.topic.into(), count.into()]));
     let queue = level.acknowledges();
+    broker.known.insert(event.number);
     broker.save(BrokerWrite::Store { event, queue, ignore_filters }, cx);
+    if let Some(stamp) = stamp {
+        broker.save(BrokerWrite::Advance(event.topic, stamp), cx);
+    }
     match (queue, sabotage.confirm_early) {
-        (true, true) => cx.send_without_waiting(from, Message::Stored(event)),
-        (true, false) => cx.send(from, Message::Stored(event)),
+        (true, true) => cx.send_without_waiting(PUBLISHER, Message::Stored(event)),
+        (true, false) => cx.send(PUBLISHER, Message::Stored(event)),
         (false, _) => {
-            subscribers.into_iter().for_each(|it| cx.send(it, Message::Deliver(event)));
+            subscribers.into_iter().for_each(|it| broker.send_once(it, event, cx));
         }
     }
     deliver(broker, cx);
@@ -181,7 +163,7 @@ fn deliver(broker: &mut Broker, cx: &mut impl Cx<PubSub>) {
         let (subscriber, first) = (session.subscriber, session.queue.first());
         if let Some(event) = first.filter(|_| broker.sent.get(subscriber).is_none()) {
             broker.sent.send(subscriber, *event, subscriber, cx.now());
-            cx.send(subscriber, Message::Deliver(*event));
+            cx.send(subscriber, broker.message(subscriber, *event));
         }
     }
     set_timer(broker, cx);
@@ -189,6 +171,8 @@ fn deliver(broker: &mut Broker, cx: &mut impl Cx<PubSub>) {
 
 fn set_timer(broker: &Broker, cx: &mut impl Cx<PubSub>) {
     match broker.sent.until_overdue(cx.now(), cx.config().retry) {
+        // Then the timer is for the events that are held back.
+        None if !cx.config().level.acknowledges() => {}
         Some(span) if !cx.config().sabotage.send_once => cx.set_timer(Timer::Retry, span),
         _ => cx.cancel_timer(Timer::Retry),
     }
@@ -196,6 +180,25 @@ fn set_timer(broker: &Broker, cx: &mut impl Cx<PubSub>) {
 
 /// A subscriber has processed an event.
 pub(super) fn on_acknowledge(
+    broker: &mut Broker,
+    subscriber: NodeId,
+    event: Event,
+    cx: &mut impl Cx<PubSub>,
+) {
+    if !cx.config().second_handshake {
+        finish(broker, subscriber, event, cx);
+    } else if broker.record.first(subscriber) == Some(event)
+        && !broker.record.released.contains(&subscriber)
+    {
+        cx.note(|| Note::new(note::RELEASES, &[subscriber.into(), event.number.into()]));
+        broker.sent.remove(subscriber);
+        broker.save(BrokerWrite::Release(subscriber), cx);
+        deliver(broker, cx);
+    }
+}
+
+/// The last reply about an event has come from a subscriber, which can get the next one.
+pub(super) fn finish(
     broker: &mut Broker,
     subscriber: NodeId,
     event: Event,
@@ -211,14 +214,21 @@ pub(super) fn on_acknowledge(
 /// Some subscribers have not acknowledged their events in time. The message may be lost, or the
 /// subscriber may be down or slow.
 pub(super) fn on_retry_time(broker: &mut Broker, cx: &mut impl Cx<PubSub>) {
+    if !cx.config().level.acknowledges() {
+        for (event, stamp) in broker.held.on_timeout(cx) {
+            take(broker, event, Some(stamp), cx);
+        }
+    }
     if cx.config().sabotage.send_once {
         return;
     }
     let now = cx.now();
     for sent in broker.sent.send_again(now, cx.config().retry) {
         let args = [sent.to.into(), sent.content.number.into(), now.since(sent.at).into()];
-        cx.note(|| Note::new(note::SENDS_AGAIN, &args));
-        cx.send(sent.to, Message::Deliver(sent.content));
+        let is_released = broker.record.released.contains(&sent.to);
+        let kind = if is_released { note::RELEASES_AGAIN } else { note::SENDS_AGAIN };
+        cx.note(|| Note::new(kind, &args));
+        cx.send(sent.to, broker.message(sent.to, sent.content));
     }
     set_timer(broker, cx);
 }

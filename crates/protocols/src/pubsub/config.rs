@@ -3,7 +3,7 @@
 use super::Filter;
 use crate::delivery::DeliveryLevel;
 use crate::knob_values::KnobValues;
-use crate::role_groups::add_group;
+use crate::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -22,6 +22,9 @@ pub struct Config {
     pub late: Span,
     /// How long a node waits for an acknowledgement before it sends a message again.
     pub retry: Span,
+    /// Whether the acknowledgement of an event is followed by a release and its confirmation. Only
+    /// on the highest level.
+    pub second_handshake: bool,
     /// The rules that are broken on purpose.
     pub sabotage: Sabotage,
 }
@@ -57,6 +60,7 @@ impl ProtocolConfig for Config {
         Knob::sabotage("forget_numbers", "processed-once"),
         Knob::sabotage("ignore_filters", "only-subscribed"),
         Knob::sabotage("send_once", "arrives-in-time"),
+        Knob::switch("second_handshake"),
     ];
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
@@ -68,15 +72,33 @@ impl ProtocolConfig for Config {
         ("retry_ms", &[40, 100]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("subscribers", &[1, 6]),
+        ("work_ms", &[1, 150, 500]),
+        ("late_ms", &[2000]),
+        ("retry_ms", &[15, 300]),
+        ("second_handshake", &[1]),
+    ];
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        match node {
+            PUBLISHER => &[],
+            BROKER => &["nothing-lost", "order-kept"],
+            _ => &["order-kept"],
+        }
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
+        let level = DeliveryLevel::from_number(knobs.number("level"));
         Ok(Self {
-            level: DeliveryLevel::from_number(knobs.number("level")),
+            level,
             subscribers: knobs.count("subscribers"),
             work: knobs.millis("work_ms"),
             slow: knobs.count("slow"),
             late: knobs.millis("late_ms"),
             retry: knobs.millis("retry_ms"),
+            second_handshake: knobs.is_on("second_handshake") && level.recognises(),
             sabotage: Sabotage {
                 confirm_early: knobs.is_on("confirm_early"),
                 acknowledge_early: knobs.is_on("acknowledge_early"),
@@ -108,6 +130,11 @@ const FIRST_SUBSCRIBER: u32 = 2;
 impl Config {
     fn is_last(&self, subscriber: NodeId) -> bool {
         subscriber.0 + 1 == FIRST_SUBSCRIBER + self.subscribers
+    }
+
+    /// All subscribers.
+    pub(super) fn subscriber_nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        nodes(FIRST_SUBSCRIBER..FIRST_SUBSCRIBER + self.subscribers)
     }
 
     /// Which events this subscriber wants.

@@ -36,14 +36,23 @@ pubsub-message-deliver = event
 pubsub-message-acknowledge = acknowledgement
     .article = an
     .meaning = The subscriber has processed the event.
+pubsub-message-no-session = “no session” notice
+    .article = a
+    .meaning = The broker has restarted, and has no subscription of this node.
+pubsub-message-release = release
+    .article = a
+    .meaning = The sender has the acknowledgement, and will not send the event again (PUBREL in MQTT).
+pubsub-message-complete = completion
+    .article = a
+    .meaning = The receiver has the release, which ends the exchange about this event (PUBCOMP in MQTT).
 pubsub-timer-retry = retry
-    .meaning = If it runs out before an acknowledgement has come, the node sends the event again.
+    .meaning = If it runs out before an acknowledgement has come, the node sends the event again. On the level “at most once” a receiver waits so long for an event that a later one has overtaken.
 pubsub-timer-work = work
     .meaning = When it runs out, the subscriber has processed an event.
 pubsub-timer-subscribe = subscription
-    .meaning = When it runs out, the node sends its subscription, for the first time or again.
+    .meaning = When it runs out, the node sends its subscription, for the first time or again. A broker that has restarted tells the nodes of which it has none.
 
-pubsub-field-stored = events acknowledged by the broker
+pubsub-field-stored = events acknowledged by the broker since its own start
 pubsub-field-filter = topics
 pubsub-field-processed = events processed
 pubsub-field-queue = events that wait
@@ -56,20 +65,26 @@ pubsub-note-sends-again = { $node } sent event { $event } to { $receiver } { $wa
 pubsub-note-adds-subscriber = From now on { $subscriber } gets the events whose topics match { $filter }.
 pubsub-note-has-retained = { $subscriber } is new, so it gets the last event on { $topic }, which { $node } has kept: event { $event }.
 pubsub-note-passes-on = { $node } has event { $event } on the topic { $topic }. { $count ->
-    [0] No subscriber wants it.
+    [0] It knows of no subscriber that wants it.
     [one] One subscriber wants it.
    *[other] { $count } subscribers want it.
     }
 pubsub-note-passes-to-all = { $node } passes event { $event } (topic { $topic }) to { $count ->
-    [0] no subscriber, because there is none
+    [0] no subscriber, because it knows of none
     [one] its only subscriber, whatever that wants
    *[other] all { $count } subscribers, whatever they want
     }. The rule is broken on purpose.
 pubsub-note-recognises = { $node } recognises event { $event }, which it has had before. It only repeats its acknowledgement.
 pubsub-note-processes = { $node } has processed event { $event } ({ $topic }).
-pubsub-note-processes-again = { $node } has processed event { $event } ({ $topic }) a second time.
+pubsub-note-processes-again = { $node } has processed event { $event } ({ $topic }) again.
 pubsub-note-acknowledges-early = { $node } acknowledges event { $event } before it has processed it. The rule is broken on purpose.
 pubsub-note-forgets-numbers = { $node } starts without the numbers of the events that it has processed. The rule is broken on purpose.
+pubsub-note-holds-back = { $node } has not taken the event before event { $event } on { $topic } yet. It holds event { $event } back, so that the order is kept.
+pubsub-note-stops-waiting = An event before event { $event } has not reached { $node } in time, and may be lost. { $node } goes on without it.
+pubsub-note-is-overtaken = { $node } has already taken a later event on { $topic }. It ignores event { $event }, so that the order is kept.
+pubsub-note-subscribes-again = { $node } learns that { $broker } has restarted without its subscription, and subscribes again.
+pubsub-note-releases = { $receiver } has acknowledged event { $event }. { $node } begins the second handshake: from now on it sends only the release, and never the event.
+pubsub-note-releases-again = { $node } sent the release of event { $event } to { $receiver } { $waited } ago, and has had no completion. It sends the release again.
 
 pubsub-request-order = { $client } sends { $node } an order.
 pubsub-request-pay = { $client } pays { $node } for an order.
@@ -80,13 +95,15 @@ pubsub-answer-sent = sent, without an acknowledgement
 pubsub-answer-ask-publisher = ask the publisher
 
 pubsub-property-nothing-lost = No event is lost
-pubsub-property-nothing-lost-says = An event that the broker has acknowledged waits for each subscriber that wants it, or was processed by it. The level “at most once” does not promise this.
+pubsub-property-nothing-lost-says = An event that the broker has acknowledged waits for each subscriber that wants it, or was processed by it. The level “at most once” does not promise this. Nor is it promised if the broker loses its disk.
 pubsub-property-processed-once = Processed once
-pubsub-property-processed-once-says = No subscriber processes an event twice. The level “exactly once” promises this, “at least once” does not, and “at most once” does only if the network delivers no message twice.
+pubsub-property-processed-once-says = No subscriber processes an event twice. The level “exactly once” promises this, “at least once” does not, and “at most once” does only if the network delivers no message twice. Events that a subscriber has lost with its disk do not count.
 pubsub-property-only-subscribed = Only what was asked for
 pubsub-property-only-subscribed-says = A subscriber gets only events whose topics match its filter.
 pubsub-property-arrives-in-time = Arrives in time
-pubsub-property-arrives-in-time-says = Once all nodes are up and no message is lost, each subscriber soon processes the first event that waits for it.
+pubsub-property-arrives-in-time-says = Once all nodes are up and no message is lost, each subscriber processes the first event that waits for it soon after those that it has already received.
+pubsub-property-order-kept = The order is kept
+pubsub-property-order-kept-says = A subscriber never processes an event after one that was published later on the same topic. This is not promised if the broker or the subscriber loses its disk, nor on the level “at most once” across a restart of the subscriber.
 
 pubsub-knob-level = how often a subscriber may process an event (0: at most once, 1: at least once, 2: exactly once)
 pubsub-knob-subscribers = subscribers
@@ -99,3 +116,4 @@ pubsub-knob-acknowledge_early = subscribers acknowledge an event before they hav
 pubsub-knob-forget_numbers = subscribers forget the numbers of their events when they restart
 pubsub-knob-ignore_filters = the broker passes every event to every subscriber
 pubsub-knob-send_once = the broker sends each event to a subscriber only once
+pubsub-knob-second_handshake = on level 2, a release and a completion follow each acknowledgement: four messages, as in MQTT

@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::protocol_info::message;
-use super::{Filter, Topic};
+use super::{Filter, Place, Topic};
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, ProtocolMessage};
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,16 @@ use serde::{Deserialize, Serialize};
 ///  │                                  │◄────────────────── Acknowledge(event) │
 /// ```
 ///
-/// With delivery at most once there is no `Stored` and no `Acknowledge`.
+/// With delivery at most once there is no `Stored` and no `Acknowledge`. With the second handshake
+/// they are MQTT's PUBREC, and on both hops two more messages follow:
+///
+/// ```text
+/// sender                           receiver
+///  │── Release(event) ───────────────►│  PUBREL: the event will not be sent again
+///  │◄──────────────── Complete(event) │  PUBCOMP
+/// ```
+///
+/// Where several events are on their way at once, each has its [`Place`] with it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message {
     /// The subscriber wants the events whose topics match this filter.
@@ -34,6 +43,16 @@ pub enum Message {
     Deliver(Event),
     /// The subscriber has processed the event.
     Acknowledge(Event),
+    /// `Publish`, for an event that has to wait for its turn.
+    PublishInOrder(Event, Place),
+    /// `Deliver`, for an event that has to wait for its turn.
+    DeliverInOrder(Event, Place),
+    /// The broker has restarted, and has no subscription of the receiver.
+    NoSession,
+    /// The sender has the acknowledgement, and will not send the event again.
+    Release(Event),
+    /// The receiver knows that.
+    Complete(Event),
 }
 
 impl ProtocolMessage for Message {
@@ -41,21 +60,28 @@ impl ProtocolMessage for Message {
         match self {
             Self::Subscribe(_) => message::SUBSCRIBE,
             Self::Subscribed => message::SUBSCRIBED,
-            Self::Publish(_) => message::PUBLISH,
+            Self::Publish(_) | Self::PublishInOrder(..) => message::PUBLISH,
             Self::Stored(_) => message::STORED,
-            Self::Deliver(_) => message::DELIVER,
+            Self::Deliver(_) | Self::DeliverInOrder(..) => message::DELIVER,
             Self::Acknowledge(_) => message::ACKNOWLEDGE,
+            Self::NoSession => message::NO_SESSION,
+            Self::Release(_) => message::RELEASE,
+            Self::Complete(_) => message::COMPLETE,
         }
     }
 
     fn view(&self) -> MessageView {
         match *self {
             Self::Subscribe(filter) => [("filter", filter.into())].into(),
-            Self::Subscribed => Vec::new(),
+            Self::Subscribed | Self::NoSession => Vec::new(),
             Self::Publish(event)
             | Self::Stored(event)
             | Self::Deliver(event)
-            | Self::Acknowledge(event) => {
+            | Self::Acknowledge(event)
+            | Self::PublishInOrder(event, _)
+            | Self::DeliverInOrder(event, _)
+            | Self::Release(event)
+            | Self::Complete(event) => {
                 [("event", event.number.into()), ("topic", event.topic.into())].into()
             }
         }

@@ -12,18 +12,25 @@
 //! MQTT relies on TCP, which repeats what the network loses, so it sends a message again only after
 //! a new connection. Here the network loses single messages, and the sender repeats them after a
 //! timeout. On its highest level MQTT exchanges two more messages, so that the receiver can forget
-//! the number of an event. Here the receiver remembers all numbers.
+//! the number of an event: that is the knob `second_handshake`.
+//!
+//! Left out: connections, clean sessions, expiry and a limit for queues. Receivers remember all
+//! numbers, also with the second handshake: without TCP a copy of an event can still come after its
+//! release. The publisher keeps nothing on disk, so its crash ends its open handshakes.
 //!
 //! Sources: Eugster, Felber, Guerraoui and Kermarrec, "The many faces of publish/subscribe", 2003;
 //! MQTT version 5.0, 2019.
 //!
-//! Read [`Message`] first, then `topic.rs`, `publisher.rs`, `broker.rs` and `subscriber.rs`.
+//! Read [`Message`] first, then `topic.rs`, `publisher.rs`, `broker.rs`, `subscriber.rs` and
+//! `ordering.rs`.
 
 mod protocol_info;
 mod broker;
+mod broker_record;
 mod config;
 mod message;
 mod node_state;
+mod ordering;
 mod properties;
 mod publisher;
 mod show;
@@ -32,10 +39,12 @@ mod subscriber;
 mod tests;
 mod topic;
 
-pub use broker::{Broker, BrokerRecord, BrokerWrite, Session};
+pub use broker::Broker;
+pub use broker_record::{BrokerRecord, BrokerWrite, Session};
 pub use config::{Config, Sabotage};
 pub use message::{Event, Message};
 pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};
+pub use ordering::{HeldEvents, Place, Stamp, Stamps};
 pub use properties::CheckerState;
 pub use publisher::Publisher;
 pub use subscriber::Subscriber;
@@ -66,9 +75,7 @@ impl faultline_kernel::Protocol for PubSub {
     fn boot(disk: &Disk, member: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
         match member.id {
             config::PUBLISHER => Node::Publisher(Publisher::default()),
-            config::BROKER => {
-                Node::Broker(Broker { record: disk.broker.clone(), ..Broker::default() })
-            }
+            config::BROKER => Node::Broker(broker::start(&disk.broker, cx)),
             _ => Node::Subscriber(subscriber::start(&disk.processed, cx)),
         }
     }
@@ -82,7 +89,7 @@ impl faultline_kernel::Protocol for PubSub {
                 broker::on_subscribe(node, from, filter, cx);
             }
             (Node::Broker(node), Message::Publish(event)) => {
-                broker::on_publish(node, from, event, cx);
+                broker::take(node, event, None, cx);
             }
             (Node::Broker(node), Message::Acknowledge(event)) => {
                 broker::on_acknowledge(node, from, event, cx);
@@ -91,6 +98,17 @@ impl faultline_kernel::Protocol for PubSub {
             (Node::Subscriber(node), Message::Deliver(event)) => {
                 subscriber::on_deliver(node, event, cx);
             }
+            (Node::Broker(node), Message::PublishInOrder(event, place)) => {
+                broker::on_publish(node, event, place, cx);
+            }
+            (Node::Subscriber(node), Message::DeliverInOrder(event, place)) => {
+                subscriber::on_deliver_in_order(node, event, place, cx);
+            }
+            (Node::Subscriber(node), Message::NoSession) => subscriber::on_no_session(node, cx),
+            // A receiver can always confirm a release: it keeps the number in any case.
+            (_, Message::Release(event)) => cx.send(from, Message::Complete(event)),
+            (Node::Publisher(node), Message::Complete(event)) => publisher::finish(node, event, cx),
+            (Node::Broker(node), Message::Complete(event)) => broker::finish(node, from, event, cx),
             // No node sends any of the others there.
             (Node::Publisher(_) | Node::Broker(_) | Node::Subscriber(_), _) => {}
         }
@@ -102,7 +120,9 @@ impl faultline_kernel::Protocol for PubSub {
             (Node::Broker(node), Timer::Retry) => broker::on_retry_time(node, cx),
             (Node::Subscriber(node), Timer::Work) => subscriber::on_work_done(node, cx),
             (Node::Subscriber(node), Timer::Subscribe) => subscriber::subscribe(node, cx),
-            (Node::Publisher(_) | Node::Broker(_) | Node::Subscriber(_), _) => {}
+            (Node::Subscriber(node), Timer::Retry) => subscriber::on_retry_time(node, cx),
+            (Node::Broker(node), Timer::Subscribe) => broker::report_missing_sessions(node, cx),
+            (Node::Publisher(_) | Node::Broker(_), _) => {}
         }
     }
 

@@ -1,9 +1,8 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::broker::{Broker, BrokerRecord, BrokerWrite};
 use super::config::PUBLISHER;
 use super::protocol_info::{answer, request, timer};
-use super::{Event, Publisher, Subscriber, Topic};
+use super::{Broker, BrokerRecord, BrokerWrite, Event, Publisher, Subscriber, Topic};
 use alloc::vec::Vec;
 use faultline_kernel::{
     NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
@@ -52,11 +51,12 @@ impl Disk {
 /// The timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Timer {
-    /// The publisher or the broker has waited long enough for an acknowledgement.
+    /// The publisher or the broker has waited long enough for an acknowledgement, or a receiver for
+    /// an earlier event.
     Retry,
     /// A subscriber has processed an event.
     Work,
-    /// A subscriber subscribes, for the first time or again.
+    /// A subscriber subscribes, for the first time or again; the broker asks for subscriptions.
     Subscribe,
 }
 

@@ -12,11 +12,13 @@ const LEVELS: &str = "MQTT 5.0 §4.3";
 const RETRY: &str = "MQTT 3.1 §4.2";
 const TOPICS: &str = "MQTT 5.0 §4.7";
 const SESSIONS: &str = "MQTT 5.0 §4.1";
+const ORDER: &str = "MQTT 5.0 §4.6";
+const HANDSHAKE: &str = "MQTT 5.0 §4.3.3";
 const RETAINED: &str = "MQTT 5.0 §3.3.1";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "pubsub",
-    version: 1,
+    version: 2,
     sources: &[
         "Patrick Th. Eugster, Pascal A. Felber, Rachid Guerraoui and Anne-Marie Kermarrec, \"The \
          many faces of publish/subscribe\", 2003.",
@@ -48,6 +50,9 @@ table! { message: MessageKind {
     STORED = message("stored", MessageShape::Square, 'A', ExchangeRole::Reply),
     DELIVER = message("deliver", MessageShape::Diamond, 'E', ExchangeRole::Request),
     ACKNOWLEDGE = message("acknowledge", MessageShape::Diamond, 'A', ExchangeRole::Reply),
+    NO_SESSION = message("no-session", MessageShape::Round, 'S', ExchangeRole::Refusal),
+    RELEASE = message("release", MessageShape::Triangle, 'R', ExchangeRole::Request),
+    COMPLETE = message("complete", MessageShape::Triangle, 'C', ExchangeRole::Reply),
 } }
 
 table! { timer: TimerKind {
@@ -68,6 +73,12 @@ table! { note: NoteKind {
     PROCESSES_AGAIN = note("processes-again", &["event", "topic"], LEVELS, Disturbance),
     ACKNOWLEDGES_EARLY = note("acknowledges-early", &["event"], SESSIONS, Disturbance),
     FORGETS_NUMBERS = note("forgets-numbers", &[], LEVELS, Detail),
+    HOLDS_BACK = note("holds-back", &["event", "topic"], ORDER, Plain),
+    STOPS_WAITING = note("stops-waiting", &["event"], ORDER, Plain),
+    IS_OVERTAKEN = note("is-overtaken", &["event", "topic"], ORDER, Plain),
+    SUBSCRIBES_AGAIN = note("subscribes-again", &["broker"], SESSIONS, Disturbance),
+    RELEASES = note("releases", &["receiver", "event"], HANDSHAKE, Plain),
+    RELEASES_AGAIN = note("releases-again", &["receiver", "event", "waited"], HANDSHAKE, Plain),
 } }
 
 table! { request: RequestKind {
@@ -87,6 +98,7 @@ table! { property: PropertyKind {
     PROCESSED_ONCE = property("processed-once", LEVELS),
     ONLY_SUBSCRIBED = property("only-subscribed", TOPICS),
     ARRIVES_IN_TIME = property("arrives-in-time", LEVELS),
+    ORDER_KEPT = property("order-kept", ORDER),
 } }
 
 /// What is measured in a run.

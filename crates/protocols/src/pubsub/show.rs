@@ -1,11 +1,10 @@
 //! How nodes are drawn. The ids used here have their texts in `en.ftl`.
 
-use super::Event;
-use super::broker::BrokerRecord;
 use super::config::{BROKER, Config, PUBLISHER};
 use super::node_state::{Disk, Node};
 use super::protocol_info::role;
-use alloc::vec::Vec;
+use super::{BrokerRecord, Event};
+use alloc::collections::BTreeSet;
 use faultline_kernel::{CellState, Field, NodeSpec, NodeView, ShortText, StripCell};
 
 /// How many processed events are shown beside a subscriber.
@@ -65,12 +64,8 @@ fn count(length: usize) -> u32 {
 
 /// The events that wait for a subscriber.
 fn broker_view(record: &BrokerRecord) -> NodeView {
-    let mut waiting: Vec<Event> = Vec::new();
-    for event in record.sessions.iter().flat_map(|session| &session.queue) {
-        if let Err(place) = waiting.binary_search(event) {
-            waiting.insert(place, *event);
-        }
-    }
+    let waiting: BTreeSet<Event> =
+        record.sessions.iter().flat_map(|it| &it.queue).copied().collect();
     let queues = record
         .sessions
         .iter()

@@ -1,6 +1,6 @@
 //! Unit tests of the rules.
 
-use super::{Disk, Event, Filter, Message, Node, PubSub, Request, Timer, Topic};
+use super::{Disk, Event, Filter, Message, Node, Place, PubSub, Request, Stamp, Timer, Topic};
 use crate::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Time};
@@ -35,7 +35,9 @@ fn broker(knobs: &[(&str, u64)]) -> (Node, RecordingCx) {
 /// To which nodes events were sent since the last call, and their numbers.
 fn deliveries(cx: &mut RecordingCx) -> Vec<(u32, u32)> {
     let delivery = |(to, message): (NodeId, Message)| {
-        let Message::Deliver(event) = message else { return None };
+        let (Message::Deliver(event) | Message::DeliverInOrder(event, _)) = message else {
+            return None;
+        };
         Some((to.0, event.number))
     };
     core::mem::take(&mut cx.sent).into_iter().filter_map(delivery).collect()
@@ -84,7 +86,8 @@ fn a_new_subscriber_gets_the_last_price_and_no_old_orders() {
     for level in [0, 1] {
         let (mut node, mut cx) = start(1, &Disk::default(), &[("level", level)]);
         for (number, topic) in [(2, Topic::Price), (1, Topic::Price), (3, Topic::NewOrder)] {
-            let message = Message::Publish(event(number, topic));
+            let place = Place { stamp: Stamp(Time::ZERO, number), after: None };
+            let message = Message::PublishInOrder(event(number, topic), place);
             PubSub::on_message(&mut node, PUBLISHER, message, &mut cx);
         }
         cx.clear();
@@ -121,7 +124,8 @@ fn the_publisher_sends_an_event_until_the_broker_has_stored_it() {
     cx.now = Time(100_000);
     PubSub::on_timer(&mut node, Timer::Retry, &mut cx);
     let order = event(1, Topic::NewOrder);
-    assert_eq!(cx.sent, [(BROKER, Message::Publish(order)); 2]);
+    let place = Place { stamp: Stamp(Time::ZERO, 0), after: None };
+    assert_eq!(cx.sent, [(BROKER, Message::PublishInOrder(order, place)); 2]);
     assert!(cx.answered.is_empty());
     PubSub::on_message(&mut node, BROKER, Message::Stored(order), &mut cx);
     assert_eq!(cx.answered.len(), 1);
