@@ -65,6 +65,23 @@ impl ProtocolConfig for Config {
         ("compare_and_set", &[0, 0, 1]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("workers", &[1, 9]),
+        ("lease_ms", &[30, 2000]),
+        ("work_ms", &[1, 150, 500]),
+        ("retry_ms", &[10, 300]),
+    ];
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        match node {
+            LOCK_SERVICE if !self.compare_and_set => {
+                &["one-holder", "no-lost-update", "work-goes-on"]
+            }
+            STORE => &["no-lost-update"],
+            _ => &[],
+        }
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

@@ -48,7 +48,7 @@ locks-message-written = confirmation
     .meaning = The store has the new number.
 locks-message-refused = refusal
     .article = a
-    .meaning = The store does not accept this worker: another one has had the lock since, or has changed the number.
+    .meaning = The store does not accept this worker: it has seen a higher token, or the number has changed.
 locks-timer-lease = lease
     .meaning = When it runs out, the lock is free again, even if the worker has not given it back.
 locks-timer-work = work
@@ -67,21 +67,22 @@ locks-field-read = number that it has read
 
 locks-note-asks-for-lock = { $node } asks for the lock.
 locks-note-grants = { $node } grants { $to } a lease on the lock for { $lease }, with fencing token { $token }.
-locks-note-is-taken = { $holder } has the lock, so { $of } cannot have it now. { $of } will ask again.
+locks-note-is-taken = { $node } has lent the lock to { $holder }, so { $of } cannot have it now.
 locks-note-has-lock = { $node } has the lock, with token { $token }. In case clocks are wrong, it will use it for another { $left } only.
 locks-note-is-released = { $holder } has released the lock.
-locks-note-lease-ends = { $holder } has not released the lock, and by the clock of { $node } its lease has expired. So { $node } can grant the lock to another worker.
-locks-note-waits-after-restart = { $node } reads from its disk that { $holder } has the lock, but not since when. So it grants the lock again only after { $lease }, or once { $holder } has released it.
+locks-note-lease-ends = { $node } has had no release from { $holder }, and by its clock the lease has expired. So { $node } can grant the lock to another worker.
+locks-note-waits-after-restart = { $node } reads from its disk that it has lent the lock to { $holder }, but not when. So it grants the lock to another worker only after { $lease }, or once { $holder } has released it.
 locks-note-forgets-lease = { $holder } may still have the lock, but { $node } takes it to be free. The rule is broken on purpose.
 locks-note-works = { $node } has read { $value }, and computes the new number from it.
 locks-note-finds-lease-valid = { $node } has finished its work. By its own clock it may use the lock for another { $left }, so it will write.
 locks-note-lease-is-over = { $node } has finished its work, but its lease is over. Another worker may have the lock, so it begins again.
 locks-note-stores = { $node } stores { $value }, which comes from { $of }.
-locks-note-refuses-token = { $of } shows token { $token }, but { $node } has already seen token { $highest }. So another worker has had the lock since, and { $node } refuses.
+locks-note-refuses-token = { $of } shows token { $token }, but { $node } has already seen the higher token { $highest }. So { $node } refuses.
 locks-note-accepts-old-token = { $of } shows token { $token }, and { $node } accepts it, although it has already seen token { $highest }. The rule is broken on purpose.
 locks-note-refuses-value = { $of } has read { $old }, but the number is { $value } by now. { $node } refuses.
 locks-note-ignores-change = { $of } has read { $old }, but the number is { $value } by now. { $node } does not check that, and accepts the new number.
 locks-note-begins-again = { $node } was refused. It begins again.
+locks-note-grant-is-late = { $node } reads the grant with token { $token } only { $waited } after it asked. By its own clock it may not use that lease any more, so it needs a new one.
 
 locks-request-add = { $client } asks { $node } to add 1 to the number.
 
@@ -90,13 +91,13 @@ locks-answer-busy = busy, because { $node } still works for another client
 locks-answer-not-worker = { $node } is not a worker
 
 locks-property-one-holder = One holder at a time
-locks-property-one-holder-says = A worker that finds its lease valid is the last one to which the lock was lent. This is promised only if no clock is more than a tenth too fast or too slow.
+locks-property-one-holder-says = A worker that finds its lease valid is the last one to which the lock was lent. This is promised only if no clock is more than a tenth too fast or too slow, and if the lock service keeps its disk.
 locks-property-tokens-rise = Tokens never fall
-locks-property-tokens-rise-says = The store never takes a write with a lower token than one that it has already taken. For this, clocks do not matter.
+locks-property-tokens-rise-says = The store never takes a write with a lower token than one that it has already taken. For this, clocks do not matter. Writes that it has lost with its disk do not count.
 locks-property-no-lost-update = No addition is lost
-locks-property-no-lost-update-says = The number in the store has risen once for each addition that the store has confirmed.
+locks-property-no-lost-update-says = The number in the store has risen once for each addition that the store has confirmed. This is not promised if the store loses its disk, or if the lock service does and gives out the same tokens again.
 locks-property-work-goes-on = Work goes on
-locks-property-work-goes-on-says = While all nodes run and no message is lost, some worker soon gets its addition done. This is promised only if a lease is long enough for the work.
+locks-property-work-goes-on-says = While all nodes run and no message is lost, some worker soon gets its addition done. With the lock, this is promised only if four fifths of a lease are enough for the work and two round trips, and if the lock service keeps its disk: new tokens are refused until they reach the old ones.
 
 locks-knob-workers = workers
 locks-knob-lease_ms = length of a lease

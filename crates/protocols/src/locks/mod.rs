@@ -13,6 +13,10 @@
 //! With `compare_and_set` there is no lock: the store accepts a new value only if the old one is
 //! still what the worker has read.
 //!
+//! Left out: Chubby's replicas, so the lock service forgets its tokens with its disk. Workers do
+//! not renew a lease while they work, and they poll for the lock instead of waiting in a queue, so
+//! one of them may never get it.
+//!
 //! Read [`Message`] first, then `lock_service.rs`, `worker.rs` and `store.rs`.
 
 mod protocol_info;

@@ -20,6 +20,8 @@ pub struct CheckerState {
     last_token: u64,
     /// How many additions it had accepted.
     additions: u32,
+    /// The last worker to which the lock was lent, and its token.
+    last_lent: Option<(NodeId, u64)>,
     /// The workers that have found their lease valid and have not written yet.
     checked: BTreeSet<NodeId>,
     /// The workers that work for a client.
@@ -35,6 +37,8 @@ impl PropertyChecker<Locks> for CheckerState {
         cluster: &ClusterState<'_, Locks>,
         violations: &mut Violations,
     ) {
+        let lock = &cluster.disk(LOCK_SERVICE).lock;
+        self.last_lent = lock.holder.map(|holder| (holder, lock.token)).or(self.last_lent);
         if changed == STORE {
             check_store(self, cluster, violations);
         } else if changed >= FIRST_WORKER {
@@ -54,10 +58,11 @@ fn check_store(
     if store.additions == state.additions {
         return;
     }
-    if store.last_token < state.last_token {
+    let has_lost_disk = store.additions < state.additions;
+    if store.last_token < state.last_token && !has_lost_disk {
         violations.report(property::TOKENS_RISE, store.last_token, STORE, None);
     }
-    if store.value != store.additions {
+    if store.value != store.additions || has_lost_disk {
         violations.report(property::NO_LOST_UPDATE, store.value.into(), STORE, None);
     }
     state.last_token = store.last_token;
@@ -65,7 +70,7 @@ fn check_store(
     state.waits_since = None;
 }
 
-/// A worker that finds its lease valid has the last one that was granted.
+/// A worker that finds its lease valid is the last one to which the lock was lent.
 fn check_worker(
     state: &mut CheckerState,
     changed: NodeId,
@@ -84,9 +89,9 @@ fn check_worker(
     if !matches!(work.phase, TaskPhase::Checked(_)) {
         state.checked.remove(&changed);
     } else if state.checked.insert(changed) && work.lease.is_some() {
-        let lock = &cluster.disk(LOCK_SERVICE).lock;
-        if lock.token != work.token() {
-            violations.report(property::ONE_HOLDER, lock.token, changed, lock.holder);
+        if let Some((_, token)) = state.last_lent.filter(|(holder, _)| *holder != changed) {
+            let holder = cluster.disk(LOCK_SERVICE).lock.holder;
+            violations.report(property::ONE_HOLDER, token, changed, holder);
         }
     }
 }
@@ -111,14 +116,13 @@ fn check_progress(
 }
 
 /// A lease may have been lost with its holder, and then a worker has to ask once more. `None` if a
-/// lease is too short for the work, or a worker does not wait long enough for an answer.
+/// lease is too short for the work.
 fn deadline(config: &Config, period: StablePeriod) -> Option<Span> {
     const ATTEMPTS: u64 = 2;
     // To the lock service and back, to the store and back, and once more to the store.
     let until_checked = config.work.0 + 4 * period.max_delay.0;
     let until_stored = until_checked + 2 * period.max_delay.0;
-    let is_possible =
-        config.usable_lease().0 > until_checked && config.retry.0 > 2 * period.max_delay.0;
+    let is_possible = config.compare_and_set || config.usable_lease().0 > until_checked;
     is_possible.then(|| Span(ATTEMPTS * (config.lease.0 + config.retry.0 + until_stored)))
 }
 
@@ -178,7 +182,13 @@ mod tests {
         /// The first worker finds the lease with this token valid.
         fn check_lease(&mut self, token: u64) -> Vec<u8> {
             let lease = Some(super::super::Lease { token, until: Time(1) });
-            let work = WorkerTask { request: RequestId(0), phase: TaskPhase::Checked(0), lease };
+            let work = WorkerTask {
+                request: RequestId(0),
+                phase: TaskPhase::Checked(0),
+                lease,
+                began_at: Time::ZERO,
+                newest_token: token,
+            };
             self.storages[FIRST_WORKER.index()].node = Some(Node::Worker(Some(work)));
             self.check(FIRST_WORKER)
         }
@@ -194,10 +204,10 @@ mod tests {
     }
 
     #[test]
-    fn only_the_last_lease_may_be_found_valid() {
-        for (token, broken) in [(5, &[][..]), (4, &[property::ONE_HOLDER])] {
+    fn only_the_last_holder_may_find_its_lease_valid() {
+        for (holder, broken) in [(2, &[][..]), (3, &[property::ONE_HOLDER])] {
             let mut cluster = TestCluster::new();
-            let holder = Some(NodeId(3));
+            let (holder, token) = (Some(NodeId(holder)), 4);
             cluster.storages[LOCK_SERVICE.index()].disk.lock =
                 LockRecord { token: 5, holder, asked_at: Time(0) };
             assert_eq!(cluster.check_lease(token), broken);

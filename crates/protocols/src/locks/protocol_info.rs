@@ -16,7 +16,7 @@ const COMPARE_AND_SET: &str = "Herlihy 1991, compare-and-swap";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "locks",
-    version: 1,
+    version: 2,
     sources: &[
         "Jim Gray, Raymond Lorie, Gianfranco Putzolu and Irving Traiger, \"Granularity of locks \
          and degrees of consistency in a shared data base\", 1976.",
@@ -83,6 +83,7 @@ table! { note: NoteKind {
     REFUSES_VALUE = note("refuses-value", &["of", "old", "value"], COMPARE_AND_SET, Disturbance),
     BEGINS_AGAIN = note("begins-again", &[], WORK, Plain),
     IGNORES_CHANGE = note("ignores-change", &["of", "old", "value"], WORK, Disturbance),
+    GRANT_IS_LATE = note("grant-is-late", &["token", "waited"], LEASES, Disturbance),
 } }
 
 table! { request: RequestKind {

@@ -20,6 +20,10 @@ pub struct WorkerTask {
     pub phase: TaskPhase,
     /// Its lease of the lock. It may be over.
     pub lease: Option<Lease>,
+    /// When it began, or began again. It can use a grant for any request since then.
+    pub began_at: Time,
+    /// The highest token that it was granted since then. Only this one releases the lock.
+    pub newest_token: u64,
 }
 
 /// A lease, as the worker sees it.
@@ -34,7 +38,7 @@ pub struct Lease {
 /// How far the work is.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TaskPhase {
-    /// It has asked for the lock at this time.
+    /// It has last asked for the lock at this time.
     Asking(Time),
     /// Another worker has the lock.
     WaitsForLock,
@@ -75,17 +79,17 @@ pub(super) fn on_request(
         cx.answer(request, ClientAnswer::Busy);
         return;
     }
-    let work = worker.insert(WorkerTask { request, phase: TaskPhase::Reading, lease: None });
-    begin(work, cx);
+    let (phase, began_at) = (TaskPhase::Reading, cx.now());
+    begin(worker.insert(WorkerTask { request, phase, lease: None, began_at, newest_token: 0 }), cx);
 }
 
 /// Begins, or begins again: the value that was read is worth nothing without the lock.
 fn begin(work: &mut WorkerTask, cx: &mut impl Cx<Locks>) {
-    work.lease = None;
-    if cx.config().compare_and_set {
-        read(work, cx);
-        return;
-    }
+    *work = WorkerTask { lease: None, began_at: cx.now(), newest_token: 0, ..*work };
+    if cx.config().compare_and_set { read(work, cx) } else { ask(work, cx) }
+}
+
+fn ask(work: &mut WorkerTask, cx: &mut impl Cx<Locks>) {
     let asked_at = cx.now();
     work.phase = TaskPhase::Asking(asked_at);
     cx.note(|| Note::new(note::ASKS_FOR_LOCK, &[]));
@@ -95,21 +99,34 @@ fn begin(work: &mut WorkerTask, cx: &mut impl Cx<Locks>) {
 
 /// The worker has the lock. The lease began some time after it had asked, so it counts from there
 /// and is on the safe side (Gray and Cheriton 1989).
+///
+/// If the lock service is far away, the worker has asked again by now. It uses the first grant that
+/// comes. The others only make its lease longer, and it must not give them back while it works.
 pub(super) fn on_grant(
     worker: &mut Option<WorkerTask>,
     asked_at: Time,
     token: u64,
     cx: &mut impl Cx<Locks>,
 ) {
-    let Some(work) = worker.as_mut().filter(|work| work.phase == TaskPhase::Asking(asked_at))
-    else {
-        // The grant comes twice, or too late.
-        if worker.as_ref().is_none_or(|work| work.token() != token) {
-            cx.send(LOCK_SERVICE, Message::Release { token });
-        }
+    let Some(work) = worker.as_mut().filter(|work| asked_at >= work.began_at) else {
+        // The grant is for work that is done, or was given up.
+        cx.send(LOCK_SERVICE, Message::Release { token });
         return;
     };
+    work.newest_token = work.newest_token.max(token);
+    if work.lease.is_some() {
+        return;
+    }
     let until = asked_at + cx.config().usable_lease();
+    if cx.now() >= until {
+        let waited = cx.now().since(asked_at);
+        cx.note(|| Note::new(note::GRANT_IS_LATE, &[token.into(), waited.into()]));
+        // If it has asked since, the lock service lends it the lock again.
+        if work.phase == TaskPhase::Asking(asked_at) {
+            ask(work, cx);
+        }
+        return;
+    }
     work.lease = Some(Lease { token, until });
     let left = until.since(cx.now());
     cx.note(|| Note::new(note::HAS_LOCK, &[token.into(), left.into()]));
@@ -180,8 +197,8 @@ pub(super) fn on_written(
 ) {
     let Some(work) = worker.take_if(|work| work.request == request) else { return };
     [Timer::Retry, Timer::Work, Timer::Write].into_iter().for_each(|timer| cx.cancel_timer(timer));
-    if let Some(lease) = work.lease {
-        cx.send(LOCK_SERVICE, Message::Release { token: lease.token });
+    if work.lease.is_some() {
+        cx.send(LOCK_SERVICE, Message::Release { token: work.newest_token });
     }
     cx.answer(request, ClientAnswer::Added);
 }
@@ -206,7 +223,7 @@ pub(super) fn on_refused(
 /// A message may be lost, or the lock may be free by now.
 pub(super) fn on_retry(work: &mut WorkerTask, cx: &mut impl Cx<Locks>) {
     match work.phase {
-        TaskPhase::Asking(_) | TaskPhase::WaitsForLock => begin(work, cx),
+        TaskPhase::Asking(_) | TaskPhase::WaitsForLock => ask(work, cx),
         TaskPhase::Reading => read(work, cx),
         TaskPhase::Writing(_) => write(work, cx),
         TaskPhase::Working(_) | TaskPhase::Checked(_) => {}
