@@ -204,6 +204,27 @@ fn ids_are_unique_and_what_sabotage_breaks_is_a_property() {
 }
 
 #[test]
+fn no_two_metrics_of_a_protocol_have_the_same_name() {
+    for (about, _) in protocols() {
+        let mut names = BTreeSet::new();
+        for metric in faultline_lab::metrics::metrics(about.id) {
+            assert!(names.insert(metric.name()), "{} has two metrics {}", about.id, metric.id);
+        }
+        assert!(names.contains("Given up"), "the common metrics are among them");
+    }
+}
+
+#[test]
+fn supervisors_that_give_up_are_counted_apart_from_clients_that_do() {
+    let scenario =
+        faultline_lab::library_scenario("supervision", "up-the-tree").expect("it exists");
+    let wanted = ["given_up", "supervisors_given_up"].map(str::to_owned);
+    let measured =
+        faultline_lab::metrics::measure(&scenario, DEFAULT_END, &wanted).expect("it runs");
+    assert_eq!(wanted.map(|id| measured[&id]), [Some(0.0), Some(3.0)], "n2 twice, then n1");
+}
+
+#[test]
 fn every_scenario_file_of_a_protocol_is_in_the_library() {
     let rows = library();
     for (about, _) in protocols() {

@@ -19,6 +19,11 @@ pub struct Config {
     pub work: Span,
     /// How long a node waits for a reply before it sends a message again.
     pub retry: Span,
+    /// How long a supervisor waits for a worker to stop before it kills it; `None` if it waits as
+    /// long as it takes.
+    pub shutdown: Option<Span>,
+    /// How long a worker needs to stop; `None` if it stops at once.
+    pub cleanup: Option<Span>,
     /// The rules that are broken on purpose.
     pub sabotage: Sabotage,
 }
@@ -59,6 +64,8 @@ impl ProtocolConfig for Config {
         Knob::sabotage("restart_one", "strategy-kept"),
         Knob::sabotage("never_give_up", "gives-up"),
         Knob::sabotage("report_once", "restarted-in-time"),
+        Knob::millis("shutdown_ms", 0, 0, 600_000),
+        Knob::millis("cleanup_ms", 0, 0, 60_000),
     ];
 
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
@@ -68,6 +75,16 @@ impl ProtocolConfig for Config {
         ("period_ms", &[500, 5_000]),
         ("work_ms", &[2, 10]),
         ("retry_ms", &[40, 100]),
+    ];
+
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("workers", &[1, 7]),
+        ("restarts_max", &[0, 1]),
+        ("period_ms", &[20, 60000]),
+        ("work_ms", &[150, 500]),
+        ("retry_ms", &[10, 300]),
+        ("shutdown_ms", &[10, 100, 400]),
+        ("cleanup_ms", &[30, 250]),
     ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
@@ -83,6 +100,8 @@ impl ProtocolConfig for Config {
             period: knobs.millis("period_ms"),
             work: knobs.millis("work_ms"),
             retry: knobs.millis("retry_ms"),
+            shutdown: knobs.optional_millis("shutdown_ms"),
+            cleanup: knobs.optional_millis("cleanup_ms"),
             sabotage: Sabotage {
                 restart_one: knobs.is_on("restart_one"),
                 never_give_up: knobs.is_on("never_give_up"),

@@ -12,14 +12,14 @@ supervision-role-idle = idle
 supervision-role-busy = busy
     .meaning = The worker works on the first order in its mailbox.
 supervision-role-failed = failed
-    .meaning = The actor has ended, and does no work until it is started again. Its machine reports this to its supervisor, if it has one.
+    .meaning = The actor has ended, and does no work until it is started again, or its machine has restarted. Its machine reports this to its supervisor, if it has one.
 supervision-role-stopped = stopped
     .meaning = The actor was not started yet, or its supervisor has stopped it.
 supervision-badge = { $number ->
     [one] started once
    *[other] started { $number } times
     }
-    .meaning = How often the actor was started.
+    .meaning = How often the actor was started, as far as the disk of its machine says.
 supervision-strip = mailbox
     .meaning = The orders that the worker has received, by their numbers. It works on the first one, and the others wait.
 
@@ -41,10 +41,16 @@ supervision-message-exited = exit signal
 supervision-message-pass = order
     .article = an
     .meaning = An order of a client, on which the next worker is to work.
+supervision-message-remind = reminder
+    .article = a
+    .meaning = A machine with an empty disk has reported that its actor does not run. The supervisor names the address under which it has started that actor.
+supervision-message-kill = kill signal
+    .article = a
+    .meaning = The worker has not confirmed in time that it has stopped. It ends at once, and its supervisor does not wait for it.
 supervision-timer-retry = retry
-    .meaning = If it runs out before a reply has come, the node sends its message again.
+    .meaning = If it runs out before a reply has come, the node sends its message again, or kills a worker whose time for shutdown is over.
 supervision-timer-work = work
-    .meaning = When it runs out, the worker has done its work on the first order, or its program fails on it.
+    .meaning = When it runs out, the worker has done its work on the first order, or its program fails on it. A worker that was told to stop has cleaned up.
 
 supervision-field-starts = starts
 supervision-field-done = orders done since its start
@@ -72,6 +78,9 @@ supervision-note-fails = The program of { $node } fails on order { $order }. { $
     }
 supervision-note-passes-on = { $node } has done its part of order { $order }, and passes it on to { $next }.
 supervision-note-completes = { $node } completes order { $order }.
+supervision-note-cleans-up = { $node } takes no more orders. It needs { $cleanup } to clean up, before it confirms that it has stopped.
+supervision-note-kills = { $node } told { $actor } to stop { $waited } ago, and has no confirmation. The time for shutdown is over: it kills { $actor }, and goes on.
+supervision-note-is-killed = { $node } is killed, and ends without cleaning up any further.
 
 supervision-request-order = { $client } sends { $node } an order.
 supervision-request-faulty = { $client } sends { $node } a faulty order, on which its program will fail.
@@ -95,3 +104,5 @@ supervision-knob-retry_ms = how long a node waits for a reply before it sends a 
 supervision-knob-restart_one = a supervisor restarts only the actor that has failed, whatever the strategy says
 supervision-knob-never_give_up = supervisors never give up
 supervision-knob-report_once = an actor that has failed tells its supervisor only once
+supervision-knob-shutdown_ms = time for shutdown: how long a supervisor waits for a worker to stop before it kills it (0: no limit)
+supervision-knob-cleanup_ms = how long a worker needs to stop

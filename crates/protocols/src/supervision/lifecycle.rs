@@ -3,11 +3,12 @@
 use super::config::{TOP, supervisor_of};
 use super::node_state::{Disk, Life, LifeState, Node, Start, Timer};
 use super::protocol_info::note;
-use super::{Address, Message, Supervision, Supervisor, Worker, supervisor};
-use faultline_kernel::{Cx, NodeId, Note};
+use super::{Address, Message, Supervision, Supervisor, Worker, supervisor, worker};
+use faultline_kernel::{Cx, NodeId, Note, Time};
 
 /// The machine of an actor is switched on. The top supervisor begins at once, and all others wait
 /// until they are started. One that was started before tells its supervisor that it has ended.
+/// So does every machine that restarts: an empty disk may be a new one.
 pub(super) fn boot(disk: &Disk, class: &str, cx: &mut impl Cx<Supervision>) -> Node {
     let mut node = match class {
         "worker" => Node::Worker(Worker::default()),
@@ -15,7 +16,7 @@ pub(super) fn boot(disk: &Disk, class: &str, cx: &mut impl Cx<Supervision>) -> N
     };
     if cx.me() == TOP {
         start(&mut node, cx.now(), None, cx);
-    } else if disk.starts > 0 {
+    } else if disk.starts > 0 || cx.now() > Time::ZERO {
         let supervisor = supervisor_of(cx.me());
         cx.note(|| Note::new(note::WAITS_AFTER_CRASH, &[supervisor.into()]));
         *node.life_mut() = Life { address: disk.address, state: LifeState::Failed };
@@ -71,13 +72,33 @@ pub(super) fn on_stop(
         Node::Supervisor(node) if life.is_running() => {
             return supervisor::end(node, LifeState::Stopped, cx);
         }
-        Node::Worker(worker) => worker.mailbox.clear(),
+        Node::Worker(worker) if worker.cleans_up && address == life.address => return,
+        Node::Worker(worker) => {
+            worker.mailbox.clear();
+            worker.cleans_up = false;
+            if let Some(cleanup) = cx.config().cleanup.filter(|_| life.is_running()) {
+                return worker::begin_cleanup(worker, address, cleanup, cx);
+            }
+        }
         Node::Supervisor(_) => {}
     }
     *node.life_mut() = Life { address, state: LifeState::Stopped };
     cx.cancel_timer(Timer::Retry);
     cx.cancel_timer(Timer::Work);
     cx.send(from, Message::Stopped { address });
+}
+
+/// The supervisor takes this actor to run, and its machine has lost the address with its disk.
+pub(super) fn on_remind(
+    node: &mut Node,
+    from: NodeId,
+    address: Address,
+    cx: &mut impl Cx<Supervision>,
+) {
+    if node.life() == (Life { address: Time::ZERO, state: LifeState::Failed }) {
+        node.life_mut().address = address;
+        report_exit(node.life(), from, cx);
+    }
 }
 
 /// The actor tells its supervisor that it has ended. It repeats that until the supervisor starts or

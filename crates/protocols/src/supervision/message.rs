@@ -15,6 +15,11 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Time};
 ///
 ///  │── Stop { address } ───────────────────►│  another actor has failed that this one needs
 ///  │◄────────────────── Stopped { address } │
+///  │── Kill { address } ───────────────────►│  if that takes longer than the time for shutdown
+///
+///  │◄─────────────────────── Exited { 0 } ──│  its machine has restarted with an empty disk
+///  │── Remind { address } ─────────────────►│
+///  │◄─────────────────── Exited { address } │
 ///
 /// actor                                   the actor that was started before it
 ///  │── Pass { address, order } ────────────►│  does its part of the work
@@ -57,6 +62,16 @@ pub enum Message {
         /// The order.
         order: Order,
     },
+    /// The actor has reported an end without an address. This is the one that it should have.
+    Remind {
+        /// Its address.
+        address: Address,
+    },
+    /// The actor is to end at once. The supervisor does not wait for it any more.
+    Kill {
+        /// Its address.
+        address: Address,
+    },
 }
 
 impl ProtocolMessage for Message {
@@ -68,6 +83,8 @@ impl ProtocolMessage for Message {
             Self::Stopped { .. } => message::STOPPED,
             Self::Exited { .. } => message::EXITED,
             Self::Pass { .. } => message::PASS,
+            Self::Remind { .. } => message::REMIND,
+            Self::Kill { .. } => message::KILL,
         }
     }
 
@@ -78,7 +95,9 @@ impl ProtocolMessage for Message {
             | Self::Started { .. }
             | Self::Stop { .. }
             | Self::Stopped { .. }
-            | Self::Exited { .. } => Vec::new(),
+            | Self::Exited { .. }
+            | Self::Remind { .. }
+            | Self::Kill { .. } => Vec::new(),
         }
     }
 }

@@ -9,12 +9,17 @@
 //! The *strategy* says which ones the supervisor restarts: only the one that has failed, all, or
 //! that one and those started after it. If actors fail too often, restarting does not help: the
 //! supervisor stops them, and then itself. Its own supervisor decides what to do then.
+//! With `shutdown_ms` a supervisor kills a worker that takes too long to stop.
 //!
 //! In Erlang a supervisor creates its actors, and the runtime system tells it when one of them has
 //! ended. Here every actor has a machine of its own, which is there from the beginning, and nothing
 //! but messages connects them: an actor that has ended does nothing until its supervisor sends it a
 //! message to start, and it is the actor's machine that reports its end. So a supervisor learns of
 //! the crash of a whole machine only when that machine is up again.
+//!
+//! Left out: Erlang delivers the messages from one process to another in their order, and never
+//! twice. Here orders may overtake one another, and a worker does a copy of an order again. All
+//! actors are permanent, and a supervisor waits for a start without a time limit.
 //!
 //! Sources: Hewitt, Bishop and Steiger, "A universal modular ACTOR formalism for artificial
 //! intelligence", 1973; Armstrong, "Making reliable distributed systems in the presence of software
@@ -87,6 +92,8 @@ impl faultline_kernel::Protocol for Supervision {
             (Node::Worker(node), Message::Pass { address, order }) => {
                 worker::on_pass(node, from, address, order, cx);
             }
+            (node, Message::Remind { address }) => lifecycle::on_remind(node, from, address, cx),
+            (Node::Worker(node), Message::Kill { address }) => worker::on_kill(node, address, cx),
             // No node sends any of the others there.
             (Node::Supervisor(_) | Node::Worker(_), _) => {}
         }

@@ -94,7 +94,9 @@ fn check_supervisor(
 
 /// In the worst case the supervisor of the workers stops all of them and gives up, and is restarted
 /// by the one above. Each step takes a message and its reply. One may have been lost before.
+/// Each worker may need its time to stop, before the supervisor gives up and after.
 fn deadline(config: &Config, period: StablePeriod) -> Span {
     let steps = 4 * (u64::from(config.workers) + 2);
-    Span(3 * config.retry.0 + steps * 2 * period.max_delay.0)
+    let cleanups = 2 * u64::from(config.workers) * config.cleanup.unwrap_or_default().0;
+    Span(3 * config.retry.0 + cleanups + steps * 2 * period.max_delay.0)
 }

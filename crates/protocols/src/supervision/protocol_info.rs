@@ -10,12 +10,13 @@ use faultline_kernel::{
 const ACTORS: &str = "Hewitt, Bishop and Steiger 1973";
 const STRATEGY: &str = "OTP design principles, restart strategy";
 const INTENSITY: &str = "OTP design principles, maximum restart intensity";
+const SHUTDOWN: &str = "OTP design principles, child specification";
 const CRASH: &str = "Armstrong 2003";
 const FAIL_STOP: &str = "Schlichting and Schneider 1983";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "supervision",
-    version: 1,
+    version: 2,
     sources: &[
         "Carl Hewitt, Peter Bishop and Richard Steiger, \"A universal modular ACTOR formalism for \
          artificial intelligence\", 1973.",
@@ -50,6 +51,8 @@ table! { message: MessageKind {
     STOPPED = message("stopped", MessageShape::Square, 'T', ExchangeRole::Reply),
     EXITED = message("exited", MessageShape::Triangle, 'X', ExchangeRole::Refusal),
     PASS = message("pass", MessageShape::Diamond, 'O', ExchangeRole::Request),
+    REMIND = message("remind", MessageShape::Triangle, 'A', ExchangeRole::Request),
+    KILL = message("kill", MessageShape::Square, 'K', ExchangeRole::Request),
 } }
 
 table! { timer: TimerKind {
@@ -72,6 +75,9 @@ table! { note: NoteKind {
     FAILS = note("fails", &["order", "lost"], CRASH, Disturbance),
     PASSES_ON = note("passes-on", &["order", "next"], ACTORS, Plain),
     COMPLETES = note("completes", &["order"], ACTORS, Plain),
+    CLEANS_UP = note("cleans-up", &["cleanup"], SHUTDOWN, Plain),
+    KILLS = note("kills", &["actor", "waited"], SHUTDOWN, Disturbance),
+    IS_KILLED = note("is-killed", &[], SHUTDOWN, Disturbance),
 } }
 
 table! { request: RequestKind {
@@ -95,5 +101,5 @@ pub(super) const METRICS: &[Metric] = &[
     metric("mean_latency_ms", MetricDefinition::ClientLatency),
     metric("failures", MetricDefinition::NoteCount(&[note::FAILS])),
     metric("starts", MetricDefinition::NoteCount(&[note::STARTS])),
-    metric("given_up", MetricDefinition::NoteCount(&[note::GIVES_UP])),
+    metric("supervisors_given_up", MetricDefinition::NoteCount(&[note::GIVES_UP])),
 ];

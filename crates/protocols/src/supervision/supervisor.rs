@@ -5,6 +5,7 @@ use super::lifecycle::report_exit;
 use super::node_state::{Life, LifeState, Timer};
 use super::protocol_info::note;
 use super::{Address, Message, Supervision};
+use crate::progress_deadlines::waiting_since;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Span, Time, Value};
@@ -20,6 +21,9 @@ pub struct Supervisor {
     pub restarts: VecDeque<Time>,
     /// What it will be when all its actors have stopped, if it is about to end.
     pub ending: Option<LifeState>,
+    /// The address of the worker that it has last told to stop, and when it first did; only if
+    /// there is a time for shutdown.
+    pub stopping: Option<((NodeId, Address), Time)>,
 }
 
 /// An actor as its supervisor knows it.
@@ -88,9 +92,7 @@ impl Child {
 /// it starts those that do not run, in their order.
 pub(super) fn take_next_step(supervisor: &mut Supervisor, cx: &mut impl Cx<Supervision>) {
     cx.set_timer(Timer::Retry, cx.config().retry);
-    let mut children = supervisor.children.iter().rev();
-    if let Some(child) = children.find(|child| child.state == ChildState::Stopping) {
-        cx.send(child.node, Message::Stop { address: child.address });
+    if stop_next(supervisor, cx) {
         return;
     }
     if let Some(state) = supervisor.ending.take() {
@@ -116,6 +118,32 @@ pub(super) fn take_next_step(supervisor: &mut Supervisor, cx: &mut impl Cx<Super
         return;
     }
     cx.cancel_timer(Timer::Retry);
+}
+
+/// Tells the last actor to stop that has to, and returns whether there is one to wait for.
+///
+/// A worker that needs longer than the time for shutdown is killed. A supervisor gets all the time
+/// that it needs, because it has to stop its own actors first (OTP design principles).
+fn stop_next(supervisor: &mut Supervisor, cx: &mut impl Cx<Supervision>) -> bool {
+    let (now, shutdown) = (cx.now(), cx.config().shutdown.filter(|_| cx.me() != TOP));
+    let children = supervisor.children.iter_mut().rev();
+    for child in children.filter(|child| child.state == ChildState::Stopping) {
+        let Child { node, address, .. } = *child;
+        if let Some(shutdown) = shutdown {
+            supervisor.stopping = waiting_since(supervisor.stopping, Some((node, address)), now);
+            let waited = supervisor.stopping.map_or(Span::ZERO, |(_, since)| now.since(since));
+            if waited >= shutdown {
+                cx.note(|| Note::new(note::KILLS, &[node.into(), waited.into()]));
+                cx.send(node, Message::Kill { address });
+                child.state = ChildState::Down;
+                continue;
+            }
+            cx.set_timer(Timer::Retry, cx.config().retry.min(Span(shutdown.0 - waited.0)));
+        }
+        cx.send(node, Message::Stop { address });
+        return true;
+    }
+    false
 }
 
 /// All actors have stopped, so the supervisor ends. The top one has no supervisor that could start
@@ -157,6 +185,12 @@ pub(super) fn on_exited(
 ) {
     if !supervisor.life.is_running() {
         cx.send(from, Message::Stop { address });
+        return;
+    }
+    let runs = |child: &&Child| child.node == from && child.state == ChildState::Running;
+    if let Some(child) = supervisor.children.iter().find(runs).filter(|_| address == Time::ZERO) {
+        // The report may be older than the start. Only the actor can tell.
+        cx.send(from, Message::Remind { address: child.address });
         return;
     }
     let mut children = supervisor.children.iter();

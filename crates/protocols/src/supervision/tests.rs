@@ -34,6 +34,8 @@ fn confirm_all(node: &mut Node, cx: &mut RecordingCx) -> Vec<(char, u32)> {
                 Message::Started { .. }
                 | Message::Stopped { .. }
                 | Message::Exited { .. }
+                | Message::Remind { .. }
+                | Message::Kill { .. }
                 | Message::Pass { .. } => continue,
             };
             steps.push((letter, to.0 + 1));

@@ -6,7 +6,7 @@ use super::node_state::{ClientAnswer, Life, LifeState, Timer};
 use super::protocol_info::note;
 use super::{Address, Message, Order, Supervision};
 use alloc::collections::VecDeque;
-use faultline_kernel::{Cx, NodeId, Note};
+use faultline_kernel::{Cx, NodeId, Note, Span};
 
 /// The memory of a worker. No other node can read or change it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -19,6 +19,8 @@ pub struct Worker {
     pub mailbox: VecDeque<Order>,
     /// How many orders it has done since it was started.
     pub done: u32,
+    /// Whether it was told to stop, and has not finished doing so.
+    pub cleans_up: bool,
 }
 
 /// An order comes from a client, or from the worker that was started after this one.
@@ -51,6 +53,10 @@ pub(super) fn on_pass(
 
 /// The work on the first order is done. The first worker completes it, and the others pass it on.
 pub(super) fn on_work_done(worker: &mut Worker, cx: &mut impl Cx<Supervision>) {
+    if core::mem::take(&mut worker.cleans_up) {
+        cx.send(supervisor_of(cx.me()), Message::Stopped { address: worker.life.address });
+        return;
+    }
     let Some(order) = worker.mailbox.pop_front().filter(|_| worker.life.is_running()) else {
         return;
     };
@@ -75,6 +81,33 @@ pub(super) fn on_work_done(worker: &mut Worker, cx: &mut impl Cx<Supervision>) {
     if !worker.mailbox.is_empty() {
         cx.set_timer(Timer::Work, cx.config().work);
     }
+}
+
+/// The worker was told to stop. It takes no more orders, and replies when it has cleaned up.
+pub(super) fn begin_cleanup(
+    worker: &mut Worker,
+    address: Address,
+    cleanup: Span,
+    cx: &mut impl Cx<Supervision>,
+) {
+    worker.life = Life { address, state: LifeState::Stopped };
+    worker.cleans_up = true;
+    cx.note(|| Note::new(note::CLEANS_UP, &[cleanup.into()]));
+    cx.set_timer(Timer::Work, cleanup);
+}
+
+/// The worker ends at once, whatever it is doing.
+pub(super) fn on_kill(worker: &mut Worker, address: Address, cx: &mut impl Cx<Supervision>) {
+    if address < worker.life.address {
+        return;
+    }
+    if worker.cleans_up || worker.life.is_running() {
+        cx.note(|| Note::new(note::IS_KILLED, &[]));
+    }
+    let life = Life { address, state: LifeState::Stopped };
+    *worker = Worker { life, done: worker.done, ..Worker::default() };
+    cx.cancel_timer(Timer::Retry);
+    cx.cancel_timer(Timer::Work);
 }
 
 /// A worker that has failed tells its supervisor again.
