@@ -43,6 +43,13 @@ impl ProtocolConfig for Config {
     const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
         &[("servers", &[2, 3, 4]), ("retry_ms", &[300, 50]), ("give_up_ms", &[3_000, 600])];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] =
+        &[("servers", &[2, 9]), ("retry_ms", &[20, 500]), ("give_up_ms", &[60, 400, 20000])];
+
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &["nothing-lost"]
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let (retry, give_up) = (knobs.millis("retry_ms"), knobs.millis("give_up_ms"));

@@ -13,6 +13,10 @@
 //! In practice a server tries again after 30 minutes or more, and gives up after 4 or 5 days. Here
 //! all of it is faster. The servers stand in a row, and each knows only its neighbours.
 //!
+//! Left out: other routes and backup servers, refusals, and pauses that grow between attempts.
+//! Mails may overtake one another, as real ones do. A real Message-ID contains the time or a random
+//! number; here it is a count, which skips ahead at a server that restarts without one.
+//!
 //! Read [`Message`] first, then `queue.rs` and `mailbox.rs`.
 
 mod protocol_info;
@@ -46,7 +50,7 @@ impl faultline_kernel::Protocol for StoreAndForward {
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
-    /// The new content.
+    /// A change: see [`Disk`].
     type Write = Disk;
     type Message = Message;
     type Timer = Timer;
@@ -76,7 +80,7 @@ impl faultline_kernel::Protocol for StoreAndForward {
     }
 
     fn write(disk: &mut Disk, write: Disk) {
-        *disk = write;
+        disk.apply(write);
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

@@ -2,20 +2,26 @@
 
 use super::message::{Mail, MailId, MailKind};
 use super::protocol_info::{answer, request, timer};
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{
     NodeId, ProtocolAnswer, ProtocolRequest, RequestView, ShortText, Time, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
-/// Memory: nothing but what is on disk as well, or on the way there.
+/// Memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Node {
     /// The same as on disk.
     pub durable: Disk,
+    /// The Message-IDs in the mailbox.
+    pub delivered: BTreeSet<(MailId, MailKind)>,
+    /// Whether it has restarted, and may have lost its disk.
+    pub has_restarted: bool,
 }
 
-/// Disk: survives a crash. A change is a whole new content.
+/// Disk: survives a crash. A change has the same form: the new queue and the new number, and what
+/// is added to the other two lists.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "EmptyDisk", into = "EmptyDisk")]
 pub struct Disk {
@@ -25,7 +31,7 @@ pub struct Disk {
     pub mailbox: Vec<Mail>,
     /// Returns that could not be delivered either. The administrator has to look after them.
     pub undeliverable: Vec<Mail>,
-    /// How many mails clients have handed to this server.
+    /// The number of the last mail that a client has handed to this server.
     pub sent: u32,
 }
 
@@ -56,10 +62,15 @@ impl From<Disk> for EmptyDisk {
 }
 
 impl Disk {
-    /// All mails, wherever they are.
-    pub(super) fn mails(&self) -> impl Iterator<Item = Mail> + '_ {
-        let queued = self.queue.iter().map(|queued| queued.mail);
-        queued.chain(self.mailbox.iter().copied()).chain(self.undeliverable.iter().copied())
+    /// A change that adds nothing to the mailbox or to the undeliverable mails.
+    pub(super) fn change(&self) -> Self {
+        Self { queue: self.queue.clone(), sent: self.sent, ..Self::default() }
+    }
+
+    pub(super) fn apply(&mut self, change: Self) {
+        (self.queue, self.sent) = (change.queue, change.sent);
+        self.mailbox.extend(change.mailbox);
+        self.undeliverable.extend(change.undeliverable);
     }
 
     /// Whether a mail waits for the next server.

@@ -2,10 +2,12 @@
 //! anyone of a mail that is not on disk.
 
 use super::message::{MailId, MailKind};
+use super::node_state::Disk;
 use super::protocol_info::property;
 use super::{Config, StoreAndForward};
 use crate::progress_deadlines::{is_late, stable_period};
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
 };
@@ -13,12 +15,64 @@ use faultline_kernel::{
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    /// The mails that each server had after its last step.
-    held: BTreeMap<NodeId, BTreeSet<MailId>>,
-    /// How many mails clients had handed to each server by then.
-    accepted: BTreeMap<NodeId, u32>,
-    /// Since when each server has had a mail in its queue.
-    queued: BTreeMap<(NodeId, MailId, MailKind), Time>,
+    /// The disk of each server after its last step.
+    servers: Vec<SeenDisk>,
+}
+
+/// What the checker has seen on a disk.
+#[derive(Clone, Hash, Debug, Default)]
+struct SeenDisk {
+    /// The mails in the queue, and since when each has been there.
+    queued: BTreeMap<(MailId, MailKind), Time>,
+    /// The mails in the mailbox.
+    delivered: BTreeSet<(MailId, MailKind)>,
+    /// The returns that could not be delivered.
+    set_aside: BTreeSet<MailId>,
+    /// The lengths of these two lists on the disk.
+    lengths: (usize, usize),
+    /// The number of the last mail of a client.
+    sent: u32,
+}
+
+impl SeenDisk {
+    fn has(&self, id: MailId) -> bool {
+        let has =
+            |kind| self.queued.contains_key(&(id, kind)) || self.delivered.contains(&(id, kind));
+        has(MailKind::Original) || has(MailKind::Bounce) || self.set_aside.contains(&id)
+    }
+
+    /// Takes in the changes of the disk. Returns the mails that may be nowhere now: those that
+    /// have left it, and the newest one of a client.
+    fn update(
+        &mut self,
+        disk: &Disk,
+        server: NodeId,
+        now: Time,
+        violations: &mut Violations,
+    ) -> Vec<MailId> {
+        let mut moved = Vec::new();
+        if disk.mailbox.len() < self.lengths.0 || disk.undeliverable.len() < self.lengths.1 {
+            // The disk is lost.
+            moved.extend(core::mem::take(&mut self.delivered).into_iter().map(|(id, _)| id));
+            moved.extend(core::mem::take(&mut self.set_aside));
+            self.lengths = (0, 0);
+        }
+        for mail in &disk.mailbox[self.lengths.0..] {
+            if !self.delivered.insert((mail.id, mail.kind)) {
+                violations.report(property::ONCE, mail.id.number.into(), server, None);
+            }
+        }
+        self.set_aside.extend(disk.undeliverable[self.lengths.1..].iter().map(|mail| mail.id));
+        self.lengths = (disk.mailbox.len(), disk.undeliverable.len());
+        let mut before = core::mem::take(&mut self.queued);
+        let keys = disk.queue.iter().map(|queued| (queued.mail.id, queued.mail.kind));
+        self.queued = keys.map(|key| (key, before.remove(&key).unwrap_or(now))).collect();
+        moved.extend(before.into_keys().map(|(id, _)| id));
+        if core::mem::replace(&mut self.sent, disk.sent) < disk.sent {
+            moved.push(MailId { from: server, number: disk.sent });
+        }
+        moved
+    }
 }
 
 impl PropertyChecker<StoreAndForward> for CheckerState {
@@ -28,34 +82,20 @@ impl PropertyChecker<StoreAndForward> for CheckerState {
         cluster: &ClusterState<'_, StoreAndForward>,
         violations: &mut Violations,
     ) {
-        let disk = cluster.disk(changed);
-        let held: BTreeSet<MailId> = disk.mails().map(|mail| mail.id).collect();
-        let accepted = self.accepted.insert(changed, disk.sent).unwrap_or_default();
-        let new = (accepted + 1..=disk.sent).map(|number| MailId { from: changed, number });
-        let before = self.held.insert(changed, held.clone()).unwrap_or_default();
-        let is_somewhere = |id: &MailId| {
-            cluster.storages.iter().any(|it| it.disk.mails().any(|mail| mail.id == *id))
-        };
-        let mut known = before.into_iter().chain(new);
-        if let Some(lost) = known.find(|id| !held.contains(id) && !is_somewhere(id)) {
+        self.servers.resize_with(cluster.storages.len(), SeenDisk::default);
+        let (disk, now) = (cluster.disk(changed), cluster.now);
+        let moved = self.servers[changed.index()].update(disk, changed, now, violations);
+        let is_lost = |id: &MailId| !self.servers.iter().any(|server| server.has(*id));
+        if let Some(lost) = moved.into_iter().find(is_lost) {
             violations.report(property::NOTHING_LOST, lost.number.into(), changed, None);
         }
-        let mut seen = BTreeSet::new();
-        for mail in &disk.mailbox {
-            if !seen.insert((mail.id, mail.kind)) {
-                violations.report(property::ONCE, mail.id.number.into(), changed, None);
-            }
-        }
-        self.queued.retain(|(at, id, kind), _| *at != changed || disk.is_queued(*id, *kind));
-        let period = stable_period(cluster);
-        for queued in &disk.queue {
-            let key = (changed, queued.mail.id, queued.mail.kind);
-            let since = *self.queued.entry(key).or_insert(cluster.now);
-            if period.is_some_and(|period| {
-                is_late(cluster.now, period, since, within(cluster.config, period))
-            }) {
-                violations.report(property::PASSED_ON, queued.mail.id.number.into(), changed, None);
-            }
+        // The first mail of the queue has waited longest.
+        let (Some(first), Some(period)) = (disk.queue.first(), stable_period(cluster)) else {
+            return;
+        };
+        let since = self.servers[changed.index()].queued[&(first.mail.id, first.mail.kind)];
+        if is_late(now, period, since, within(cluster.config, period)) {
+            violations.report(property::PASSED_ON, first.mail.id.number.into(), changed, None);
         }
     }
 }

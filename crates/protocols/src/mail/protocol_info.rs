@@ -13,7 +13,7 @@ const MESSAGE_IDS: &str = "RFC 5322 §3.6.4, identification fields";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "mail",
-    version: 1,
+    version: 2,
     sources: &[
         "John C. Klensin, \"Simple mail transfer protocol\", RFC 5321, 2008.",
         "Peter W. Resnick, \"Internet message format\", RFC 5322, 2008.",

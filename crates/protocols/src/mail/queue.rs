@@ -7,7 +7,7 @@ use super::message::{Mail, MailId, MailKind, Message};
 use super::node_state::{ClientAnswer, Disk, Node, QueuedMail, Request, Timer};
 use super::protocol_info::note;
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, NodeId, Note, RequestId};
+use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
 
 /// How many mails may wait in a server.
 const QUEUE_MAX: usize = 1_000;
@@ -17,7 +17,8 @@ pub(super) fn start(disk: &Disk, cx: &mut impl Cx<StoreAndForward>) -> Node {
     if !disk.queue.is_empty() {
         cx.set_timer(Timer::Retry, cx.config().retry);
     }
-    Node { durable: disk.clone() }
+    let delivered = disk.mailbox.iter().map(|mail| (mail.id, mail.kind)).collect();
+    Node { durable: disk.clone(), delivered, has_restarted: cx.now() > Time::ZERO }
 }
 
 /// A client hands over a mail.
@@ -35,6 +36,11 @@ pub(super) fn on_request(
         cx.answer(client, ClientAnswer::Full);
         return;
     }
+    if node.has_restarted && node.durable.sent == 0 {
+        // It may have used numbers that were lost with its disk, and a mail with one of them would
+        // be taken for a copy. None of them is above the number of requests so far.
+        node.durable.sent = client.0;
+    }
     node.durable.sent += 1;
     let id = MailId { from: cx.me(), number: node.durable.sent };
     let mail = Mail { id, kind: MailKind::Original, to: request.to, text: request.text };
@@ -50,7 +56,7 @@ pub(super) fn on_mail(
     mail: Mail,
     cx: &mut impl Cx<StoreAndForward>,
 ) {
-    if node.durable.queue.len() >= QUEUE_MAX {
+    if node.durable.queue.len() >= QUEUE_MAX && mail.to != cx.me() {
         return;
     }
     let reply = Message::Accepted { id: mail.id, kind: mail.kind };
@@ -77,7 +83,7 @@ fn accept(node: &mut Node, mail: Mail, cx: &mut impl Cx<StoreAndForward>) {
         cx.set_timer(Timer::Retry, cx.config().retry);
     }
     node.durable.queue.push(QueuedMail { mail, since: cx.now() });
-    cx.save(node.durable.clone());
+    cx.save(node.durable.change());
     cx.note(|| Note::new(note::KEEPS, &[mail.text.into(), next.into()]));
     pass_on(node, mail, next, cx);
 }
@@ -104,7 +110,7 @@ pub(super) fn on_accepted(
 
 fn remove(node: &mut Node, id: MailId, kind: MailKind, cx: &mut impl Cx<StoreAndForward>) {
     node.durable.queue.retain(|queued| (queued.mail.id, queued.mail.kind) != (id, kind));
-    cx.save(node.durable.clone());
+    cx.save(node.durable.change());
     if node.durable.queue.is_empty() {
         cx.cancel_timer(Timer::Retry);
     }
@@ -143,6 +149,7 @@ fn give_back(node: &mut Node, mail: Mail, next: NodeId, cx: &mut impl Cx<StoreAn
         MailKind::Bounce => {
             cx.note(|| Note::new(note::SETS_ASIDE, &args));
             node.durable.undeliverable.push(mail);
+            cx.save(Disk { undeliverable: [mail].into(), ..node.durable.change() });
         }
     }
     remove(node, mail.id, mail.kind, cx);
