@@ -68,6 +68,22 @@ impl ProtocolConfig for Config {
         ("breaker_ms", &[100, 500]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("workers", &[1, 2]),
+        ("items", &[1, 2]),
+        ("timeout_ms", &[10, 1000]),
+        ("breaker", &[1, 5]),
+        ("breaker_ms", &[10, 2000]),
+    ];
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        match node {
+            PAYMENT => &["orders-are-paid"],
+            ORDERS | DATABASE => &["cancelled-is-free", "settled-in-time"],
+            _ => &[],
+        }
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

@@ -75,36 +75,40 @@ shop-field-number = number of the request
 shop-note-asks-login = { $node } asks { $service }, the login service, who the customer of request { $number } is.
 shop-note-asks-catalogue = { $node } asks { $service }, the catalogue, for the goods (request { $number }).
 shop-note-asks-orders = { $node } passes order { $number } to { $service }, the order service.
-shop-note-waits = { $node } is working on { $busy } requests, and cannot take more. { $ahead ->
+shop-note-waits = { $node } is working on { $busy ->
+    [one] one request
+   *[other] { $busy } requests
+    }, and cannot take more. { $ahead ->
     [0] Request { $number } has to wait until one of them is done.
    *[other] Request { $number } has to wait, with { $ahead } before it.
     }
-shop-note-gives-up = { $node } has waited { $waited } for a service, and tells the customer of request { $number } that something went wrong.
+shop-note-gives-up = { $node } has no reply from a service when its timeout of { $waited } runs out, and tells the customer of request { $number } that something went wrong.
 shop-note-reserves = { $node } takes an item from the stock for order { $number }.
 shop-note-charges = { $node } charges the card for order { $number }.
 shop-note-completes = { $node } stores order { $number } as complete.
 shop-note-cancels = { $node } stores order { $number } as cancelled. No item is reserved for it any more.
 shop-note-returns-money = { $node } has charged the card for order { $number }, and returns the money.
-shop-note-will-not-charge = { $node } has not charged the card for order { $number }, and notes that it must not do so later.
+shop-note-will-not-charge = { $node } has no record of a charge for order { $number }, and notes that it must not charge the card later.
 shop-note-declines = { $node } cannot charge the card for order { $number }: there is no money on it.
 shop-note-is-declined = { $node } learns that the card for order { $number } was declined.
-shop-note-is-in-doubt = { $node } has waited { $waited } for the payment of order { $number }. It does not know whether the card was charged.
+shop-note-is-in-doubt = { $node } has no reply about the payment of order { $number } when its timeout of { $waited } runs out. It does not know whether the card was charged.
 shop-note-takes-back = { $node } cannot complete order { $number }, and takes it back.
-shop-note-calls-again = { $node } has waited { $waited } for a reply about order { $number }, and calls again. This step must not be left out.
+shop-note-calls-again = { $node } has no reply about order { $number } when its timeout of { $waited } runs out, and calls again. This step must not be left out.
 shop-note-finds-open-order = { $node } reads from its disk that it had not finished order { $number } when it crashed. It takes the order back, unless it is complete already.
 shop-note-forgets-orders = { $node } starts again, and forgets { $count ->
     [one] an open order
    *[other] { $count } open orders
     }. The rule is broken on purpose.
 shop-note-assumes-paid = { $node } has no reply about the payment of order { $number }, and assumes that it is paid. The rule is broken on purpose.
-shop-note-skips-refund = { $node } has waited { $waited } for the payment of order { $number }. It takes the order back without returning the money. The rule is broken on purpose.
+shop-note-skips-refund = { $node } has no reply about the payment of order { $number } when its timeout of { $waited } runs out. It takes the order back without returning the money. The rule is broken on purpose.
 shop-note-opens-breaker = { $failures ->
     [one] A call
    *[other] { $failures } calls in a row
-    } to { $service } had no reply. { $node } opens its circuit breaker: for { $pause } it does not ask { $service } to charge any card.
+    } to { $service } had no reply in time. { $node } opens its circuit breaker: for { $pause } it does not ask { $service } to charge any card.
 shop-note-fails-at-once = The circuit breaker of { $node } is open, so order { $number } fails at once.
 shop-note-tries-again = The circuit breaker of { $node } has been open for long enough. A single call may pass, to find out whether { $service } replies again.
 shop-note-closes-breaker = { $service } has replied. { $node } closes its circuit breaker, and asks { $service } to charge cards again.
+shop-note-is-sold-out = { $node } has no item left for order { $number }, and stores the order as cancelled.
 
 shop-request-look = { $client } asks { $node } for the goods.
 shop-request-order = { $client } orders an item at { $node }.
@@ -118,11 +122,11 @@ shop-answer-busy = too many customers, please come back later
 shop-answer-ask-gateway = { $node } is not the gateway
 
 shop-property-orders-are-paid = No order without payment
-shop-property-orders-are-paid-says = For every complete order, the card was charged.
+shop-property-orders-are-paid-says = For every complete order, the card was charged. This is not promised if the payment service loses its disk, and with it the payments.
 shop-property-cancelled-is-free = No payment without order
-shop-property-cancelled-is-free-says = Once nothing more is to be taken back for a cancelled order, the customer has not paid for it, or has the money back.
+shop-property-cancelled-is-free-says = Once nothing more is to be taken back for a cancelled order, the customer has not paid for it, or has the money back. This is not promised if the order service or the database loses its disk.
 shop-property-settled-in-time = Nothing remains half done
-shop-property-settled-in-time-says = Once all nodes are up and no message is lost, every order is soon complete or taken back.
+shop-property-settled-in-time-says = Once all nodes are up and no message is lost, every order is soon complete or taken back. This is not promised if the order service or the database loses its disk.
 
 shop-knob-workers = how many requests the gateway works on at the same time
 shop-knob-items = items in stock

@@ -10,6 +10,10 @@
 //! An order changes the database and the account of the customer. No transaction spans both. So it
 //! is a *saga*: if a later step fails, the earlier ones are taken back.
 //!
+//! Left out: replicas and backups. A database without its disk has a full stock again, and an order
+//! service without its disk leaves its open orders half done: no job looks for them. A customer who
+//! orders again after an error makes a new order.
+//!
 //! Sources: Garcia-Molina and Salem, "Sagas", 1987; Nygard, "Release it!", 2007; Newman, "Building
 //! microservices", 2021.
 //!

@@ -4,7 +4,7 @@ use super::config::{DATABASE, ORDERS, PAYMENT};
 use super::node_state::{OrderState, Payment};
 use super::protocol_info::property;
 use super::{Config, Shop};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::progress_deadlines::{is_late, stable_period, waiting_since};
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
 };
@@ -12,10 +12,14 @@ use faultline_kernel::{
 /// How many of the last orders are checked. Older ones do not change any more.
 const CHECKED_MAX: usize = 32;
 
-/// What the checker remembers: the first open order, and since when it has been the first.
+/// What the checker remembers.
 #[derive(Clone, Copy, Hash, Debug, Default)]
 pub struct CheckerState {
+    /// The first open order, and since when it has been the first.
     first: Option<(u32, Time)>,
+    /// The same for orders that have an item reserved, though the order service is not at work on
+    /// them.
+    orphan: Option<(u32, Time)>,
 }
 
 impl PropertyChecker<Shop> for CheckerState {
@@ -31,7 +35,15 @@ impl PropertyChecker<Shop> for CheckerState {
         let open = &cluster.disk(ORDERS).open;
         let payments = &cluster.disk(PAYMENT).payments;
         let last_orders = cluster.disk(DATABASE).orders.iter().rev().take(CHECKED_MAX);
+        let is_orphan = |number: &u32| {
+            cluster.disk(DATABASE).orders.get(number) == Some(&OrderState::Reserved)
+                && !open.contains_key(number)
+        };
+        let mut orphan = self.orphan.map(|(number, _)| number).filter(is_orphan);
         for (number, order) in last_orders {
+            if *order == OrderState::Reserved && is_orphan(number) {
+                orphan.get_or_insert(*number);
+            }
             let is_charged = payments.get(number) == Some(&Payment::Charged);
             let broken = match order {
                 OrderState::Complete if !is_charged => property::ORDERS_ARE_PAID,
@@ -43,14 +55,13 @@ impl PropertyChecker<Shop> for CheckerState {
             };
             violations.report(broken, (*number).into(), DATABASE, Some(PAYMENT));
         }
-        let first = open.keys().next().copied();
-        let known = self.first.filter(|(number, _)| Some(*number) == first);
-        self.first = known.or_else(|| first.map(|number| (number, cluster.now)));
-        let (Some((number, since)), Some(period)) = (self.first, stable_period(cluster)) else {
-            return;
-        };
-        if is_late(cluster.now, period, since, deadline(cluster.config, period)) {
-            violations.report(property::SETTLED_IN_TIME, number.into(), ORDERS, None);
+        self.first = waiting_since(self.first, open.keys().next().copied(), cluster.now);
+        self.orphan = waiting_since(self.orphan, orphan, cluster.now);
+        let Some(period) = stable_period(cluster) else { return };
+        for (number, since) in self.first.into_iter().chain(self.orphan) {
+            if is_late(cluster.now, period, since, deadline(cluster.config, period)) {
+                violations.report(property::SETTLED_IN_TIME, number.into(), ORDERS, None);
+            }
         }
     }
 }

@@ -15,7 +15,7 @@ const TIMEOUTS: &str = "Nygard 2007, use timeouts";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "shop",
-    version: 1,
+    version: 2,
     sources: &[
         "Hector Garcia-Molina and Kenneth Salem, \"Sagas\", 1987.",
         "Michael T. Nygard, \"Release it!\", 2007.",
@@ -83,6 +83,7 @@ table! { note: NoteKind {
     FAILS_AT_ONCE = note("fails-at-once", &["number"], BREAKER, Plain),
     TRIES_AGAIN = note("tries-again", &["service"], BREAKER, Plain),
     CLOSES_BREAKER = note("closes-breaker", &["service"], BREAKER, Plain),
+    IS_SOLD_OUT = note("is-sold-out", &["number"], SAGAS, Plain),
 } }
 
 table! { request: RequestKind {
@@ -110,6 +111,6 @@ table! { property: PropertyKind {
 pub(super) const METRICS: &[Metric] = &[
     metric("mean_latency_ms", MetricDefinition::ClientLatency),
     metric("orders", MetricDefinition::NoteCount(&[note::COMPLETES])),
-    metric("cancelled", MetricDefinition::NoteCount(&[note::CANCELS])),
+    metric("cancelled", MetricDefinition::NoteCount(&[note::CANCELS, note::IS_SOLD_OUT])),
     metric("unanswered", MetricDefinition::NoteCount(&[note::GIVES_UP])),
 ];

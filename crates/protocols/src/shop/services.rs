@@ -64,9 +64,11 @@ pub(super) fn store(
     }
     let number = purchase.number;
     let known = orders.get(&number).copied();
-    let left = cx.config().items.saturating_sub(sold(orders));
     let state = match (step, known) {
-        (Step::Reserve, None) if left > 0 => Some(OrderState::Reserved),
+        (Step::Reserve, None) if has_stock(orders, cx.config().items) => Some(OrderState::Reserved),
+        // The customer is told that the order is not possible. A copy of the call that comes when
+        // an item is back in stock must not change that.
+        (Step::Reserve, None) => Some(OrderState::Cancelled),
         (Step::Finish, Some(OrderState::Reserved)) => Some(OrderState::Complete),
         (Step::Cancel, None | Some(OrderState::Reserved)) => Some(OrderState::Cancelled),
         _ => known,
@@ -75,6 +77,7 @@ pub(super) fn store(
         let kind = match state {
             OrderState::Reserved => note::RESERVES,
             OrderState::Complete => note::COMPLETES,
+            OrderState::Cancelled if step == Step::Reserve => note::IS_SOLD_OUT,
             OrderState::Cancelled => note::CANCELS,
         };
         cx.note(|| Note::new(kind, &[number.into()]));
@@ -88,6 +91,12 @@ pub(super) fn store(
         None => false,
     };
     cx.send(from, Message::Reply(step, purchase, is_done));
+}
+
+/// Whether an item is left. The count ends with the order that has taken the last one.
+fn has_stock(orders: &BTreeMap<u32, OrderState>, items: usize) -> bool {
+    let taken = orders.values().filter(|state| **state != OrderState::Cancelled);
+    orders.len() < items || taken.take(items).count() < items
 }
 
 /// How many items are sold or reserved.
