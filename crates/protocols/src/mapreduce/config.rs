@@ -66,6 +66,15 @@ impl ProtocolConfig for Config {
         ("backup_ms", &[150, 0]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("workers", &[1, 12]),
+        ("map_tasks", &[1, 24]),
+        ("reduce_tasks", &[1, 8]),
+        ("work_ms", &[1, 300]),
+        ("backup_ms", &[10]),
+        ("ping_ms", &[10, 200]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let workers = knobs.count("workers");

@@ -7,7 +7,7 @@ use super::word_count::Counts;
 use super::{Content, MapReduce, Message, Task};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, NodeId, Note, RequestId, Time, Value};
+use faultline_kernel::{Cx, NodeId, Note, RequestId, Span, Time, Value};
 
 /// The coordinator. A crash ends the job, and the client has to ask again (§3.3).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -42,6 +42,8 @@ pub struct WorkerRecord {
     pub failed: bool,
     /// What the worker does.
     pub assignment: Option<Assignment>,
+    /// How often the coordinator has taken it to have failed in this job, and it had not.
+    pub false_suspicions: u32,
 }
 
 /// A task that a worker has been given.
@@ -51,6 +53,16 @@ pub struct Assignment {
     pub task: Task,
     /// Since when.
     pub since: Time,
+}
+
+impl WorkerRecord {
+    /// After how long a silence the worker counts as failed. One false suspicion may be due to a
+    /// fault; each further one doubles the time. Otherwise a worker that is far away would lose its
+    /// task and its output again and again, and the job would never end.
+    pub(super) fn silence_max(&self, config: &Config) -> Span {
+        let times = 2_u64.saturating_pow(self.false_suspicions.saturating_sub(1));
+        Span(config.silence_max().0.saturating_mul(times))
+    }
 }
 
 impl Coordinator {
@@ -117,8 +129,13 @@ pub(super) fn on_request(
         map_output: (0..map_tasks).map(|_| None).collect(),
         results: (0..reduce_tasks).map(|_| None).collect(),
     };
-    let record =
-        WorkerRecord { started_at: None, heard_at: cx.now(), failed: false, assignment: None };
+    let record = WorkerRecord {
+        started_at: None,
+        heard_at: cx.now(),
+        failed: false,
+        assignment: None,
+        false_suspicions: 0,
+    };
     coordinator.workers = cx.config().workers().map(|id| (id, record.clone())).collect();
     cx.note(|| Note::new(note::BEGINS, &[map_tasks.into(), reduce_tasks.into()]));
     cx.set_timer(Timer::Ping, ping);
@@ -194,6 +211,13 @@ fn hears_from(
     let known = worker.started_at.replace(started_at);
     if core::mem::take(&mut worker.failed) {
         cx.note(|| Note::new(note::IS_BACK, &[from.into()]));
+        if known.is_none_or(|known| known == started_at) {
+            worker.false_suspicions = worker.false_suspicions.saturating_add(1);
+            let silence_max = worker.silence_max(cx.config());
+            if silence_max > cx.config().silence_max() {
+                cx.note(|| Note::new(note::WAITS_LONGER, &[from.into(), silence_max.into()]));
+            }
+        }
     } else if known.is_some_and(|known| known < started_at) {
         worker.assignment = None;
         cx.note(|| Note::new(note::HAS_RESTARTED, &[from.into()]));
@@ -262,10 +286,12 @@ pub(super) fn on_ping_time(coordinator: &mut Coordinator, cx: &mut impl Cx<MapRe
     if coordinator.job.client.is_none() {
         return;
     }
-    let (now, silence_max) = (cx.now(), cx.config().silence_max());
+    let (now, config) = (cx.now(), cx.config());
     let silence = |worker: &WorkerRecord| now.since(worker.heard_at);
-    let silent =
-        coordinator.workers.iter().filter(|(_, it)| !it.failed && silence(it) > silence_max);
+    let silent = coordinator
+        .workers
+        .iter()
+        .filter(|(_, it)| !it.failed && silence(it) > it.silence_max(config));
     let silent: Vec<NodeId> = silent.map(|(id, _)| *id).collect();
     for id in silent {
         let worker = coordinator.record(id);

@@ -59,7 +59,13 @@ mapreduce-field-partition = for reduce task
 mapreduce-word-map = map
 mapreduce-word-reduce = reduce
 
-mapreduce-note-begins = { $node } divides the text into pieces. There are { $maps } map tasks to count their words, and { $reduces } reduce tasks to add up the counts.
+mapreduce-note-begins = { $node } divides the text into pieces. { $maps ->
+    [one] There is one map task
+   *[other] There are { $maps } map tasks
+    } to count their words, and { $reduces ->
+    [one] one reduce task
+   *[other] { $reduces } reduce tasks
+    } to add up the counts.
 mapreduce-note-assigns = { $node } gives { $kind } task { $number } to { $worker }.
 mapreduce-note-backs-up = { $slow } takes long for { $kind } task { $number }. { $node } gives the same task to { $worker } as well, as a backup. { $node } uses the result that comes first.
 mapreduce-note-finishes = { $node } finishes { $kind } task { $number }.
@@ -70,9 +76,10 @@ mapreduce-note-takes-for-failed = { $node } has heard nothing from { $worker } f
 mapreduce-note-repeats-maps = { $count ->
     [one] One finished map task has
    *[other] { $count } finished map tasks have
-    } to be done again, because only { $worker } had the results.
+    } to be done again, because the results were to be read from { $worker }.
 mapreduce-note-has-restarted = { $worker } has restarted, so it has forgotten its tasks and their results.
 mapreduce-note-is-back = { $node } hears from { $worker } again, and can give it tasks again.
+mapreduce-note-waits-longer = { $node } has taken { $worker } to have failed more than once, and each time it has heard from it again. For the rest of this job it allows { $worker } a silence of { $silence }.
 mapreduce-note-keeps-lost-output = Only { $worker } had the results of { $count ->
     [one] one finished map task
    *[other] { $count } finished map tasks
@@ -90,7 +97,7 @@ mapreduce-property-same-result-says = However many workers there are, and whiche
 mapreduce-property-one-place = One place for each word
 mapreduce-property-one-place-says = Each word is in the result of exactly one reduce task.
 mapreduce-property-done-in-time = The job gets done
-mapreduce-property-done-in-time-says = Once no message is lost, the job is soon done if the coordinator runs and at least one worker does.
+mapreduce-property-done-in-time-says = Once no message is lost, the job is soon done if the coordinator runs and at least one worker does. If a message takes longer than the time between two pings, the job may take much longer: the coordinator first has to learn how long to wait for its workers.
 
 mapreduce-knob-workers = workers
 mapreduce-knob-map_tasks = map tasks: pieces of the text

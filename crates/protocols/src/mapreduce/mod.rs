@@ -13,6 +13,11 @@
 //! coordinator, and the functions count words, which is the paper's first example. The output of a
 //! map task stays with its worker, and a crash loses it.
 //!
+//! Left out: checkpoints of the coordinator, so its crash ends the job, as in the paper's
+//! implementation. Reduce tasks begin only when all map tasks are finished, and a reduce task that
+//! cannot read from a worker does not tell the coordinator. The paper does not say how long a
+//! worker may be silent: here that time grows for one that was suspected wrongly more than once.
+//!
 //! Source: Dean and Ghemawat, "MapReduce: simplified data processing on large clusters", 2004.
 //!
 //! Read [`Message`] first, then `coordinator.rs`, `map_task.rs` and `reduce_task.rs`.

@@ -1,7 +1,7 @@
 //! What must hold: the result is right, and it comes.
 
 use super::config::COORDINATOR;
-use super::coordinator::Job;
+use super::coordinator::{Coordinator, Job};
 use super::protocol_info::property;
 use super::word_count::{self, Counts};
 use super::{Config, MapReduce, Node};
@@ -15,7 +15,7 @@ use faultline_kernel::{
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
     /// The last job whose result was checked.
-    checked: Time,
+    checked: Option<Time>,
     /// The job that runs, and since when it could get on: since it began, or since the last node
     /// crashed or restarted.
     running: Option<(Time, Time)>,
@@ -43,12 +43,12 @@ impl PropertyChecker<MapReduce> for CheckerState {
         if job.client.is_some() {
             let known = self.running.filter(|(began_at, _)| *began_at == job.began_at);
             let (_, since) = *self.running.insert(known.unwrap_or((job.began_at, cluster.now)));
-            check_deadline(job, since, cluster, violations);
+            check_deadline(coordinator, since, cluster, violations);
             return;
         }
         self.running = None;
-        if !job.results.is_empty() && job.began_at != self.checked {
-            self.checked = job.began_at;
+        if !job.results.is_empty() && Some(job.began_at) != self.checked {
+            self.checked = Some(job.began_at);
             check_result(job, cluster.config, violations);
         }
     }
@@ -68,7 +68,7 @@ fn check_result(job: &Job, config: &Config, violations: &mut Violations) {
 
 /// The job is done in time if the coordinator and one worker are up, whatever was lost before.
 fn check_deadline(
-    job: &Job,
+    coordinator: &Coordinator,
     since: Time,
     cluster: &ClusterState<'_, MapReduce>,
     violations: &mut Violations,
@@ -76,21 +76,33 @@ fn check_deadline(
     let Some(period) = cluster.stable_period else { return };
     let running = cluster.config.workers().filter(|worker| cluster.node(*worker).is_some());
     let workers = running.count() as u64;
-    let within = deadline(cluster.config, workers.max(1), period);
-    if workers > 0 && within.is_some_and(|within| is_late(cluster.now, period, since, within)) {
-        violations.report(property::DONE_IN_TIME, job.began_at.0, COORDINATOR, None);
+    let silences = coordinator.workers.values().map(|worker| worker.silence_max(cluster.config));
+    let within =
+        deadline(cluster.config, workers.max(1), silences.max().unwrap_or_default(), period);
+    if workers > 0 && is_late(cluster.now, period, since, within) {
+        violations.report(property::DONE_IN_TIME, coordinator.job.began_at.0, COORDINATOR, None);
     }
 }
 
-/// In the worst case all map tasks are done twice. `None` if an answer can take so long that the
-/// coordinator takes workers to have failed that have not.
-fn deadline(config: &Config, workers: u64, period: StablePeriod) -> Option<Span> {
+/// In the worst case all map tasks are done twice, and all of that again for each false suspicion.
+fn deadline(config: &Config, workers: u64, silence_max: Span, period: StablePeriod) -> Span {
     const MESSAGES_PER_TASK: u64 = 4;
     let slowest = config.workers().map(|worker| config.work_of(worker)).max().unwrap_or_default();
     let tasks_in_a_row = |tasks: u32| {
         u64::from(tasks).div_ceil(workers) * (slowest.0 + MESSAGES_PER_TASK * period.max_delay.0)
     };
-    let until_noticed = 2 * config.silence_max().0;
+    let until_noticed = 2 * silence_max.0;
     let tasks = 2 * tasks_in_a_row(config.map_tasks) + tasks_in_a_row(config.reduce_tasks);
-    (config.ping > period.max_delay).then(|| Span(until_noticed + tasks))
+    let attempts = 1 + workers * false_suspicions_max(config, period);
+    Span((until_noticed + tasks).saturating_mul(attempts))
+}
+
+/// How often a running worker can be taken to have failed, until the coordinator allows it two
+/// intervals of pings and a round trip.
+fn false_suspicions_max(config: &Config, period: StablePeriod) -> u64 {
+    if config.ping > period.max_delay {
+        return 0;
+    }
+    let silence = 2 * (config.ping.0 + period.max_delay.0);
+    2 + u64::from(silence.div_ceil(config.silence_max().0).ilog2())
 }

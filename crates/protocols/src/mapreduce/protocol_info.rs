@@ -14,7 +14,7 @@ const BACKUP_TASKS: &str = "Dean and Ghemawat 2004 §3.6";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "mapreduce",
-    version: 1,
+    version: 2,
     sources: &[
         "Jeffrey Dean and Sanjay Ghemawat, \"MapReduce: simplified data processing on large \
          clusters\", 2004.",
@@ -67,6 +67,7 @@ table! { note: NoteKind {
     IS_BACK = note("is-back", &["worker"], FAILURES, Plain),
     KEEPS_LOST_OUTPUT = note("keeps-lost-output", &["count", "worker"], FAILURES, Disturbance),
     COUNTS_COPY = note("counts-copy", &["number"], SEMANTICS, Disturbance),
+    WAITS_LONGER = note("waits-longer", &["worker", "silence"], "", Plain),
 } }
 
 table! { request: RequestKind {
