@@ -83,6 +83,15 @@ impl ProtocolConfig for Config {
         ("reported_loads", &[0, 0, 1]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("servers", &[1, 2, 8]),
+        ("work_ms", &[1, 40, 200]),
+        ("slow", &[10, 100]),
+        ("database_ms", &[30]),
+        ("check_ms", &[0, 15, 300]),
+        ("timeout_ms", &[30, 10000]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         if knobs.is_on("reported_loads") && !knobs.is_on("check_ms") {

@@ -41,26 +41,26 @@ balancer-field-open = requests without a response
 balancer-field-load = requests waiting
 balancer-field-reported = requests at the last check
 balancer-field-queue = requests in its queue
-balancer-field-done = requests done
+balancer-field-done = requests done since its start
 balancer-field-request = number of the request
 
-balancer-note-draws = { $node } draws two servers, and compares their requests: { $one } has { $load }, and { $other } has { $other-load }.
+balancer-note-draws = { $node } draws twice among the servers, and compares their requests: { $one } has { $load }, and { $other } has { $other-load }.
 balancer-note-passes = { $node } passes request { $request } to { $server }, from which it awaits { $load ->
     [0] no other response
     [one] one other response
    *[other] { $load } other responses
     }.
-balancer-note-passes-by-report = { $node } passes request { $request } to { $server }, which had { $load ->
+balancer-note-passes-by-report = { $node } passes request { $request } to { $server }, at which it knows of { $load ->
     [0] no requests
     [one] one request
    *[other] { $load } requests
-    } at the last check.
+    } from its checks.
 balancer-note-queues = { $node } is busy. Request { $request } waits in its queue, with { $ahead } before it.
-balancer-note-passes-again = { $server } has not responded to request { $request } for { $waited }, so { $node } passes it on once more, to { $next }.
-balancer-note-ignores-response = { $node } ignores the response of { $server } to request { $request }, because no client waits for it any more.
-balancer-note-stops-using = { $server } has been silent for { $silent }. { $node } passes it no more requests as long as another server answers.
-balancer-note-ignores-silence = { $server } has been silent for { $silent }, and { $node } goes on using it. The rule is broken on purpose.
-balancer-note-uses-again = { $server } answers again. { $node } takes it to be up, and passes it requests.
+balancer-note-passes-again = { $node } has had no response to request { $request } from { $server } for { $waited }, so it passes the request on once more, to { $next }.
+balancer-note-ignores-response = { $node } ignores the response of { $server } to request { $request }: it has answered that request already, or has forgotten it in a crash.
+balancer-note-stops-using = { $node } has had no answer to its checks from { $server } for { $silent }. It passes { $server } no more requests as long as another server answers.
+balancer-note-ignores-silence = { $node } has had no answer to its checks from { $server } for { $silent }, and goes on using it. The rule is broken on purpose.
+balancer-note-uses-again = { $server } has answered a check. { $node } takes it to be up again, and passes it requests.
 
 balancer-request-work = { $client } sends { $node } a request.
 
@@ -70,9 +70,9 @@ balancer-answer-ask-balancer = ask the balancer
 balancer-property-answered-in-time = Answered in time
 balancer-property-answered-in-time-says = Once all nodes are up and no message is lost, every request that the balancer has is answered.
 balancer-property-silent-not-used = Silent servers get nothing
-balancer-property-silent-not-used-says = The balancer passes no requests to a server that it has not reached for a few checks, as long as another server answers.
+balancer-property-silent-not-used-says = The balancer passes no requests to a server that it has not reached for a few checks, as long as another server answers. This is promised only if there are checks, and a message takes no longer than the time between two of them.
 balancer-property-alive-is-used = Servers that answer are used
-balancer-property-alive-is-used-says = A server that answers the checks gets requests, also after a crash.
+balancer-property-alive-is-used-says = A server that answers the checks gets requests, also after a crash. This is promised only if there are checks, and a message takes no longer than the time between two of them.
 
 balancer-knob-servers = servers
 balancer-knob-policy = how the balancer picks a server (0: at random, 1: in turn, 2: fewest requests, 3: the better one of two)

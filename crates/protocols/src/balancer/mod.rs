@@ -11,6 +11,10 @@
 //! If there is a database, every request needs it after its server: then more servers help only as
 //! long as the database is not busy all the time.
 //!
+//! Left out: a second balancer, so its crash ends all open requests. Queues have no limit, a
+//! request is passed on again without limit, and a server is never told to drop one. A server that
+//! restarts between two checks loses its queue unnoticed: those requests wait for their timeout.
+//!
 //! Sources: Mitzenmacher, "The power of two choices in randomized load balancing", 2001;
 //! Mitzenmacher, "How useful is old information?", 2000; Amdahl, "Validity of the single processor
 //! approach to achieving large scale computing capabilities", 1967.

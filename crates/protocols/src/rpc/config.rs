@@ -68,6 +68,18 @@ impl ProtocolConfig for Config {
         ("deadline_ms", &[0, 0, 300]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("callers", &[1, 8]),
+        ("work_ms", &[1, 60, 300]),
+        ("queue_max", &[1]),
+        ("timeout_ms", &[20, 1000]),
+        ("deadline_ms", &[15, 2000]),
+    ];
+
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if node == self.server() { &["paid-if-answered"] } else { &[] }
+    }
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         Ok(Self {

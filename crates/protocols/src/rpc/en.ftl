@@ -33,7 +33,7 @@ rpc-timer-retry = retry
     .meaning = If it runs out before a reply has come, the caller calls again, or gives up.
 
 rpc-field-waiting = orders without a reply
-rpc-field-paid = orders with a reply
+rpc-field-paid = orders with a reply since its start
 rpc-field-queue = calls in its queue
 rpc-field-payments = payments made
 rpc-field-order = number of the order
@@ -49,7 +49,7 @@ rpc-note-refuses = { $node } has { $ahead ->
     [one] one call
    *[other] { $ahead } calls
     } in its queue, and refuses the one for order { $order }.
-rpc-note-skips = The client of order { $order } does not wait long enough, so { $node } leaves the order out.
+rpc-note-skips = The client of order { $order } does not wait long enough, so { $node } leaves this call out.
 rpc-note-recognises = { $node } recognises the key of order { $order }. It has paid already, so it only repeats its reply.
 rpc-note-has-call = The call for order { $order } is in the queue of { $node } already, so { $node } ignores this one.
 rpc-note-forgets-keys = { $node } starts without the keys of the calls that it has carried out. The rule is broken on purpose.
@@ -61,9 +61,9 @@ rpc-answer-given-up = no reply, perhaps paid, perhaps not
 rpc-answer-ask-caller = ask a caller
 
 rpc-property-paid-once = Paid at most once
-rpc-property-paid-once-says = No order is paid twice. Only idempotency keys promise this.
+rpc-property-paid-once-says = No order is paid twice. Only idempotency keys promise this. Payments that the server has lost with its disk do not count.
 rpc-property-paid-if-answered = Paid if answered
-rpc-property-paid-if-answered-says = If a client is told that its order is paid, the payment is on the disk of the server.
+rpc-property-paid-if-answered-says = If a client is told that its order is paid, the payment is on the disk of the server. This is not promised if the server loses its disk.
 rpc-property-answered-in-time = Answered in time
 rpc-property-answered-in-time-says = Once all nodes are up and no message is lost, every order gets an answer, unless the server refuses calls.
 

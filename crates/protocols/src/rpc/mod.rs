@@ -12,6 +12,10 @@
 //! for random times (*jitter*), and the server leaves out calls for which no client waits any more
 //! (*deadlines*).
 //!
+//! Left out: keys never expire, and the server has no replica. A caller keeps nothing on disk, so a
+//! client that orders again after the caller's crash makes a new order with a new key. There is no
+//! budget for retries, and no call can be cancelled.
+//!
 //! Sources: Birrell and Nelson, "Implementing remote procedure calls", 1984; Brooker, "Exponential
 //! backoff and jitter", 2015; Bronson and others, "Metastable failures in distributed systems",
 //! 2021.

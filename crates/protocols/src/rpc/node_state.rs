@@ -45,7 +45,7 @@ pub struct OpenCall {
 pub struct Server {
     /// Its calls. It works on the first one, and the others wait.
     pub queue: VecDeque<QueuedCall>,
-    /// The keys of the calls that it has carried out.
+    /// The keys of the calls that it has carried out, if it recognises calls by them.
     pub known: BTreeSet<Key>,
 }
 

@@ -1,7 +1,8 @@
 //! What must hold at every moment, checked whenever a node has changed.
 
 use super::protocol_info::property;
-use super::{Config, Key, Node, RemoteCalls};
+use super::{Config, Node, RemoteCalls};
+use crate::number_set::NumberSet;
 use crate::progress_deadlines::{is_late, stable_period};
 use alloc::vec::Vec;
 use faultline_kernel::{
@@ -13,6 +14,8 @@ use faultline_kernel::{
 pub struct CheckerState {
     /// How many payments it has checked.
     payments: usize,
+    /// The orders that they are for.
+    paid: NumberSet,
     /// The longest queue so far.
     queue_max: u64,
     /// For each caller its first open order, and since when that has been the first.
@@ -27,20 +30,15 @@ impl PropertyChecker<RemoteCalls> for CheckerState {
         violations: &mut Violations,
     ) {
         let server = cluster.config.server();
-        let payments = &cluster.disk(server).payments;
         if changed == server {
-            if cluster.config.keys {
-                check_payments(payments, self.payments, server, violations);
-            }
-            self.payments = payments.len();
+            check_payments(self, cluster, violations);
         }
         match cluster.node(changed) {
             Some(Node::Server(node)) => {
                 self.queue_max = self.queue_max.max(node.queue.len() as u64);
             }
             Some(Node::Caller(node)) => {
-                let is_paid = |order: u32| payments.iter().rev().any(|key| key.order == order);
-                if let Some(order) = node.last_paid.filter(|order| !is_paid(*order)) {
+                if let Some(order) = node.last_paid.filter(|order| !self.paid.contains(*order)) {
                     let (order, caller) = (order.into(), Some(changed));
                     violations.report(property::PAID_IF_ANSWERED, order, server, caller);
                 }
@@ -52,13 +50,24 @@ impl PropertyChecker<RemoteCalls> for CheckerState {
     }
 }
 
-/// Checks the payments from the one at `checked` on: no order was paid for before.
-fn check_payments(payments: &[Key], checked: usize, server: NodeId, violations: &mut Violations) {
-    for (place, key) in payments.iter().enumerate().skip(checked) {
-        if payments[..place].iter().any(|earlier| earlier.order == key.order) {
+/// Checks the payments since the last time: with keys, no order was paid for before.
+fn check_payments(
+    state: &mut CheckerState,
+    cluster: &ClusterState<'_, RemoteCalls>,
+    violations: &mut Violations,
+) {
+    let server = cluster.config.server();
+    let payments = &cluster.disk(server).payments;
+    if payments.len() < state.payments {
+        // The disk is lost.
+        (state.payments, state.paid) = Default::default();
+    }
+    for key in &payments[state.payments..] {
+        if !state.paid.insert(key.order) && cluster.config.keys {
             violations.report(property::PAID_ONCE, key.order.into(), server, None);
         }
     }
+    state.payments = payments.len();
 }
 
 /// If some order is never answered, it becomes the first open one at some time, and remains it.

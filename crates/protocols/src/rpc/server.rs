@@ -8,7 +8,7 @@ use faultline_kernel::{Cx, NodeId, Note, Span};
 
 /// The server starts. The keys are on its disk, together with the payments.
 pub(super) fn start(disk: &Disk, cx: &mut impl Cx<RemoteCalls>) -> Server {
-    let known = match cx.config().sabotage.forget_keys {
+    let known = match cx.config().sabotage.forget_keys || !cx.config().keys {
         true => BTreeSet::new(),
         false => disk.payments.iter().copied().collect(),
     };
@@ -69,7 +69,9 @@ pub(super) fn on_work_done(server: &mut Server, cx: &mut impl Cx<RemoteCalls>) {
     let Some(QueuedCall { from, key, .. }) = server.queue.pop_front() else { return };
     let order = key.order;
     cx.note(|| Note::new(note::PAYS, &[order.into()]));
-    server.known.insert(key);
+    if cx.config().keys {
+        server.known.insert(key);
+    }
     if cx.config().sabotage.reply_early {
         cx.send_without_waiting(from, Message::Reply { order });
         cx.save(Payment(key));
