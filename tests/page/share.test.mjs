@@ -112,8 +112,9 @@ test("a saved scenario file can be opened with the dialog, and by dropping it on
 
 const EXPORTS = [
   ["Picture (SVG)", /\.svg$/, /^<svg [^]*xmlns="http[^]*>n5</],
-  ["Events (CSV)", /\.csv$/, /^event,time_us[^]*,"n\d crashes[^"]*",""\r\n$/],
-  ["ShiViz log", /\.log$/, /^n\d \{"n\d":1\}\nn\d starts [^]*"n\d":\d+,"n\d":\d+/],
+  ["Events (CSV)", /\.csv$/, /^\ufeffevent,time_us[^]*,"n\d crashes[^"]*",""\r\n$/],
+  ["ShiViz log", /\.log$/,
+    /^\(\?<host>.*\n\nn\d \{"n\d":1\}\nn\d starts [^]*"n\d":\d+,"n\d":\d+/],
   ["Mermaid diagram", /\.mmd$/,
     new RegExp(`^sequenceDiagram\n[^]*n\\d->>n\\d: ${VOTE_REQUEST}\n`)],
 ];

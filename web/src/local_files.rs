@@ -10,6 +10,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
 use yew::Callback;
 
+pub(crate) use faultline_lab::export_text::file_name;
+
 /// Larger files are not read, in bytes.
 const FILE_BYTES_MAX: f64 = ScenarioFile::BYTES_MAX as f64;
 
@@ -34,16 +36,6 @@ pub(crate) fn save_from(name: &str, address: &str) -> Option<()> {
     anchor.set_download(name);
     anchor.click();
     Some(())
-}
-
-/// Makes a file name of a title.
-pub(crate) fn file_name(title: &str, ending: &str) -> String {
-    let letters = title.chars().map(|letter| match letter {
-        letter if letter.is_ascii_alphanumeric() => letter.to_ascii_lowercase(),
-        _ => '-',
-    });
-    let name: String = letters.take(60).collect();
-    [name.trim_matches('-'), ending].concat()
 }
 
 /// Reads a file and sends its content, or an error.

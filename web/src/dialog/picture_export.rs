@@ -7,7 +7,6 @@ use crate::local_files;
 use crate::user_actions::UserAction;
 use crate::words;
 use js_sys::{Array, Promise};
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
@@ -67,15 +66,11 @@ async fn film(lab: &LabHandle, send: &Callback<UserAction>) -> Result<(), JsValu
     let canvas = new_canvas()?;
     draw(&svg(lab), &canvas, FILM_SHARPNESS).await?;
     let recorder = MediaRecorder::new_with_media_stream(&canvas.capture_stream()?)?;
-    let ending = if recorder.mime_type().contains("mp4") { ".mp4" } else { ".webm" };
-    let name = file_name(lab, ending);
-    let on_data = Closure::once_into_js(move |event: BlobEvent| {
-        if let Some(film) = event.data() {
-            // If the browser refuses, it says so.
-            let _ = local_files::save_blob(&name, &film);
-        }
+    // Without a time slice the whole film comes in one event, after the recorder stops.
+    let recorded = Promise::new(&mut |resolve: js_sys::Function, _| {
+        recorder.set_ondataavailable(Some(&resolve))
     });
-    recorder.set_ondataavailable(Some(on_data.unchecked_ref()));
+    let title = lab.read(|session| session.title().to_owned());
     recorder.start()?;
     send.emit(UserAction::Banner(Some(words::plain("page-film-runs"))));
     send.emit(UserAction::Do(Command::Play));
@@ -90,7 +85,23 @@ async fn film(lab: &LabHandle, send: &Callback<UserAction>) -> Result<(), JsValu
     draw(&svg(lab), &canvas, FILM_SHARPNESS).await?;
     wait(FRAME_MS * 5).await?;
     send.emit(UserAction::Do(Command::Pause));
-    recorder.stop()
+    recorder.stop()?;
+    let event: BlobEvent = JsFuture::from(recorded).await?.unchecked_into();
+    let film = event.data().filter(|film| film.size() > 0.0).ok_or(JsValue::NULL)?;
+    // The browser chooses the container, and tells it only once it records.
+    let name = local_files::file_name(&title, film_ending(&film.type_()));
+    local_files::save_blob(&name, &film).ok_or(JsValue::NULL)
+}
+
+/// The ending of a film of a media type such as `video/mp4;codecs=avc1`.
+fn film_ending(media_type: &str) -> &'static str {
+    match media_type.split(';').next().unwrap_or_default().trim() {
+        "video/mp4" => ".mp4",
+        "video/quicktime" => ".mov",
+        "video/x-matroska" | "video/matroska" => ".mkv",
+        "video/ogg" => ".ogv",
+        _ => ".webm",
+    }
 }
 
 fn file_name(lab: &LabHandle, ending: &str) -> String {

@@ -163,7 +163,8 @@ impl ExportFormat {
     fn export(self, lab: &LabHandle) -> String {
         match self {
             Self::Svg => picture_export::svg(lab),
-            Self::Csv => lab.read(Session::csv),
+            // Without the byte order mark, Excel does not read it as UTF-8.
+            Self::Csv => ["\u{feff}", &lab.read(Session::csv)].concat(),
             Self::Shiviz => lab.read(Session::shiviz),
             Self::Mermaid => lab.read(Session::mermaid),
         }

@@ -8,6 +8,7 @@ pub(crate) mod message_dots;
 pub(crate) mod node;
 pub(crate) mod node_shape;
 pub(crate) mod partition_line;
+mod plain_colour;
 mod svg_element;
 pub(crate) mod votes;
 

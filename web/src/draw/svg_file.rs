@@ -1,24 +1,22 @@
 //! Exports the diagram as an SVG file, with its title above it and what just happened below. The
 //! styles of the style sheets are copied onto each element.
 
+use super::plain_colour::{opacity_text, plain_colour};
 use super::set;
+use faultline_lab::export_text::{plain_line, shortened};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Node};
+use web_sys::{Element, Node, XmlSerializer};
 
-/// The styles that are copied.
-const STYLES: [&str; 15] = [
-    "fill",
-    "fill-opacity",
+/// The styles that are copied as they are.
+const STYLES: [&str; 11] = [
     "font-family",
     "font-size",
     "font-weight",
     "opacity",
     "paint-order",
-    "stroke",
     "stroke-dasharray",
     "stroke-linecap",
     "stroke-linejoin",
-    "stroke-opacity",
     "stroke-width",
     "text-anchor",
     "visibility",
@@ -27,8 +25,9 @@ const STYLES: [&str; 15] = [
 /// The height of the title, and that of a line of the text below, in pixels.
 const TITLE_HEIGHT: f64 = 44.0;
 const LINE_HEIGHT: f64 = 24.0;
-/// The width of a letter, on average.
+/// The width of a letter of the text, and of the title, on average.
 const LETTER_WIDTH: f64 = 7.6;
+const TITLE_LETTER_WIDTH: f64 = 10.5;
 
 /// The diagram as an SVG file that needs no other file; empty if the browser does not allow it.
 pub(crate) fn svg(picture: &Element, title: &str, text: &str) -> String {
@@ -40,7 +39,6 @@ pub(crate) fn svg(picture: &Element, title: &str, text: &str) -> String {
     let number = |value: f64| (value as i32).to_string();
     let lines = lines(text, (width / LETTER_WIDTH) as usize);
     let whole = TITLE_HEIGHT + height + LINE_HEIGHT * (lines.len() as f64 + 0.5);
-    set(&copy, "xmlns", "http://www.w3.org/2000/svg");
     set(&copy, "width", &number(width));
     set(&copy, "height", &number(whole));
     let top = number(-TITLE_HEIGHT);
@@ -52,10 +50,10 @@ pub(crate) fn svg(picture: &Element, title: &str, text: &str) -> String {
         set(&line, "x", "16");
         set(&line, "y", &number(y));
         set(&line, "font-size", size);
-        set(&line, "fill", &style_of(stage.as_ref(), "color"));
+        set_paint(&line, "fill", &style_of(stage.as_ref(), "color"), 1.0);
         set(&line, "text-anchor", "start");
     };
-    add_text(title, -15.0, "19");
+    add_text(&shortened(title, (width / TITLE_LETTER_WIDTH) as usize), -15.0, "19");
     for (place, line) in (1..).zip(&lines) {
         add_text(line, height + LINE_HEIGHT * f64::from(place), "15");
     }
@@ -63,10 +61,13 @@ pub(crate) fn svg(picture: &Element, title: &str, text: &str) -> String {
     set(&ground, "y", &top);
     set(&ground, "width", "100%");
     set(&ground, "height", "100%");
-    set(&ground, "fill", &style_of(stage.as_ref(), "background-color"));
+    set_paint(&ground, "fill", &style_of(stage.as_ref(), "background-color"), 1.0);
     // Fails only if the reference node is not a child.
     let _ = copy.insert_before(&ground, copy.first_child().as_ref());
-    copy.outer_html()
+    // HTML has entities such as `&nbsp;` that XML lacks. Neither serializer leaves out the
+    // characters that XML forbids.
+    let xml = XmlSerializer::new().and_then(|serializer| serializer.serialize_to_string(&copy));
+    plain_line(&xml.unwrap_or_default())
 }
 
 /// A text in lines of at most so many letters.
@@ -89,6 +90,10 @@ fn inline_styles(original: &Element, copy: &Element) {
     for name in STYLES {
         set(copy, name, &style_of(Some(original), name));
     }
+    for name in ["fill", "stroke"] {
+        let opacity = js_sys::parse_float(&style_of(Some(original), &[name, "-opacity"].concat()));
+        set_paint(copy, name, &style_of(Some(original), name), opacity);
+    }
     // The classes have no meaning outside the page.
     let _ = copy.remove_attribute("class");
     let (mut one, mut other) = (original.first_element_child(), copy.first_element_child());
@@ -101,6 +106,13 @@ fn inline_styles(original: &Element, copy: &Element) {
             inline_styles(&source, &target);
         }
     }
+}
+
+/// Sets `fill` or `stroke` to a computed colour. Its transparency goes into the opacity.
+fn set_paint(element: &Element, name: &str, computed: &str, opacity: f64) {
+    let (colour, alpha) = plain_colour(computed).unwrap_or_else(|| (computed.to_owned(), 1.0));
+    set(element, name, &colour);
+    set(element, &[name, "-opacity"].concat(), &opacity_text(opacity * alpha));
 }
 
 fn style_of(element: Option<&Element>, name: &str) -> String {

@@ -1,0 +1,87 @@
+// Downloads have usable names, and other programs can read them.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { launch, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+
+// Under a locale without Unicode, Chromium drops names of files that are not ASCII.
+process.env.LC_ALL = "C.UTF-8";
+
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser?.close());
+
+/** Presses a button of the open share dialog, and returns the name and content of the file. */
+async function download(user, button) {
+  const [file] = await Promise.all([user.page.waitForEvent("download"), user.press(button)]);
+  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+}
+
+/** What a parser of XML finds in a picture: an error, its texts, and its colours. */
+function readSvg(user, bytes) {
+  return user.page.evaluate((text) => {
+    const picture = new DOMParser().parseFromString(text, "image/svg+xml");
+    const all = (selector) => [...picture.querySelectorAll(selector)];
+    const paints = (name) => all(`[${name}]`).map((element) => element.getAttribute(name));
+    return {
+      error: picture.querySelector("parsererror")?.textContent,
+      namespace: picture.documentElement.namespaceURI,
+      texts: all("text").map((element) => element.textContent),
+      colours: [...new Set([...paints("fill"), ...paints("stroke")])],
+    };
+  }, bytes.toString());
+}
+
+test("whatever the title holds, a picture is XML and has a usable name", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
+  for (const [protocol, title, name, shown] of [
+    ["echo", "", "run", ""],
+    ["raft", "Выборы лидера", "Выборы-лидера", "Выборы лидера"],
+    ["echo", "1\u00a0: <a/b> & \u001b\ufffec", "1-a-b-c", "1\u00a0: <a/b> &   c"],
+  ]) {
+    await user.dropFile(JSON.stringify({ format: 1, protocol, version: 1, seed: 1, title }));
+    await user.heading(new RegExp(protocol, "i")).waitFor();
+    await user.press("Share");
+    const svg = await download(user, "Picture (SVG)");
+    const { error, namespace, texts } = await readSvg(user, svg.bytes);
+    assert.deepEqual([svg.name, error], [`${name}.svg`, undefined]);
+    assert.equal(namespace, "http://www.w3.org/2000/svg");
+    assert.ok(texts.includes(shown) && texts.includes("n1"), texts.join("|"));
+    const png = await download(user, "Picture (PNG)");
+    assert.deepEqual([png.name, png.bytes.toString("latin1", 1, 4)], [`${name}.png`, "PNG"]);
+    assert.equal((await download(user, "Save as a file")).name, `${name}.faultline.json`);
+    await user.closeDialog();
+  }
+});
+
+test("a picture has only colours that every reader of SVG knows", async (t) => {
+  const options = { fragment: "p=commit", query: "autoplay=0&t=3000", colorScheme: "dark" };
+  const user = await PageUser.open(t, browser, await servePage(t), options);
+  await user.waitUntilAfter(2.9);
+  await user.press("Share");
+  const { colours } = await readSvg(user, (await download(user, "Picture (SVG)")).bytes);
+  assert.ok(colours.length > 4);
+  assert.deepEqual(colours.filter((colour) => !/^(#[0-9a-f]{6}|none)$/.test(colour)), []);
+});
+
+test("a film is named after the container that the browser records", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
+  // Safari records MP4, and like Chromium names the type only once it records.
+  await user.page.evaluate(() => {
+    globalThis.MediaRecorder = class extends EventTarget {
+      mimeType = "";
+      start() {}
+      stop() {
+        const data = new Blob(["film"], { type: "video/mp4;codecs=avc1" });
+        this.ondataavailable(new BlobEvent("dataavailable", { data }));
+      }
+    };
+  });
+  await user.press("Share");
+  const saved = user.page.waitForEvent("download");
+  await user.press("Film of what happens next");
+  await user.press("Pause");
+  assert.equal((await saved).suggestedFilename(), "the-first-leader.mp4");
+});

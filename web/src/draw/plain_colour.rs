@@ -1,0 +1,30 @@
+//! Colours as every reader of SVG knows them. Browsers compute `rgba(…)` and, for a mixed colour,
+//! `color(srgb …)`, which librsvg paints black.
+
+/// A computed colour as `#rrggbb`, and its opacity; `None` for `none` and other paints.
+pub(super) fn plain_colour(computed: &str) -> Option<(String, f64)> {
+    let (function, numbers) = computed.strip_suffix(')')?.split_once('(')?;
+    let (numbers, scale) = match function {
+        "rgb" | "rgba" => (numbers, 1.0),
+        "color" => (numbers.strip_prefix("srgb ")?, 255.0),
+        _ => return None,
+    };
+    let numbers = numbers.split([' ', ',', '/']).filter(|number| !number.is_empty());
+    // Rust's own parser of floats is large.
+    let mut numbers = numbers.map(js_sys::parse_float);
+    let mut colour = String::from("#");
+    for _ in 0..3 {
+        let channel = (numbers.next()? * scale).round() as u8;
+        let digits = [channel / 16, channel % 16];
+        colour.extend(digits.into_iter().filter_map(|digit| char::from_digit(digit.into(), 16)));
+    }
+    Some((colour, numbers.next().unwrap_or(1.0)))
+}
+
+/// An opacity with three decimal places.
+pub(super) fn opacity_text(opacity: f64) -> String {
+    match (opacity * 1_000.0).round() as u32 {
+        1_000.. => "1".to_owned(),
+        thousandths => ["0.", &(1_000 + thousandths).to_string()[1..]].concat(),
+    }
+}
