@@ -1,7 +1,7 @@
 // The page still does what each release did: see `tests/release/README.md`.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { launch, servePage } from "./harness.mjs";
@@ -41,7 +41,9 @@ async function settled(read, recorded) {
   }
 }
 
-for (const release of readdirSync(RELEASES).filter((name) => /^[0-9a-f]+$/.test(name))) {
+const isRecorded = (name) => existsSync(new URL(`${name}/commands.txt`, RELEASES));
+
+for (const release of readdirSync(RELEASES).filter(isRecorded)) {
   const lines = readFileSync(new URL(`${release}/page.jsonl`, RELEASES), "utf8").trimEnd();
   const records = lines.split("\n").map((line) => JSON.parse(line));
   for (const [kind, sentence] of Object.entries(TESTS)) {

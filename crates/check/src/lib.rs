@@ -11,6 +11,7 @@
 
 #![forbid(unsafe_code)]
 
+mod former_names;
 mod history_line;
 mod fixed_hasher;
 mod history;
@@ -24,6 +25,8 @@ mod timeline;
 mod lookahead;
 mod slot_set;
 
+#[doc(hidden)]
+pub use former_names::*;
 pub use history::{History, Model};
 pub use history_line::{HistoryError, HistoryLine, LineKind, OpFunction};
 pub use verdict::{CheckResult, Verdict, check, check_with_progress};

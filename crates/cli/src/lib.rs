@@ -6,6 +6,7 @@
 
 #![forbid(unsafe_code)]
 
+mod former_names;
 pub mod option_values;
 mod check;
 mod draw;
@@ -24,6 +25,8 @@ mod run_swarm;
 mod sweep;
 
 use faultline_lab::nearest_first;
+#[doc(hidden)]
+pub use former_names::*;
 use lexopt::{Arg, Parser};
 use out::{CliError, ExitStatus, Out};
 use std::process::ExitCode;

@@ -1,5 +1,7 @@
 //! How a command reports: text, an exit code, or the reason why it stopped early.
 
+#[doc(hidden)]
+pub use crate::former_names::in_out::*;
 use faultline_lab::nearest_first;
 use lexopt::Arg;
 use std::borrow::Cow;

@@ -10,6 +10,7 @@
 
 extern crate alloc;
 
+mod former_names;
 mod cluster_state;
 mod content_bytes;
 mod protocol_info;
@@ -36,6 +37,8 @@ pub use content_bytes::content_bytes;
 pub use cow_vec::CowVec;
 pub use digest::Digest;
 pub use exponential::{EXPONENTIAL_DRAWS, exponential};
+#[doc(hidden)]
+pub use former_names::*;
 pub use id::{NodeId, RequestId};
 pub use knob::{Knob, ProtocolConfig, Unit};
 pub use metric::{Metric, MetricDefinition, SwarmMeasure, SwarmMetric};

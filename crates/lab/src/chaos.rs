@@ -16,6 +16,8 @@ mod fault_mix;
 mod random_run_hooks;
 mod random_scenario;
 
+#[doc(hidden)]
+pub use crate::former_names::in_chaos::*;
 pub use extreme_run::{Extreme, ExtremeRun, Finding};
 pub use fault_mix::{
     ALL_FAULTS, EARLY_TIMEOUTS, Fault, FaultMix, GRAY_FAILURES, LONG_PARTITIONS, RAPID_FAULTS,

@@ -1,5 +1,6 @@
 //! A run as data for other programs: every event, with the state of its node after it.
 
+use crate::former_names::with_former_keys;
 use crate::headless_run::HeadlessRun;
 use crate::metrics::too_long;
 use crate::{Error, Scenario, protocol_catalogue};
@@ -120,7 +121,7 @@ impl Exporter {
             node: record.node_id(),
             cause: record.caused_by(),
             kind: kind(record.kind()),
-            fields: self.fields(event, record),
+            fields: with_former_keys(self.recording.about.id, self.fields(event, record)),
             state: record.node_id().filter(|_| states).map(|node| self.state(node)),
         })
     }

@@ -5,6 +5,7 @@
 
 #![forbid(unsafe_code)]
 
+mod former_names;
 mod input_validation;
 mod protocol_catalogue;
 pub mod chaos;
@@ -87,6 +88,8 @@ pub use faultline_kernel::{
 };
 pub use faultline_sim::swarm::TimeModel;
 pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
+#[doc(hidden)]
+pub use former_names::*;
 pub use headless_run::HeadlessRun;
 pub use json_export::{ExportedEvent, Exporter, NodeState};
 pub use library::{

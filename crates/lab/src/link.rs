@@ -11,6 +11,8 @@ mod unescape;
 
 pub use clean::{clean, clean_query, is_in};
 
+#[doc(hidden)]
+pub use crate::former_names::in_link::*;
 use crate::scene::Moment;
 use crate::{Error, Scenario, library, words};
 use base64::Engine;

@@ -9,6 +9,8 @@ mod note_intervals;
 mod over_time;
 mod service;
 
+#[doc(hidden)]
+pub use crate::former_names::in_metrics::*;
 pub use metric_descriptions::{MetricDescription, metrics};
 pub use over_time::MetricOverTime;
 

@@ -9,6 +9,8 @@
 //! workload, no positions after an event, and no inputs that act on one message.
 
 pub use crate::expectation::Expectation;
+#[doc(hidden)]
+pub use crate::former_names::in_scenario::*;
 use crate::read_json::{parse, read};
 use crate::scene::Moment;
 use crate::scoped_network::ScopedNetwork;

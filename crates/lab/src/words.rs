@@ -5,6 +5,8 @@
 //! itself are in a catalogue of their own. A table of messages in the program would be as fast, but
 //! its addresses take as many bytes as the messages.
 
+#[doc(hidden)]
+pub use crate::former_names::in_words::*;
 use crate::protocol_catalogue::{self, LoadableProtocol};
 use faultline_kernel::{Span, Time, Value};
 use std::cmp::Ordering;

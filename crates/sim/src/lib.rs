@@ -8,6 +8,7 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::float_arithmetic, clippy::disallowed_types, clippy::cast_possible_truncation)]
 
+mod former_names;
 mod node_cx;
 mod stable_period;
 mod log_encoding;
@@ -46,6 +47,8 @@ mod world;
 pub use client_history::{ClientEvent, ClientRecord};
 pub use client_state::{CLIENTS_MAX, ClientId, Party};
 pub use dyn_protocol::ErasedValue;
+#[doc(hidden)]
+pub use former_names::*;
 pub use input::{Input, MessageId, ScheduledInput};
 pub use log::{AnswerFate, EventKind, Log, LossReason, MarkLevel, NO_EVENT, Record, RequestFate};
 pub use messages_in_flight::{FlightStatus, FlightView};

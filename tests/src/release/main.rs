@@ -7,6 +7,7 @@ mod catalogue;
 mod commands;
 mod corrections;
 mod differences;
+mod earlier_commit;
 mod event_digests;
 mod records;
 mod scenarios;

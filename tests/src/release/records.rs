@@ -42,7 +42,7 @@ pub(crate) fn releases() -> Vec<String> {
     let entries = fs::read_dir(root()).expect("the folder of releases is there");
     let names = entries.map(|entry| entry.expect("it can be read").file_name());
     let mut commits: Vec<String> = names.filter_map(|name| name.into_string().ok()).collect();
-    commits.retain(|name| name.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    commits.retain(|name| root().join(name).join("commands.txt").exists());
     commits.sort();
     commits
 }

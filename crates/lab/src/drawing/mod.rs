@@ -9,6 +9,8 @@ mod svg;
 mod log_table;
 
 use crate::export_text::shortened;
+#[doc(hidden)]
+pub use crate::former_names::in_drawing::*;
 use crate::scene::{Moment, Scene};
 use crate::{Error, HeadlessRun, Scenario, library, scene_builder};
 use faultline_kernel::{NodeId, Time};

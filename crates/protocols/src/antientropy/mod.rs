@@ -28,6 +28,7 @@
 //! Read [`Message`] first, then `exchange.rs`, `updates.rs`, `death_certificates.rs`,
 //! `merkle_tree.rs`.
 
+mod former_names;
 mod protocol_info;
 mod config;
 mod death_certificates;
@@ -43,6 +44,8 @@ mod test_helpers;
 mod updates;
 
 pub use config::{Config, Sabotage};
+#[doc(hidden)]
+pub use former_names::*;
 pub use item::{Item, Key, Store, Timestamp};
 pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};

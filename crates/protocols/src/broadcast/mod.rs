@@ -22,6 +22,7 @@
 //!
 //! Read [`Message`] first, then `join.rs`, `partial_views.rs`, `shuffle.rs`, `plumtree.rs`.
 
+mod former_names;
 mod protocol_info;
 mod config;
 mod join;
@@ -36,6 +37,8 @@ mod shuffle;
 mod test_helpers;
 
 pub use config::{Config, Sabotage};
+#[doc(hidden)]
+pub use former_names::*;
 pub use message::Message;
 pub use node_state::{
     AnnouncedBroadcast, BroadcastId, ClientAnswer, Disk, DiskWrite, Node, Peer, Request, Timer,

@@ -21,6 +21,7 @@
 //! Read [`Message`] first, then `prepare.rs`, `accept.rs`, `learn.rs`, `retry.rs` and `leader.rs`.
 //! `role_assignment.rs` says which node plays which role, `../ballot.rs` how ballots are numbered.
 
+mod former_names;
 mod protocol_info;
 mod config;
 mod disk;
@@ -42,6 +43,8 @@ pub use crate::ballot::{Ballot, Decree, Vote};
 pub use crate::quorum::{Acceptors, Quorum};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
+#[doc(hidden)]
+pub use former_names::*;
 pub use message::Message;
 pub use node_state::{Acceptor, ClientAnswer, Learner, Node, Phase, Proposer, Request, Timer};
 pub use properties::CheckerState;

@@ -28,6 +28,7 @@
 //! new servers), PreVote and CheckQuorum (`disruptive_servers.rs`), and leadership transfer
 //! (`leadership_transfer.rs`).
 
+mod former_names;
 mod protocol_info;
 mod replication_at_follower;
 mod new_server_catch_up;
@@ -73,6 +74,8 @@ pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
 pub use entry::{Command, CommandId, Entries, Entry, Key, PackedConfiguration};
 pub use follower_progress::FollowerProgress;
+#[doc(hidden)]
+pub use former_names::*;
 pub use heartbeat_rounds::HeartbeatRounds;
 pub use leadership_transfer::LeadershipTransfer;
 pub use log::{EntryId, Log};

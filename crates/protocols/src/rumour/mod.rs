@@ -34,6 +34,7 @@
 //!
 //! Read [`Message`] first, then `rounds.rs`, `losing_interest.rs`, `learn_rumour.rs`.
 
+mod former_names;
 mod protocol_info;
 mod config;
 mod losing_interest;
@@ -49,6 +50,8 @@ mod show;
 mod test_helpers;
 
 pub use config::{Config, Sabotage};
+#[doc(hidden)]
+pub use former_names::*;
 pub use message::Message;
 pub use node_state::{
     ClientAnswer, Disk, DiskWrite, Node, Request, SameInstantEvent, State, Timer,
