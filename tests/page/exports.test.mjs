@@ -72,7 +72,11 @@ test("a film is named after the container that the browser records", async (t) =
   await user.page.evaluate(() => {
     globalThis.MediaRecorder = class extends EventTarget {
       mimeType = "";
-      start() {}
+      start() {
+        // The twelve seconds of the film are over at its first look at the clock.
+        let now = performance.now();
+        performance.now = () => (now += 13_000);
+      }
       stop() {
         const data = new Blob(["film"], { type: "video/mp4;codecs=avc1" });
         this.ondataavailable(new BlobEvent("dataavailable", { data }));
@@ -80,8 +84,6 @@ test("a film is named after the container that the browser records", async (t) =
     };
   });
   await user.press("Share");
-  const saved = user.page.waitForEvent("download");
-  await user.press("Film of what happens next");
-  await user.press("Pause");
-  assert.equal((await saved).suggestedFilename(), "the-first-leader.mp4");
+  const film = await download(user, "Film of what happens next");
+  assert.deepEqual([film.name, film.bytes.toString()], ["the-first-leader.mp4", "film"]);
 });
