@@ -36,6 +36,7 @@ test("a cut link is called incomplete, and stays in the address", async (t) => {
   const cut = "p=paxos&sce";
   const user = await PageUser.open(t, browser, site, { fragment: cut });
   await user.page.clock.install();
+  await user.page.reload();
   const staysAfterAStep = async (fragment, reason) => {
     await user.scope.getByRole("alert").filter({ hasText: reason }).waitFor();
     await user.actOnNode("n1", fragment === cut ? "Crash" : "Restart");

@@ -15,7 +15,6 @@ fn percent_encoded(text: &str) -> String {
 
 /// What may become of a whole link.
 fn treatments(link: &str) -> Vec<String> {
-    let encoded = percent_encoded(link);
     let mut all: Vec<String> = [
         "@.",
         "@,",
@@ -78,8 +77,15 @@ fn treatments(link: &str) -> Vec<String> {
     ] {
         all.push(link.replace(from, to));
     }
+    all.extend(redirects(link));
+    all
+}
+
+/// The link inside the addresses of services that check it or count its readers.
+fn redirects(link: &str) -> Vec<String> {
+    let encoded = percent_encoded(link);
     let safe = format!("https://safelinks.example/?url={encoded}&data=05%7C02&e=5&reserved=0");
-    all.extend([
+    vec![
         percent_encoded(&encoded),
         format!("https://redirect.example/url?q={}&sa=D", percent_encoded(&safe)),
         format!("{link}<{safe}>"),
@@ -89,8 +95,7 @@ fn treatments(link: &str) -> Vec<String> {
         format!("https://defense.example/v3/__{}__;Iw!!token$", link.replace('#', "*")),
         safe,
         encoded,
-    ]);
-    all
+    ]
 }
 
 fn assert_opens_as(text: &str, expected: &Scenario) {
