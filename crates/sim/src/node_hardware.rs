@@ -33,6 +33,9 @@ pub struct TimerView {
     pub deadline: Time,
 }
 
+/// How many timers a node keeps, set or not, before it removes those that are over.
+const TIMERS_KEPT: usize = 32;
+
 /// A timer. It has at most one valid queue entry. If the timer is set again to a later time that
 /// entry stays, and when it comes up too early it is queued again.
 #[derive(Clone, Copy, Debug)]
@@ -235,6 +238,10 @@ impl NodeHardware {
     fn timer(&mut self, key: u32) -> &mut Timer {
         let place = self.timers.iter().position(|timer| timer.key == key);
         let place = place.unwrap_or_else(|| {
+            // A protocol may have a timer for each request, so those that are over make way.
+            if self.timers.len() >= self.timers.capacity().max(TIMERS_KEPT) {
+                self.timers.retain(|timer| timer.deadline.is_some() || timer.queued.is_some());
+            }
             let fresh = Timer { key, set_by: 0, set_at: Time::ZERO, deadline: None, queued: None };
             self.timers.push(fresh);
             self.timers.len() - 1
