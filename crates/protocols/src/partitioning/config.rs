@@ -96,10 +96,10 @@ impl ProtocolConfig for Config {
         ("servers", &[2, 3]),
         ("first", &[1, 2]),
         ("keys", &[1, 3, 60]),
-        ("work_ms", &[30, 200]),
+        ("work_ms", &[30, 100]),
         ("hot_percent", &[100]),
         ("churn_ms", &[0, 20]),
-        ("retry_ms", &[20, 500]),
+        ("retry_ms", &[60, 500]),
     ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {

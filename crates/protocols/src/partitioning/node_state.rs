@@ -76,6 +76,9 @@ pub struct Server {
     pub moved: u32,
     /// Its requests, each with its key and the version of the list. It works on the first one.
     pub queue: VecDeque<(RequestId, u32, u32)>,
+    /// The requests in the queue whose key it has given away since. It keeps their values until it
+    /// has answered them: a key that moves often could otherwise leave every queue too soon.
+    pub kept_for: BTreeSet<RequestId>,
     /// How many requests it has answered.
     pub answered: u32,
 }

@@ -41,7 +41,7 @@ fn reply(
     (request, key, version): (RequestId, u32, u32),
     cx: &mut impl Cx<Partitioning>,
 ) {
-    let found = server.durable.keys.contains(&key);
+    let found = server.kept_for.remove(&request) || server.durable.keys.contains(&key);
     server.answered = server.answered.saturating_add(u32::from(found));
     cx.send(ROUTER, Message::Reply { request, version, found });
 }
@@ -138,6 +138,9 @@ fn delete(server: &mut Server, owners: &BTreeSet<NodeId>, cx: &mut impl Cx<Parti
     let has_moved = |key: &u32| owners.contains(&cx.config().owner(list, *key));
     server.moved += server.durable.keys.iter().filter(|key| has_moved(key)).count() as u32;
     if !cx.config().sabotage.keep_copies {
+        let is_here = |key: &u32| server.durable.keys.contains(key);
+        let waiting = server.queue.iter().filter(|(_, key, _)| is_here(key) && has_moved(key));
+        server.kept_for.extend(waiting.map(|(request, ..)| *request));
         server.durable.keys.retain(|key| !has_moved(key));
         cx.save(server.durable.clone());
     }
