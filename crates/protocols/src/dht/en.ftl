@@ -80,7 +80,7 @@ dht-property-one-ring-says = Some time after the last node has joined or crashed
 dht-property-right-owner = The right owner
 dht-property-right-owner-says = While no node joins or crashes, every lookup ends at the node to which the key belongs. This, too, is promised only while messages arrive in time.
 dht-property-lookups-end = Every lookup ends
-dht-property-lookups-end-says = While no node joins or crashes, every lookup soon has a result.
+dht-property-lookups-end-says = Once the nodes have had time to notice the last one that has joined or crashed, every lookup soon has a result.
 
 dht-knob-nodes = nodes
 dht-knob-founders = how many of them are in the ring at first (0: all)

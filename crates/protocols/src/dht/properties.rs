@@ -31,10 +31,19 @@ struct ObservedNode {
     is_member: bool,
     /// Since when it has tried to join.
     joining_since: Option<Time>,
-    /// When each lookup for a client began.
-    lookups: BTreeMap<u32, Time>,
+    /// The lookups for clients.
+    lookups: BTreeMap<u32, ObservedLookup>,
     /// The number of the last lookup that was checked.
     found: u32,
+}
+
+/// What the checker remembers of a lookup.
+#[derive(Clone, Copy, Hash, Debug)]
+struct ObservedLookup {
+    began: Time,
+    /// How many nodes it has asked, and when the last one.
+    hops: u32,
+    asked: Time,
 }
 
 impl PropertyChecker<Dht> for CheckerState {
@@ -67,14 +76,16 @@ impl PropertyChecker<Dht> for CheckerState {
         }
         if let Some(found) = node.last_found.filter(|found| found.number != observed.found) {
             observed.found = found.number;
-            let began = observed.lookups.remove(&found.number).unwrap_or(cluster.now);
+            let began = observed.lookups.remove(&found.number).map_or(cluster.now, |it| it.began);
             if began > settled_at && !is_right_owner(found, cluster) {
                 report(property::RIGHT_OWNER);
             }
         }
-        let is_late = |began: Time| {
-            cluster.now
-                > began.max(self.last_change).max(period.since) + lookup_time(cluster.config)
+        let is_late = |lookup: ObservedLookup| {
+            // Until the ring has settled, others may send it to a crashed node again and again.
+            let goes_on = cluster.now.since(lookup.asked).0 <= 3 * cluster.config.answer.0;
+            let calm = if goes_on { settled_at } else { self.last_change.max(period.since) };
+            cluster.now > lookup.began.max(calm) + lookup_time(cluster.config)
         };
         if observed.observe_lookups(node, cluster.now).any(is_late) {
             report(property::LOOKUPS_END);
@@ -139,14 +150,18 @@ impl CheckerState {
 }
 
 impl ObservedNode {
-    /// When the lookups for clients began that have not ended.
-    fn observe_lookups(&mut self, node: &Node, now: Time) -> impl Iterator<Item = Time> {
+    /// The lookups for clients that have not ended.
+    fn observe_lookups(&mut self, node: &Node, now: Time) -> impl Iterator<Item = ObservedLookup> {
         let for_client = |number: &u32| {
             matches!(node.lookups.get(number).map(|it| it.purpose), Some(Purpose::Client(..)))
         };
         self.lookups.retain(|number, _| for_client(number));
-        for number in node.lookups.keys().filter(|number| for_client(number)) {
-            self.lookups.entry(*number).or_insert(now);
+        for (number, lookup) in node.lookups.iter().filter(|(number, _)| for_client(number)) {
+            let new = ObservedLookup { began: now, hops: lookup.hops, asked: now };
+            let known = self.lookups.entry(*number).or_insert(new);
+            if known.hops != new.hops {
+                *known = ObservedLookup { began: known.began, ..new };
+            }
         }
         self.lookups.values().copied()
     }
