@@ -73,8 +73,8 @@ impl ProtocolConfig for Config {
     const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
         ("capacity", &[1]),
         ("ttl_ms", &[5, 2_000]),
-        ("work_ms", &[40, 300]),
-        ("retry_ms", &[15, 500]),
+        ("work_ms", &[40, 150]),
+        ("retry_ms", &[40, 500]),
         ("leases", &[1]),
     ];
 

@@ -44,7 +44,7 @@ pub struct Edge {
     /// The last page that a client has got from its cache, and its version.
     pub last_hit: Option<(u32, u32)>,
     /// With leases: the open requests whose page was purged after the edge had asked.
-    pub(crate) void_leases: BTreeSet<RequestId>,
+    pub void_leases: BTreeSet<RequestId>,
 }
 
 /// A client waits for a page.

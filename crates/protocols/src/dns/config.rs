@@ -62,7 +62,7 @@ impl ProtocolConfig for Config {
         ("ttl_ms", &[1, 30, 3_000]),
         ("negative_ttl_ms", &[1, 3_000]),
         ("zone_ttl_ms", &[1, 40]),
-        ("retry_ms", &[10, 500]),
+        ("retry_ms", &[25, 500]),
     ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {

@@ -86,7 +86,7 @@ leaderless-note-lacks-quorum = { $node } has waited { $waited }{ $other ->
     } answered. It tells the client that there is no quorum.
 leaderless-note-ignores-older = { $node } receives { $older }. By the versions, its own copy, { $copy }, is newer, so it keeps that.
 leaderless-note-keeps-siblings = { $node } has { $copy } now. { $count ->
-    [2] Neither writer knew of the other’s value, so { $node } keeps both.
+    [none] Neither writer knew of the other’s value, so { $node } keeps both.
    *[other] None of the { $count } writers knew of the others’ values, so { $node } keeps them all.
     }
 leaderless-note-repairs = The answer of { $replica } was an older copy, so { $replica } is to store { $copy }.

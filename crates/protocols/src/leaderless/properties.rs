@@ -130,7 +130,9 @@ fn check_finished(
     let history = state.variables.entry(finished.request.key).or_default();
     if finished.request.value.is_some() {
         history.last_began = history.last_began.max(Some(open.began));
-        history.writes.extend(versions.iter().map(|version| (version.stamp, cluster.now)));
+        // Earlier writes of the same node may have travelled with it.
+        let stamp = versions.iter().map(|version| version.stamp).filter(|it| it.by == node).max();
+        history.writes.extend(stamp.map(|stamp| (stamp, cluster.now)));
         let surplus = history.writes.len().saturating_sub(WRITES_MAX);
         history.writes.drain(..surplus);
         return;
@@ -138,8 +140,8 @@ fn check_finished(
     if let Some(last_began) = open.last_began {
         // The version with which a run begins is older than all others.
         let is_old = |version: &Version| {
-            let mut done = history.writes.iter().filter(|(stamp, _)| *stamp == version.stamp);
-            version.stamp == Stamp::default() || done.any(|(_, done)| *done < last_began)
+            let done = history.writes.iter().rfind(|(stamp, _)| *stamp == version.stamp);
+            version.stamp == Stamp::default() || done.is_some_and(|(_, done)| *done < last_began)
         };
         // Without a version, all of them are old.
         if versions.iter().all(is_old) {

@@ -34,7 +34,8 @@ pub(super) fn on_store(
     if is_new {
         copy.merge(&versions);
         if copy.has_siblings() {
-            let args = [copy.label(key).into(), (copy.iter().count() as u64).into()];
+            let many = Some(copy.iter().count() as u64).filter(|count| *count > 2);
+            let args = [copy.label(key).into(), many.into()];
             cx.note(|| Note::new(note::KEEPS_SIBLINGS, &args));
         }
     } else if *copy != versions {
