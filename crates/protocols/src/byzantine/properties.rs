@@ -49,8 +49,14 @@ impl PropertyChecker<Byzantine> for CheckerState {
         if !is_checked || crashed.iter().any(|(general, _)| *general == changed) {
             return;
         }
+        // A message that takes a whole round arrives in the instant in which the others decide.
+        let may_still_hear = cluster.stable_period.is_some_and(|it| it.max_delay == config.round);
+        let has_heard =
+            |node: &Node| node.known_order.as_ref().is_some_and(|it| it.began_at >= began_at);
         for (other, node) in running {
-            let Some(node) = node else { continue };
+            let Some(node) = node.filter(|node| has_heard(node) || !may_still_hear) else {
+                continue;
+            };
             if done_by(node, began_at).is_some_and(|done| done != decided) {
                 let broken = match other {
                     COMMANDER => property::LOYAL_COMMANDER,

@@ -15,7 +15,7 @@ const TIMEOUTS: &str = "Lamport and others 1982 §6, assumption A3";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "byzantine",
-    version: 1,
+    version: 2,
     sources: &[
         "Leslie Lamport, Robert Shostak and Marshall Pease, \"The Byzantine generals problem\", \
          1982.",

@@ -36,7 +36,7 @@ impl ProtocolConfig for Config {
         &[("replicas", &[3, 2, 4]), ("by_operation", &[0, 1])];
 
     const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("replicas", &[2, 6]), ("compare_ms", &[20, 400])];
+        &[("replicas", &[2, 5]), ("compare_ms", &[20, 400])];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);

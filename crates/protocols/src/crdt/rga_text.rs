@@ -65,12 +65,16 @@ impl RgaText {
         if self.characters == other.characters {
             return;
         }
-        let known: BTreeSet<Stamp> = self.characters.iter().map(|character| character.id).collect();
-        let is_new = |character: &&Character| !known.contains(&character.id);
-        let mut new: Vec<Character> = other.characters.iter().filter(is_new).copied().collect();
-        // Each after the one behind which it goes.
-        new.sort_unstable_by_key(|character| character.id);
-        new.into_iter().for_each(|character| self.insert_character(character));
+        // Both are in the same order. Where they differ, the later character goes first.
+        let mut merged = Vec::with_capacity(self.characters.len().max(other.characters.len()));
+        let (mut own, mut others) = (self.characters.as_slice(), other.characters.as_slice());
+        while let (Some(one), Some(another)) = (own.first(), others.first()) {
+            merged.push(if one.id >= another.id { *one } else { *another });
+            own = &own[usize::from(one.id >= another.id)..];
+            others = &others[usize::from(another.id >= one.id)..];
+        }
+        merged.extend(own.iter().chain(others));
+        self.characters = merged;
     }
 }
 

@@ -97,6 +97,15 @@ fn on_watch_timeout(node: &mut Node, cx: &mut impl Cx<Election>) {
     }
 }
 
+/// Another server takes this one for the leader. On the ring it also gets an answer during an
+/// election, which can take longer than the time between two checks: silence would begin the next.
+fn on_check(node: &Node, from: NodeId, cx: &mut impl Cx<Election>) {
+    let is_on_ring = cx.config().algorithm == Algorithm::Ring;
+    if node.leader == Some(cx.me()) || (is_on_ring && node.takes_part) {
+        cx.send(from, Message::Alive);
+    }
+}
+
 /// Another server is up.
 fn on_alive(node: &mut Node, from: NodeId) {
     if node.leader == Some(from) {
@@ -132,8 +141,7 @@ impl faultline_kernel::Protocol for Election {
             Message::Received { content } => ring::on_received(node, content, cx),
             Message::Election => bully::on_election(node, from, cx),
             Message::Leader => bully::on_leader(node, from, cx),
-            Message::AreYouThere if node.leader == Some(cx.me()) => cx.send(from, Message::Alive),
-            Message::AreYouThere => {}
+            Message::AreYouThere => on_check(node, from, cx),
             Message::Alive => on_alive(node, from),
         }
     }

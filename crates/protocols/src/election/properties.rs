@@ -8,6 +8,10 @@ use super::{Config, Election, election_time};
 use crate::role_groups::nodes;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Span, Time, Violations};
 
+/// How many elections may follow a crash: the one that is under way, whose candidate has crashed;
+/// the one that begins when that has timed out; and one for a server that has missed the result.
+const ELECTIONS_MAX: u64 = 3;
+
 /// What the checker remembers.
 #[derive(Clone, Copy, Hash, Debug, Default)]
 pub struct CheckerState {
@@ -39,9 +43,9 @@ impl PropertyChecker<Election> for CheckerState {
         }
         if node.takes_part {
             // A server that checks on its leader before the last answer can be there begins one
-            // election after the other. Otherwise they have to end, also those that began again.
+            // election after the other. Otherwise they have to end.
             let hears_leader = 2 * period.max_delay.0 < cluster.config.watch.0;
-            if hears_leader && cluster.now > since + settling_time + settling_time {
+            if hears_leader && cluster.now > since + Span(ELECTIONS_MAX * settling_time.0) {
                 violations.report(property::ONE_LEADER, 0, changed, None);
             }
             return;

@@ -29,7 +29,7 @@ fn send_first(node: &mut Node, cx: &mut impl Cx<Election>) {
     if next == cx.me() {
         // No other server answers.
         node.outgoing.pop_front();
-        node.skipped = 0;
+        node.skipped = still_skipped(node, cx);
         on_message(node, content, steps, cx);
         return send_first(node, cx);
     }
@@ -51,20 +51,27 @@ pub(super) fn on_received(node: &mut Node, content: RingMessage, cx: &mut impl C
 /// election could take longer than its timeout, and new ones would add messages for ever. But the
 /// server that a message names may be back, and has to get it.
 fn still_skipped(node: &Node, cx: &impl Cx<Election>) -> u32 {
-    let Some((RingMessage::Candidate(named) | RingMessage::Elected(named), _)) =
-        node.outgoing.front()
-    else {
-        return 0;
-    };
-    let is_named = |skipped: &u32| cx.config().after(cx.me(), 1 + skipped) == *named;
+    let Some(named) = first_named(node) else { return 0 };
+    let is_named = |skipped: &u32| cx.config().after(cx.me(), 1 + skipped) == named;
     (0..node.skipped).find(is_named).unwrap_or(node.skipped)
 }
 
-/// The next server has not answered.
+/// The server that the first waiting message names.
+fn first_named(node: &Node) -> Option<NodeId> {
+    let (RingMessage::Candidate(named) | RingMessage::Elected(named), _) = node.outgoing.front()?;
+    Some(*named)
+}
+
+/// The next server has not answered. If the message names that one, it ends here: it would go round
+/// again, and make a server that is down the leader.
 pub(super) fn on_ring_timeout(node: &mut Node, cx: &mut impl Cx<Election>) {
     let silent = cx.config().after(cx.me(), 1 + node.skipped);
     cx.note(|| Note::new(note::SKIPS, &[silent.into()]));
     node.skipped += 1;
+    if first_named(node) == Some(silent) {
+        node.outgoing.pop_front();
+        node.skipped = still_skipped(node, cx);
+    }
     send_first(node, cx);
 }
 
