@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { holdTimers } from "./timing.mjs";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -15,6 +16,7 @@ async function open(t, fragment, { query = "autoplay=0", ...options } = {}) {
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
   page.setDefaultTimeout(10_000);
   await page.goto(`${site}?${query}#${fragment}`);
+  await page.locator(".place").waitFor({ state: "attached" });
   const user = new PageUser(page, page, pageErrors);
   return { page, pageErrors, user };
 }
@@ -96,7 +98,9 @@ test("links lead through the course, and back to it from the concepts beside it"
 for (const [width, height, embed] of [[1280, 800, 0], [390, 844, 0], [640, 400, 1]]) {
   test(`a word of a story says what it means, and leads on: ${width} pixels`, async (t) => {
     const options = { viewport: { width, height }, query: `autoplay=0&embed=${embed}` };
-    const { page, pageErrors } = await open(t, "", options);
+    const { page, pageErrors } = await open(t, "", { ...options, prepare: holdTimers(1_500) });
+    // The glossary is fetched after this time.
+    await page.evaluate(() => globalThis.fireHeldTimers());
     const story = page.getByRole("region", { name: "Story" });
     const word = story.getByRole("button", { name: "leader", exact: true });
     await word.click();

@@ -13,7 +13,8 @@ for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
   test(`a teacher writes a story with a question and shares it: ${width} pixels`, async (t) => {
     const site = await servePage(t);
     const fragment = `${scenarioFragment("leader-cut-off")}&t=330000`;
-    const user = await PageUser.open(t, browser, site, { fragment, viewport: { width, height } });
+    const [query, viewport] = ["autoplay=0&speed=1&until=650", { width, height }];
+    const user = await PageUser.open(t, browser, site, { fragment, query, viewport });
     const { page } = user;
     const editor = page.getByRole("region", { name: "Story", exact: true });
     const open = async () => {
@@ -41,9 +42,8 @@ for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
     // The run decides: n4 leads after 0.6 seconds.
     await page.keyboard.press("Escape");
     await user.press("Play");
-    await page.waitForFunction(
-      () => Number.parseFloat(document.querySelector(".clock").textContent) > 0.6);
-    await user.press("Pause");
+    await user.waitUntilStill();
+    assert.equal(await user.seconds(), 0.65);
     await open();
     const condition = editor.getByLabel("is right if").first();
     await condition.focus();
@@ -54,11 +54,11 @@ for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
     const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
 
     const reader = await PageUser.open(t, browser, site, {
-      fragment: new URL(link).hash.slice(1), query: "", story: true, viewport: { width, height },
+      fragment: new URL(link).hash.slice(1), query: "speed=1", story: true, viewport,
     });
     await reader.page.getByText("Is there another leader soon?").waitFor();
     await reader.press("Yes");
-    await reader.page.getByText("Three servers are a majority.").waitFor({ timeout: 30_000 });
+    await reader.page.getByText("Three servers are a majority.").waitFor();
     await reader.page.getByRole("status").getByText(/^Right: “Yes”/).waitFor();
     assert.deepEqual([...user.pageErrors, ...reader.pageErrors], []);
   });

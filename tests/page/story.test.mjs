@@ -51,8 +51,8 @@ for (const [width, height, embed] of SIZES) {
         await user.waitForRedraw();
         assert.equal(await user.seconds(), asked, "no key shows the answer");
         await answer.click();
-        await current.getByRole("status").waitFor();
-        const verdict = await current.getByRole("status").innerText();
+        // The words of the text get a status of their own when the glossary arrives.
+        const verdict = await current.getByRole("group").getByRole("status").innerText();
         assert.match(verdict, /^(Right: |The answer is )“.+”/);
         answered += 1;
       }

@@ -76,5 +76,6 @@ export async function waitUntilStill(frame) {
     };
     requestAnimationFrame(count);
   });
-  await frame.waitForFunction(() => globalThis.isStill);
+  // Looking in every frame would itself ask for frames.
+  await frame.waitForFunction(() => globalThis.isStill, undefined, { polling: 10 });
 }
