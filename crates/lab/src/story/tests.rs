@@ -4,7 +4,8 @@ use crate::{Command, Input, Scenario, Session, StoryPhase};
 use faultline_kernel::{NodeId, Time};
 
 /// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
-pub(super) const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,"open_us":150700,
+pub(super) const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,
+    "open_us":150700,
     "inputs":[{"at_us":200000,"do":"request","node":"n4","request":{"put":"x","value":9}}],
     "steps":[
         {"at_us":155000,"text":"n4 asks for votes."},
