@@ -243,10 +243,13 @@ impl Scenario {
     pub fn current_branch(&self) -> Result<Self, Error> {
         self.check()?;
         let mut play = protocol_catalogue::protocol(&self.protocol)?.open(self, true)?;
-        let mut chain = Vec::new();
+        let mut chain: Vec<&crate::scenario::Branch> = Vec::new();
         let mut id = self.branch;
         while let Some(branch) = self.branches.iter().find(|branch| branch.id == id) {
-            chain.push(branch);
+            // A branch may leave its parent before that has left its own: it has nothing of it.
+            if chain.last().is_none_or(|child| child.at.events > branch.at.events) {
+                chain.push(branch);
+            }
             id = branch.parent;
         }
         let mut end = self.end;

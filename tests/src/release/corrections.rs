@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// How many differences of a record are printed, and how many characters of each value.
-const SHOWN_DIFFERENCES_MAX: usize = 4;
+const SHOWN_DIFFERENCES_MAX: usize = 6;
 const SHOWN_CHARS_MAX: usize = 80;
 
 #[derive(Deserialize)]

@@ -41,11 +41,11 @@ fn observe(folder: &Path, given: &Value) -> Observed {
     let terminal_warns = said.stderr.lines().count() > lines;
     // Under a newer version both say so.
     let warns = scenario.runs_by().is_none() && (page_warns || terminal_warns);
+    // The page shows the run. Where the terminal played another one, it was wrong.
     Ok(json!({
-        "run": {
-            "opens": opens, "branches": branches, "terminal": terminal, "exit": said.exit,
-            "warns": warns,
-        },
+        "run": { "opens": opens, "branches": branches, "warns": warns },
+        "terminal": terminal,
+        "exit": said.exit,
         "can_be_shared": can_be_shared,
     }))
 }
