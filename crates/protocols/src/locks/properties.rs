@@ -88,11 +88,12 @@ fn check_worker(
     state.busy.insert(changed);
     if !matches!(work.phase, TaskPhase::Checked(_)) {
         state.checked.remove(&changed);
-    } else if state.checked.insert(changed) && work.lease.is_some() {
-        if let Some((_, token)) = state.last_lent.filter(|(holder, _)| *holder != changed) {
-            let holder = cluster.disk(LOCK_SERVICE).lock.holder;
-            violations.report(property::ONE_HOLDER, token, changed, holder);
-        }
+    } else if state.checked.insert(changed)
+        && work.lease.is_some()
+        && let Some((_, token)) = state.last_lent.filter(|(holder, _)| *holder != changed)
+    {
+        let holder = cluster.disk(LOCK_SERVICE).lock.holder;
+        violations.report(property::ONE_HOLDER, token, changed, holder);
     }
 }
 
