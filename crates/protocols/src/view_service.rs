@@ -133,8 +133,8 @@ fn on_empty_server<P: ReplicaGroup>(
     }
 }
 
-/// Begins a view after the highest one that a server knows, once all of them have pinged. It listens
-/// for one timeout at least, because its own last view may still be on the way to them.
+/// Begins a view after the highest one that a server knows, once all of them have pinged. It
+/// listens for one timeout at least, because its own last view may still be on the way to them.
 fn recover<P: ReplicaGroup>(service: &mut ViewService, cx: &mut impl Cx<P>) {
     let Some(Recovery { since, pings }) = &service.recovery else { return };
     let config = P::group(cx.config());

@@ -12,7 +12,8 @@
 //! late or comes twice can bring a key back.
 //!
 //! Left out: copies. A key is on one server, so it cannot be read while that one is down, and is
-//! lost with its disk. Clients do not write.
+//! lost with its disk. So are the keys of a server that crashes before its first write is done.
+//! Clients do not write.
 //!
 //! Sources: Karger, Lehman, Leighton, Panigrahy, Levine and Lewin, "Consistent hashing and random
 //! trees", 1997; Thaler and Ravishankar, "Using name-based mappings to increase hit rates", 1998;
