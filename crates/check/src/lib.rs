@@ -18,6 +18,7 @@ mod history;
 mod operation;
 mod value_interner;
 mod verdict;
+mod visibility;
 mod step_budget;
 mod local_violation;
 mod search;

@@ -9,6 +9,7 @@ use crate::fixed_hasher::FixedMap;
 use crate::operation::Transition;
 use crate::timeline::Timeline;
 use crate::value_interner::{ValueId, ValueInterner};
+use crate::visibility::Visibility;
 
 /// When each value is found and set.
 #[derive(Debug)]
@@ -16,6 +17,7 @@ pub(crate) struct Lookahead {
     /// By [`ValueId`]; empty where something is appended.
     uses: Vec<UseBounds>,
     texts: Option<TextReads>,
+    pub(crate) visibility: Visibility,
     /// How many responses come before the first that no order can explain.
     pub(crate) passable: usize,
 }
@@ -56,7 +58,9 @@ impl Lookahead {
         let passable = timeline.responses.len();
         let appends = |action| matches!(action, Transition::Appends(_));
         if timeline.operations.iter().any(|operation| appends(operation.action)) {
-            return Self { uses: Vec::new(), texts: TextReads::new(timeline, values), passable };
+            let texts = TextReads::new(timeline, values);
+            let visibility = Visibility::of_texts(timeline, values, initial).unwrap_or_default();
+            return Self { uses: Vec::new(), texts, visibility, passable };
         }
         let mut uses = vec![UseBounds::default(); values.count()];
         for (number, operation) in (0..).zip(&timeline.operations) {
@@ -78,7 +82,8 @@ impl Lookahead {
         };
         let mut responses = timeline.responses.iter();
         let stuck = responses.position(|response| !possible(response.operation, response.called));
-        Self { uses, texts: None, passable: stuck.unwrap_or(passable) }
+        let visibility = Visibility::of_register(timeline, values.count(), initial);
+        Self { uses, texts: None, visibility, passable: stuck.unwrap_or(passable) }
     }
 
     /// Whether an operation from number `called` on must find this value, though none of them
@@ -91,6 +96,12 @@ impl Lookahead {
     /// response.
     pub(crate) fn next_read(&self, called: u32) -> Option<u32> {
         *self.texts.as_ref()?.next.get(called as usize)?
+    }
+
+    /// Where something is appended: the last operation that finds a text which begins so.
+    pub(crate) fn last_read_of(&self, value: ValueId, values: &ValueInterner) -> Option<u32> {
+        let prefix_reads = self.texts.as_ref()?.prefix_reads.as_ref()?;
+        prefix_reads.get(&values.length_and_hash(value)).map(|below| below - 1)
     }
 
     /// Whether something is appended.

@@ -5,12 +5,15 @@
 //! others must take effect before it is tried only then (Lowe's just-in-time linearization). A
 //! state that led to no order is not entered again.
 //!
-//! Four rules keep the states few, and none loses an order:
+//! Six rules keep the states few, and none loses an order:
 //! - An operation that only reads takes effect as soon as it fits: it changes nothing for others.
 //! - An operation without a response takes effect only if another operation then sees it.
 //! - Of operations without a response that do the same, only the first is tried.
 //! - A value that must still be found stays unless it can be set again (see [`Lookahead`]), and a
-//!   text that is appended to stays the beginning of what is found next.
+//!   text that is appended to stays the beginning of what is found next, and last.
+//! - A piece that a read must still find is not used up for another text.
+//! - A write of which nothing can be found (see `visibility.rs`) takes effect just before the next
+//!   put, or at its response.
 
 use crate::fixed_hasher::FixedSet;
 use crate::lookahead::Lookahead;
@@ -18,7 +21,7 @@ use crate::operation::Transition;
 use crate::slot_set::SlotSet;
 use crate::step_budget::StepBudget;
 use crate::timeline::{SlottedOperation, Timeline};
-use crate::value_interner::{ValueId, ValueInterner};
+use crate::value_interner::{PieceId, ValueId, ValueInterner};
 
 /// No operation is open in this slot.
 const EMPTY_SLOT: u32 = u32::MAX;
@@ -217,7 +220,8 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
             Some(slot) if slot < slot_count => (needed.and(Some(self.open[slot]))?, false),
             Some(slot) => (self.open[slot - slot_count], true),
         };
-        if number == EMPTY_SLOT || (way > 0 && number == waiting) {
+        let is_hidden = self.lookahead.visibility.is_hidden(number);
+        if number == EMPTY_SLOT || (way > 0 && (number == waiting || is_hidden)) {
             return None;
         }
         let SlottedOperation { action, slot, answered } = self.timeline.operations[number as usize];
@@ -238,12 +242,56 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
             return None;
         }
         let seen = self.apply_reads(&mut next);
-        if value != state.value && self.contradicts_later_read(&next) {
+        if !answered && (!self.is_observable(&next, seen) || self.has_equivalent(number, &state)) {
             return None;
         }
-        let is_useless =
-            !answered && (!self.is_observable(&next, seen) || self.has_equivalent(number, &state));
-        (!is_useless).then_some(next)
+        if value != state.value && self.contradicts_later_read(state.value, &next) {
+            return None;
+        }
+        match action {
+            Transition::Appends(piece) if self.wastes_piece(piece, &next) => return None,
+            Transition::Sets(_) => self.apply_hidden_writes(&mut next),
+            _ => {}
+        }
+        Some(next)
+    }
+
+    /// The open operations that have not taken effect.
+    fn waiting(&self, state: &SearchState<WORDS>) -> impl Iterator<Item = u32> + Clone {
+        let effective = state.effective;
+        let waits = move |(slot, number): &(usize, &u32)| {
+            **number != EMPTY_SLOT && !effective.contains(*slot)
+        };
+        self.open.iter().enumerate().filter(waits).map(|(_, number)| *number)
+    }
+
+    /// Whether this operation has yet to take effect.
+    fn is_to_come(&self, number: u32, state: &SearchState<WORDS>) -> bool {
+        let slot = self.timeline.operations[number as usize].slot as usize;
+        number >= self.timeline.responses[state.response as usize].called
+            || (self.open[slot] == number && !state.effective.contains(slot))
+    }
+
+    /// Lets every open write of which nothing can be found take effect before the one that just did.
+    fn apply_hidden_writes(&self, state: &mut SearchState<WORDS>) {
+        for (slot, number) in self.open.iter().enumerate() {
+            if self.lookahead.visibility.is_hidden(*number) {
+                state.effective.insert(slot);
+            }
+        }
+    }
+
+    /// Whether a piece that was just appended is missing in a text that must still be found, and no
+    /// operation can append it again.
+    fn wastes_piece(&self, piece: PieceId, state: &SearchState<WORDS>) -> bool {
+        let called = self.timeline.responses[state.response as usize].called;
+        let action = |number: u32| self.timeline.operations[number as usize].action;
+        let read = self.lookahead.visibility.read_that_needs(piece, called);
+        let read = read.filter(|read| self.is_to_come(*read, state));
+        read.and_then(|read| action(read).finds()).is_some_and(|found| {
+            !self.values.starts_with(found, state.value)
+                && !self.waiting(state).any(|other| action(other) == Transition::Appends(piece))
+        })
     }
 
     /// Lets every open operation take effect that only reads and now fits; whether there was one.
@@ -289,29 +337,22 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
     /// set it again.
     fn loses_needed_value(&self, value: ValueId, state: &SearchState<WORDS>) -> bool {
         let called = self.timeline.responses[state.response as usize].called;
-        self.lookahead.must_still_be_found(value, called) && {
-            let waits = |(slot, number): (usize, &u32)| {
-                *number != EMPTY_SLOT && !state.effective.contains(slot)
-            };
-            let mut waiting = self.open.iter().enumerate().filter(|open| waits(*open));
-            !waiting.any(|(_, number)| {
-                self.timeline.operations[*number as usize].action.sets() == Some(value)
-            })
-        }
+        let sets_it =
+            |number: u32| self.timeline.operations[number as usize].action.sets() == Some(value);
+        self.lookahead.must_still_be_found(value, called) && !self.waiting(state).any(sets_it)
     }
 
-    /// Whether the text has become one that a later read cannot find, however it is appended to.
-    fn contradicts_later_read(&self, state: &SearchState<WORDS>) -> bool {
+    /// Whether the text, which was `before`, has become one that a later read cannot find, however
+    /// it is appended to.
+    fn contradicts_later_read(&self, before: ValueId, state: &SearchState<WORDS>) -> bool {
         if !self.lookahead.knows_texts() {
             return false;
         }
         let called = self.timeline.responses[state.response as usize].called;
         let action = |number: u32| self.timeline.operations[number as usize].action;
-        let open = self.open.iter().enumerate();
-        let waits = |(slot, number): &(usize, &u32)| {
-            **number != EMPTY_SLOT && !state.effective.contains(*slot)
-        };
-        let waiting = open.filter(waits).map(|(_, number)| *number);
+        let waiting = self.waiting(state);
+        let last = self.lookahead.last_read_of(before, self.values);
+        let last = last.filter(|read| self.is_to_come(*read, state));
         let hopeless = |read: u32| {
             let Transition::Finds(found) = action(read) else {
                 return false;
@@ -323,7 +364,7 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
                 && !self.lookahead.may_be_put(read, called)
                 && !waiting.clone().any(begins)
         };
-        waiting.clone().chain(self.lookahead.next_read(called)).any(hopeless)
+        waiting.clone().chain(self.lookahead.next_read(called)).chain(last).any(hopeless)
     }
 
     /// Whether another operation without a response, in an earlier slot, would do the same.

@@ -134,6 +134,16 @@ impl ValueInterner {
         true
     }
 
+    /// The bytes of a piece.
+    pub(crate) fn piece_text(&self, piece: PieceId) -> &[u8] {
+        self.pieces[piece as usize].text.as_bytes()
+    }
+
+    /// The bytes of a text that the history names.
+    pub(crate) fn named_text(&self, whole: ValueId) -> &[u8] {
+        self.piece_text(self.values[whole as usize].piece)
+    }
+
     /// The length and hash of a value. Equal texts have equal ones.
     pub(crate) fn length_and_hash(&self, value: ValueId) -> (u64, u64) {
         let ValueEntry { length, hash, .. } = self.values[value as usize];

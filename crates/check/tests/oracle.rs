@@ -85,9 +85,20 @@ fn is_linearizable(lines: &[HistoryLine], params: HistoryParams) -> bool {
 }
 
 fn compare(params: HistoryParams, count: u64, seed: u64) -> (u64, u64) {
+    compare_changed(params, count, seed, |_| {})
+}
+
+/// The same, after a change to each line.
+fn compare_changed(
+    params: HistoryParams,
+    count: u64,
+    seed: u64,
+    change: impl Fn(&mut HistoryLine),
+) -> (u64, u64) {
     let (mut linearizable, mut wrong) = (0, 0);
     for number in 0..count {
-        let lines = random_history(params, &mut TestRng(seed + number));
+        let mut lines = random_history(params, &mut TestRng(seed + number));
+        lines.iter_mut().for_each(&change);
         let prefix = (0..=lines.len()).find(|count| !is_linearizable(&lines[..*count], params));
         let verdict = check(&history(&lines, params.model), u64::MAX).verdict;
         match (prefix, &verdict) {
@@ -149,4 +160,19 @@ fn the_verdict_is_the_same_where_values_are_rarely_written_twice() {
     let params = HistoryParams { values: 40, operations: 8, ..PARAMS };
     let (linearizable, wrong) = compare(params, 6_000, 5);
     assert!(linearizable > 1_500 && wrong > 1_500, "too few of one kind: {linearizable}, {wrong}");
+}
+
+/// Only then does the search look at what the texts are made of.
+#[test]
+fn the_verdict_on_texts_is_the_same_where_no_failure_tells_of_the_text() {
+    let refuse = |line: &mut HistoryLine| {
+        line.error = (line.kind == LineKind::Fail).then(|| json!("refused"));
+    };
+    for values in [3, 14] {
+        let (model, wrong_percent) = (Model::KeyValue, 15);
+        let params =
+            HistoryParams { model, values, processes: 5, operations: 9, wrong_percent, ..PARAMS };
+        let (linearizable, wrong) = compare_changed(params, 3_000, 6, refuse);
+        assert!(linearizable > 500 && wrong > 500, "too few of one kind: {linearizable}, {wrong}");
+    }
 }

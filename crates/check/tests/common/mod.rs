@@ -115,6 +115,7 @@ fn random_value(params: HistoryParams, rng: &mut TestRng) -> Value {
     let number = rng.below(params.values);
     match params.model {
         Model::Register => json!(number),
+        Model::KeyValue if params.values > 10 => json!(number.to_string()),
         Model::KeyValue => json!("ab".repeat(2)[..1 + (number % 3) as usize].to_owned()),
     }
 }
