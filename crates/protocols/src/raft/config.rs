@@ -4,7 +4,7 @@ use super::quorum::SERVERS_MAX;
 use super::reads::ReadMode;
 use crate::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span, SpanRange};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -116,6 +116,16 @@ impl ProtocolConfig for Config {
         ("parallel_writes", &[0, 0, 1]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("servers", &[1, 2, 3, 3, 7]),
+        ("batch", &[2, 64]),
+        ("window", &[16]),
+        ("pre_vote", &[1]),
+        ("snapshot_every", &[1, 2]),
+        ("clock_bound_percent", &[0, 100]),
+        ("heartbeat_ms", &[20, 100]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let (min, max) = (knobs.millis("election_min_ms"), knobs.millis("election_max_ms"));
@@ -161,6 +171,28 @@ impl ProtocolConfig for Config {
                 early_change: knobs.is_on("early_change"),
             },
         })
+    }
+
+    /// Term, vote and log are on stable storage (Figure 2). A server that has lost them has to join
+    /// as a new one (diss. §3.8).
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &[
+            "election-safety",
+            "log-matching",
+            "leader-completeness",
+            "state-machine-safety",
+            "term-monotone",
+            "vote-once",
+            "committed-durable",
+            "applied-once",
+            "reads-fresh",
+            "one-change",
+            "linearizable",
+        ]
+    }
+
+    fn is_linearizable(&self) -> bool {
+        self.sabotage == Sabotage::default()
     }
 
     fn members(&self) -> Vec<NodeSpec> {

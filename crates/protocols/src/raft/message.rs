@@ -104,7 +104,7 @@ pub enum Message {
         prev_log_index: u64,
         /// What the follower has there instead.
         conflict: Conflict,
-        /// The round in the request.
+        /// The round in the request; 0 if that was of an older term.
         round: u64,
     },
     /// A server asks whether it would get a vote in the next term.

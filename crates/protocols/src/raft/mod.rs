@@ -16,6 +16,11 @@
 //! Term, vote and log are on disk before any message depends on them, so a crash takes nothing
 //! back.
 //!
+//! Left out: protection against a server that returns under its old name with an empty disk. It
+//! takes part at once, and so may vote twice in a term or help to elect a leader that lacks
+//! committed entries; a leader only fills its log again. Timeouts do not adapt to the network: no
+//! leader is elected while a round trip takes longer than the longest election timeout.
+//!
 //! Sources: Ongaro and Ousterhout, "In search of an understandable consensus algorithm (extended
 //! version)", 2014, to which plain section numbers refer; and Ongaro's dissertation, "Consensus:
 //! bridging theory and practice", 2014, which is cited as "diss.".

@@ -24,7 +24,7 @@ const PRE_VOTE: &str = "Raft diss. §9.6";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "raft",
-    version: 2,
+    version: 3,
     sources: &[
         "Diego Ongaro and John Ousterhout, \"In search of an understandable consensus algorithm \
          (extended version)\", 2014.",

@@ -43,20 +43,23 @@ fn adopt(node: &mut Node, from: NodeId, term: u32, cx: &mut impl Cx<Raft>) {
 
 /// Rejects a request of an older term, so that its sender learns the new one. Outdated replies are
 /// ignored.
+///
+/// The reply returns no round of heartbeats. Rounds are numbered within a term, and the sender may
+/// lead the new term too: it would take the old number for a round that it has not begun yet.
 fn reject(node: &Node, from: NodeId, message: &Message, cx: &mut impl Cx<Raft>) {
     let term = node.current_term;
     let reply = match message {
         Message::RequestVote { .. } => Message::Vote { term, granted: false },
-        Message::AppendEntries { prev_log_index, round, .. } => Message::AppendRefused {
+        Message::AppendEntries { prev_log_index, .. } => Message::AppendRefused {
             term,
-            round: *round,
+            round: 0,
             prev_log_index: *prev_log_index,
             conflict: Conflict { term: None, index: *prev_log_index },
         },
         // The refusal of a probe before the first entry installs nothing and brings the term.
-        Message::InstallSnapshot { round, .. } => Message::AppendRefused {
+        Message::InstallSnapshot { .. } => Message::AppendRefused {
             term,
-            round: *round,
+            round: 0,
             prev_log_index: 0,
             conflict: Conflict { term: None, index: 0 },
         },
