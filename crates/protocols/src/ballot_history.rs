@@ -10,6 +10,9 @@ use faultline_kernel::NodeId;
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct BallotHistory<V> {
     ballots: Vec<BallotRecord<V>>,
+    /// The values that clients wanted in ballots whose records were dropped, each with the lowest
+    /// such ballot. An Accept of that ballot may still arrive.
+    wanted_earlier: Vec<(V, Ballot)>,
     /// More than one only if the protocol is not safe.
     chosen: Vec<ChosenValue<V>>,
     /// The first value that a node took to be chosen, and that node.
@@ -50,7 +53,7 @@ const EMPTY_BALLOTS_MAX: usize = 32;
 
 impl<V> Default for BallotHistory<V> {
     fn default() -> Self {
-        Self { ballots: Vec::new(), chosen: Vec::new(), learned: None }
+        Self { ballots: Vec::new(), wanted_earlier: Vec::new(), chosen: Vec::new(), learned: None }
     }
 }
 
@@ -75,8 +78,7 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         proposer: NodeId,
         wanted: bool,
     ) -> Option<NodeId> {
-        let mut lower = self.ballots.iter().filter(|record| record.ballot < ballot);
-        let wanted = wanted || lower.any(|record| record.wanted && record.mentions(value));
+        let wanted = wanted || self.was_wanted(value, |other| other < ballot);
         let record = self.record_mut(ballot);
         let (first, first_proposer) = *record.proposal.get_or_insert((value, proposer));
         record.wanted |= wanted;
@@ -104,7 +106,7 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         self.chosen.push(ChosenValue { ballot, value, acceptors });
         Some(ChoiceCheck {
             other_choosers,
-            was_proposed: self.was_proposed(ballot, value),
+            was_proposed: self.was_wanted(value, |other| other <= ballot),
             conflicting_proposers: self.conflicting_proposers(ballot, value),
         })
     }
@@ -153,9 +155,24 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         })
     }
 
-    fn was_proposed(&self, ballot: Ballot, value: V) -> bool {
-        let mut ballots = self.ballots.iter();
-        ballots.any(|record| record.ballot <= ballot && record.wanted && record.mentions(value))
+    /// Whether a client wanted the value in one of these ballots.
+    fn was_wanted(&self, value: V, is_among: impl Fn(Ballot) -> bool) -> bool {
+        let mut records = self.ballots.iter().filter(|record| is_among(record.ballot));
+        records.any(|record| record.wanted && record.mentions(value))
+            || self
+                .wanted_earlier
+                .iter()
+                .any(|(other, ballot)| *other == value && is_among(*ballot))
+    }
+
+    /// Drops a record, except for the value that a client wanted in it.
+    fn drop_record(&mut self, index: usize) {
+        let BallotRecord { ballot, proposal, wanted, .. } = self.ballots.remove(index);
+        let Some((value, _)) = proposal.filter(|_| wanted) else { return };
+        match self.wanted_earlier.iter_mut().find(|(other, _)| *other == value) {
+            Some((_, lowest)) => *lowest = ballot.min(*lowest),
+            None => self.wanted_earlier.push((value, ballot)),
+        }
     }
 
     fn conflicting_proposers(&self, ballot: Ballot, value: V) -> Vec<NodeId> {
@@ -174,7 +191,7 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         if self.ballots.iter().filter(|record| is_empty(record)).count() >= EMPTY_BALLOTS_MAX
             && let Some(oldest) = self.ballots.iter().position(is_empty)
         {
-            self.ballots.remove(oldest);
+            self.drop_record(oldest);
         }
         let record = BallotRecord { ballot, proposal: None, wanted: false, accepted: Vec::new() };
         self.ballots.push(record);

@@ -6,7 +6,7 @@ use crate::ballot::Ballot;
 use crate::knob_values::KnobValues;
 use crate::quorum::{Quorum, majority};
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -75,6 +75,13 @@ impl ProtocolConfig for Config {
         ("backoff_ms", &[100, 200, 20]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("proposers", &[1, 4]),
+        ("acceptors", &[1, 2, 3]),
+        ("learners", &[2]),
+        ("backoff_ms", &[0, 400]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let of = knobs.count("acceptors");
@@ -100,6 +107,23 @@ impl ProtocolConfig for Config {
                 share_ballots: knobs.is_on("share_ballots"),
             },
         })
+    }
+
+    /// An acceptor must remember its promise and its vote, and a coordinator its last round (§2.1).
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if self.roles.acceptors().contains(&node.0) {
+            &[
+                "promise-only-rises",
+                "promise-kept",
+                "one-value-chosen",
+                "votes-are-safe",
+                "later-rounds-agree",
+            ]
+        } else if self.roles.coordinators().contains(&node.0) {
+            &["one-value-per-round", "one-value-chosen", "votes-are-safe", "later-rounds-agree"]
+        } else {
+            &[]
+        }
     }
 
     fn members(&self) -> Vec<NodeSpec> {

@@ -32,7 +32,7 @@ fastpaxos-mark-any = may accept any value
 fastpaxos-message-prepare = Prepare (1a)
     .meaning = A coordinator asks for a promise to accept nothing in a lower round.
 fastpaxos-message-promise = Promise (1b)
-    .meaning = The acceptor will accept nothing in a lower round. It has accepted no value so far.
+    .meaning = The acceptor will accept nothing in a lower round. It has no accepted value to report.
 fastpaxos-message-report = Promise (1b) with an accepted value
     .meaning =
         The acceptor will accept nothing in a lower round. It reports the last value it accepted.
@@ -73,7 +73,7 @@ fastpaxos-field-value = value
 
 fastpaxos-note-prepares-fast = { $node } starts round { $round }, a fast round. For this it does not have to wait for a client’s value.
 fastpaxos-note-prepares = { $node } starts round { $round }, a classic round.
-fastpaxos-note-promises = { $node } promises { $coordinator } to accept nothing in a round below { $round }. { $node } has not accepted any value yet.
+fastpaxos-note-promises = { $node } promises { $coordinator } to accept nothing in a round below { $round }. { $node } has no accepted value to report.
 fastpaxos-note-promises-and-reports = { $node } promises { $coordinator } to accept nothing in a round below { $round }. { $node } reports that it has accepted { $value } in round { $accepted }.
 fastpaxos-note-refuses = { $node } refuses the message of { $sender } in round { $round }, because { $node } has promised round { $promised }.
 fastpaxos-note-is-outbid = { $node } abandons round { $round }: { $by } has promised the higher round { $promised }.
@@ -87,7 +87,7 @@ fastpaxos-note-sends-to-all = { $node } sends { $value } directly to the accepto
     [one] coordinator
    *[other] coordinators
     }.
-fastpaxos-note-accepts-fast = { $node } accepts { $value } in round { $round }, a fast round: { $value } is the first value that { $node } has received.
+fastpaxos-note-accepts-fast = { $node } accepts { $value } in round { $round }, a fast round: { $value } is the first value that { $node } has received since it started.
 fastpaxos-note-accepts = { $node } accepts { $value } in round { $round }.
 fastpaxos-note-learns-fast = { $count } of { $acceptors } acceptors have accepted { $value } in round { $round }. In a fast round that is a quorum, so { $node } knows that { $value } is chosen.
 fastpaxos-note-learns = { $count } of { $acceptors } acceptors have accepted { $value } in round { $round }. In a classic round that is a quorum, so { $node } knows that { $value } is chosen.
@@ -110,23 +110,23 @@ fastpaxos-answer-not-proposer = { $node } is not a proposer
 fastpaxos-answer-busy = busy, too many clients are waiting
 
 fastpaxos-property-one-value-chosen = Only one value is chosen
-fastpaxos-property-one-value-chosen-says = At most one value is ever chosen.
+fastpaxos-property-one-value-chosen-says = At most one value is ever chosen. Fast Paxos promises this only while no acceptor or coordinator loses its disk.
 fastpaxos-property-chosen-was-proposed = Only proposed values are chosen
 fastpaxos-property-chosen-was-proposed-says = A value is chosen only if a client asked a proposer for it.
 fastpaxos-property-promise-only-rises = Promised rounds only increase
-fastpaxos-property-promise-only-rises-says = The round that an acceptor has promised never decreases, not even when the acceptor crashes and restarts.
+fastpaxos-property-promise-only-rises-says = The round that an acceptor has promised never decreases, not even when the acceptor crashes and restarts. Fast Paxos promises this only while no acceptor loses its disk.
 fastpaxos-property-promise-kept = Promises are kept
-fastpaxos-property-promise-kept-says = An acceptor accepts nothing in a round below the one it has promised.
+fastpaxos-property-promise-kept-says = An acceptor accepts nothing in a round below the one it has promised. Fast Paxos promises this only while no acceptor loses its disk.
 fastpaxos-property-one-value-per-round = One proposed value per round
-fastpaxos-property-one-value-per-round-says = No two values are proposed by coordinators in the same round.
+fastpaxos-property-one-value-per-round-says = No two values are proposed by coordinators in the same round. A coordinator that loses its disk may use a round again, and so break this.
 fastpaxos-property-votes-are-safe = Accepted values are safe
-fastpaxos-property-votes-are-safe-says = When an acceptor accepts a value in a round, no other value has been chosen in a lower round, and none can be chosen there any more.
+fastpaxos-property-votes-are-safe-says = When an acceptor accepts a value in a round, no other value has been chosen in a lower round, and none can be chosen there any more. Fast Paxos promises this only while no acceptor or coordinator loses its disk.
 fastpaxos-property-learned-is-chosen = Only chosen values are learned
 fastpaxos-property-learned-is-chosen-says = A node takes a value to be chosen only if it has been chosen.
 fastpaxos-property-fast-quorums-meet = Fast quorums intersect
 fastpaxos-property-fast-quorums-meet-says = A coordinator that starts phase 2 finds at most one value that may have been chosen, because any classic quorum and any two fast quorums have an acceptor in common.
 fastpaxos-property-later-rounds-agree = Later rounds propose the chosen value
-fastpaxos-property-later-rounds-agree-says = Once a value is chosen, every coordinator that proposes in a higher round proposes that value.
+fastpaxos-property-later-rounds-agree-says = Once a value is chosen, every coordinator that proposes in a higher round proposes that value. Fast Paxos promises this only while no acceptor or coordinator loses its disk.
 fastpaxos-property-settled-in-time = The chosen value is learned in time
 fastpaxos-property-settled-in-time-says = Once all nodes are up and no message is lost, every proposer with a client soon learns the chosen value, and so does every learner that has heard of an accepted value. This is not checked with settings under which coordinators could preempt one another forever: retry times that differ too little, or that leave too little time for a round.
 

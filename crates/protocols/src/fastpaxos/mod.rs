@@ -12,6 +12,10 @@
 //! majorities: any two of them and any classic quorum must have an acceptor in common. With five
 //! acceptors a fast quorum has four.
 //!
+//! Left out: uncoordinated recovery (§3.2), a way back for a node that has lost its disk, and retry
+//! times that grow. While a round trip takes longer than the retry time, a coordinator gives up
+//! every round before the promises arrive.
+//!
 //! Source: Lamport, "Fast Paxos", 2005, to which the section numbers refer. What Fast Paxos has in
 //! common with Paxos is explained in more detail in `../paxos`.
 //!

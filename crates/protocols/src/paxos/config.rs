@@ -4,7 +4,7 @@ use super::role_assignment::RoleAssignment;
 use crate::knob_values::KnobValues;
 use crate::quorum::Quorum;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -71,6 +71,16 @@ impl ProtocolConfig for Config {
         ("leader_ms", &[0, 0, 100]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("proposers", &[1, 4]),
+        ("acceptors", &[1, 2]),
+        ("learners", &[0, 2]),
+        ("shared", &[1]),
+        ("phase1_quorum", &[1]),
+        ("retry_ms", &[20, 60]),
+        ("backoff_ms", &[0, 400]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let acceptors = knobs.count("acceptors");
@@ -100,6 +110,26 @@ impl ProtocolConfig for Config {
         {
             true => Ok(config),
             false => Err("phase1_quorum and phase2_quorum together are not above acceptors"),
+        }
+    }
+
+    /// An acceptor must remember its promise and its vote, and a proposer its last ballot (Paxos
+    /// made simple §2.5).
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        /// The first two depend on acceptors alone, the last one on proposers alone.
+        const ALL: &[&str] = &[
+            "promise-only-rises",
+            "promise-kept",
+            "one-value-chosen",
+            "votes-are-safe",
+            "later-ballots-agree",
+            "one-value-per-ballot",
+        ];
+        match (self.roles.accepts(node), self.roles.proposes(node)) {
+            (true, true) => ALL,
+            (true, false) => &ALL[..ALL.len() - 1],
+            (false, true) => &ALL[2..],
+            (false, false) => &[],
         }
     }
 

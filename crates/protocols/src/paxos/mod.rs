@@ -15,6 +15,10 @@
 //!
 //! Promises, accepted values, and the ballots of proposers are on disk before any message has them.
 //!
+//! Left out: a way back for a node that has lost its disk, which here takes part at once, and retry
+//! times that grow. While a round trip takes longer than the retry time, a proposer gives up every
+//! ballot before the promises arrive.
+//!
 //! Sources: Lamport, "The part-time parliament", 1998, and "Paxos made simple", 2001, to which the
 //! section numbers refer; Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016.
 //!

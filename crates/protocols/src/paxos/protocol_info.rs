@@ -17,7 +17,7 @@ const STABLE_STORAGE: &str = "Paxos made simple §2.2, §2.5";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "paxos",
-    version: 1,
+    version: 2,
     sources: &[
         "Leslie Lamport, \"The part-time parliament\", 1998.",
         "Leslie Lamport, \"Paxos made simple\", 2001.",
