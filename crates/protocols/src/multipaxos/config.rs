@@ -3,7 +3,7 @@
 use crate::knob_values::KnobValues;
 use crate::quorum::Quorum;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span, SpanRange};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -94,6 +94,15 @@ impl ProtocolConfig for Config {
         ("parallel_writes", &[0, 0, 1]),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("servers", &[1, 2, 3, 7]),
+        ("phase1_quorum", &[1, 3]),
+        ("phase2_quorum", &[1, 3]),
+        ("window", &[1]),
+        ("collect_after", &[1, 2]),
+        ("heartbeat_ms", &[20, 100]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let knobs = KnobValues::of::<Self>(values);
         let servers = knobs.count("servers");
@@ -131,6 +140,26 @@ impl ProtocolConfig for Config {
             true => Ok(config),
             false => Err("phase1_quorum and phase2_quorum together are not above servers"),
         }
+    }
+
+    /// Promises and accepted commands are on stable storage (Paxos made simple §2.5).
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &[
+            "one-value-chosen",
+            "promise-only-rises",
+            "promise-kept",
+            "one-value-per-ballot",
+            "votes-are-safe",
+            "later-ballots-agree",
+            "prefixes-agree",
+            "applied-once",
+            "reads-are-fresh",
+            "linearizable",
+        ]
+    }
+
+    fn is_linearizable(&self) -> bool {
+        self.sabotage == Sabotage::default()
     }
 
     fn members(&self) -> Vec<NodeSpec> {

@@ -70,8 +70,8 @@ multipaxos-note-lacks-promises = { $node } has waited { $waited } and does not h
 multipaxos-note-lacks-slots = { $node } is the leader with ballot { $ballot }, but for { $waited } it has been missing slots that another server knows to be chosen. It gives this ballot up.
 multipaxos-note-prepares = { $node } starts ballot { $ballot }. Its Prepare asks each server for one promise, which covers slot { $slot } and all later slots.
 multipaxos-note-promises = { $node } promises { $candidate } to accept nothing in a ballot below { $ballot }, in any slot. { $chosen ->
-    [0] { $node } has not accepted any command yet.
-   *[other] { $node } knows what is chosen up to slot { $chosen }, and has accepted nothing after that.
+    [0] { $node } has no accepted command to report.
+   *[other] { $node } knows what is chosen up to slot { $chosen }, and has no accepted command to report after that.
     }
 multipaxos-note-promises-and-reports = { $node } promises { $candidate } to accept nothing in a ballot below { $ballot }, in any slot. { $node } reports what it has accepted beyond the slots that it knows to be chosen: { $count ->
     [one] one command, in slot { $slot }
@@ -176,27 +176,27 @@ multipaxos-answer-not-leader = { $value ->
 multipaxos-answer-busy = busy, too many clients are waiting
 
 multipaxos-property-one-value-chosen = Only one command is chosen for a slot
-multipaxos-property-one-value-chosen-says = At most one command is ever chosen for each slot.
+multipaxos-property-one-value-chosen-says = At most one command is ever chosen for each slot. Paxos promises this only while no server loses its disk.
 multipaxos-property-chosen-was-proposed = Only proposed commands are chosen
 multipaxos-property-chosen-was-proposed-says = A command is chosen only if a client asked for it or if it is a no-op.
 multipaxos-property-promise-only-rises = Promised ballots only increase
-multipaxos-property-promise-only-rises-says = The ballot that a server has promised never decreases, not even when the server crashes and restarts.
+multipaxos-property-promise-only-rises-says = The ballot that a server has promised never decreases, not even when the server crashes and restarts. Paxos promises this only while no server loses its disk.
 multipaxos-property-promise-kept = Promises are kept
-multipaxos-property-promise-kept-says = A server accepts nothing in a ballot below the one it has promised.
+multipaxos-property-promise-kept-says = A server accepts nothing in a ballot below the one it has promised. Paxos promises this only while no server loses its disk.
 multipaxos-property-one-value-per-ballot = One command per ballot and slot
-multipaxos-property-one-value-per-ballot-says = No two commands are proposed for the same slot in the same ballot.
+multipaxos-property-one-value-per-ballot-says = No two commands are proposed for the same slot in the same ballot. Paxos promises this only while no server loses its disk.
 multipaxos-property-votes-are-safe = Accepted commands are safe
-multipaxos-property-votes-are-safe-says = When a server accepts a command in a ballot, no other command has been chosen for that slot in a lower ballot, and none can be chosen there any more.
+multipaxos-property-votes-are-safe-says = When a server accepts a command in a ballot, no other command has been chosen for that slot in a lower ballot, and none can be chosen there any more. Paxos promises this only while no server loses its disk.
 multipaxos-property-later-ballots-agree = Later ballots propose the chosen command
-multipaxos-property-later-ballots-agree-says = Once a command is chosen for a slot, every proposal for that slot with a higher ballot has the same command.
+multipaxos-property-later-ballots-agree-says = Once a command is chosen for a slot, every proposal for that slot with a higher ballot has the same command. Paxos promises this only while no server loses its disk.
 multipaxos-property-learned-is-chosen = Only chosen commands are learned
 multipaxos-property-learned-is-chosen-says = A server takes a command to be chosen only if it has been chosen.
 multipaxos-property-prefixes-agree = All servers apply the same log
-multipaxos-property-prefixes-agree-says = Two servers that have applied the same slot have applied the same command there.
+multipaxos-property-prefixes-agree-says = Two servers that have applied the same slot have applied the same command there. Paxos promises this only while no server loses its disk.
 multipaxos-property-applied-once = Every request is applied once
-multipaxos-property-applied-once-says = The variables of a server are what its log makes of them if each request of a client takes effect once.
+multipaxos-property-applied-once-says = The variables of a server are what its log makes of them if each request of a client takes effect once. Paxos promises this only while no server loses its disk.
 multipaxos-property-reads-are-fresh = Reads return the latest value
-multipaxos-property-reads-are-fresh-says = A read returns a value that is at least as new as the last write for which a client was answered before.
+multipaxos-property-reads-are-fresh-says = A read returns a value that is at least as new as the last write for which a client was answered before. Paxos promises this only while no server loses its disk.
 multipaxos-property-led-in-time = A leader is elected in time
 multipaxos-property-led-in-time-says = Once all servers are up and no message is lost, one of them soon leads. This is not checked with settings under which servers could preempt one another forever: election timeouts that differ too little, or heartbeats that are too rare.
 multipaxos-property-goes-on-in-time = Every server makes progress in time

@@ -48,7 +48,10 @@ fn apply(node: &mut Node, slot: u64, vote: Vote, cx: &mut impl Cx<MultiPaxos>) {
     let Some(proposal) = leader.proposals.pop_front_if(|proposal| proposal.slot == slot) else {
         return;
     };
-    let client = proposal.client.filter(|_| proposal.command == vote.command);
+    // Another leader may have got an equal command chosen here, for another client. Only a session
+    // shows that it is the same request.
+    let is_own = vote.ballot == leader.ballot || vote.command.command_id.is_some();
+    let client = proposal.client.filter(|_| is_own && proposal.command == vote.command);
     if let Some((client, outcome)) = client.zip(outcome) {
         if let Outcome::Read(value) = outcome {
             let args = [vote.command.value(), slot.into(), value.into()];

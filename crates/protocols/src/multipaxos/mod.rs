@@ -17,6 +17,11 @@
 //!
 //! Promises and accepted commands are on disk before any message has them.
 //!
+//! Left out: changes of the set of servers, and the rule of "Paxos made live" (§5.1) that a server
+//! with an empty disk does not vote until it has caught up. Here it votes at once, and may break a
+//! promise that it has forgotten. Timeouts do not adapt to the network: no leader is elected while
+//! a round trip takes longer than the longest election timeout.
+//!
 //! Sources: Lamport, "The part-time parliament", 1998, and "Paxos made simple", 2001; van Renesse
 //! and Altinbuken, "Paxos made moderately complex", 2015; Howard, Malkhi, Spiegelman, "Flexible
 //! Paxos",

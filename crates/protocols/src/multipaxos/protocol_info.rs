@@ -22,7 +22,7 @@ const LEASES: &str = "Paxos made live §5.2; Paxos made moderately complex §4.5
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "multipaxos",
-    version: 2,
+    version: 3,
     sources: &[
         "Leslie Lamport, \"The part-time parliament\", 1998.",
         "Leslie Lamport, \"Paxos made simple\", 2001.",
