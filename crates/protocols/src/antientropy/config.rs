@@ -2,7 +2,7 @@
 
 use super::item::KEYS_MAX;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
 /// The knobs.
 #[derive(Clone, Debug)]
@@ -66,6 +66,20 @@ impl ProtocolConfig for Config {
         Knob::sabotage("ignore_stamps", "newest-wins"),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 3]),
+        ("keys", &[4, 70]),
+        ("push", &[0]),
+        ("pull", &[0]),
+        ("digests", &[1]),
+        ("round_ms", &[50]),
+        ("certificate_ms", &[50, 400]),
+        ("dormant_ms", &[300, 5000]),
+        ("retention", &[1]),
+        ("preset", &[4]),
+        ("ahead", &[2]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
         let on = |place: usize| values[place] != 0;
@@ -96,6 +110,12 @@ impl ProtocolConfig for Config {
             retention_sites: small(9)?,
             sabotage: Sabotage { no_certificates: on(12), ignore_stamps: on(13) },
         })
+    }
+
+    /// A site takes its next timestamp from the version that it replaces if that is ahead of its
+    /// clock. Without its disk it may arrive at the same one again.
+    fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
+        &["one-version-per-stamp"]
     }
 
     fn members(&self) -> Vec<NodeSpec> {

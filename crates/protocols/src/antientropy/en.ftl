@@ -35,7 +35,10 @@ antientropy-field-sent = bytes sent
 antientropy-field-entries = entries
 antientropy-field-bytes = bytes
 
-antientropy-note-writes = { $node } stores { $key } = { $value }, with a timestamp from its own clock.
+antientropy-note-writes = { $node } stores { $key } = { $value }, with a timestamp { $ahead ->
+    [none] from its own clock
+   *[other] just after that of the version it replaces, { $ahead } ahead of its own clock
+}.
 antientropy-note-deletes = { $node } replaces { $key } by a death certificate.
 antientropy-note-deletes-barely = { $node } deletes { $key } and keeps no death certificate. The rule is broken on purpose.
 antientropy-note-compares = { $node } starts an exchange with { $partner }, to compare their databases.
@@ -69,7 +72,7 @@ antientropy-property-newest-wins-says = No site replaces a version by one with a
 antientropy-property-dead-stay-dead = Deleted items stay deleted
 antientropy-property-dead-stay-dead-says = An item that a site has deleted does not come back there, unless its death certificate was discarded at the end of its lifetime.
 antientropy-property-one-version-per-stamp = One version for each timestamp
-antientropy-property-one-version-per-stamp-says = Sites that have the same timestamp for a key have the same version of it.
+antientropy-property-one-version-per-stamp-says = Sites that have the same timestamp for a key have the same version of it. A site whose clock is behind may use a timestamp again after it has lost its disk.
 
 antientropy-knob-nodes = sites
 antientropy-knob-keys = keys

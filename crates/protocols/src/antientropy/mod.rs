@@ -20,6 +20,9 @@
 //! certificates a few *retention sites* keep it for a further time τ2, and awaken it if they meet
 //! an obsolete copy of the item.
 //!
+//! Left out: the choice of partners by distance (§3), and any copy of a write before the client is
+//! answered. A version is lost with the disk of its site if no exchange has passed it on.
+//!
 //! Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all section
 //! numbers in this folder refer to it. Trees of digests come from Merkle, "A digital signature
 //! based on a conventional encryption function", 1987, and are used in this way in DeCandia and

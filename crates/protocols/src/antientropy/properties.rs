@@ -63,11 +63,14 @@ impl PropertyChecker<AntiEntropy> for CheckerState {
 impl ObservedNode {
     /// Checks every key whose version has changed.
     fn compare(&mut self, site: NodeId, disk: &Disk, violations: &mut Violations) {
+        let unseen = self.unseen_writes(disk);
         for (key, item) in &disk.items {
             let before = self.items.get(key).copied();
             if before == Some(*item) {
                 continue;
             }
+            // In between, a death certificate may have been discarded: this one, or a later one.
+            let before = before.filter(|before| unseen < 1 + u32::from(!before.is_certificate()));
             let time = item.timestamp.time.0;
             if before.is_some_and(|before| item.timestamp < before.timestamp) {
                 violations.report(property::LATEST_TIMESTAMP_WINS, time, site, None);
@@ -82,11 +85,20 @@ impl ObservedNode {
         }
         for (key, before) in &self.items {
             // A death certificate disappears after its lifetime, a value only when it is deleted.
-            if !before.is_certificate() && !disk.items.contains_key(key) {
+            if !before.is_certificate() && !disk.items.contains_key(key) && unseen == 0 {
                 self.uncertified_deletions.insert(*key, before.timestamp);
             }
         }
         (self.revision, self.items) = (disk.revision, disk.items.clone());
+    }
+
+    /// How many writes since the last check have left no trace, because a later one to the same key
+    /// became durable in the same step.
+    fn unseen_writes(&self, disk: &Disk) -> u32 {
+        let written = disk.items.iter().filter(|(key, item)| self.items.get(*key) != Some(*item));
+        let removed = self.items.keys().filter(|key| !disk.items.contains_key(*key));
+        let changed = u32::try_from(written.count() + removed.count()).unwrap_or(u32::MAX);
+        (disk.revision - self.revision).saturating_sub(changed)
     }
 }
 

@@ -9,7 +9,7 @@ use faultline_kernel::{
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "antientropy",
-    version: 1,
+    version: 2,
     sources: &[
         "Alan Demers, Dan Greene, Carl Hauser, Wes Irish, John Larson, Scott Shenker, Howard \
          Sturgis, Dan Swinehart and Doug Terry, \"Epidemic algorithms for replicated database \
@@ -48,7 +48,7 @@ table! { role: RoleKind {
 } }
 
 table! { note: NoteKind {
-    WRITES = note("writes", &["key", "value"], "Demers §1.1", Leadership),
+    WRITES = note("writes", &["key", "value", "ahead"], "Demers §1.1", Leadership),
     DELETES = note("deletes", &["key"], "Demers §2", Leadership),
     DELETES_WITHOUT_CERTIFICATE = note("deletes-barely", &["key"], "Demers §2", Leadership),
     COMPARES = note("compares", &["partner"], "Demers §1.3", Detail),

@@ -7,12 +7,12 @@ use super::{AntiEntropy, death_certificates};
 use crate::ballot::Decree;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
 
-/// Starts a site with the database on its disk; the first time, with the versions that the knobs
-/// ask for.
+/// Starts a site with the database on its disk; when the run begins, with the versions that the
+/// knobs ask for. A site that has lost its disk later starts with nothing.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<AntiEntropy>) -> Node {
     let mut node = Node { items: disk.items.clone(), ..Node::default() };
     let (preset, ahead) = (cx.config().preset, cx.config().ahead);
-    let preset = if disk.revision == 0 { preset } else { 0 };
+    let preset = if disk.revision == 0 && cx.now() == Time::ZERO { preset } else { 0 };
     for key in (0..preset).map(Key).filter(|key| !disk.items.contains_key(key)) {
         // The quotient rises `ahead` times, evenly spread over the `preset` keys.
         let quotient = |key: u16| u32::from(key) * u32::from(ahead) / u32::from(preset);
@@ -37,8 +37,10 @@ pub(super) fn put(
         cx.answer(id, ClientAnswer::NoKey);
         return;
     }
-    cx.note(|| Note::new(note::WRITES, &[key.into(), value.into()]));
     let timestamp = next_timestamp(node, key, cx);
+    // At time zero every timestamp is a microsecond ahead, to differ from `Timestamp::NONE`.
+    let ahead = (timestamp.time > cx.now().max(Time(1))).then(|| timestamp.time.since(cx.now()));
+    cx.note(|| Note::new(note::WRITES, &[key.into(), value.into(), ahead.into()]));
     store_item(node, key, Item { timestamp, value: Some(value) }, cx);
     cx.answer(id, ClientAnswer::Written);
 }
