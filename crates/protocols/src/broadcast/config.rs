@@ -63,6 +63,16 @@ impl ProtocolConfig for Config {
     /// each shuffle, and replace the nodes that they named in it first.
     const RETIRED: &'static [&'static str] = &["search", "exchange"];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 3, 5]),
+        ("active", &[2, 3]),
+        ("passive", &[1]),
+        ("walk", &[1, 8]),
+        ("remember", &[0]),
+        ("patience_ms", &[160]),
+        ("missing_ms", &[1, 400]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
         let millis = |place: usize| Span::millis(values[place]);

@@ -20,10 +20,14 @@
 //! here, nodes send heartbeats. A node waits equally long for every announced broadcast, while PT
 //! §3.5 makes the time shorter after the first GRAFT. The tree is not optimised (PT §3.8).
 //!
+//! Left out: any way to get a broadcast later. A node delivers only what it is sent or told of
+//! while it has a link, and after a restart it does not know what it delivered before.
+//!
 //! Read [`Message`] first, then `join.rs`, `partial_views.rs`, `shuffle.rs`, `plumtree.rs`.
 
 mod former_names;
 mod protocol_info;
+mod broadcast_set;
 mod config;
 mod join;
 mod message;
@@ -36,6 +40,7 @@ mod shuffle;
 #[cfg(test)]
 mod test_helpers;
 
+pub use broadcast_set::BroadcastSet;
 pub use config::{Config, Sabotage};
 #[doc(hidden)]
 pub use former_names::*;

@@ -1,5 +1,6 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
+use super::broadcast_set::BroadcastSet;
 use super::protocol_info::{answer, request};
 use alloc::vec::Vec;
 use faultline_kernel::{
@@ -34,6 +35,8 @@ pub struct Node {
     pub sequence: u32,
     /// The broadcasts that it has delivered.
     pub delivered: CowVec<BroadcastId>,
+    /// The same as a set, in which duplicates are looked up.
+    pub known: BroadcastSet,
     /// The broadcasts that were announced and have not arrived.
     pub missing: Vec<AnnouncedBroadcast>,
     /// How many duplicates it has received.

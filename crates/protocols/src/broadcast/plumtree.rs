@@ -22,6 +22,7 @@ pub(super) fn broadcast(node: &mut Node, request: RequestId, cx: &mut impl Cx<Br
 /// announces it with IHAVE.
 fn deliver(node: &mut Node, id: BroadcastId, from: Option<NodeId>, cx: &mut impl Cx<Broadcast>) {
     node.delivered.push(id);
+    node.known.insert(id);
     node.missing.retain(|missing| missing.id != id);
     if node.missing.is_empty() {
         cx.cancel_timer(Timer::Missing);
@@ -32,12 +33,6 @@ fn deliver(node: &mut Node, id: BroadcastId, from: Option<NodeId>, cx: &mut impl
     }
 }
 
-/// Whether the node has delivered a broadcast. The search starts at the last one, because it is the
-/// most likely.
-fn was_delivered(node: &Node, id: BroadcastId) -> bool {
-    (0..node.delivered.len()).rev().any(|index| node.delivered.get(index) == Some(&id))
-}
-
 /// A broadcast arrives. A duplicate shows that the eager links contain a cycle, so this link
 /// becomes lazy.
 pub(super) fn on_gossip(
@@ -46,7 +41,7 @@ pub(super) fn on_gossip(
     id: BroadcastId,
     cx: &mut impl Cx<Broadcast>,
 ) {
-    if was_delivered(node, id) {
+    if node.known.contains(id) {
         node.duplicates += 1;
         cx.note(|| Note::new(note::PRUNES, &[from.into()]));
         set_eager(node, from, false);
@@ -83,7 +78,7 @@ pub(super) fn on_i_have(
     id: BroadcastId,
     cx: &mut impl Cx<Broadcast>,
 ) {
-    if was_delivered(node, id) || node.missing.len() >= MISSING_MAX {
+    if node.known.contains(id) || node.missing.len() >= MISSING_MAX {
         return;
     }
     let graft_at = cx.now() + cx.config().graft_timeout;
@@ -125,7 +120,7 @@ pub(super) fn on_graft(
         cx.note(|| Note::new(note::IS_GRAFTED, &[from.into()]));
         set_eager(node, from, true);
     }
-    if was_delivered(node, id) {
+    if node.known.contains(id) {
         cx.send(from, Message::Gossip { id });
     }
 }

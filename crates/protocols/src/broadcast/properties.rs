@@ -5,9 +5,9 @@
 //! it then.
 
 use super::Broadcast;
-use super::node_state::{BroadcastId, Node};
+use super::broadcast_set::BroadcastSet;
+use super::node_state::Node;
 use super::protocol_info::property;
-use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
 
@@ -19,10 +19,17 @@ pub struct CheckerState {
 
 #[derive(Clone, Hash, Debug, Default)]
 struct ObservedNode {
-    /// How many broadcasts it had delivered when it was last checked.
-    delivered: usize,
+    /// What it had delivered since its start when it was last checked.
+    deliveries: Deliveries,
     /// The highest number of a broadcast that was ever on its disk.
     started: u32,
+}
+
+#[derive(Clone, Hash, Debug, Default)]
+struct Deliveries {
+    count: usize,
+    broadcasts: BroadcastSet,
+    has_duplicate: bool,
 }
 
 impl PropertyChecker<Broadcast> for CheckerState {
@@ -35,15 +42,22 @@ impl PropertyChecker<Broadcast> for CheckerState {
         self.nodes.resize(cluster.storages.len(), ObservedNode::default());
         let observed = &mut self.nodes[changed.index()];
         observed.started = observed.started.max(cluster.disk(changed).sequence);
-        let Some(node) = cluster.node(changed) else { return };
+        let Some(node) = cluster.node(changed) else {
+            observed.deliveries = Deliveries::default();
+            return;
+        };
         let overlap = node.active_view.iter().map(|peer| peer.id);
         let overlap = overlap.chain(node.passive_view.iter().copied());
         let mut overlap = overlap.filter(|id| *id == changed || is_in_views_twice(node, *id));
         if let Some(other) = overlap.next() {
             violations.report(property::VIEWS_DISJOINT, 0, changed, Some(other));
         }
-        let before = core::mem::replace(&mut observed.delivered, node.delivered.len());
-        if before != node.delivered.len() {
+        let deliveries = &mut observed.deliveries;
+        let before = core::mem::replace(&mut deliveries.count, node.delivered.len());
+        if before < node.delivered.len() {
+            for id in node.delivered.iter_from(before) {
+                deliveries.has_duplicate |= !deliveries.broadcasts.insert(*id);
+            }
             check_delivered(node, changed, &self.nodes, violations);
         }
     }
@@ -61,9 +75,8 @@ fn check_delivered(
     nodes: &[ObservedNode],
     violations: &mut Violations,
 ) {
-    let all: BTreeSet<&BroadcastId> = node.delivered.iter().collect();
     let Some(last) = node.delivered.last() else { return };
-    if all.len() < node.delivered.len() {
+    if nodes[changed.index()].deliveries.has_duplicate {
         violations.report(property::DELIVERED_ONCE, u64::from(last.sequence), changed, None);
     }
     // The number of a broadcast is on the disk of its origin before any other node receives it.
@@ -76,7 +89,7 @@ fn check_delivered(
 #[cfg(test)]
 mod tests {
     use super::super::test_helpers::{RecordingCx, linked};
-    use super::super::{Config, Disk};
+    use super::super::{BroadcastId, Config, Disk};
     use super::*;
     use faultline_kernel::{NodeStorage, ProtocolConfig, Time};
 
