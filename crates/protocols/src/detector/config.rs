@@ -50,6 +50,17 @@ impl ProtocolConfig for Config {
         Knob::sabotage("accept_old", "fresh-heartbeats"),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("nodes", &[2, 3]),
+        ("accrual", &[1]),
+        ("timeout_ms", &[50, 101]),
+        ("phi_thousandths", &[100, 15000]),
+        ("window", &[2]),
+        ("deviation_min_ms", &[1]),
+        ("acceptable_pause_ms", &[300]),
+        ("skip_failures", &[0]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
         Ok(Self {

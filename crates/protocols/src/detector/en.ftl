@@ -33,7 +33,7 @@ detector-field-threshold = threshold Φ
 detector-field-number = sequence number
 
 detector-note-suspects = { $node } has received no new heartbeat from { $about } for { $silence }, so it suspects { $about }.
-detector-note-suspects-by-phi = { $node } has received no new heartbeat from { $about } for { $silence }. Its suspicion level φ for { $about } has reached the threshold, { $phi }, so { $node } suspects { $about }.
+detector-note-suspects-by-phi = { $node } has received no new heartbeat from { $about } for { $silence }. Its suspicion level φ for { $about } has reached the threshold (φ = { $phi }), so { $node } suspects { $about }.
 detector-note-was-wrong = { $node } receives a heartbeat from { $about } after { $silence }, and no longer suspects { $about }.
 detector-note-is-back = { $node } receives a heartbeat of a new generation: { $about } has restarted, so { $node } trusts it.
 detector-note-ignores-old = { $node } ignores heartbeat { $number } of { $about }, because it is no newer than the last one.

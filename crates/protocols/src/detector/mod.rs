@@ -13,6 +13,8 @@
 //! not in the paper and come from the detectors of Akka and Apache Cassandra: the acceptable pause,
 //! that an interval which spans a failure stays out of the sampling window, and generation numbers.
 //!
+//! Left out: agreement on who has failed. Each node decides alone, and tells no other.
+//!
 //! Read [`Heartbeat`] first, then `heartbeats.rs`, `window.rs`, `phi.rs`.
 
 mod former_names;

@@ -66,6 +66,18 @@ impl ProtocolConfig for Config {
         Knob::sabotage("no_indirect", "second-opinion"),
     ];
 
+    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
+        ("members", &[2, 3, 8]),
+        ("founders", &[1, 2]),
+        ("indirect", &[0, 1]),
+        ("suspicion", &[0]),
+        ("suspicion_multiplier", &[1]),
+        ("retransmit_multiplier", &[1]),
+        ("random_probes", &[1]),
+        ("knock_periods", &[0, 1]),
+        ("lifeguard", &[1]),
+    ];
+
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
         let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
         let members = small(0)?;

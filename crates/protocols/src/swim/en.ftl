@@ -78,18 +78,19 @@ swim-field-target = target
 swim-field-rumour-about = update about
 swim-field-rumour = state
 
-swim-note-asks-others = { $node } has received no ack from { $about }, so it asks { $count ->
-    [one] one other member
-   *[other] { $count } other members
-    } to ping { $about } (ping-req).
+swim-note-asks-others = { $node } has received no ack from { $about }, { $count ->
+    [0] and knows no other member that it could ask
+    [one] so it asks one other member
+   *[other] so it asks { $count } other members
+} to ping { $about } (ping-req).
 swim-note-relays-ack = { $node } passes the ack of { $about } on to { $origin }.
 swim-note-reached-through = { $node } receives the ack of { $about } through { $helper }, so { $about } is alive.
-swim-note-suspects = { $node } has received no ack from { $about } in the whole protocol period, so it suspects { $about }.
+swim-note-suspects = { $node } has received no ack for its ping to { $about } by the end of the protocol period, so it suspects { $about }.
 swim-note-hears-suspicion = { $node } learns from { $from } that { $by } suspects { $about }, and now suspects { $about } too.
 swim-note-refutes = { $node } learns from { $from } that { $by } suspects { $node }. { $node } refutes this: it raises its incarnation number to { $incarnation } and announces that it is alive.
 swim-note-clears = { $node } learns from { $from } that { $about } is alive, with incarnation number { $incarnation }. So { $node } no longer suspects { $about }.
 swim-note-declares = No refutation from { $about } has reached { $node } in time, so { $node } declares { $about } faulty.
-swim-note-declares-at-once = { $node } has received no ack from { $about } in the whole protocol period, so it declares { $about } faulty.
+swim-note-declares-at-once = { $node } has received no ack for its ping to { $about } by the end of the protocol period, so it declares { $about } faulty.
 swim-note-hears-death = { $node } learns from { $from } that { $by } has declared { $about } faulty.
 swim-note-learns-own-death = { $node } learns from { $from } that { $node } no longer counts as a member. That cannot be refuted, so { $node } comes back as a new process, generation { $life }.
 swim-note-tells-dead = { $node } receives a message from { $about }, which no longer counts as a member, and tells { $about } so.
@@ -105,7 +106,7 @@ swim-note-has-list = { $node } receives a list of { $count ->
     } from { $from }. { $node } now knows { $members } members of the group.
 swim-note-leaves = { $node } leaves the group.
 swim-note-hears-leave = { $node } learns from { $from } that { $about } has left the group.
-swim-note-confirms = { $by } suspects { $about } independently. { $node } now knows of { $count } members that do, so it shortens the time: { $about } has { $left } left to refute that.
+swim-note-confirms = { $by } suspects { $about } independently. { $node } now knows of { $count } members that do. More of them shorten the time, down to a minimum: { $about } has { $left } left to refute that.
 swim-note-doubts-itself = { $node } may be slow itself, so its timeouts are now { $times } times as long as usual.
 swim-note-trusts-itself = { $node } has received an ack, so its timeouts are shorter again: { $times ->
     [1] as long as usual

@@ -16,6 +16,11 @@
 //!
 //! With *Lifeguard* a member that may be slow itself suspects others later.
 //!
+//! Left out: the regular exchange of whole member lists and the second ping over TCP that
+//! memberlist has. A member that misses an update learns it only from its own probes, or from a
+//! message of the member concerned. Without Lifeguard, timeouts do not adapt: while a round trip
+//! takes longer than a period, every probe fails.
+//!
 //! Das, Gupta, Motivala, "SWIM", 2002; Dadgar, Phillips, Currey, "Lifeguard", 2018.
 //!
 //! Read [`Message`] first, then `opinion.rs`, `probe.rs`, `suspect.rs`, `dissemination.rs`,
