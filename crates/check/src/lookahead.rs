@@ -16,6 +16,8 @@ use crate::visibility::Visibility;
 pub(crate) struct Lookahead {
     /// By [`ValueId`]; empty where something is appended.
     uses: Vec<UseBounds>,
+    /// By operation: whether it must take effect; empty where something is appended.
+    required: Vec<bool>,
     texts: Option<TextReads>,
     pub(crate) visibility: Visibility,
     /// How many responses come before the first that no order can explain.
@@ -60,19 +62,17 @@ impl Lookahead {
         if timeline.operations.iter().any(|operation| appends(operation.action)) {
             let texts = TextReads::new(timeline, values);
             let visibility = Visibility::of_texts(timeline, values, initial).unwrap_or_default();
-            return Self { uses: Vec::new(), texts, visibility, passable };
+            return Self { uses: Vec::new(), required: Vec::new(), texts, visibility, passable };
         }
         let mut uses = vec![UseBounds::default(); values.count()];
         for (number, operation) in (0..).zip(&timeline.operations) {
-            if let Some(value) = operation.action.finds().filter(|_| operation.answered) {
-                uses[value as usize].found = number + 1;
-            }
             if let Some(value) = operation.action.sets() {
                 let uses = &mut uses[value as usize];
                 uses.set = number + 1;
                 uses.first_set.get_or_insert(number);
             }
         }
+        let required = find_required(timeline, &mut uses, initial);
         let possible = |number: u32, called: u32| {
             let value = timeline.operations[number as usize].action.finds();
             value.is_none_or(|value| {
@@ -83,13 +83,22 @@ impl Lookahead {
         let mut responses = timeline.responses.iter();
         let stuck = responses.position(|response| !possible(response.operation, response.called));
         let visibility = Visibility::of_register(timeline, values.count(), initial);
-        Self { uses, texts: None, visibility, passable: stuck.unwrap_or(passable) }
+        Self { uses, required, texts: None, visibility, passable: stuck.unwrap_or(passable) }
     }
 
-    /// Whether an operation from number `called` on must find this value, though none of them
-    /// sets it.
-    pub(crate) fn must_still_be_found(&self, value: ValueId, called: u32) -> bool {
-        self.uses.get(value as usize).is_some_and(|uses| uses.found > called && uses.set <= called)
+    /// Whether an operation from number `called` on must find this value.
+    pub(crate) fn is_found_later(&self, value: ValueId, called: u32) -> bool {
+        self.uses.get(value as usize).is_some_and(|uses| uses.found > called)
+    }
+
+    /// Whether this value may be there again after the operations before number `called`.
+    pub(crate) fn may_be_set_later(&self, value: ValueId, called: u32) -> bool {
+        self.uses.get(value as usize).is_none_or(|uses| uses.set > called)
+    }
+
+    /// Where nothing is appended: whether this operation takes effect in every order.
+    pub(crate) fn is_required(&self, number: u32) -> bool {
+        self.required[number as usize]
     }
 
     /// Where something is appended: of the reads from number `called` on, the one with the first
@@ -170,6 +179,22 @@ impl TextReads {
         }
         Some(texts)
     }
+}
+
+/// By operation: whether it has a response, or alone sets a value that such an operation finds, and
+/// so on. Enters what they find in `uses`.
+fn find_required(timeline: &Timeline, uses: &mut [UseBounds], initial: ValueId) -> Vec<bool> {
+    let mut required = vec![false; timeline.operations.len()];
+    let mut next: Vec<u32> = timeline.responses.iter().map(|response| response.operation).collect();
+    while let Some(number) = next.pop() {
+        let is_new = !std::mem::replace(&mut required[number as usize], true);
+        let finds = timeline.operations[number as usize].action.finds();
+        let Some(value) = finds.filter(|_| is_new) else { continue };
+        let uses = &mut uses[value as usize];
+        uses.found = uses.found.max(number + 1);
+        next.extend(uses.first_set.filter(|first| value != initial && first + 1 == uses.set));
+    }
+    required
 }
 
 /// See [`TextReads::prefix_reads`].

@@ -337,9 +337,13 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
     /// set it again.
     fn loses_needed_value(&self, value: ValueId, state: &SearchState<WORDS>) -> bool {
         let called = self.timeline.responses[state.response as usize].called;
-        let sets_it =
-            |number: u32| self.timeline.operations[number as usize].action.sets() == Some(value);
-        self.lookahead.must_still_be_found(value, called) && !self.waiting(state).any(sets_it)
+        let action = |number: u32| self.timeline.operations[number as usize].action;
+        let needs_it = |number: u32| {
+            action(number).finds() == Some(value) && self.lookahead.is_required(number)
+        };
+        !self.lookahead.may_be_set_later(value, called)
+            && (self.lookahead.is_found_later(value, called) || self.waiting(state).any(needs_it))
+            && !self.waiting(state).any(|number| action(number).sets() == Some(value))
     }
 
     /// Whether the text, which was `before`, has become one that a later read cannot find, however
