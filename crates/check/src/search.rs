@@ -272,7 +272,7 @@ impl<'a, const WORDS: usize> Search<'a, WORDS> {
             || (self.open[slot] == number && !state.effective.contains(slot))
     }
 
-    /// Lets every open write of which nothing can be found take effect before the one that just did.
+    /// Lets every open write of which nothing can be found take effect before the latest put.
     fn apply_hidden_writes(&self, state: &mut SearchState<WORDS>) {
         for (slot, number) in self.open.iter().enumerate() {
             if self.lookahead.visibility.is_hidden(*number) {
