@@ -3,6 +3,7 @@
 use crate::kv_store::{Command, Key, KvStore, Operation, Outcome};
 use crate::replica_group::{ClientAnswer, Disk, ReplicaGroup, ServerStatus};
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 use faultline_kernel::{CellState, CowVec, Cx, NodeId, Note, RequestId, ShortText, StripCell};
@@ -30,7 +31,7 @@ pub struct Update {
 pub struct UpdateLog {
     updates: CowVec<Update>,
     /// For each variable, from a to z, the last update that is about it; 0 if there is none.
-    last_changes: [u64; 26],
+    last_changes: Rc<[u64; 26]>,
 }
 
 /// The memory of a server that keeps a copy of the data.
@@ -126,7 +127,8 @@ impl UpdateLog {
     fn push(&mut self, update: Update) {
         self.updates.push(update);
         if let Some(key) = update.key() {
-            self.last_changes[place(key)] = self.len();
+            let number = self.len();
+            Rc::make_mut(&mut self.last_changes)[place(key)] = number;
         }
     }
 }
