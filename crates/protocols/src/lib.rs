@@ -68,6 +68,7 @@ mod replica;
 mod replica_checker;
 mod replica_group;
 mod role_groups;
+mod shared_map;
 mod traitors;
 mod quorum;
 mod ring_position;

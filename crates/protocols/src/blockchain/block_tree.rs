@@ -2,16 +2,16 @@
 //! of a chain.
 
 use super::message::{Block, BlockId, Payment};
-use alloc::collections::{BTreeMap, BTreeSet};
+use crate::shared_map::SharedMap;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 
 /// The blocks. The parent of each of them is there, too; only the first block of all is not kept.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BlockTree {
-    entries: BTreeMap<BlockId, Entry>,
+    entries: SharedMap<BlockId, Entry>,
     /// Each payment with each block that has it, on whichever chain.
-    payments: BTreeSet<(u32, BlockId, Payment)>,
+    payments: SharedMap<(u32, BlockId, Payment), ()>,
 }
 
 /// A block, and what spares a walk along its whole chain.
@@ -34,16 +34,18 @@ impl BlockTree {
         let are_equally_long = parent.height - near.height == near.height - far.height;
         let jump = if are_equally_long { far } else { parent };
         let of_its_miner = self.count_of(id.miner, parent) + 1;
-        self.payments.extend(block.payments.iter().map(|payment| (payment.coin, id, *payment)));
+        for payment in &block.payments {
+            self.payments.insert((payment.coin, id, *payment), ());
+        }
         self.entries.insert(id, Entry { block, jump, of_its_miner });
     }
 
     pub(super) fn has(&self, id: BlockId) -> bool {
-        id == BlockId::default() || self.entries.contains_key(&id)
+        id == BlockId::default() || self.entries.get(id).is_some()
     }
 
     pub(super) fn get(&self, id: BlockId) -> Option<&Block> {
-        self.entries.get(&id).map(|entry| &entry.block)
+        self.entries.get(id).map(|entry| &entry.block)
     }
 
     pub(super) fn len(&self) -> usize {
@@ -52,27 +54,27 @@ impl BlockTree {
 
     /// All blocks, by their heights.
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Block> {
-        self.entries.values().map(|entry| &entry.block)
+        self.entries.iter().map(|(_, entry)| &entry.block)
     }
 
     /// How many blocks this miner has found on the chain that ends with `tip`.
     pub(super) fn count_of(&self, miner: NodeId, tip: BlockId) -> u32 {
         let last = self.back_from(tip).find(|block| block.id.miner == miner);
-        last.map_or(0, |block| self.entries[&block.id].of_its_miner)
+        last.and_then(|block| self.entries.get(block.id)).map_or(0, |entry| entry.of_its_miner)
     }
 
     /// Whether this block is on the chain that ends with `tip`.
     pub(super) fn is_on_chain(&self, tip: BlockId, id: BlockId) -> bool {
         let mut at = tip;
         while at.height > id.height {
-            let Some(Entry { block, jump, .. }) = self.entries.get(&at) else { return false };
+            let Some(Entry { block, jump, .. }) = self.entries.get(at) else { return false };
             at = if jump.height >= id.height { *jump } else { block.parent };
         }
         at == id
     }
 
     fn jump_from(&self, id: BlockId) -> BlockId {
-        self.entries.get(&id).map(|entry| entry.jump).unwrap_or_default()
+        self.entries.get(id).map(|entry| entry.jump).unwrap_or_default()
     }
 
     /// The chain that ends with this block, from there back to its beginning.
@@ -82,9 +84,9 @@ impl BlockTree {
 
     /// The last block of the longest chain. Of several the one that was found first.
     pub(super) fn longest(&self) -> BlockId {
-        let Some((last, _)) = self.entries.last_key_value() else { return BlockId::default() };
+        let Some((last, _)) = self.entries.iter().next_back() else { return BlockId::default() };
         let first = BlockId { height: last.height, ..BlockId::default() };
-        let highest = self.entries.range(first..).map(|(id, _)| *id);
+        let highest = self.entries.iter_from(first).map(|(id, _)| *id);
         highest.max_by_key(|id| core::cmp::Reverse(id.found_at)).unwrap_or(*last)
     }
 
@@ -112,7 +114,8 @@ impl BlockTree {
         coin: u32,
     ) -> impl Iterator<Item = (BlockId, Payment)> {
         let first = (coin, BlockId::default(), Payment { coin, to_shop: false });
-        let all = self.payments.range(first..).take_while(move |(spent, ..)| *spent == coin);
+        let later = self.payments.iter_from(first).map(|(spend, ())| spend);
+        let all = later.take_while(move |(spent, ..)| *spent == coin);
         all.map(|(_, id, payment)| (*id, *payment))
             .filter(move |(id, _)| self.is_on_chain(tip, *id))
     }

@@ -42,11 +42,11 @@ pub(super) fn take_back_abandoned(node: &mut Node, old: BlockId, cx: &mut impl C
     for payment in node.blocks.not_on(old, node.tip).flat_map(|block| &block.payments) {
         node.mempool.reopen(payment.coin);
         if node.blocks.block_of(node.tip, *payment).is_none() {
-            some_are_reversed |= node.mempool.confirmed.remove(payment);
+            some_are_reversed |= node.mempool.set_confirmed(*payment, false);
         }
     }
     if some_are_reversed {
-        let is_reversed = |payment: &mut Payment| !node.mempool.confirmed.contains(payment);
+        let is_reversed = |payment: &mut Payment| !node.mempool.is_confirmed(*payment);
         for payment in node.confirmed.extract_if(.., is_reversed) {
             cx.note(|| Note::new(note::IS_REVERSED, &[payment.coin.into(), payment.receiver()]));
         }
@@ -76,7 +76,7 @@ fn answers(
     let other = Payment { to_shop: !payment.to_shop, ..payment };
     let count = confirmations(node, payment);
     if count >= enough {
-        if node.mempool.confirmed.insert(payment) {
+        if node.mempool.set_confirmed(payment, true) {
             let args = [payment.coin.into(), payment.receiver(), count.into()];
             cx.note(|| Note::new(note::IS_CONFIRMED, &args));
             node.confirmed.push(payment);

@@ -10,8 +10,8 @@ use super::message::BlockId;
 use super::node_state::Node;
 use super::protocol_info::property;
 use crate::progress_deadlines::{is_late, stable_period};
-use alloc::collections::btree_map::Entry;
-use alloc::collections::{BTreeMap, BTreeSet};
+use crate::shared_map::SharedMap;
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
@@ -25,7 +25,7 @@ const BEHIND_MAX: u32 = 2;
 pub struct CheckerState {
     miners: Vec<ObservedMiner>,
     /// For each height the block that was confirmed first, and by whom.
-    confirmed: BTreeMap<u32, (BlockId, NodeId)>,
+    confirmed: SharedMap<u32, (BlockId, NodeId)>,
     /// Whether a coin has been found to be spent twice.
     is_spent_twice: bool,
 }
@@ -104,17 +104,14 @@ fn check_confirmed(
 ) {
     for block in node.blocks.back_from(node.tip).skip(confirmations as usize - 1) {
         let place = block.id.height;
-        match state.confirmed.entry(place) {
-            Entry::Vacant(entry) => _ = entry.insert((block.id, miner)),
-            Entry::Occupied(entry) => {
-                let (first, by) = *entry.get();
-                if first != block.id {
-                    violations.report(property::CONFIRMED_STAYS, place.into(), miner, Some(by));
-                }
-                // The blocks before this one were compared when it was confirmed first.
-                return;
+        if let Some(&(first, by)) = state.confirmed.get(place) {
+            if first != block.id {
+                violations.report(property::CONFIRMED_STAYS, place.into(), miner, Some(by));
             }
+            // The blocks before this one were compared when it was confirmed first.
+            return;
         }
+        state.confirmed.insert(place, (block.id, miner));
     }
 }
 

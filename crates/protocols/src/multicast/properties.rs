@@ -11,11 +11,11 @@ use super::node_state::{HistoryEvent, Node};
 use super::protocol_info::property;
 use crate::incarnation::node_of;
 use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared_map::SharedMap;
 use crate::version_vector::VersionVector;
-use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{
-    ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
+    ClusterState, CowVec, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
 };
 
 /// What the checker remembers.
@@ -23,9 +23,9 @@ use faultline_kernel::{
 pub struct CheckerState {
     servers: Vec<ObservedServer>,
     /// How many messages of each server the sender of a message had delivered before it.
-    causes: BTreeMap<MessageId, VersionVector>,
+    causes: SharedMap<MessageId, VersionVector>,
     /// The order in which messages were delivered, by the servers that were first.
-    order: Vec<MessageId>,
+    order: CowVec<MessageId>,
     /// When a server was last started.
     last_start: Time,
 }
@@ -36,7 +36,7 @@ struct ObservedServer {
     /// How much of its history was checked.
     events: usize,
     /// The messages that it has delivered, and how many of each sender.
-    delivered: BTreeSet<MessageId>,
+    delivered: SharedMap<MessageId, ()>,
     counts: VersionVector,
     /// When it was started, by its own clock.
     started_at: Option<Time>,
@@ -100,8 +100,8 @@ impl CheckerState {
         let mut report = |property, other| {
             violations.report(property, place as u64 + 1, server, Some(node_of(other)));
         };
-        let causes = self.causes.get(&id);
-        if causes.is_none() || !observed.delivered.insert(id) {
+        let causes = self.causes.get(id);
+        if causes.is_none() || observed.delivered.insert(id, ()).is_some() {
             report(property::ONCE, id.sender);
             return;
         }
