@@ -59,7 +59,7 @@ impl PropertyChecker<Commit> for CheckerState {
         if let Some((earlier, was)) = before.filter(|_| transaction > 0) {
             let is_same = earlier == transaction;
             if changed == COORDINATOR && !is_same && after == TransactionState::Prepared {
-                // This is a new transaction, even if a coordinator without its disk repeats a number.
+                // It is a new transaction, even if a lost disk makes its number an old one.
                 self.transactions.insert(transaction, TransactionHistory::default());
             }
             if earlier > transaction || (is_same && was.outcome().is_some()) {
