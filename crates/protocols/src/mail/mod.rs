@@ -21,6 +21,7 @@
 
 mod protocol_info;
 mod config;
+mod mail_set;
 mod mailbox;
 mod message;
 mod node_state;
@@ -31,6 +32,7 @@ mod show;
 mod tests;
 
 pub use config::{Config, Sabotage};
+pub use mail_set::MailSet;
 pub use message::{Mail, MailId, MailKind, Message};
 pub use node_state::{ClientAnswer, Disk, Node, QueuedMail, Request, Timer};
 pub use properties::CheckerState;

@@ -1,8 +1,8 @@
 //! What a server keeps in memory and on disk, its timer, and what clients may ask.
 
+use super::MailSet;
 use super::message::{Mail, MailId, MailKind};
 use super::protocol_info::{answer, request, timer};
-use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{
     NodeId, ProtocolAnswer, ProtocolRequest, RequestView, ShortText, Time, TimerName,
@@ -12,10 +12,12 @@ use serde::{Deserialize, Serialize};
 /// Memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Node {
-    /// The same as on disk.
+    /// The same as on disk, but of the mailbox only the newest mail.
     pub durable: Disk,
+    /// How many mails are in the mailbox.
+    pub mailbox_len: u64,
     /// The Message-IDs in the mailbox.
-    pub delivered: BTreeSet<(MailId, MailKind)>,
+    pub delivered: MailSet,
     /// Whether it has restarted, and may have lost its disk.
     pub has_restarted: bool,
 }

@@ -4,7 +4,7 @@
 use super::message::{MailId, MailKind};
 use super::node_state::Disk;
 use super::protocol_info::property;
-use super::{Config, StoreAndForward};
+use super::{Config, MailSet, StoreAndForward};
 use crate::progress_deadlines::{is_late, stable_period};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
@@ -25,7 +25,7 @@ struct SeenDisk {
     /// The mails in the queue, and since when each has been there.
     queued: BTreeMap<(MailId, MailKind), Time>,
     /// The mails in the mailbox.
-    delivered: BTreeSet<(MailId, MailKind)>,
+    delivered: MailSet,
     /// The returns that could not be delivered.
     set_aside: BTreeSet<MailId>,
     /// The lengths of these two lists on the disk.
@@ -36,8 +36,7 @@ struct SeenDisk {
 
 impl SeenDisk {
     fn has(&self, id: MailId) -> bool {
-        let has =
-            |kind| self.queued.contains_key(&(id, kind)) || self.delivered.contains(&(id, kind));
+        let has = |kind| self.queued.contains_key(&(id, kind)) || self.delivered.contains(id, kind);
         has(MailKind::Original) || has(MailKind::Bounce) || self.set_aside.contains(&id)
     }
 
@@ -53,12 +52,12 @@ impl SeenDisk {
         let mut moved = Vec::new();
         if disk.mailbox.len() < self.lengths.0 || disk.undeliverable.len() < self.lengths.1 {
             // The disk is lost.
-            moved.extend(core::mem::take(&mut self.delivered).into_iter().map(|(id, _)| id));
+            moved.extend(core::mem::take(&mut self.delivered).into_ids());
             moved.extend(core::mem::take(&mut self.set_aside));
             self.lengths = (0, 0);
         }
         for mail in &disk.mailbox[self.lengths.0..] {
-            if !self.delivered.insert((mail.id, mail.kind)) {
+            if !self.delivered.insert(mail.id, mail.kind) {
                 violations.report(property::ONCE, mail.id.number.into(), server, None);
             }
         }

@@ -1,11 +1,11 @@
 //! The queue: a server keeps a mail until the next one has accepted it (RFC 5321 §4.5.4.1).
 
-use super::StoreAndForward;
 use super::config::next_server;
 use super::mailbox::deliver;
 use super::message::{Mail, MailId, MailKind, Message};
 use super::node_state::{ClientAnswer, Disk, Node, QueuedMail, Request, Timer};
 use super::protocol_info::note;
+use super::{MailSet, StoreAndForward};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
 
@@ -17,8 +17,18 @@ pub(super) fn start(disk: &Disk, cx: &mut impl Cx<StoreAndForward>) -> Node {
     if !disk.queue.is_empty() {
         cx.set_timer(Timer::Retry, cx.config().retry);
     }
-    let delivered = disk.mailbox.iter().map(|mail| (mail.id, mail.kind)).collect();
-    Node { durable: disk.clone(), delivered, has_restarted: cx.now() > Time::ZERO }
+    let mut delivered = MailSet::default();
+    for mail in &disk.mailbox {
+        delivered.insert(mail.id, mail.kind);
+    }
+    let mailbox = disk.mailbox.last().copied().into_iter().collect();
+    let durable = Disk { mailbox, undeliverable: disk.undeliverable.clone(), ..disk.change() };
+    Node {
+        durable,
+        mailbox_len: disk.mailbox.len() as u64,
+        delivered,
+        has_restarted: cx.now() > Time::ZERO,
+    }
 }
 
 /// A client hands over a mail.

@@ -27,7 +27,7 @@ pub(super) fn node_view(node: Option<&Node>, disk: &Disk) -> NodeView {
         strip_is_queue: true,
         fields: [
             Field::disk("queued", durable.queue.len() as u64),
-            Field::disk("mailbox", count(&durable.mailbox)),
+            Field::disk("mailbox", node.map_or(count(&disk.mailbox), |node| node.mailbox_len)),
             Field::disk("newest", durable.mailbox.last().map(|mail| mail.text)),
             Field::disk("undeliverable", count(&durable.undeliverable)),
         ]

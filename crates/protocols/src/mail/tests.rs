@@ -59,7 +59,7 @@ fn a_mail_that_comes_again_is_accepted_again_but_delivered_once() {
             receive(&mut node, 1, Message::Mail(mail(ORIGINAL, 2)), cx);
             assert_eq!(sent(cx), [(1, accepted(ORIGINAL))]);
         }
-        assert_eq!(node.durable.mailbox.len() as u64, 1 + ignore_ids);
+        assert_eq!(node.mailbox_len, 1 + ignore_ids);
     }
 }
 
@@ -77,4 +77,15 @@ fn a_mail_goes_back_after_some_time_and_its_return_does_not() {
     assert_eq!(wait(&mut node, 3), [(0, Message::Mail(mail(MailKind::Bounce, 0)))]);
     assert_eq!(wait(&mut node, 6), []);
     assert_eq!((node.durable.queue.len(), node.durable.undeliverable.len()), (0, 1));
+}
+
+#[test]
+fn a_set_of_mails_tells_numbers_and_kinds_apart() {
+    let ids = [1, 63, 64, 65].map(|number| MailId { from: NodeId(0), number });
+    let mut set = MailSet::default();
+    for id in ids {
+        assert!(set.insert(id, ORIGINAL) && !set.insert(id, ORIGINAL));
+        assert!(set.contains(id, ORIGINAL) && !set.contains(id, MailKind::Bounce));
+    }
+    assert!(set.into_ids().eq(ids));
 }
