@@ -5,8 +5,8 @@ use crate::event_text;
 use crate::input_validation::check_time;
 use crate::scenario_run::ScenarioRun;
 use crate::unknown_names::nearest_first;
-use crate::{Error, words};
-use faultline_kernel::{NodeId, ProtocolInfo, Time};
+use crate::{Error, stored_values, words};
+use faultline_kernel::{Field, NodeId, ProtocolInfo, Time};
 use faultline_sim::{Condition, EventKind, World};
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +29,8 @@ pub struct Expectation {
     /// For fields that a node keeps for each other node: which one. Without it any may match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub of: Option<NodeId>,
-    /// The value, as the inspector shows it. Of several fields with the same id any may match.
+    /// The value: a number, a node, microseconds, the id of a word, or what the inspector shows.
+    /// Of several fields with the same id any may match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
     /// Instead of a node and its field: the id of a role, which at least `nodes` nodes have.
@@ -153,16 +154,17 @@ impl Expectation {
             }
             Ok(Kind::Field { node, field, value }) => {
                 let node_view = play.node_view_at(events, node, u32::MAX)?;
-                let found: Vec<String> = if field == ROLE {
-                    vec![about.roles[usize::from(node_view.role)].id.to_owned()]
-                } else {
-                    let fields = node_view.fields.iter().filter(|found| found.id == field);
-                    let fields = fields.filter(|found| self.of.is_none() || found.of == self.of);
-                    fields.map(|found| event_text::value(about, found.value)).collect()
+                let role = about.roles[usize::from(node_view.role)].id;
+                let fields = node_view.fields.iter().filter(|found| found.id == field);
+                let fields = fields.filter(|found| self.of.is_none() || found.of == self.of);
+                let is_meant =
+                    |found: &Field| stored_values::means(about, field, value, found.value);
+                let found: Vec<String> = match field {
+                    ROLE if role == value => return None,
+                    ROLE => vec![role.to_owned()],
+                    _ if fields.clone().any(is_meant) => return None,
+                    _ => fields.map(|found| event_text::value(about, found.value)).collect(),
                 };
-                if found.iter().any(|found| found == value) {
-                    return None;
-                }
                 let found = if found.is_empty() { "not there".into() } else { found.join(", ") };
                 Some(format!("at {} s {field} of {node} is {found}, not {value}", self.at_us))
             }

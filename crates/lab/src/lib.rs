@@ -59,6 +59,7 @@ pub mod settings;
 mod shrink;
 pub mod space_time;
 mod stored_positions;
+mod stored_values;
 mod story;
 mod navigation;
 mod swarm_validation;

@@ -8,7 +8,7 @@ use crate::expectation::{Expectation, ROLE};
 use crate::read_json::read_json;
 use crate::session::Session;
 use crate::words::{TextArgument, say, word};
-use crate::{Error, Scenario};
+use crate::{Error, Scenario, stored_values};
 use faultline_kernel::{NodeId, Time, Value};
 use serde::{Deserialize, Serialize};
 
@@ -120,8 +120,9 @@ impl Session {
             conditions.push(field(ROLE, None, role.to_owned()));
             // Times run on: a reader cannot guess them.
             let fields = view.fields.iter().filter(|it| !matches!(it.value, Value::Span(_)));
-            conditions
-                .extend(fields.map(|it| field(it.id, it.of, event_text::value(about, it.value))));
+            conditions.extend(
+                fields.map(|it| field(it.id, it.of, stored_values::store(about, it.value))),
+            );
         }
         let fact = |condition| Fact { text: self.condition_text(&condition), condition };
         conditions.into_iter().map(fact).collect()
@@ -148,7 +149,7 @@ impl Session {
             Some(ROLE) => (word(&["fact-role"]), text(value, "role")),
             field => (
                 event_text::label(about, field.unwrap_or_default(), *of),
-                value.clone().unwrap_or_default().into(),
+                stored_values::show(about, value.as_deref().unwrap_or_default()).into(),
             ),
         };
         say("fact-field", &[("node", node.into()), ("field", name.into()), ("value", value)])
