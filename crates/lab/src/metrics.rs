@@ -7,17 +7,19 @@ mod leaderless_time;
 mod metric_descriptions;
 mod note_intervals;
 mod over_time;
+mod run_key;
 mod service;
 
 #[doc(hidden)]
 pub use crate::former_names::in_metrics::*;
+pub use run_key::run_key;
 pub use metric_descriptions::{MetricDescription, metrics};
 pub use over_time::MetricOverTime;
 
 use crate::scenario::Scenario;
 use crate::unknown_names::nearest_first;
 use crate::{Error, HeadlessRun, Input, protocol_catalogue};
-use faultline_kernel::{Digest, MetricDefinition, NodeId, Span, Time, Value};
+use faultline_kernel::{MetricDefinition, NodeId, Span, Time, Value};
 use faultline_sim::{EventKind, Log, LossReason, Progress, Record};
 use leaderless_time::LeaderlessTime;
 use service::Service;
@@ -167,17 +169,6 @@ impl MeasuredRun {
         };
         self.wanted.iter().map(|(id, measure)| (id.clone(), value(*measure))).collect()
     }
-}
-
-/// The name of a row of a sweep: a hash of all that determines its numbers.
-#[must_use]
-pub fn run_key(scenario: &Scenario, until: Time, wanted: &[String]) -> String {
-    let mut digest = Digest::default();
-    digest.bytes(env!("CARGO_PKG_VERSION").as_bytes());
-    digest.bytes(scenario.to_json().as_bytes());
-    digest.word(until.0);
-    wanted.iter().for_each(|id| digest.bytes(id.as_bytes()));
-    format!("{:016x}", digest.value())
 }
 
 pub(crate) fn too_long() -> Error {

@@ -31,9 +31,9 @@ pub(crate) struct PositionIndex {
     steps: CowVec<u32>,
 }
 
-/// How many of the first `count` numbers come before the first for which `is_before` is false.
-pub(crate) fn partition_point(count: u32, is_before: impl Fn(u32) -> bool) -> u32 {
-    let (mut low, mut high) = (0, count);
+/// How many of the first `numbers` come before the first for which `is_before` is false.
+pub(crate) fn partition_point(numbers: u32, is_before: impl Fn(u32) -> bool) -> u32 {
+    let (mut low, mut high) = (0, numbers);
     while low < high {
         let middle = low + (high - low) / 2;
         if is_before(middle) {
@@ -45,6 +45,10 @@ pub(crate) fn partition_point(count: u32, is_before: impl Fn(u32) -> bool) -> u3
     low
 }
 
+fn count(length: usize) -> u32 {
+    u32::try_from(length).expect("the number of events is bounded")
+}
+
 impl Log {
     /// The position after so many events.
     #[must_use]
@@ -53,12 +57,12 @@ impl Log {
         match counting {
             Counting::Events => events - self.late_notes_before(events),
             Counting::Steps => {
-                let stored = (events / STRIDE).min(self.positions.steps.len() as u32);
+                let stored = (events / STRIDE).min(count(self.positions.steps.len()));
                 let last = stored.checked_sub(1);
                 let before = last.and_then(|last| self.positions.steps.get(last as usize));
                 let start = stored * STRIDE;
                 let rest = self.iter_from(start).take((events - start) as usize);
-                before.copied().unwrap_or(0) + rest.filter(|it| it.begins_step()).count() as u32
+                before.copied().unwrap_or(0) + count(rest.filter(|it| it.begins_step()).count())
             }
         }
     }
@@ -107,7 +111,7 @@ impl Log {
     fn late_notes_before(&self, event: u32) -> u32 {
         let late = &self.positions.late_notes;
         let is_before = |place: u32| late.get(place as usize).is_some_and(|note| *note < event);
-        partition_point(late.len() as u32, is_before)
+        partition_point(count(late.len()), is_before)
     }
 
     /// Says that the next event is a late note.
