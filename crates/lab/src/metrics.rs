@@ -12,9 +12,9 @@ mod service;
 
 #[doc(hidden)]
 pub use crate::former_names::in_metrics::*;
-pub use run_key::run_key;
 pub use metric_descriptions::{MetricDescription, metrics};
 pub use over_time::MetricOverTime;
+pub use run_key::run_key;
 
 use crate::scenario::Scenario;
 use crate::unknown_names::nearest_first;
