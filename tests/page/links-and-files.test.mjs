@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { deflateRawSync } from "node:zlib";
 import { launch, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 
@@ -68,4 +69,31 @@ test("the page reads TOML, other encodings, and a file with a link", async (t) =
   await user.dropFile(toml("Late").replace('"2s"', "2"));
   await user.scope.getByRole("alert").filter({ hasText: /line 6.*2 has no unit/ }).waitFor();
   assert.deepEqual(user.pageErrors, []);
+});
+
+test("each scenario of an older version is announced once, also if it plays", async (t) => {
+  const site = await servePage(t);
+  const older = (title) => JSON.stringify({
+    format: 1, protocol: "raft", version: 1, seed: 1, title,
+    moment: { events: 5, time_us: 0 }, check: "0",
+  });
+  const fragment = `s1=${deflateRawSync(older("First")).toString("base64url")}`;
+  const user = await PageUser.open(t, browser, site, { query: "autoplay=1&p=123", fragment });
+  const isAnnounced = async (title) => {
+    await user.heading(title).waitFor();
+    const text = await user.scope.getByRole("alert").innerText();
+    assert.equal(text.match(/made with version 1 of raft|run is different/g).length, 2, text);
+  };
+  await isAnnounced(/First/);
+  await user.dropFile(older("Second"));
+  await isAnnounced(/Second/);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a query of another program is no link", async (t) => {
+  const site = await servePage(t);
+  const user = await PageUser.open(t, browser, site);
+  await user.visit(`${site}?autoplay=0&p=123&c=newsletter`);
+  await user.heading(/The first leader/).waitFor();
+  assert.equal(await user.scope.getByRole("alert").count(), 0);
 });

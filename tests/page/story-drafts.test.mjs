@@ -64,6 +64,20 @@ test("the file, the link and the frame have a story that is not finished", async
   assert.deepEqual([...user.pageErrors, ...reader.pageErrors], []);
 });
 
+test("saving a story about one branch loses no other", async (t) => {
+  const { user } = await open(t);
+  await user.press("One step back");
+  await user.actOnNode("n2", "Crash");
+  await user.press("Story");
+  await title(user).fill("A crash");
+  await user.press("Share");
+  await user.page.getByRole("dialog").getByText("a second file with all branches").waitFor();
+  const isWhole = (file) => file.suggestedFilename().endsWith(".branches.faultline.json");
+  const whole = user.page.waitForEvent("download", isWhole);
+  assert.equal(JSON.parse(await download(user, "Save as a file")).title, "A crash");
+  assert.equal(JSON.parse(await readFile(await (await whole).path(), "utf8")).branches.length, 1);
+});
+
 test("a draft outlives its tab with its run, and two tabs keep both versions", async (t) => {
   const { site, user } = await open(t);
   await user.press("Story");

@@ -55,9 +55,14 @@ impl PartialEq for LabHandle {
 }
 
 impl LabHandle {
+    /// Wraps the session that the page opens, as opposed to one that it is compared with.
+    pub(crate) fn open(session: Session) -> Self {
+        OPENED.set(OPENED.get().wrapping_add(1));
+        Self::new(session)
+    }
+
     /// Wraps a session. There is no diagram yet.
     pub(crate) fn new(session: Session) -> Self {
-        OPENED.set(OPENED.get().wrapping_add(1));
         Self(Rc::new(LabState {
             session: RefCell::new(session),
             earlier: RefCell::new(None),

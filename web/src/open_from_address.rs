@@ -144,7 +144,7 @@ fn run_page(
     view_options: &ViewOptions,
     banner: Option<String>,
 ) -> Result<RunPageProps, String> {
-    let lab = LabHandle::new(open_session(scenario, view_options)?);
+    let lab = LabHandle::open(open_session(scenario, view_options)?);
     let plays = lab.read(Session::opening_command).filter(|_| view_options.at_ms.is_none());
     let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
     let through = view_options.plays_without_reader() && !stands;

@@ -22,7 +22,13 @@ fn query() -> String {
 pub(crate) fn link() -> String {
     let fragment = fragment();
     let query = query();
-    if fragment.is_empty() && link::is_in(&query) { query } else { ["#", &fragment].concat() }
+    // `?p=123` belongs to another program; `%23` and `%2523` are a `#`.
+    let has_hash = query.contains("%23") || query.contains("%2523");
+    if fragment.is_empty() && has_hash && link::is_in(&query) {
+        query
+    } else {
+        ["#", &fragment].concat()
+    }
 }
 
 /// The fragment, without `#`.

@@ -31,6 +31,9 @@ page-share-title = Share this run
 page-share-unfinished =
     Your story is not finished. { $reason } All that you have written is shared; a question that is
     not finished is shared as plain text.
+page-share-one-branch =
+    Your story is shared with the branch that is shown. Saving it as a file also saves a second
+    file with all branches.
 page-share-without-draft = The story that you are writing cannot be shared: { $reason }
 page-share-link = Link to this run, including your changes
 page-share-frame = HTML that shows this run in your own page

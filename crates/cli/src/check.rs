@@ -127,7 +127,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     scenario.remove_descriptions();
     scenario_source::not_a_swarm(&scenario)?;
     let default_end = scenario.default_end();
-    let until = until.unwrap_or(if chaos { default_end.max(CHAOS_END_MIN) } else { default_end });
+    let until = until.unwrap_or(match (extremes, chaos) {
+        (true, _) => ExtremeRun::LONGEST,
+        (false, true) => default_end.max(CHAOS_END_MIN),
+        (false, false) => default_end,
+    });
     let search = SeedSearch { scenario, seeds: range, chaos, extremes, linearizable, until };
     // Finds errors in the scenario before the search begins. With random faults its own inputs
     // are gone by now: they may name nodes that `--set` removes.

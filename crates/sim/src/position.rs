@@ -5,6 +5,7 @@
 
 use crate::log::{EventKind, Log, Record};
 use faultline_kernel::{CowVec, Digest};
+use std::cell::Cell;
 
 /// The number of events between two stored counts of steps.
 const STRIDE: u32 = 256;
@@ -29,6 +30,8 @@ pub(crate) struct PositionIndex {
     late_notes: CowVec<u32>,
     /// How many steps have begun after every [`STRIDE`] events.
     steps: CowVec<u32>,
+    /// The last checksum without notes, and of how many events: the next one is often close after.
+    last_check: Cell<(u32, Digest)>,
 }
 
 /// How many of the first `numbers` come before the first for which `is_before` is false.
@@ -85,12 +88,15 @@ impl Log {
         if counting == Counting::Events {
             return self.digest(events);
         }
-        let mut digest = Digest::default();
-        let records = self.iter_from(0).take(events as usize);
+        let events = events.min(self.len());
+        let last = Some(self.positions.last_check.get()).filter(|(start, _)| *start <= events);
+        let (start, mut digest) = last.unwrap_or_default();
+        let records = self.iter_from(start).take((events - start) as usize);
         for record in records.filter(|record| record.kind() != EventKind::Note) {
             let other = if self.note(record).is_some() { 0 } else { record.other };
             record.renumbered(0, other).digest(&mut digest);
         }
+        self.positions.last_check.set((events, digest));
         digest.value()
     }
 
@@ -130,6 +136,7 @@ impl Log {
     /// Removes from the index the events from number `length` on.
     pub(crate) fn truncate_index(&mut self, length: u32) {
         self.positions.late_notes.truncate(self.late_notes_before(length) as usize);
+        self.positions.last_check.take();
         self.positions.steps.truncate((length / STRIDE) as usize);
     }
 }
@@ -179,6 +186,8 @@ mod tests {
             }
         }
         assert_eq!(noted.events_at(Counting::Steps, 2_001), None);
+        let afresh = log(2_000, false).check_value(Counting::Steps, 6_000);
+        assert_eq!(plain.check_value(Counting::Steps, 6_000), afresh);
         assert_ne!(plain.check_value(Counting::Steps, 3), plain.check_value(Counting::Steps, 6));
     }
 }

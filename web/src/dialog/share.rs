@@ -4,6 +4,7 @@ use super::Modal;
 use super::picture_export;
 use crate::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, LabHandle, Scenario, Session, link};
 use crate::local_files;
+use crate::open_from_address::join_sentences;
 use crate::page_url;
 use crate::panel::settings::settings;
 use crate::story_drafts::{self, SharedDraft};
@@ -90,7 +91,10 @@ fn written_story(lab: &LabHandle) -> (Option<Scenario>, Option<String>) {
     match story_drafts::shared(lab) {
         Some(SharedDraft { scenario: Ok(scenario), missing }) => {
             let say = |it: String| words::say("page-share-unfinished", &[("reason", it.into())]);
-            (Some(scenario), missing.map(|missing| say(missing.to_string())))
+            let has_branches = lab.read(|session| session.branches().len() > 1);
+            let one_branch = has_branches.then(|| words::plain("page-share-one-branch"));
+            let missing = missing.map(|missing| say(missing.to_string()));
+            (Some(scenario), join_sentences([missing, one_branch]))
         }
         Some(SharedDraft { scenario: Err(reason), .. }) => {
             (None, Some(story_drafts::left_out(&reason)))

@@ -145,18 +145,27 @@ impl RunPage {
         self.explained_event = None;
         self.dialog = Default::default();
         self.banner = None;
+        self.last_notice = None;
     }
 
     /// Saves the run as a scenario file.
     pub(super) fn save(&mut self) {
         // Only the share dialog has the button.
         let Some(dialogs) = dialogs::loaded() else { return };
-        let (title, json) = match (dialogs.scenario_to_save)(&self.lab) {
-            Ok(scenario) => (scenario.title.clone(), scenario.to_json()),
+        let scenario = match (dialogs.scenario_to_save)(&self.lab) {
+            Ok(scenario) => scenario,
             Err(reason) => return self.warn(reason),
         };
-        if local_files::save(&local_files::file_name(&title, ".faultline.json"), &json).is_none() {
-            self.warn(words::plain("page-cannot-save"));
+        // A story is about one branch: the others get a file of their own.
+        let whole = self.lab.read(Session::scenario);
+        let rest = (whole.branches.len() > scenario.branches.len()).then_some(whole);
+        let files = [(Some(scenario), ".faultline.json"), (rest, ".branches.faultline.json")];
+        for (scenario, ending) in files {
+            let Some(scenario) = scenario else { continue };
+            let name = local_files::file_name(&scenario.title, ending);
+            if local_files::save(&name, &scenario.to_json()).is_none() {
+                self.warn(words::plain("page-cannot-save"));
+            }
         }
     }
 

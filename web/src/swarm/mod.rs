@@ -23,7 +23,7 @@ use crate::handover;
 use crate::host_page::{HostPage, ReceivedRequest};
 use crate::lab::{Command, Scenario, Time};
 use crate::mount_page;
-use crate::open_from_address::first_commands;
+use crate::open_from_address::{first_commands, join_sentences};
 use crate::page_url::ViewOptions;
 use crate::run_page::concepts_around_run::fetch_glossary;
 use crate::run_page::listen::listen;
@@ -143,6 +143,8 @@ struct PageStart {
 
 fn render(start: PageStart) -> Result<(), String> {
     let PageStart { scenario, view_options, banner } = start;
+    let difference = scenario.difference_to_saved_run().unwrap_or_default();
+    let banner = join_sentences([banner, difference]);
     let mut swarm = open_swarm(scenario, &view_options)?;
     let plays = swarm.opening_command().filter(|_| view_options.at_ms.is_none());
     let through = view_options.plays_without_reader();

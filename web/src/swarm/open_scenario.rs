@@ -88,6 +88,7 @@ impl SwarmPage {
         scenario: Result<Scenario, String>,
         view_options: &ViewOptions,
     ) -> bool {
+        let difference = scenario.as_ref().ok().and_then(|it| it.difference_to_saved_run().ok()?);
         match scenario.and_then(|scenario| open_swarm(scenario, view_options)) {
             Ok(swarm) => {
                 self.swarm = swarm;
@@ -95,7 +96,7 @@ impl SwarmPage {
                 self.epoch += 1;
                 self.painter.invalidate();
                 self.dialog = Default::default();
-                self.banner = None;
+                self.banner = difference;
                 if let Some(command) = self.swarm.opening_command() {
                     self.command(command);
                 }

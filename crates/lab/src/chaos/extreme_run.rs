@@ -75,6 +75,9 @@ pub enum Finding {
 }
 
 impl ExtremeRun {
+    /// No run is longer.
+    pub const LONGEST: Time = LONG;
+
     /// The run of this seed. The knobs that the scenario sets stay; its inputs are replaced.
     ///
     /// # Errors

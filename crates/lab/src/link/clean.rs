@@ -147,8 +147,8 @@ fn fragment(text: &str) -> String {
 fn key(written: &str) -> String {
     let name = written.trim_start_matches(|it: char| !it.is_ascii_alphanumeric());
     let name = without_spaces(trim_end(name)).to_ascii_lowercase();
-    // Of `_ga` and the like the underscore is a part; of `_p=raft_` in Markdown it is not.
-    if written.starts_with('_') && name.starts_with(['g', 'h']) {
+    // Of `_ga` and `_t` the underscore is a part; of `_p=raft_` in Markdown it is not.
+    if written.starts_with('_') && !["p", "s1", "c", "map"].contains(&&*name) {
         ["_", &name].concat()
     } else {
         name

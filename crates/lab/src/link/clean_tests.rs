@@ -187,6 +187,12 @@ fn a_link_without_one_clear_scenario_opens_no_other() {
 }
 
 #[test]
+fn a_parameter_with_an_underscore_is_not_ours() {
+    assert_eq!(clean_query("?embed=1&_t=1735160000", &["embed", "t"]), [("embed", "1".into())]);
+    assert_eq!(decode("#p=raft&_t=5"), decode("#p=raft"));
+}
+
+#[test]
 fn the_options_of_an_address_are_cleaned_too() {
     let options = |query| clean_query(query, &["embed", "t"]);
     let expected = [("embed", "1".to_owned()), ("t", "700".to_owned())];

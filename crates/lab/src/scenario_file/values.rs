@@ -25,6 +25,9 @@ pub fn read_span(text: &str) -> Option<Span> {
     let (number, unit) = UNITS.iter().find_map(|it| Some((text.strip_suffix(it.0)?, it.1)))?;
     let number = number.trim_end();
     let (whole, part) = number.split_once('.').unwrap_or((number, ""));
+    if part.contains(char::is_whitespace) {
+        return None;
+    }
     let scale = 10_u64.checked_pow(u32::try_from(part.len()).ok()?)?;
     let part = if part.is_empty() { 0 } else { whole_number(part)?.checked_mul(unit)? };
     let span = whole_number(whole)?.checked_mul(unit)?.checked_add(part / scale)?;

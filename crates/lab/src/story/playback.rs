@@ -65,7 +65,9 @@ impl Session {
     /// Whether the scenario names the moment at which it opens, as a link to a moment does.
     #[must_use]
     pub fn opens_at_a_moment(&self) -> bool {
-        self.scenario.moment.is_some()
+        let Scenario { moment, open_us, steps, .. } = &self.scenario;
+        let is_within_story = steps.first().is_some_and(|first| *open_us > Some(first.at_us));
+        moment.is_some() || (self.has_story() && is_within_story)
     }
 
     /// Lets the run play without a reader. Each step of its story stays for the time that it takes
