@@ -22,6 +22,10 @@ pub(crate) struct Snapshots<W> {
 /// The number of events between snapshots at first.
 const STRIDE: u32 = 2_000;
 
+/// Large snapshots are so far apart that about this much is copied for each event: the cost of an
+/// event must not grow with the data of the nodes.
+const BYTES_PER_EVENT: usize = 32;
+
 /// The limit for all snapshots of a run, in bytes.
 const HEAP_BYTES_MAX: usize = 24 << 20;
 
@@ -33,7 +37,10 @@ impl<W> Snapshots<W> {
 
     /// Whether it is time for a snapshot after `events` events.
     pub(crate) fn is_due(&self, events: u32) -> bool {
-        self.list.last().is_none_or(|last| events - last.events.min(events) >= self.stride)
+        self.list.last().is_none_or(|last| {
+            let for_size = u32::try_from(last.heap_bytes / BYTES_PER_EVENT).unwrap_or(u32::MAX);
+            events.saturating_sub(last.events) >= self.stride.max(for_size)
+        })
     }
 
     /// Whether the last snapshot is at least [`STRIDE`] events before `events`.
@@ -83,7 +90,8 @@ mod tests {
     #[test]
     fn snapshots_stay_within_the_limit_and_the_first_is_kept() {
         let mut snapshots = Snapshots::new(0_u32, HEAP_BYTES_MAX / 10);
-        for events in (2_000..100_000).step_by(2_000) {
+        assert!(!snapshots.is_due(STRIDE), "a large one is worth more events");
+        for events in (2_000..4_000_000).step_by(2_000) {
             if snapshots.is_due(events) {
                 snapshots.push(events, events, HEAP_BYTES_MAX / 10);
             }
