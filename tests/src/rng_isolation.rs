@@ -10,7 +10,7 @@ use crate::parallel::for_each_on_all_cores;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::{HeadlessRun, Input, MessageId, Scenario, ScheduledInput};
-use faultline_sim::{EventKind, Log, LossReason, MarkLevel};
+use faultline_sim::{Counting, EventKind, Log, LossReason, MarkLevel};
 use std::collections::BTreeMap;
 
 /// How many messages are taken out of each run, one at a time.
@@ -75,7 +75,8 @@ fn with_message_dropped(
     let place = done.count();
     let input = Input::Drop { message };
     let mut changed = scenario.clone();
-    let taken = ScheduledInput { at: message.sent_us, after: Some(after), input };
+    let after = Some(log.position(Counting::Events, after));
+    let taken = ScheduledInput { at: message.sent_us, after, input };
     changed.inputs.insert(place, taken);
     changed
 }
