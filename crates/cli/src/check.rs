@@ -4,7 +4,9 @@ use crate::network_option;
 use crate::option_values::{seeds, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
 use crate::scenario_source::{self, ScenarioChanges};
-use faultline_lab::chaos::{ExtremeRun, Finding, random_scenario, with_clients};
+use faultline_lab::chaos::{
+    ExtremeRun, Finding, promises_linearizability, random_scenario, with_clients,
+};
 use faultline_lab::{BrokenProperty, HeadlessRun, Scenario, Time, link};
 use lexopt::{Arg, Parser, ValueExt};
 use std::ops::RangeInclusive;
@@ -141,6 +143,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         found.first = found.first.map(|failure| search.shrink(failure));
     }
     progress(None);
+    if let Some(Failure { scenario, .. }) = found.first.as_ref().filter(|_| linearizable)
+        && !promises_linearizability(scenario)?
+    {
+        let (protocol, knobs) = (&scenario.protocol, serde_json::json!(scenario.config));
+        print_to_stderr(&format!("{protocol} does not promise linearizability with {knobs}"));
+    }
     let exit = found.exit(&search);
     match report_result(&search, &found, json, out) {
         // The result stands, though the reader has closed the output.

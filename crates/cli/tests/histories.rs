@@ -129,3 +129,10 @@ fn a_history_is_checked_for_each_key() {
     assert_eq!(linearize(9).code, 0);
     assert!(linearize(12).stdout.contains("the first 10 lines are already wrong, by key \"a\""));
 }
+
+#[test]
+fn a_history_that_was_never_promised_to_be_linearizable_is_called_so() {
+    let said = faultline(&["check", "leaderless", "--chaos", "--linearizable", "--seeds", "1..2"]);
+    assert!(said.code == 1 && said.stdout.starts_with("seed 2:"), "{}", said.stdout);
+    assert!(said.stderr.contains("does not promise linearizability"), "{}", said.stderr);
+}

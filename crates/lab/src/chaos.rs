@@ -23,6 +23,7 @@ pub use fault_mix::{
     ALL_FAULTS, EARLY_TIMEOUTS, Fault, FaultMix, GRAY_FAILURES, LONG_PARTITIONS, RAPID_FAULTS,
 };
 pub use linearizability_workload::with_clients;
+pub use random_run_hooks::promises_linearizability;
 pub use random_scenario::{RandomClients, random_scenario};
 
 /// The same scenario under this seed, with [`ALL_FAULTS`].

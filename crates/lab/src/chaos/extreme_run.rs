@@ -4,7 +4,7 @@
 //! though nothing fails, several clients ask one node in the same instant. Each run is an ordinary
 //! scenario, and knows what the protocol promises in it.
 
-use super::random_run_hooks::{RandomRunHooks, needs_synchrony};
+use super::random_run_hooks::{RandomRunHooks, needs_synchrony, promises_linearizability};
 use super::random_scenario::randomize_knobs;
 use super::{FaultMix, below, chaos_with, extreme_inputs, random_scenario, with_clients};
 use crate::scenario::INPUTS_MAX;
@@ -104,7 +104,7 @@ impl ExtremeRun {
         };
         let mut made = extreme.scenario(&varied, seed, nodes, &mut rng)?;
         let values = protocol.values(&made)?;
-        let checks_history = (hooks.is_linearizable)(&values) && rng.chance(500_000);
+        let checks_history = promises_linearizability(&made)? && rng.chance(500_000);
         if checks_history {
             made = with_clients(&made, seed, made.default_end())?;
         }

@@ -76,6 +76,15 @@ pub(super) fn needs_synchrony(
     Ok(needed.expect("the knobs were just checked"))
 }
 
+/// Whether the protocol promises linearizability with the knobs of this scenario.
+///
+/// # Errors
+/// What is wrong with the scenario.
+pub fn promises_linearizability(scenario: &Scenario) -> Result<bool, Error> {
+    let protocol = crate::protocol_catalogue::protocol(&scenario.protocol)?;
+    Ok((RandomRunHooks::for_protocol(protocol).is_linearizable)(&protocol.values(scenario)?))
+}
+
 /// The `number`-th request of a random run, as scenarios write it; none if the protocol has only
 /// its sample requests.
 pub(super) fn random_request(
