@@ -1,18 +1,19 @@
 //! An ordered map that is cheap to clone, for data that grow with a run: each snapshot of the
 //! simulator clones all nodes.
 
-use alloc::rc::Rc;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 /// A part with more entries is split.
 const PART_MAX: usize = 128;
 
-/// A map in parts, which its clones share until they change one.
+/// A map in parts, which its clones share until they change one. Unlike a `CowVec` it is `Send` and
+/// `Sync`, as the public types that hold it are.
 #[derive(Clone, Debug)]
 pub(crate) struct SharedMap<K, V> {
     /// None is empty.
-    parts: Vec<Rc<Vec<(K, V)>>>,
+    parts: Vec<Arc<Vec<(K, V)>>>,
     len: usize,
 }
 
@@ -35,10 +36,10 @@ impl<K: Copy + Ord, V: Clone> SharedMap<K, V> {
     /// Returns the value that the key had before.
     pub(crate) fn insert(&mut self, key: K, value: V) -> Option<V> {
         if self.parts.is_empty() {
-            self.parts.push(Rc::default());
+            self.parts.push(Arc::default());
         }
         let number = self.part_of(key);
-        let part = Rc::make_mut(&mut self.parts[number]);
+        let part = Arc::make_mut(&mut self.parts[number]);
         match part.binary_search_by_key(&key, |entry| entry.0) {
             Ok(place) => return Some(core::mem::replace(&mut part[place].1, value)),
             Err(place) => part.insert(place, (key, value)),
@@ -47,7 +48,7 @@ impl<K: Copy + Ord, V: Clone> SharedMap<K, V> {
         if part.len() > PART_MAX {
             let upper_half = part.split_off(PART_MAX / 2);
             part.shrink_to_fit();
-            self.parts.insert(number + 1, Rc::new(upper_half));
+            self.parts.insert(number + 1, Arc::new(upper_half));
         }
         None
     }

@@ -15,7 +15,7 @@ use crate::shared_map::SharedMap;
 use crate::version_vector::VersionVector;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    ClusterState, CowVec, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
+    ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
 };
 
 /// What the checker remembers.
@@ -25,7 +25,7 @@ pub struct CheckerState {
     /// How many messages of each server the sender of a message had delivered before it.
     causes: SharedMap<MessageId, VersionVector>,
     /// The order in which messages were delivered, by the servers that were first.
-    order: CowVec<MessageId>,
+    order: SharedMap<usize, MessageId>,
     /// When a server was last started.
     last_start: Time,
 }
@@ -118,7 +118,9 @@ impl CheckerState {
             return;
         }
         match self.order.get(place) {
-            None => self.order.push(id),
+            None => {
+                self.order.insert(self.order.len(), id);
+            }
             Some(first) if *first != id => report(property::TOTAL_ORDER, first.sender),
             Some(_) => {}
         }
