@@ -41,8 +41,8 @@ pub struct Session {
     pub(crate) playing: bool,
     pub(crate) opening: bool,
     pub(crate) notice: Option<String>,
-    /// Why this may not be the run that was saved. Commands do not remove it: a story or the
-    /// address gives some before the user has read anything.
+    /// Why this may not be the run that was saved. It stays until the reader acts, or another
+    /// notice has taken its place.
     pub(crate) difference: Option<String>,
     /// How many events all branches may have together.
     event_capacity: u32,
@@ -113,16 +113,27 @@ impl Session {
         if command.cancels_navigation() {
             self.cancel_navigation();
         }
+        let has_read = self.is_of_a_reader(&command) || before.1.is_some();
         let outcome = self.execute(command);
         match outcome {
             Ok(()) => {
                 self.revision += 1;
-                // Another notice has taken its place: it is told once.
-                self.difference.take_if(|_| before.1.is_some());
+                self.difference.take_if(|_| has_read);
             }
             Err(_) => (self.tasks, self.notice, self.opening) = before,
         }
         outcome
+    }
+
+    /// Whether a command is one that no page gives by itself when it opens a scenario.
+    fn is_of_a_reader(&self, command: &Command) -> bool {
+        match command {
+            Command::Continue => {
+                self.scenario.steps.first().is_some_and(|first| first.at_us <= self.cursor.time)
+            }
+            Command::StepForward | Command::Intervene(_) | Command::Answer(_) => true,
+            _ => false,
+        }
     }
 
     pub(crate) fn execute(&mut self, command: Command) -> Result<(), Error> {
@@ -215,7 +226,7 @@ impl Session {
     }
 
     /// A message for the user, such as a limit that was reached; the next command removes it. Or
-    /// that this is not the run that was saved, until another message comes.
+    /// that this is not the run that was saved, until the reader acts.
     #[must_use]
     pub fn notice(&self) -> Option<&str> {
         self.notice.as_deref().or(self.difference.as_deref())

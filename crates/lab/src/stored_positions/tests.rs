@@ -64,7 +64,7 @@ fn a_position_that_was_not_played_keeps_its_counting() {
 }
 
 #[test]
-fn the_user_is_told_once_of_another_version_or_check_and_also_after_a_command() {
+fn the_user_is_told_once_of_another_version_or_check_until_the_reader_acts() {
     let saved = with_interventions("raft").scenario().current_branch().expect("it is valid");
     let wrong = Some("0".repeat(16));
     for (scenario, says) in [
@@ -77,6 +77,8 @@ fn the_user_is_told_once_of_another_version_or_check_and_also_after_a_command() 
         let mut session = opened(scenario);
         apply(&mut session, [Command::Play]);
         assert_eq!(session.notice(), Some(said.as_str()));
+        apply(&mut session, [Command::StepForward]);
+        assert_eq!(session.notice(), None);
     }
 }
 
@@ -97,4 +99,19 @@ fn no_scenario_of_the_library_stores_a_position() {
         let has_none = scenario.inputs.iter().all(|input| input.after.is_none());
         assert!(has_none && scenario.branches.is_empty() && scenario.end.is_none(), "{}", row.id);
     }
+}
+
+#[test]
+fn a_story_of_an_older_version_says_so_at_its_first_step_only() {
+    let story = crate::library_scenario("raft", "first-leader").expect("it is there");
+    let mut session = opened(Scenario { version: 1, ..story });
+    session.tell_story();
+    let opens = session.opening_command().expect("it plays to its first step");
+    apply(&mut session, [opens]);
+    while session.playing() {
+        session.tick(200.0);
+    }
+    assert!(session.notice().is_some());
+    apply(&mut session, [Command::Continue]);
+    assert_eq!(session.notice(), None);
 }
