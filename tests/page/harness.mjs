@@ -68,15 +68,10 @@ export function serveHost(t, html) {
   });
 }
 
-/** Starts a headless Chromium. On a busy machine it sometimes ends while it starts: then again. */
-export async function launch(attempts = 3) {
+/** Starts a headless Chromium. */
+export function launch() {
   const executablePath = process.env.CHROMIUM || "/usr/bin/chromium";
-  try {
-    return await chromium.launch({ executablePath, args: FLAGS, chromiumSandbox: false });
-  } catch (error) {
-    if (attempts === 1) throw error;
-    return launch(attempts - 1);
-  }
+  return chromium.launch({ executablePath, args: FLAGS, chromiumSandbox: false });
 }
 
 /**

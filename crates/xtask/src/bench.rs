@@ -70,11 +70,11 @@ pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
     run_or_fail("the report", &mut cargo)
 }
 
-/// The nightly test: more seeds than `cargo xtask test` has time for, compiled like its tests, so
-/// that assertions are on. Fails if a property was violated.
+/// The nightly test: more seeds than `cargo xtask test` has time for, optimised but with
+/// assertions. Fails if a property was violated.
 pub(crate) fn nightly(arguments: &[String]) -> Result<ExitCode> {
     let mut cargo = shell::command("cargo");
-    cargo.args(["run", "--quiet", "--profile", "test", "--package", "faultline-tests"]);
+    cargo.args(["run", "--quiet", "--profile", "nightly", "--package", "faultline-tests"]);
     cargo.args(["--bin", "nightly", "--"]).args(arguments);
     Ok(if shell::run(&mut cargo)?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
