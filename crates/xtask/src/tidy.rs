@@ -73,16 +73,16 @@ const RULES: [Rule; 14] = [
     ("lock files name no host but the public registry", |workspace| {
         line_lengths_and_machine_paths::foreign_hosts(&workspace.sources)
     }),
-    ("dependencies between crates are those of ARCHITECTURE.md", |workspace| {
+    ("dependencies between crates are those of architecture.md", |workspace| {
         crates::dependency_errors(&workspace.metadata, &workspace.sources)
     }),
     ("a crate includes no file of a crate on which it may not depend", |workspace| {
         crates::forbidden_file_reads(&workspace.sources)
     }),
-    ("ARCHITECTURE.md names every crate and no other", |workspace| {
+    ("architecture.md names every crate and no other", |workspace| {
         crates::crate_list_errors(&workspace.sources)
     }),
-    ("README.md and ARCHITECTURE.md name no missing file", |workspace| {
+    ("README.md and architecture.md name no missing file", |workspace| {
         named_files::missing_files(&workspace.sources)
     }),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),

@@ -1,18 +1,18 @@
-//! Rules about crates: who may depend on whom, and that ARCHITECTURE.md and `dependencies.md` are
+//! Rules about crates: who may depend on whom, and that architecture.md and `dependencies.md` are
 //! complete.
 
 use super::RepoFile;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-const ARCHITECTURE_DOC: &str = "crates/ARCHITECTURE.md";
-const DEPENDENCIES_DOC: &str = "crates/decisions/dependencies.md";
+const ARCHITECTURE_DOC: &str = "docs/architecture.md";
+const DEPENDENCIES_DOC: &str = "docs/dependencies.md";
 /// The arrow from a crate to its dependencies.
 const ARROW: &str = "──►";
 /// Test packages, which may depend on everything.
 const TEST_PACKAGES: [&str; 2] = ["tests", "bench"];
 
-/// The allowed dependencies, as drawn in ARCHITECTURE.md.
+/// The allowed dependencies, as drawn in architecture.md.
 struct AllowedDependencies<'a>(BTreeMap<&'a str, BTreeSet<&'a str>>);
 
 impl<'a> AllowedDependencies<'a> {
@@ -177,7 +177,7 @@ fn short(package: &str) -> &str {
 mod tests {
     use super::*;
 
-    /// An ARCHITECTURE.md with these arrows.
+    /// An architecture.md with these arrows.
     fn map_with(arrows: &str) -> RepoFile {
         let text = format!("Who may depend on whom:\n\n```\n{arrows}\n```\n");
         RepoFile { path: ARCHITECTURE_DOC.to_owned(), text }
@@ -201,8 +201,8 @@ mod tests {
         assert_eq!(
             dependency_errors(&metadata_of_sim("faultline-protocols"), &map),
             [
-                "crates/ARCHITECTURE.md draws protocols ──► kernel: no such dependency",
-                "sim may not know protocols: crates/ARCHITECTURE.md has no such arrow",
+                "docs/architecture.md draws protocols ──► kernel: no such dependency",
+                "sim may not know protocols: docs/architecture.md has no such arrow",
             ]
         );
         let map = [map_with("sim ──► kernel, check")];

@@ -2,7 +2,7 @@
 
 use super::RepoFile;
 
-const DOCUMENTS: [&str; 2] = ["README.md", "crates/ARCHITECTURE.md"];
+const DOCUMENTS: [&str; 2] = ["README.md", "docs/architecture.md"];
 /// What a document puts between two backticks is the name of a file or a folder if it ends so.
 const ENDINGS: [&str; 4] = [".rs", ".toml", ".md", "/"];
 
