@@ -23,10 +23,10 @@
 //! Left out: the choice of partners by distance (§3), and any copy of a write before the client is
 //! answered. A version is lost with the disk of its site if no exchange has passed it on.
 //!
-//! Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all section
-//! numbers in this folder refer to it. Trees of digests come from Merkle, "A digital signature
-//! based on a conventional encryption function", 1987, and are used in this way in DeCandia and
-//! others, "Dynamo", 2007.
+//! Sources: Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all
+//! section numbers in this folder refer to it. Trees of digests come from Merkle, "A digital
+//! signature based on a conventional encryption function", 1987, and are used in this way in
+//! DeCandia and others, "Dynamo", 2007.
 //!
 //! Read [`Message`] first, then `exchange.rs`, `updates.rs`, `death_certificates.rs`,
 //! `merkle_tree.rs`.

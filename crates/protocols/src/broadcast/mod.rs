@@ -12,16 +12,17 @@
 //! node that has received an IHAVE, but not the broadcast, makes that link eager and sends GRAFT:
 //! so the tree is repaired.
 //!
-//! Leitão, Pereira, Rodrigues, "HyParView: a membership protocol for reliable gossip-based
-//! broadcast", 2007, and "Epidemic broadcast trees", 2007. In this folder they are "HPV" and "PT";
-//! the section numbers are those of the technical reports TR-07-13 and TR-07-14.
-//!
 //! Three things differ from the papers. There, a TCP connection shows that a neighbour has failed;
-//! here, nodes send heartbeats. A node waits equally long for every announced broadcast, while PT
-//! §3.5 makes the time shorter after the first GRAFT. The tree is not optimised (PT §3.8).
+//! here, nodes send heartbeats. A node waits equally long for every announced broadcast, while
+//! Plumtree (§3.5) makes the time shorter after the first GRAFT. The tree is not optimised
+//! (Plumtree §3.8).
 //!
 //! Left out: any way to get a broadcast later. A node delivers only what it is sent or told of
 //! while it has a link, and after a restart it does not know what it delivered before.
+//!
+//! Sources: Leitão, Pereira, Rodrigues, "HyParView: a membership protocol for reliable gossip-based
+//! broadcast", 2007, and "Epidemic broadcast trees", 2007. In this folder they are "HPV" and "PT";
+//! the section numbers are those of the technical reports TR-07-13 and TR-07-14.
 //!
 //! Read [`Message`] first, then `join.rs`, `partial_views.rs`, `shuffle.rs`, `plumtree.rs`.
 

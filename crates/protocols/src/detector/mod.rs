@@ -9,11 +9,13 @@
 //! the intervals between the last heartbeats: φ says how improbable the present silence is, and
 //! rises by one for each factor of ten. So the same threshold fits a fast network and a slow one.
 //!
-//! Hayashibara, Défago, Yared, Katayama, "The φ accrual failure detector", 2004. Three things are
-//! not in the paper and come from the detectors of Akka and Apache Cassandra: the acceptable pause,
-//! that an interval which spans a failure stays out of the sampling window, and generation numbers.
+//! Three things are not in the paper and come from the detectors of Akka and Apache Cassandra: the
+//! acceptable pause, that an interval which spans a failure stays out of the sampling window, and
+//! generation numbers.
 //!
 //! Left out: agreement on who has failed. Each node decides alone, and tells no other.
+//!
+//! Source: Hayashibara, Défago, Yared, Katayama, "The φ accrual failure detector", 2004.
 //!
 //! Read [`Heartbeat`] first, then `heartbeats.rs`, `window.rs`, `phi.rs`.
 

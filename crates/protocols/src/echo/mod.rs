@@ -1,5 +1,4 @@
-//! Echo: a node sends a number to its neighbour, which sends it back. The smallest protocol here:
-//! read it first, and copy it to begin one of your own.
+//! Echo: a node sends a number to its neighbour, which sends it back.
 //!
 //! A client gives a node a number. The node sends the number to the next node of the ring, in an
 //! echo request, and starts a timer. The neighbour returns the number in an echo reply, and the
@@ -11,15 +10,9 @@
 //! A node writes the number to disk before it sends it. After a crash it therefore goes on where it
 //! stopped. Which client asked is only in memory, so that client gets no answer.
 //!
-//! Every protocol has the same files:
+//! Left out: a limit on the attempts, and several numbers at a time.
 //!
-//! - `message.rs`: the messages, with the whole exchange drawn;
-//! - `node_state.rs`: what a node keeps in memory and on disk, its timers, and what clients ask;
-//! - one file for each rule of the protocol, here only `exchange.rs`;
-//! - `properties.rs`: what must hold at every moment;
-//! - `show.rs`, `protocol_info.rs`, `en.ftl`: how nodes are drawn, the tables of ids, and their
-//!   texts;
-//! - `scenarios/`: scenarios, each beside the events that it must produce.
+//! Read [`Message`] first, then `exchange.rs`. `docs/writing-a-protocol.md` explains every file.
 
 mod protocol_info;
 mod exchange;

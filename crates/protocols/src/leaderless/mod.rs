@@ -11,9 +11,9 @@
 //! Bar-Noy and Dolev 1995). Together this makes reads and writes linearizable without any leader.
 //!
 //! Dynamo gives some of this up, to answer sooner and in a partition (DeCandia and others 2007).
-//! Each switch of [`Relaxations`] is one such choice, and names the property that is lost. With
-//! `siblings`, versions are vector clocks: of two writes that did not know of each other both are
-//! kept. A request may also say itself how many replicas have to answer it.
+//! Each such choice is a switch, which names the property that is lost. With `siblings`, versions
+//! are vector clocks: of two writes that did not know of each other both are kept. A request may
+//! also say itself how many replicas have to answer it.
 //!
 //! Dynamo keeps a hint only for a replica that does not answer, and compares all data now and then
 //! in the background. Here the hints for all replicas are on disk before a write is sent. So no

@@ -28,9 +28,9 @@
 //! Left out: a second rumour, limits on connections, and the anti-entropy with which the paper
 //! reaches the residue. So a site that missed the rumour, or lost its disk, may never hear it.
 //!
-//! Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all numbers
-//! of sections and tables in this folder refer to it. Karp, Schindelhauer, Shenker, Vöcking,
-//! "Randomized rumor spreading", 2000.
+//! Sources: Demers and others, "Epidemic algorithms for replicated database maintenance", 1987: all
+//! numbers of sections and tables in this folder refer to it. Karp, Schindelhauer, Shenker,
+//! Vöcking, "Randomized rumor spreading", 2000.
 //!
 //! Read [`Message`] first, then `rounds.rs`, `losing_interest.rs`, `learn_rumour.rs`.
 

@@ -21,7 +21,7 @@
 //! message of the member concerned. Without Lifeguard, timeouts do not adapt: while a round trip
 //! takes longer than a period, every probe fails.
 //!
-//! Das, Gupta, Motivala, "SWIM", 2002; Dadgar, Phillips, Currey, "Lifeguard", 2018.
+//! Sources: Das, Gupta, Motivala, "SWIM", 2002; Dadgar, Phillips, Currey, "Lifeguard", 2018.
 //!
 //! Read [`Message`] first, then `opinion.rs`, `probe.rs`, `suspect.rs`, `dissemination.rs`,
 //! `join.rs`, `lifeguard.rs`.
