@@ -35,7 +35,8 @@ pub enum RngPurpose {
     Fate = 10,
 }
 
-/// The version of the keys of draws. Scenarios call it `rng`.
+/// The version of the keys of draws. Scenarios call it `rng`. The first stays the default, because
+/// links and stories describe what happens under their seed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum RngVersion {
     /// Every value has a key of its own. That of a message is its purpose, sender, receiver, time

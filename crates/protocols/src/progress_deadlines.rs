@@ -4,6 +4,11 @@
 //! without timeouts, ever (Fischer, Lynch and Paterson, 1985). What can be guaranteed is that a
 //! value is chosen soon after the last fault, if the retry times of competing proposers differ by
 //! enough.
+//!
+//! A deadline is counted in the protocol's own timeouts, and is generous: a run that ends late, but
+//! within that many attempts, is not reported. It relies on what the simulator says of the network,
+//! and does not measure whether messages arrive. A learner that has received nothing is promised
+//! nothing, because one that polled for ever would never let a run come to an end.
 
 use faultline_kernel::{ClusterState, Protocol, Span, StablePeriod, Time};
 

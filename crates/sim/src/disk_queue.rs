@@ -1,4 +1,11 @@
 //! Messages and answers that wait until writes to disk are durable.
+//!
+//! They wait behind every earlier write of their node, also if their own handler saved nothing.
+//! Otherwise a server whose vote is still on its way to the disk could confirm that vote to a
+//! repeated request, crash, and vote again. Memory and timers change at once.
+//!
+//! What waits keeps the event of its handler as its cause, so that *Why?* leads to the reason and
+//! not to the disk.
 
 use faultline_kernel::{NodeId, RequestId};
 use std::collections::VecDeque;

@@ -1,4 +1,7 @@
 //! The effects of a handler on the world, as far as they do not depend on the protocol.
+//!
+//! Each is applied at once: a list of effects would cost an allocation for every step. Whether a
+//! log is written is a flag and not a second type, so that each protocol is compiled once.
 
 use crate::client_history::ClientEvent;
 use crate::client_state::ClientId;

@@ -37,7 +37,8 @@ pub struct TimerView {
 const TIMERS_KEPT: usize = 32;
 
 /// A timer. It has at most one valid queue entry. If the timer is set again to a later time that
-/// entry stays, and when it comes up too early it is queued again.
+/// entry stays, and when it comes up too early it is queued again. With an entry for each
+/// setting, a timer that every heartbeat resets would fill the queue with stale ones.
 #[derive(Clone, Copy, Debug)]
 struct Timer {
     key: u32,

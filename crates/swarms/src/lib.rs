@@ -1,7 +1,7 @@
 //! The protocols that swarms can run, one function each.
 //!
 //! A swarm is generic over its protocol, so its code is compiled where both are named: here. In
-//! `lab`, which is optimised for size, a million nodes would take a third longer (decision 9).
+//! `lab`, which is optimised for size, a million nodes would take a third longer.
 
 mod former_names;
 

@@ -3,6 +3,12 @@
 //! Their arguments are separate references instead of one struct: so the compiler knows that they
 //! do not overlap, and keeps knobs and counts in registers from one node to the next. `FAST` is the
 //! fast path of an instant (see `EventDriven::allows_fast_path`).
+//!
+//! Rare work is in functions of its own: Chromium's compiler keeps on the stack every value that a
+//! call anywhere in the loop might need. These bring nothing: running a handler on a copy of its
+//! node, making the draws of many nodes in advance, checking the role when a message is sent,
+//! branch hints, and other options of `wasm-opt`. Unswitching the loops by knobs doubles their code
+//! for 3 %.
 
 use super::chunk_pool::ChunkList;
 use super::environment::{Condition, SwarmEnvironment};
