@@ -2,7 +2,7 @@
 //!
 //! A protocol is written once: the page, the command line, the tests and the searches all run this
 //! code. It **never** knows the simulator, a clock, a file, a thread, a hash order or a page.
-//! What several protocols need is in the files beside the folders: ballots, quorums, logical
+//! What several protocols need is in `shared/`: ballots, quorums, logical
 //! clocks, the variables of a replicated state machine, tables, and a context for unit tests.
 
 #![no_std]
@@ -54,28 +54,4 @@ pub mod pubsub;
 pub mod supervision;
 pub mod echo;
 
-mod ballot;
-mod ballot_history;
-mod delivery;
-mod incarnation;
-mod knob_values;
-mod kv_requests;
-mod kv_store;
-mod lamport_clock;
-mod number_set;
-mod progress_deadlines;
-mod replica;
-mod replica_checker;
-mod replica_group;
-mod role_groups;
-mod shared_map;
-mod traitors;
-mod quorum;
-mod ring_position;
-mod version_vector;
-mod view_service;
-mod scenario_commands;
-mod ttl_cache;
-mod protocol_info_rows;
-#[cfg(test)]
-mod test_helpers;
+mod shared;

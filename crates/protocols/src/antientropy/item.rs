@@ -1,6 +1,6 @@
 //! Keys, timestamps, and the versions of what is stored.
 
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::collections::BTreeMap;
 use core::fmt;
 use faultline_kernel::{Digest, NodeId, ShortText, Span, Time, Value};

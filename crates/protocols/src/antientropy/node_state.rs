@@ -2,7 +2,7 @@
 
 use super::item::{Item, Key, Store};
 use super::protocol_info::request;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
 use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestView, ShortText, TimerName, Value};
 use serde::{Deserialize, Serialize};

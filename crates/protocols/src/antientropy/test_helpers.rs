@@ -3,15 +3,15 @@
 use super::AntiEntropy;
 use super::item::{Item, Key, Timestamp};
 use super::node_state::Node;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use faultline_kernel::{NodeId, Time};
 
 /// The context of one of eight sites.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<AntiEntropy>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<AntiEntropy>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        Self::with(me, crate::test_helpers::default_config())
+        Self::with(me, crate::shared::test_helpers::default_config())
     }
 }
 

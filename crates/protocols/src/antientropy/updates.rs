@@ -4,7 +4,7 @@ use super::item::{Item, Key, Timestamp};
 use super::node_state::{ClientAnswer, Disk, DiskWrite, Node};
 use super::protocol_info::note;
 use super::{AntiEntropy, death_certificates};
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
 
 /// Starts a site with the database on its disk; when the run begins, with the versions that the

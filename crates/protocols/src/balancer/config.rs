@@ -1,7 +1,7 @@
 //! The knobs, and which node is which: the balancer, then the servers, then the database.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::add_group;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use core::ops::Range;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};

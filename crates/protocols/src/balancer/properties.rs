@@ -3,7 +3,7 @@
 use super::config::BALANCER;
 use super::protocol_info::property;
 use super::{Config, LoadBalancing, Node};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,
 };

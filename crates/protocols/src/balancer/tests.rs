@@ -2,11 +2,11 @@
 
 use super::node_state::{Balancer, Server};
 use super::{Config, LoadBalancing, Message, Node, Policy, Timer, Worker, choice};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Span, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<LoadBalancing>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<LoadBalancing>;
 
 fn config(knobs: &[(&str, u64)]) -> Config {
     config_with(knobs).expect("they fit together")

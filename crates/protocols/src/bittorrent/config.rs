@@ -1,7 +1,7 @@
 //! The knobs, and which peers know each other.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::nodes;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

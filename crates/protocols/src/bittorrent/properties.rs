@@ -2,7 +2,7 @@
 
 use super::protocol_info::property;
 use super::{BitTorrent, Config};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

@@ -1,6 +1,8 @@
 //! The tables with which the protocol describes itself.
 
-use crate::protocol_info_rows::{message, metric, note, property, request, role, routine, table};
+use crate::shared::declare::protocol_info_rows::{
+    message, metric, note, property, request, role, routine, table,
+};
 use Importance::{Decision, Detail, Disturbance, Plain};
 use MetricDefinition::{NoteCount, TimeToLast};
 use faultline_kernel::{

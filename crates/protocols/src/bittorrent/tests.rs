@@ -1,11 +1,11 @@
 //! Unit tests of the rules.
 
 use super::{BitTorrent, Config, Message, Node, Timer};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig};
 
-type RecordingCx = crate::test_helpers::RecordingCx<BitTorrent>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<BitTorrent>;
 
 fn config(knobs: &[(&str, u64)]) -> Config {
     config_with(knobs).expect("they fit together")

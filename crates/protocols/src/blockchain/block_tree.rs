@@ -2,7 +2,7 @@
 //! of a chain.
 
 use super::message::{Block, BlockId, Payment};
-use crate::shared_map::SharedMap;
+use crate::shared::collections::shared_map::SharedMap;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 

@@ -1,6 +1,6 @@
 //! The knobs, and how much of the work each miner does.
 
-use crate::knob_values::KnobValues;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -95,7 +95,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn the_shares_add_up_to_all_of_the_work() {

@@ -2,7 +2,7 @@
 
 use super::message::Payment;
 use super::node_state::Node;
-use crate::shared_map::SharedMap;
+use crate::shared::collections::shared_map::SharedMap;
 use alloc::collections::BTreeSet;
 
 /// An index of [`Node::payments`] and [`Node::confirmed`], which grow with the chain.

@@ -9,8 +9,8 @@ use super::longest_chain::{BLOCKS_PER_MESSAGE, is_far_behind};
 use super::message::BlockId;
 use super::node_state::Node;
 use super::protocol_info::property;
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::shared_map::SharedMap;
+use crate::shared::collections::shared_map::SharedMap;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -3,7 +3,7 @@
 use super::message::{Block, BlockId, Message, Payment};
 use super::node_state::{ClientAnswer, Node, Request, Timer};
 use super::{BlockTree, Blockchain, payments};
-use crate::test_helpers::{RecordingCx, config_with};
+use crate::shared::test_helpers::{RecordingCx, config_with};
 use alloc::vec::Vec;
 use faultline_kernel::{KeyedRng, NodeId, NodeSpec, Protocol, RequestId, RngPurpose, Time};
 

@@ -1,6 +1,8 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::protocol_info_rows::{message, note, property, request, role, routine, table};
+use crate::shared::declare::protocol_info_rows::{
+    message, note, property, request, role, routine, table,
+};
 use Importance::{Decision, Disturbance, Leadership, Plain};
 use faultline_kernel::{
     AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, NoteKind, PropertyKind,

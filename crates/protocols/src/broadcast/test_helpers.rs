@@ -5,11 +5,11 @@ use super::node_state::{Node, Peer};
 use faultline_kernel::{NodeId, Time};
 
 /// The context of one of nine nodes, each with at most four neighbours.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Broadcast>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Broadcast>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        Self::with(me, crate::test_helpers::default_config())
+        Self::with(me, crate::shared::test_helpers::default_config())
     }
 }
 

@@ -1,8 +1,8 @@
 //! The knobs, who is a traitor, and with how many of them the algorithms cope.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::{add_group, nodes};
-use crate::traitors::traitors;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
+use crate::shared::declare::traitors::traitors;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -128,7 +128,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn too_many_traitors_are_refused() {

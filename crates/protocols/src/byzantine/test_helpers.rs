@@ -2,7 +2,7 @@
 
 use super::config::COMMANDER;
 use super::{Byzantine, Config, KnownOrder, Node, Order, Timer};
-use crate::test_helpers::{RecordingCx, config_with};
+use crate::shared::test_helpers::{RecordingCx, config_with};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::{KeyedRng, NodeId, Protocol, RequestId, RngPurpose, Time};

@@ -37,7 +37,7 @@ mod writes;
 #[cfg(test)]
 mod tests;
 
-pub use crate::ttl_cache::{Entry, TtlCache};
+pub use crate::shared::collections::ttl_cache::{Entry, TtlCache};
 pub use config::{Config, Sabotage};
 pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, Edge, Node, OpenRead, OpenWrite, Origin, Request, Timer};

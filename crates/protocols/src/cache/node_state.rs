@@ -1,7 +1,7 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::protocol_info::{answer, request, timer};
-use crate::ttl_cache::TtlCache;
+use crate::shared::collections::ttl_cache::TtlCache;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::{

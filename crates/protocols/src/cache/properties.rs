@@ -4,8 +4,8 @@ use super::config::{Config, ORIGIN};
 use super::node_state::Edge;
 use super::protocol_info::property;
 use super::{Caching, Node};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
-use crate::ttl_cache::Originals;
+use crate::shared::collections::ttl_cache::Originals;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{

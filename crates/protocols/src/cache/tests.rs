@@ -2,11 +2,11 @@
 
 use super::node_state::{Edge, Origin, Request};
 use super::{Caching, ClientAnswer, Message, Node, Timer};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, RequestId, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Caching>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Caching>;
 
 const ORIGIN: NodeId = NodeId(0);
 

@@ -2,7 +2,7 @@
 
 use super::protocol_info::message;
 use super::{ServerStatus, Update, UpdateLog, View};
-use crate::replica_group::names;
+use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
 

@@ -5,7 +5,7 @@ use super::{Replica, SentBefore, ServerStatus};
 use faultline_kernel::NodeId;
 
 /// Memory.
-pub type Node = crate::view_service::Node<Server>;
+pub type Node = crate::shared::replication::view_service::Node<Server>;
 
 /// The memory of a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

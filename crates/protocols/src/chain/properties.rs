@@ -4,11 +4,11 @@
 use super::Chain;
 use super::node_state::{Node, Server};
 use super::protocol_info::property;
-use crate::replica_checker;
+use crate::shared::replication::replica_checker;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
 
 /// What the checker remembers.
-pub use crate::replica_checker::CheckerState;
+pub use crate::shared::replication::replica_checker::CheckerState;
 
 impl PropertyChecker<Chain> for CheckerState {
     fn check(

@@ -3,9 +3,9 @@
 use super::node_state::Server;
 use super::protocol_info::note;
 use super::{Chain, ClientAnswer, Message, PendingRead};
-use crate::kv_requests::name;
-use crate::kv_store::Key;
-use crate::replica::{WAITING_MAX, answer_read};
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
+use crate::shared::replication::replica::{WAITING_MAX, answer_read};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};

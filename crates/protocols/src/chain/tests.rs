@@ -1,12 +1,12 @@
 //! The rules, one node at a time. Nodes 0, 1 and 2 are the servers, and 3 is the view service.
 
 use super::*;
-use crate::kv_store::{Key, Operation, Outcome};
-use crate::test_helpers::config_with;
+use crate::shared::kv::kv_store::{Key, Operation, Outcome};
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::Protocol;
 
-type RecordingCx = crate::test_helpers::RecordingCx<Chain>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Chain>;
 
 fn cx(me: u32, knobs: &[(&str, u64)]) -> RecordingCx {
     let Ok(config) = config_with(knobs) else { panic!("the knobs fit together") };

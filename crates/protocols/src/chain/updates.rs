@@ -4,8 +4,8 @@
 use super::node_state::Server;
 use super::protocol_info::note;
 use super::{Chain, ClientAnswer, Message, ServerStatus, Update, UpdateLog, View, reads};
-use crate::kv_store::{Command, Operation};
-use crate::replica::{WAITING_MAX, confirm};
+use crate::shared::kv::kv_store::{Command, Operation};
+use crate::shared::replication::replica::{WAITING_MAX, confirm};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 

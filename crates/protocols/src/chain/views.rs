@@ -4,7 +4,7 @@
 use super::node_state::Server;
 use super::protocol_info::note;
 use super::{Chain, Disk, ServerStatus, View, reads, updates};
-use crate::replica_group;
+use crate::shared::replication::replica_group;
 use faultline_kernel::{Cx, Note};
 
 /// Starts a server.

@@ -5,8 +5,8 @@ use super::message::{Message, Post};
 use super::node_state::{ClientAnswer, Node};
 use super::protocol_info::note;
 use super::{Clocks, EventId, post_order, timestamps, wall_clock_sync};
-use crate::ballot::Decree;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, Note, RequestId};
 
 /// A server keeps so many posts, and forgets the earliest.

@@ -3,7 +3,7 @@
 use super::Timestamps;
 use super::protocol_info::message;
 use super::show::CLOCKS;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Time, Value};
 

@@ -3,7 +3,7 @@
 use super::message::{EventId, Post};
 use super::protocol_info::{answer, request, timer};
 use super::{Clocks, Timestamps, VectorClock, wall_clock_sync};
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, ProtocolAnswer, ProtocolRequest, RequestView, TimerName};
 use serde::{Deserialize, Serialize};

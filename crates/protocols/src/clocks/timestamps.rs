@@ -4,7 +4,7 @@ use super::message::Post;
 use super::node_state::Node;
 use super::protocol_info::note;
 use super::{Clocks, HybridTime, VectorClock, wall_clock_sync};
-use crate::lamport_clock;
+use crate::shared::causality::lamport_clock;
 use faultline_kernel::{Cx, Note, Time, Value};
 
 /// What the clocks of a node show at an event.

@@ -7,7 +7,7 @@ use super::config::COORDINATOR;
 use super::disk::PaxosCommitState;
 use super::node_state::Node;
 use super::{Commit, Content, Message};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::BTreeSet;
 use core::cmp::Ordering;
 use faultline_kernel::{Cx, NodeId};

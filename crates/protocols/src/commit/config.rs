@@ -1,8 +1,8 @@
 //! The knobs, and which node has which role.
 
-use crate::knob_values::KnobValues;
-use crate::quorum::majority;
-use crate::role_groups::{add_group, nodes};
+use crate::shared::consensus::quorum::majority;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
 use core::ops::Range;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};

@@ -1,6 +1,6 @@
 //! What survives a crash: the record of the last transaction.
 
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::BTreeSet;
 use faultline_kernel::NodeId;
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use super::disk::TransactionState;
 use super::protocol_info::message;
 use super::show::word;
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage};

@@ -4,7 +4,7 @@ use super::config::COORDINATOR;
 use super::disk::{Disk, DiskWrite, PaxosCommitState, TransactionState};
 use super::protocol_info::{answer, note, request, timer};
 use super::{Commit, Content, Message, coordinator, termination};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{
     Cx, NodeId, Note, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Span, Time,

@@ -5,7 +5,7 @@ use super::config::COORDINATOR;
 use super::disk::TransactionState;
 use super::protocol_info::property;
 use super::{Commit, Config, Node};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{
@@ -188,7 +188,7 @@ fn within(config: &Config, period: StablePeriod) -> Option<Span> {
 mod tests {
     use super::super::disk::{Disk, DiskWrite};
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
     use TransactionState::{Aborted, Committed, PreCommitted, Prepared};
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig};
 

@@ -4,7 +4,7 @@ use super::Config;
 use super::disk::{Disk, TransactionState};
 use super::node_state::{Node, Waiting};
 use super::protocol_info::role;
-use crate::quorum::majority;
+use crate::shared::consensus::quorum::majority;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeSpec, NodeView, NumberBadge, ShortText, StatusWord, StripCell, Value,

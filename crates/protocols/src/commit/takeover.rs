@@ -8,7 +8,7 @@ use super::disk::PaxosCommitState;
 use super::node_state::{Node, Waiting};
 use super::protocol_info::note;
 use super::{Commit, Content, coordinator, termination};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{Cx, NodeId, Note};
 

@@ -2,12 +2,12 @@
 
 use super::config::COORDINATOR;
 use super::*;
-use crate::ballot::Ballot;
-use crate::test_helpers::config_with;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{Protocol, ProtocolAnswer, RequestId};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Commit>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Commit>;
 
 fn cx(me: u32, knobs: &[(&str, u64)]) -> RecordingCx {
     let Ok(config) = config_with(knobs) else { panic!("the knobs fit together") };

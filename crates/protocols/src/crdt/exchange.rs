@@ -6,7 +6,7 @@ use super::protocol_info::note;
 use super::request::{ClientAnswer, Request};
 use super::update::{Stamp, Update};
 use super::{Crdt, Message, Replica};
-use crate::incarnation;
+use crate::shared::causality::incarnation;
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;

@@ -1,7 +1,7 @@
 //! The register. Of two values that were written at the same time, one is lost.
 
 use super::update::Stamp;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 
 /// A register in which the value with the highest stamp stays: the paper's LWW-Register (the last
 /// writer wins).

@@ -43,7 +43,7 @@ mod update;
 #[cfg(test)]
 mod test_helpers;
 
-pub use crate::version_vector::VersionVector;
+pub use crate::shared::causality::version_vector::VersionVector;
 pub use config::Config;
 pub use lww_register::LwwRegister;
 pub use message::Message;

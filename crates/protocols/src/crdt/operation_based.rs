@@ -6,7 +6,7 @@ use super::exchange::save;
 use super::node_state::{DiskWrite, Node};
 use super::protocol_info::note;
 use super::update::Update;
-use crate::incarnation::node_of;
+use crate::shared::causality::incarnation::node_of;
 use alloc::boxed::Box;
 use faultline_kernel::{Cx, Note};
 

@@ -2,7 +2,7 @@
 //! adds the item at the same time, that is a new entry, and the item stays.
 
 use super::update::Stamp;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;

@@ -9,7 +9,7 @@ use super::node_state::Node;
 use super::protocol_info::property;
 use super::update::Update;
 use super::{Crdt, Replica, VersionVector};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

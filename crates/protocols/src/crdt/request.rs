@@ -3,7 +3,7 @@
 use super::protocol_info::{answer, request};
 use super::replica::Data;
 use super::update::{Change, Stamp};
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
 use faultline_kernel::{KeyedRng, ProtocolAnswer, ProtocolRequest, RequestView};
 use serde::{Deserialize, Serialize};

@@ -4,7 +4,7 @@ use super::node_state::{Disk, Node};
 use super::protocol_info::role;
 use super::replica::Data;
 use super::rga_text::{Character, RgaText};
-use crate::incarnation::node_of;
+use crate::shared::causality::incarnation::node_of;
 use alloc::string::String;
 use alloc::vec::Vec;
 use faultline_kernel::{CellState, Field, NodeId, NodeView, NumberBadge, ShortText, StripCell};

@@ -1,7 +1,7 @@
 //! Updates: what a client has changed, in a form that every replica can apply.
 
 use super::VersionVector;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, ShortText};
 

@@ -138,7 +138,7 @@ pub(super) fn format_thousandths(number: u32) -> ShortText {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::{RecordingCx, default_config};
+    use crate::shared::test_helpers::{RecordingCx, default_config};
     use faultline_kernel::Time;
 
     const TWO: NodeId = NodeId(2);

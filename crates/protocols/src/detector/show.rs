@@ -66,7 +66,7 @@ pub(super) fn node_view(
 mod tests {
     use super::*;
     use crate::detector::heartbeats;
-    use crate::test_helpers::{RecordingCx, default_config};
+    use crate::shared::test_helpers::{RecordingCx, default_config};
 
     fn view_of(node: Option<&Node>) -> NodeView {
         let config = Config { accrual: true, ..default_config() };

@@ -88,7 +88,7 @@ impl SamplingWindow {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
     use faultline_kernel::{KeyedRng, RngPurpose};
 
     #[test]

@@ -1,8 +1,8 @@
 //! The knobs, and where each node is on the circle.
 
-use crate::knob_values::KnobValues;
-use crate::ring_position::Position;
-use crate::role_groups::nodes;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::nodes;
+use crate::shared::ring_position::Position;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};

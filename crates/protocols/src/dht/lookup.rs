@@ -10,8 +10,8 @@ use super::message::Message;
 use super::node_state::{ClientAnswer, Found, Node, Stage, Timer, key_of};
 use super::protocol_info::note;
 use super::{Dht, join};
-use crate::ballot::Decree;
-use crate::ring_position::Position;
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::ring_position::Position;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
 

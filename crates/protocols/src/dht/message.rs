@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::protocol_info::message;
-use crate::ring_position::Position;
+use crate::shared::ring_position::Position;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 

@@ -35,7 +35,7 @@ mod stabilize;
 #[cfg(test)]
 mod tests;
 
-pub use crate::ring_position::Position;
+pub use crate::shared::ring_position::Position;
 pub use config::{Config, Sabotage};
 pub use lookup::{Lookup, Purpose};
 pub use message::Message;

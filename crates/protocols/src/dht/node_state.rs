@@ -3,8 +3,8 @@
 use super::Dht;
 use super::lookup::Lookup;
 use super::protocol_info::{answer, request, timer};
-use crate::ballot::Decree;
-use crate::ring_position::{BITS, Position};
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::ring_position::{BITS, Position};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

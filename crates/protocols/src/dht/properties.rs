@@ -11,7 +11,7 @@ use super::lookup::Purpose;
 use super::node_state::{Found, Stage, key_of};
 use super::protocol_info::property;
 use super::{Config, Dht, Node};
-use crate::role_groups::nodes;
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Span, Time, Violations};

@@ -10,7 +10,7 @@ use super::lookup::{self, Purpose};
 use super::message::Message;
 use super::node_state::{Node, Stage, Timer};
 use super::protocol_info::note;
-use crate::ring_position::BITS;
+use crate::shared::ring_position::BITS;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Span};
 

@@ -1,8 +1,8 @@
 //! What the rules do, one handler at a time.
 
 use super::*;
-use crate::ballot::Decree;
-use crate::test_helpers::{RecordingCx, config_with};
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::test_helpers::{RecordingCx, config_with};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::Protocol;

@@ -1,8 +1,8 @@
 //! The knobs, and which node is which: the resolvers, a server for each zone, and the stranger.
 
 use super::Zone;
-use crate::knob_values::KnobValues;
-use crate::role_groups::{add_group, nodes};
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

@@ -37,7 +37,7 @@ mod zone;
 #[cfg(test)]
 mod tests;
 
-pub use crate::ttl_cache::{Entry, TtlCache};
+pub use crate::shared::collections::ttl_cache::{Entry, TtlCache};
 pub use config::{Config, Sabotage};
 pub use message::{Message, Reply};
 pub use node_state::{ClientAnswer, Disk, Given, Lookup, Node, Request, Resolver, Timer};

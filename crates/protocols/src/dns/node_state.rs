@@ -2,7 +2,7 @@
 
 use super::protocol_info::{answer, request, timer};
 use super::{Address, DomainName, Zone};
-use crate::ttl_cache::TtlCache;
+use crate::shared::collections::ttl_cache::TtlCache;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

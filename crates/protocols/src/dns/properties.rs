@@ -3,8 +3,8 @@
 use super::node_state::{Given, Resolver};
 use super::protocol_info::property;
 use super::{Address, Config, DomainName, NameService, Node, Zone};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
-use crate::ttl_cache::Originals;
+use crate::shared::collections::ttl_cache::Originals;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,

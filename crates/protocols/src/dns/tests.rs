@@ -2,10 +2,10 @@
 
 use super::node_state::{Disk, Request, Resolver};
 use super::{Address, ClientAnswer, DomainName, Message, NameService, Node, Reply, Zone};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use faultline_kernel::{NodeId, Protocol, RequestId, Span, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<NameService>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<NameService>;
 
 const RESOLVER: NodeId = NodeId(0);
 

@@ -1,6 +1,6 @@
 //! Names, zones and addresses. The world of a run is small: the root, `org` and `example.org`.
 
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use faultline_kernel::{ShortText, Value};
 use serde::{Deserialize, Serialize};
 

@@ -68,7 +68,7 @@ fn neighbour(cx: &impl Cx<Echo>) -> NodeId {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::{RecordingCx, default_config};
+    use crate::shared::test_helpers::{RecordingCx, default_config};
 
     /// The context of the last of three nodes: its neighbour is the first.
     fn last_of_three() -> RecordingCx<Echo> {

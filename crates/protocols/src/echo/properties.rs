@@ -42,7 +42,7 @@ impl PropertyChecker<Echo> for CheckerState {
 mod tests {
     use super::super::{Config, Disk, Node};
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
     use faultline_kernel::{NodeStorage, ProtocolConfig, Time};
 
     /// The properties that are broken when the first node goes through these states.

@@ -1,6 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::protocol_info_rows::{message, note, property, request, role, table};
+use crate::shared::declare::protocol_info_rows::{message, note, property, request, role, table};
 use Importance::{Decision, Disturbance, Plain};
 use faultline_kernel::{
     AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, NoteKind, PropertyKind,

@@ -1,7 +1,7 @@
 //! The knobs, and which number each server has.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::nodes;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -145,7 +145,7 @@ fn shuffled(server: NodeId) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn every_server_has_a_number_of_its_own() {

@@ -5,7 +5,7 @@
 
 use super::protocol_info::property;
 use super::{Config, Election, election_time};
-use crate::role_groups::nodes;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Span, Time, Violations};
 
 /// How many elections may follow a crash: the one that is under way, whose candidate has crashed;

@@ -4,8 +4,8 @@ use super::disk::DiskWrite;
 use super::node_state::{Acceptor, Node};
 use super::protocol_info::note;
 use super::{FastPaxos, Message};
-use crate::ballot::{Ballot, Decree, Vote};
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// Phase 1b: the acceptor promises to accept nothing in a lower round, and reports its last vote.

@@ -5,7 +5,7 @@ use super::node_state::{Node, Phase};
 use super::pick_value::{ValueConstraint, pick_value};
 use super::protocol_info::note;
 use super::{FastPaxos, coordinator, learn};
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::collections::BTreeMap;
 use faultline_kernel::{Cx, NodeId, Note};
 

@@ -2,9 +2,9 @@
 
 use super::coordinator::is_fast;
 use super::role_assignment::RoleAssignment;
-use crate::ballot::Ballot;
-use crate::knob_values::KnobValues;
-use crate::quorum::{Quorum, majority};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::quorum::{Quorum, majority};
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -150,6 +150,6 @@ mod tests {
         let roles = ["coordinators", "proposers", "acceptors", "learners"];
         let knobs = Config::KNOBS.iter().filter(|knob| roles.contains(&knob.id));
         let most: u64 = knobs.map(|knob| knob.max).sum();
-        assert!(most <= u64::from(crate::quorum::NODES_MAX));
+        assert!(most <= u64::from(crate::shared::consensus::quorum::NODES_MAX));
     }
 }

@@ -1,6 +1,6 @@
 //! What survives a crash.
 
-use crate::ballot::{Ballot, Vote};
+use crate::shared::consensus::ballot::{Ballot, Vote};
 use serde::{Deserialize, Serialize};
 
 /// The disk. A scenario cannot set what it begins with.

@@ -4,8 +4,8 @@ use super::coordinator::is_fast;
 use super::node_state::{ClientAnswer, Node, Phase, Role, Timer};
 use super::protocol_info::note;
 use super::{FastPaxos, Message};
-use crate::ballot::Vote;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::Vote;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note, Value};
 
 /// A learner hears what an acceptor has accepted. A value is chosen when a quorum has accepted it

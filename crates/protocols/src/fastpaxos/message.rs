@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::protocol_info::message;
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, ProtocolMessage};
 

@@ -40,7 +40,7 @@ mod show;
 #[cfg(test)]
 mod test_helpers;
 
-pub use crate::ballot::{Ballot, Decree, Vote};
+pub use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
 #[doc(hidden)]

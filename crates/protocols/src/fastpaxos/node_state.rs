@@ -3,7 +3,7 @@
 use super::disk::Disk;
 use super::protocol_info::{answer, note, request, timer};
 use super::{FastPaxos, coordinator, learn};
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -1,7 +1,7 @@
 //! Which value a coordinator may propose (§3.1).
 
 use super::Config;
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;

@@ -3,8 +3,8 @@
 use super::node_state::{ClientAnswer, Node, Proposer, Role, Timer};
 use super::protocol_info::note;
 use super::{FastPaxos, Message, coordinator, learn};
-use crate::ballot::Decree;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
 /// How many clients may wait for one proposer.

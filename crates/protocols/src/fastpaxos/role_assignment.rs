@@ -1,6 +1,6 @@
 //! Which node plays which role.
 
-use crate::role_groups::add_group;
+use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use core::ops::Range;
 use faultline_kernel::NodeSpec;

@@ -4,8 +4,8 @@ use super::disk::Disk;
 use super::node_state::{Acceptor, Coordinator, Node, Phase, Role};
 use super::protocol_info::role;
 use super::{Config, coordinator};
-use crate::ballot::{Ballot, Vote};
-use crate::quorum::Quorum;
+use crate::shared::consensus::ballot::{Ballot, Vote};
+use crate::shared::consensus::quorum::Quorum;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeId, NodeSpec, NodeView, NumberBadge, StatusWord, StripCell, VoteCount,

@@ -3,16 +3,16 @@
 use super::FastPaxos;
 use super::disk::Disk;
 use super::node_state::{self, Node};
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use faultline_kernel::ProtocolConfig;
 
 /// The context of one of nine nodes: 0 is a coordinator, 1 and 2 are proposers, 3 to 7 acceptors,
 /// and 8 is a learner.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<FastPaxos>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<FastPaxos>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        Self::with(me, crate::test_helpers::default_config())
+        Self::with(me, crate::shared::test_helpers::default_config())
     }
 }
 

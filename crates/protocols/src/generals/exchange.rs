@@ -77,7 +77,7 @@ fn send_messengers(message: Message, cx: &mut impl Cx<Generals>) {
 mod tests {
     use super::super::node_state;
     use super::*;
-    use crate::test_helpers::{RecordingCx, config_with};
+    use crate::shared::test_helpers::{RecordingCx, config_with};
     use faultline_kernel::Time;
 
     const NOON: Time = Time(200_000);

@@ -2,7 +2,7 @@
 
 use super::Generals;
 use super::protocol_info::{answer, request, timer};
-use crate::knob_values::KnobValues;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{
     Cx, Knob, NodeId, NodeSpec, ProtocolAnswer, ProtocolConfig, ProtocolRequest, RequestId,

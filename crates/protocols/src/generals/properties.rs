@@ -10,7 +10,7 @@
 use super::node_state::KnownPlan;
 use super::protocol_info::property;
 use super::{Generals, Node};
-use crate::progress_deadlines::stable_period;
+use crate::shared::declare::progress_deadlines::stable_period;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
 /// What the checker remembers: the plan on which each general has last decided.
@@ -68,7 +68,7 @@ fn all_messages_arrive(planned_at: Time, cluster: &ClusterState<'_, Generals>) -
 mod tests {
     use super::super::Config;
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
     use alloc::vec::Vec;
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig, Span, StablePeriod};
 

@@ -3,7 +3,7 @@
 use super::node_state::{ClientAnswer, Node};
 use super::protocol_info::note;
 use super::{Content, GlobalSnapshot, SnapshotId, marker_rules, reliable_channel};
-use crate::role_groups::nodes;
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 

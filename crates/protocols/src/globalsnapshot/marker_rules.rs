@@ -3,7 +3,7 @@
 use super::node_state::Node;
 use super::protocol_info::note;
 use super::{Content, GlobalSnapshot, LocalSnapshot, SnapshotId, collect_parts, reliable_channel};
-use crate::role_groups::nodes;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// The marker-sending rule: a node records its state, and sends a marker on each channel before it

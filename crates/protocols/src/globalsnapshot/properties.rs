@@ -7,8 +7,8 @@
 
 use super::protocol_info::property;
 use super::{Config, Disk, GlobalSnapshot, LocalSnapshot, SnapshotId};
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::role_groups::nodes;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

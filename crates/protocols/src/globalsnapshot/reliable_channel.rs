@@ -7,7 +7,7 @@
 use super::node_state::{Node, Timer};
 use super::protocol_info::note;
 use super::{Content, GlobalSnapshot, Message, collect_parts, marker_rules, payments};
-use crate::role_groups::nodes;
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use faultline_kernel::{Cx, NodeId, Note};
 

@@ -1,7 +1,7 @@
 //! What the unit tests of the handlers share.
 
 use super::{Accounts, Content, GlobalSnapshot, Message, Node, Request};
-use crate::test_helpers::{RecordingCx, config_with};
+use crate::shared::test_helpers::{RecordingCx, config_with};
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, RequestId};
 

@@ -1,8 +1,8 @@
 //! The knobs, and which nodes keep copies.
 
-use crate::knob_values::KnobValues;
-use crate::quorum::Quorum;
-use crate::role_groups::nodes;
+use crate::shared::consensus::quorum::Quorum;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -139,7 +139,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn quorums_that_may_miss_each_other_have_to_be_allowed() {

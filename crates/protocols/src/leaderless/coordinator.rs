@@ -7,8 +7,8 @@ use super::node_state::{
 use super::protocol_info::note;
 use super::versions::{Stamp, Version, Versions};
 use super::{Config, Leaderless, Message, StorePurpose, hinted_handoff};
-use crate::kv_requests::name;
-use crate::kv_store::Key;
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Span};

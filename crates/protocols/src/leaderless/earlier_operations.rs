@@ -2,8 +2,8 @@
 
 use super::Config;
 use super::node_state::Disk;
-use crate::kv_requests::name;
-use crate::kv_store::Key;
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{EarlierOperation, NodeId};

@@ -7,7 +7,7 @@ use super::node_state::{Disk, Node, Timer};
 use super::protocol_info::note;
 use super::versions::Versions;
 use super::{Leaderless, Message, StorePurpose};
-use crate::kv_store::Key;
+use crate::shared::kv::kv_store::Key;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// Starts a node. It goes on with the hints on its disk.

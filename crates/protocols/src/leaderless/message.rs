@@ -2,8 +2,8 @@
 
 use super::protocol_info::message;
 use super::versions::Versions;
-use crate::kv_requests::name;
-use crate::kv_store::Key;
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
 
 /// A message between the node that a client has asked, the coordinator, and a replica. The two may

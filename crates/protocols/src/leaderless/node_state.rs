@@ -2,8 +2,8 @@
 
 use super::protocol_info::{answer, request, timer};
 use super::versions::{Stamp, Version, Versions};
-use crate::kv_requests::name;
-use crate::kv_store::Key;
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{

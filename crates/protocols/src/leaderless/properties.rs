@@ -11,8 +11,8 @@ use super::node_state::{Disk, FinishedRequest, RequestPhase};
 use super::protocol_info::property;
 use super::versions::{Stamp, Version, Versions};
 use super::{Config, Leaderless};
-use crate::kv_store::Key;
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,
@@ -216,7 +216,7 @@ fn within(config: &Config, period: StablePeriod) -> Span {
 mod tests {
     use super::super::node_state::{CoordinatedRequest, Node, Request};
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
     use alloc::vec::Vec;
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig};
 

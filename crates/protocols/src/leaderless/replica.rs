@@ -5,7 +5,7 @@ use super::node_state::Node;
 use super::protocol_info::note;
 use super::versions::Versions;
 use super::{Leaderless, Message, StorePurpose, hinted_handoff};
-use crate::kv_store::Key;
+use crate::shared::kv::kv_store::Key;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
 /// A coordinator wants to know the copy.

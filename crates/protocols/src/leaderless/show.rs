@@ -4,7 +4,7 @@ use super::Config;
 use super::node_state::{Disk, Node, RequestPhase};
 use super::protocol_info::role;
 use super::versions::Versions;
-use crate::kv_store::Key;
+use crate::shared::kv::kv_store::Key;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeSpec, NodeView, ShortText, StatusWord, StripCell, VoteCount,

@@ -1,13 +1,13 @@
 //! The rules, one node at a time. Nodes 0, 1 and 2 are the replicas.
 
 use super::*;
-use crate::kv_store::Key;
-use crate::test_helpers::config_with;
+use crate::shared::kv::kv_store::Key;
+use crate::shared::test_helpers::config_with;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{Protocol, ProtocolConfig, RequestId, ShortText, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Leaderless>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Leaderless>;
 
 const ID: RequestId = RequestId(7);
 

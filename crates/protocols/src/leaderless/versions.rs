@@ -1,6 +1,6 @@
 //! Which of two copies is newer, and what to do if neither is.
 
-use crate::kv_store::Key;
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, ShortText};

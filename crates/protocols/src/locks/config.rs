@@ -1,7 +1,7 @@
 //! The knobs, and which node has which function.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::add_group;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -125,7 +125,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
 
     #[test]
     fn a_lease_ends_for_the_worker_first_whatever_the_clocks_show() {

@@ -7,7 +7,7 @@ use super::config::{Config, FIRST_WORKER, LOCK_SERVICE, STORE};
 use super::protocol_info::property;
 use super::worker::TaskPhase;
 use super::{Locks, Node};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::collections::BTreeSet;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
@@ -131,7 +131,7 @@ fn deadline(config: &Config, period: StablePeriod) -> Option<Span> {
 mod tests {
     use super::super::{Disk, LockRecord, LockService, StoreRecord, WorkerTask};
     use super::*;
-    use crate::test_helpers::default_config;
+    use crate::shared::test_helpers::default_config;
     use alloc::vec::Vec;
     use faultline_kernel::{Connectivity, NodeStorage, ProtocolConfig, RequestId};
 

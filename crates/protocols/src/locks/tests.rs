@@ -1,11 +1,11 @@
 //! The rules, one node at a time. Node 0 is the lock service, 1 the store, 2 and 3 are workers.
 
 use super::*;
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{Protocol, ProtocolConfig, Span, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Locks>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Locks>;
 
 const ID: RequestId = RequestId(7);
 

@@ -5,7 +5,7 @@ use super::message::{MailId, MailKind};
 use super::node_state::Disk;
 use super::protocol_info::property;
 use super::{Config, MailSet, StoreAndForward};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -1,11 +1,11 @@
 //! The rules, one node at a time. The mail is on its way from node 0 to node 2.
 
 use super::*;
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{Protocol, ShortText, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<StoreAndForward>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<StoreAndForward>;
 
 fn cx(me: u32, knobs: &[(&str, u64)]) -> RecordingCx {
     let Ok(config) = config_with(knobs) else { panic!("the knobs fit together") };

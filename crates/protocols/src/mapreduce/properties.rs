@@ -5,7 +5,7 @@ use super::coordinator::{Coordinator, Job};
 use super::protocol_info::property;
 use super::word_count::{self, Counts};
 use super::{Config, MapReduce, Node};
-use crate::progress_deadlines::is_late;
+use crate::shared::declare::progress_deadlines::is_late;
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

@@ -3,7 +3,7 @@
 use super::node_state::Timer;
 use super::word_count::{self, Counts};
 use super::{Config, Content, MapReduce, Message, Node, Request, Task};
-use crate::test_helpers::{RecordingCx, config_with, default_config};
+use crate::shared::test_helpers::{RecordingCx, config_with, default_config};
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, NodeSpec, Protocol, RequestId, Time};
 

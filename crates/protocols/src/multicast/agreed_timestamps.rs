@@ -16,7 +16,7 @@ use super::exchange::send_place;
 use super::message::{Message, MessageId};
 use super::node_state::{Disk, DiskWrite, Node, Place, save};
 use super::protocol_info::note;
-use crate::lamport_clock::Timestamp;
+use crate::shared::causality::lamport_clock::Timestamp;
 use faultline_kernel::{Cx, NodeId, Note, Value};
 
 /// Proposes a timestamp for each message that has none.

@@ -1,7 +1,7 @@
 //! The knobs.
 
-use crate::incarnation::NODES_MAX;
-use crate::knob_values::KnobValues;
+use crate::shared::causality::incarnation::NODES_MAX;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

@@ -2,7 +2,7 @@
 //! has a copy.
 
 use super::protocol_info::request;
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
 use faultline_kernel::{ProtocolRequest, RequestView, ShortText};
 use serde::{Deserialize, Serialize};

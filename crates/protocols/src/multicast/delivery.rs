@@ -9,7 +9,7 @@ use super::message::{GroupMessage, MessageId};
 use super::node_state::{ClientAnswer, Disk, DiskWrite, Node, save};
 use super::protocol_info::note;
 use super::{Multicast, agreed_timestamps, sequencer};
-use crate::incarnation::node_of;
+use crate::shared::causality::incarnation::node_of;
 use faultline_kernel::{Cx, NodeId, Note, Value};
 
 /// A message is new here, sent by this server or by another one; or a crash has interrupted this.

@@ -6,7 +6,7 @@ use super::message::{GroupMessage, Message, MessageId};
 use super::node_state::{DiskWrite, Node, Timer, save};
 use super::protocol_info::note;
 use super::{Multicast, agreed_timestamps, delivery};
-use crate::version_vector::VersionVector;
+use crate::shared::causality::version_vector::VersionVector;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
 /// A client wants to tell the group something.

@@ -2,9 +2,9 @@
 
 use super::content::Content;
 use super::protocol_info::message;
-use crate::incarnation;
-use crate::lamport_clock::Timestamp;
-use crate::version_vector::VersionVector;
+use crate::shared::causality::incarnation;
+use crate::shared::causality::lamport_clock::Timestamp;
+use crate::shared::causality::version_vector::VersionVector;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 

@@ -3,9 +3,9 @@
 use super::message::{GroupMessage, MessageId};
 use super::protocol_info::{answer, timer};
 use super::{Multicast, delivery};
-use crate::incarnation;
-use crate::lamport_clock::Timestamp;
-use crate::version_vector::VersionVector;
+use crate::shared::causality::incarnation;
+use crate::shared::causality::lamport_clock::Timestamp;
+use crate::shared::causality::version_vector::VersionVector;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use core::ops::Bound::{Excluded, Unbounded};

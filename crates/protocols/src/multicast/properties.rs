@@ -9,10 +9,10 @@ use super::config::{Config, Order};
 use super::message::MessageId;
 use super::node_state::{HistoryEvent, Node};
 use super::protocol_info::property;
-use crate::incarnation::node_of;
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::shared_map::SharedMap;
-use crate::version_vector::VersionVector;
+use crate::shared::causality::incarnation::node_of;
+use crate::shared::causality::version_vector::VersionVector;
+use crate::shared::collections::shared_map::SharedMap;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

@@ -12,7 +12,7 @@ use super::exchange::send_place;
 use super::message::MessageId;
 use super::node_state::{Disk, DiskWrite, Node, Place, save};
 use super::protocol_info::note;
-use crate::lamport_clock::Timestamp;
+use crate::shared::causality::lamport_clock::Timestamp;
 use faultline_kernel::{Cx, Note};
 
 /// The sequencer numbers the messages that it has received.

@@ -1,8 +1,8 @@
 //! What the unit tests share.
 
 use super::{Content, Disk, Message, Multicast, Node};
-use crate::ballot::Decree;
-use crate::test_helpers::{RecordingCx, config_with};
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::test_helpers::{RecordingCx, config_with};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, RequestId};

@@ -1,7 +1,7 @@
 //! The knobs.
 
-use crate::knob_values::KnobValues;
-use crate::quorum::Quorum;
+use crate::shared::consensus::quorum::Quorum;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
 
@@ -180,7 +180,7 @@ impl ProtocolConfig for Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     fn quorums(knobs: &[(&str, u64)]) -> Option<(u32, u32)> {
         let config: Config = config_with(knobs).ok()?;

@@ -1,8 +1,8 @@
 //! What survives a crash: the promise, the log, and a snapshot of the variables.
 
 use super::log::{ConsecutiveVotes, Log, OPEN_SLOTS_MAX, Vote};
-use crate::ballot::Ballot;
-use crate::kv_store::{Command, Key, KvStore, Operation};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::{Command, Key, KvStore, Operation};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};

@@ -11,7 +11,7 @@ use super::message::Heartbeat;
 use super::node_state::{ClientAnswer, Node, Role, Timer};
 use super::protocol_info::note;
 use super::{Message, MultiPaxos, learn, lease, prepare, propose};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use faultline_kernel::{Cx, NodeId, Note, Span, SpanRange};
 
 /// All servers but this one.

@@ -7,7 +7,7 @@ use super::log::{ConsecutiveVotes, Vote};
 use super::node_state::{ClientAnswer, Node, Timer};
 use super::protocol_info::note;
 use super::{Message, MultiPaxos, propose};
-use crate::kv_store::{KvStore, Outcome};
+use crate::shared::kv::kv_store::{KvStore, Outcome};
 use alloc::rc::Rc;
 use faultline_kernel::{Cx, NodeId, Note};
 

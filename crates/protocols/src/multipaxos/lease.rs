@@ -18,7 +18,7 @@ use super::disk::Disk;
 use super::node_state::{GrantedLease, Leader, Node, Timer};
 use super::protocol_info::note;
 use super::{Config, MultiPaxos};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Span, Time};
 

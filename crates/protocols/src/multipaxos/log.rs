@@ -1,7 +1,7 @@
 //! The log of one server. Slots are numbered from 1.
 
-use crate::ballot::Ballot;
-use crate::kv_store::Command;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::Command;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::CowVec;

@@ -2,8 +2,8 @@
 
 use super::log::{ConsecutiveVotes, Vote};
 use super::protocol_info::message;
-use crate::ballot::Ballot;
-use crate::kv_store::KvStore;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::KvStore;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, ProtocolMessage, Time, Value};

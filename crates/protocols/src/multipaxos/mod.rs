@@ -50,8 +50,8 @@ mod durable_sends;
 #[cfg(test)]
 mod test_helpers;
 
-pub use crate::ballot::Ballot;
-pub use crate::kv_store::{Command, CommandId, Key, KvStore, Operation, Outcome};
+pub use crate::shared::consensus::ballot::Ballot;
+pub use crate::shared::kv::kv_store::{Command, CommandId, Key, KvStore, Operation, Outcome};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
 #[doc(hidden)]
@@ -64,7 +64,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
-use crate::kv_requests;
+use crate::shared::kv::kv_requests;
 use alloc::vec::Vec;
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,

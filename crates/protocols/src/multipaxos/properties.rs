@@ -16,8 +16,8 @@ use super::log::Vote;
 use super::node_state::{Node, Role};
 use super::protocol_info::property;
 use super::{Disk, MultiPaxos};
-use crate::ballot::Ballot;
-use crate::kv_store::Command;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::Command;
 use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
 

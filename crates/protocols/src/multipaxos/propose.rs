@@ -8,9 +8,9 @@ use super::log::{OPEN_SLOTS_MAX, Vote};
 use super::node_state::{Node, Proposal};
 use super::protocol_info::note;
 use super::{Message, MultiPaxos, learn};
-use crate::ballot::Ballot;
-use crate::kv_store::Command;
-use crate::quorum::Acceptors;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::kv::kv_store::Command;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
@@ -193,7 +193,7 @@ mod tests {
     use super::super::request::on_request;
     use super::super::test_helpers::{RecordingCx, follower, leader, put, vote};
     use super::*;
-    use crate::kv_store::Outcome;
+    use crate::shared::kv::kv_store::Outcome;
 
     /// A leader with this many clients, each with a command.
     fn leader_with_clients(count: u32, cx: &mut RecordingCx) -> Node {

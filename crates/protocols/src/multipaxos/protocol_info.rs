@@ -1,7 +1,9 @@
 //! The tables with which the protocol describes itself.
 
-use crate::kv_requests::request;
-use crate::protocol_info_rows::{message, metric, note, property, role, routine, table};
+use crate::shared::declare::protocol_info_rows::{
+    message, metric, note, property, role, routine, table,
+};
+use crate::shared::kv::kv_requests::request;
 use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
 use faultline_kernel::{
     AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,

@@ -4,7 +4,7 @@ use super::durable_sends::answer_client;
 use super::node_state::{ClientAnswer, Node};
 use super::protocol_info::note;
 use super::{MultiPaxos, lease, propose};
-use crate::kv_store::{Command, Operation, Outcome};
+use crate::shared::kv::kv_store::{Command, Operation, Outcome};
 use faultline_kernel::{Cx, Note, RequestId};
 
 /// How many clients of one leader may wait for a slot.

@@ -4,8 +4,8 @@ use super::log::Vote;
 use super::node_state::{Node, Role};
 use super::protocol_info::role;
 use super::{Config, Disk, Log};
-use crate::ballot::Ballot;
-use crate::quorum::Quorum;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::quorum::Quorum;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeId, NodeView, NumberBadge, ShortText, StatusWord, StripCell, Time,

@@ -4,18 +4,18 @@ use super::disk::Disk;
 use super::log::Vote;
 use super::node_state::{self, CatchUpSource, Leader, Node, Role};
 use super::{Config, MultiPaxos};
-use crate::ballot::Ballot;
-use crate::kv_store::{Command, Key, Operation};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::{Command, Key, Operation};
 use alloc::collections::VecDeque;
 use faultline_kernel::{NodeId, Time};
 
 /// The context of one of three servers.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<MultiPaxos>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<MultiPaxos>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        let config: Config = crate::test_helpers::default_config();
-        let quorum = crate::quorum::Quorum { enough: 2, of: 3 };
+        let config: Config = crate::shared::test_helpers::default_config();
+        let quorum = crate::shared::consensus::quorum::Quorum { enough: 2, of: 3 };
         Self::with(
             me,
             Config { servers: 3, phase1_quorum: quorum, phase2_quorum: quorum, ..config },

@@ -1,7 +1,7 @@
 //! The knobs, and which nodes must let a node in.
 
-use crate::knob_values::KnobValues;
-use crate::role_groups::nodes;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -181,7 +181,7 @@ fn distances(nodes: u32) -> &'static [u32] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn any_two_nodes_ask_a_common_one_and_all_are_asked_equally_often() {

@@ -3,7 +3,7 @@
 use super::Mutex;
 use super::node_state::Node;
 use super::protocol_info::note;
-use crate::lamport_clock;
+use crate::shared::causality::lamport_clock;
 use faultline_kernel::{Cx, Note};
 
 /// Advances the clock, beyond the timestamp of a message if one was received, and returns it. It is

@@ -2,7 +2,7 @@
 
 use super::protocol_info::{answer, request, timer};
 use super::{Config, Mutex};
-pub use crate::lamport_clock::Timestamp;
+pub use crate::shared::causality::lamport_clock::Timestamp;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -9,8 +9,8 @@
 use super::config::{Algorithm, Config};
 use super::protocol_info::property;
 use super::{Mutex, Timestamp};
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::role_groups::nodes;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

@@ -1,12 +1,12 @@
 //! What the unit tests of the handlers share.
 
 use super::{Message, Mutex, Node, Request, Timer};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, RequestId};
 
 /// The context of a node.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Mutex>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Mutex>;
 
 pub(super) const COORDINATOR: u64 = 0;
 pub(super) const TOKEN_RING: u64 = 1;

@@ -1,9 +1,9 @@
 //! The knobs, and which node is which: the router, then the servers.
 
 use super::owner;
-use crate::knob_values::KnobValues;
-use crate::ring_position::Position;
-use crate::role_groups::{add_group, nodes};
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
+use crate::shared::ring_position::Position;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};

@@ -3,7 +3,7 @@
 
 use super::config::{Config, Rule};
 use super::node_state::ServerList;
-use crate::ring_position::Position;
+use crate::shared::ring_position::Position;
 use alloc::collections::BTreeSet;
 use faultline_kernel::{NodeId, ShortText};
 

@@ -3,7 +3,7 @@
 use super::config::{Config, ROUTER, Rule};
 use super::protocol_info::property;
 use super::{Disk, Node, Partitioning};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{

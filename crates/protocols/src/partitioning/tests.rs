@@ -3,12 +3,12 @@
 use super::config::ROUTER;
 use super::node_state::{Disk, Server, ServerList};
 use super::{Config, Message, Node, Partitioning};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Partitioning>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Partitioning>;
 
 fn config(knobs: &[(&str, u64)]) -> Config {
     config_with(knobs).expect("they fit together")

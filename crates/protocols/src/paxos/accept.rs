@@ -4,9 +4,9 @@ use super::disk::DiskWrite;
 use super::node_state::{Node, Phase, Proposer, Timer};
 use super::protocol_info::note;
 use super::{Message, Paxos, learn};
-use crate::ballot::{Ballot, Vote};
-use crate::quorum::Acceptors;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::{Ballot, Vote};
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// Phase 2 (a): "v is the value of the highest-numbered proposal among the responses, or is any

@@ -1,8 +1,8 @@
 //! The knobs.
 
 use super::role_assignment::RoleAssignment;
-use crate::knob_values::KnobValues;
-use crate::quorum::Quorum;
+use crate::shared::consensus::quorum::Quorum;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -40,7 +40,8 @@ pub struct Sabotage {
     pub share_ballots: bool,
 }
 
-/// The most nodes in each role. All of them together fit into [`crate::quorum::NODES_MAX`].
+/// The most nodes in each role. All of them together fit into
+/// [`crate::shared::consensus::quorum::NODES_MAX`].
 const PROPOSERS_MAX: u64 = 9;
 const ACCEPTORS_MAX: u64 = 25;
 const LEARNERS_MAX: u64 = 9;
@@ -141,7 +142,7 @@ impl ProtocolConfig for Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     fn quorums(knobs: &[(&str, u64)]) -> Option<(u32, u32)> {
         let config: Config = config_with(knobs).ok()?;
@@ -170,6 +171,6 @@ mod tests {
     #[test]
     fn the_largest_cluster_fits_into_a_set_of_nodes() {
         let most = PROPOSERS_MAX + ACCEPTORS_MAX + LEARNERS_MAX;
-        assert!(most <= u64::from(crate::quorum::NODES_MAX));
+        assert!(most <= u64::from(crate::shared::consensus::quorum::NODES_MAX));
     }
 }

@@ -8,8 +8,8 @@
 use super::node_state::{Node, Phase, Proposer, Timer};
 use super::protocol_info::note;
 use super::{Message, Paxos, prepare, retry};
-use crate::ballot::Decree;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use faultline_kernel::{Cx, NodeId, Note, Span, Time};
 
@@ -99,7 +99,7 @@ pub(super) fn on_forward(node: &mut Node, from: NodeId, value: Decree, cx: &mut 
 mod tests {
     use super::super::test_helpers::{RecordingCx, decree, proposer, vote};
     use super::*;
-    use crate::ballot::Ballot;
+    use crate::shared::consensus::ballot::Ballot;
 
     fn cx_with_leader(me: u32) -> RecordingCx {
         let mut cx = RecordingCx::new(me);

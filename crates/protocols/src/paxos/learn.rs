@@ -3,8 +3,8 @@
 use super::node_state::{ClientAnswer, Node, Phase, Proposer, Timer};
 use super::protocol_info::note;
 use super::{Message, Paxos, prepare};
-use crate::ballot::Vote;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::Vote;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note, Value};
 
 /// A learner hears what an acceptor has accepted: "the obvious algorithm is to have each acceptor,
@@ -129,7 +129,7 @@ fn set_chosen(node: &mut Node, vote: Vote, cx: &mut impl Cx<Paxos>) {
 mod tests {
     use super::super::test_helpers::{RecordingCx, acceptor, decree, learner, proposer, vote};
     use super::*;
-    use crate::ballot::Ballot;
+    use crate::shared::consensus::ballot::Ballot;
     use faultline_kernel::RequestId;
 
     #[test]

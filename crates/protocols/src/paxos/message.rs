@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::protocol_info::message;
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use faultline_kernel::{MessageView, ProtocolMessage};
 
 /// The messages between proposers, acceptors and learners.

@@ -23,7 +23,8 @@
 //! section numbers refer; Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016.
 //!
 //! Read [`Message`] first, then `prepare.rs`, `accept.rs`, `learn.rs`, `retry.rs` and `leader.rs`.
-//! `role_assignment.rs` says which node plays which role, `../ballot.rs` how ballots are numbered.
+//! `role_assignment.rs` says which node plays which role, `shared/consensus/ballot.rs` how ballots
+//! are numbered.
 
 mod former_names;
 mod protocol_info;
@@ -43,8 +44,8 @@ mod show;
 #[cfg(test)]
 mod test_helpers;
 
-pub use crate::ballot::{Ballot, Decree, Vote};
-pub use crate::quorum::{Acceptors, Quorum};
+pub use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
+pub use crate::shared::consensus::quorum::{Acceptors, Quorum};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
 #[doc(hidden)]

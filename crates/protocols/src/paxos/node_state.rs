@@ -3,8 +3,8 @@
 use super::disk::Disk;
 use super::protocol_info::{answer, note, request, timer};
 use super::{Paxos, leader, learn};
-use crate::ballot::{Ballot, Decree, Vote};
-use crate::quorum::{Acceptors, Quorum};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::quorum::{Acceptors, Quorum};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{

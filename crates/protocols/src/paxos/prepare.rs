@@ -4,9 +4,9 @@ use super::disk::DiskWrite;
 use super::node_state::{Acceptor, Node, Phase};
 use super::protocol_info::note;
 use super::{Message, Paxos, accept, leader, retry};
-use crate::ballot::{Ballot, Vote};
-use crate::quorum::Acceptors;
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::{Ballot, Vote};
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// Phase 1 (a): "a proposer selects a proposal number n and sends a prepare request with number n"

@@ -6,7 +6,7 @@
 //! of a quorum, usually long before any node knows.
 //!
 //! Progress is demanded only after the last fault, and only with settings under which proposers
-//! cannot preempt one another forever; see `../progress_deadlines.rs`.
+//! cannot preempt one another forever; see `shared/declare/progress_deadlines.rs`.
 //!
 //! The disks with which a run begins are taken to be right. If a disk is lost during the run these
 //! properties can break, because Paxos itself depends on stable storage.
@@ -15,10 +15,10 @@ use super::disk::Disk;
 use super::node_state::{Node, Phase};
 use super::protocol_info::property;
 use super::{Config, Paxos};
-use crate::ballot::{Ballot, Decree, Vote};
-use crate::ballot_history::BallotHistory;
-use crate::progress_deadlines::{ballots_end_within, is_late, stable_period};
-use crate::role_groups::nodes;
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot_history::BallotHistory;
+use crate::shared::declare::progress_deadlines::{ballots_end_within, is_late, stable_period};
+use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeSet;
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -3,7 +3,7 @@
 use super::node_state::{ClientAnswer, Node, Phase};
 use super::protocol_info::note;
 use super::{Paxos, prepare};
-use crate::ballot::Decree;
+use crate::shared::consensus::ballot::Decree;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};
 
 /// How many clients may wait for one proposer.

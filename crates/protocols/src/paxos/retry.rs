@@ -3,7 +3,7 @@
 use super::node_state::{Node, Phase, Proposer, Timer};
 use super::protocol_info::note;
 use super::{Paxos, leader, prepare};
-use crate::ballot::Ballot;
+use crate::shared::consensus::ballot::Ballot;
 use faultline_kernel::{Cx, NodeId, Note, Span, SpanRange};
 
 /// An acceptor has promised a higher ballot: "it is probably a good idea to abandon a proposal if
@@ -73,7 +73,7 @@ mod tests {
     use super::super::disk::DiskWrite;
     use super::super::test_helpers::{RecordingCx, proposer, vote};
     use super::*;
-    use crate::ballot::Ballot;
+    use crate::shared::consensus::ballot::Ballot;
 
     fn preparing(cx: &mut RecordingCx) -> Node {
         let mut node = proposer("blue");

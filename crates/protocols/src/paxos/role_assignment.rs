@@ -1,6 +1,6 @@
 //! Which node plays which role.
 
-use crate::role_groups::add_group;
+use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use core::ops::Range;
 use faultline_kernel::{NodeId, NodeSpec};
@@ -25,7 +25,7 @@ pub struct RoleAssignment {
 
 impl RoleAssignment {
     /// Proposers have the lowest numbers, so the number of a proposer is also its rank in
-    /// [`crate::ballot::Ballot::next`].
+    /// [`crate::shared::consensus::ballot::Ballot::next`].
     pub(super) fn proposers(self) -> Range<u32> {
         if self.shared { 0..self.acceptors } else { 0..self.proposers }
     }
@@ -78,7 +78,7 @@ impl RoleAssignment {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::role_groups::nodes;
+    use crate::shared::declare::role_groups::nodes;
 
     const SEPARATE: RoleAssignment = RoleAssignment {
         proposers: 2,

@@ -4,8 +4,8 @@ use super::Quorum;
 use super::disk::Disk;
 use super::node_state::{Learner, Node, Phase, Proposer};
 use super::protocol_info::role;
-use crate::ballot::{Ballot, Vote};
-use crate::quorum::Acceptors;
+use crate::shared::consensus::ballot::{Ballot, Vote};
+use crate::shared::consensus::quorum::Acceptors;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeSpec, NodeView, NumberBadge, StatusWord, StripCell, VoteCount,

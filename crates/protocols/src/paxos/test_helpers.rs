@@ -2,16 +2,16 @@
 
 use super::Paxos;
 use super::node_state::{Acceptor, Learner, Node, Phase, Proposer};
-use crate::ballot::{Ballot, Decree, Vote};
+use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::collections::BTreeMap;
 use faultline_kernel::{RequestId, Time};
 
 /// The context of one of six nodes: 0 and 1 are proposers, 2 to 4 acceptors, and 5 is a learner.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Paxos>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Paxos>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        Self::with(me, crate::test_helpers::default_config())
+        Self::with(me, crate::shared::test_helpers::default_config())
     }
 }
 

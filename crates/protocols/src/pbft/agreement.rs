@@ -9,7 +9,7 @@ use super::node_state::{Replica, Slot};
 use super::protocol_info::note;
 use super::traitor::note_if_correct;
 use super::{Pbft, catch_up, checkpoints};
-use crate::kv_store::{Command, Operation};
+use crate::shared::kv::kv_store::{Command, Operation};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note};

@@ -5,7 +5,7 @@ use super::Pbft;
 use super::message::Message;
 use super::node_state::{Client, ClientAnswer, DiskWrite, Timer};
 use super::protocol_info::note;
-use crate::kv_store::{Command, CommandId, Outcome};
+use crate::shared::kv::kv_store::{Command, CommandId, Outcome};
 use faultline_kernel::{Cx, NodeId, Note, RequestId, Span};
 
 /// How many users of one client may wait. They learn nothing if the client crashes.

@@ -1,9 +1,9 @@
 //! The knobs, and which node is which: the replicas, then the clients.
 
-use crate::knob_values::KnobValues;
-use crate::kv_store::CLIENTS_MAX;
-use crate::role_groups::{add_group, nodes};
-use crate::traitors::traitors;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
+use crate::shared::declare::traitors::traitors;
+use crate::shared::kv::kv_store::CLIENTS_MAX;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 
@@ -198,7 +198,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_helpers::config_with;
+    use crate::shared::test_helpers::config_with;
 
     #[test]
     fn more_than_f_traitors_are_refused_and_two_quorums_share_a_correct_replica() {

@@ -2,7 +2,7 @@
 
 use super::protocol_info::message;
 use super::show::result;
-use crate::kv_store::{Command, CommandId, KvStore, Outcome};
+use crate::shared::kv::kv_store::{Command, CommandId, KvStore, Outcome};
 use alloc::rc::Rc;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Value};
 

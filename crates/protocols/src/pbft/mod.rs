@@ -37,13 +37,13 @@ mod view_change;
 #[cfg(test)]
 mod tests;
 
-pub use crate::kv_store::{Command, CommandId, Key, KvStore, Operation, Outcome};
+pub use crate::shared::kv::kv_store::{Command, CommandId, Key, KvStore, Operation, Outcome};
 pub use config::{Config, Sabotage};
 pub use message::{Assignment, Checkpoint, Message, ViewChange};
 pub use node_state::{Client, ClientAnswer, Disk, DiskWrite, Node, Replica, Request, Slot, Timer};
 pub use properties::CheckerState;
 
-use crate::kv_requests;
+use crate::shared::kv::kv_requests;
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };

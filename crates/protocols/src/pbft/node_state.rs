@@ -3,8 +3,8 @@
 use super::message::{Assignment, Checkpoint, Message, ViewChange};
 use super::protocol_info::{answer, timer};
 use super::{Config, Pbft};
-use crate::kv_requests;
-use crate::kv_store::{Command, KvStore, Operation, Outcome};
+use crate::shared::kv::kv_requests;
+use crate::shared::kv::kv_store::{Command, KvStore, Operation, Outcome};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -4,8 +4,8 @@
 use super::node_state::{Client, Replica};
 use super::protocol_info::property;
 use super::{Config, Node, Pbft};
-use crate::kv_store::{Command, KvStore};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
+use crate::shared::kv::kv_store::{Command, KvStore};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -1,6 +1,8 @@
 //! The tables with which the protocol describes itself.
 
-use crate::protocol_info_rows::{message, metric, note, property, role, routine, table};
+use crate::shared::declare::protocol_info_rows::{
+    message, metric, note, property, role, routine, table,
+};
 use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
 use faultline_kernel::{
     AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
@@ -22,7 +24,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     messages: message::ROWS,
     timers: timer::ROWS,
     notes: note::ROWS,
-    requests: crate::kv_requests::request::ROWS,
+    requests: crate::shared::kv::kv_requests::request::ROWS,
     answers: answer::ROWS,
     properties: property::ROWS,
 };

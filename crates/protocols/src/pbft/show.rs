@@ -3,7 +3,7 @@
 use super::Config;
 use super::node_state::{Client, Disk, Node, Replica, Slot};
 use super::protocol_info::role;
-use crate::kv_store::Outcome;
+use crate::shared::kv::kv_store::Outcome;
 use alloc::vec::Vec;
 use faultline_kernel::{
     CellState, Field, NodeId, NodeSpec, NodeView, NumberBadge, ShortText, StatusWord, StripCell,

@@ -6,12 +6,12 @@ use super::protocol_info::note;
 use super::{
     ClientAnswer, Command, CommandId, Key, Message, Node, Operation, Outcome, Pbft, Replica, Timer,
 };
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Pbft>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Pbft>;
 
 fn cx(me: u32, knobs: &[(&str, u64)]) -> RecordingCx {
     RecordingCx::with(me, config_with(knobs).expect("they fit together"))

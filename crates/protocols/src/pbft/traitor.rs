@@ -8,7 +8,7 @@
 use super::Pbft;
 use super::message::{Assignment, Message, ViewChange};
 use super::protocol_info::note;
-use crate::kv_store::Outcome;
+use crate::shared::kv::kv_store::Outcome;
 use faultline_kernel::{Cx, NodeId, Note};
 
 /// Adds a note of the protocol's rules. A traitor follows them only in its own memory, so that it

@@ -9,7 +9,7 @@ use super::node_state::Replica;
 use super::protocol_info::note;
 use super::traitor::note_if_correct;
 use super::{Pbft, agreement, catch_up, checkpoints};
-use crate::kv_store::Command;
+use crate::shared::kv::kv_store::Command;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, Note};

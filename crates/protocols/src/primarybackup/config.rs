@@ -1,7 +1,7 @@
 //! The knobs.
 
-use crate::knob_values::KnobValues;
-use crate::replica_group::{GroupConfig, PING, SERVERS, TIMEOUT};
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::replication::replica_group::{GroupConfig, PING, SERVERS, TIMEOUT};
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig};
 

@@ -23,7 +23,7 @@
 //! 2009.
 //!
 //! Read [`Message`] first, then `primary.rs`, `backup.rs` and `views.rs`; `view_service.rs` and
-//! `replica.rs`, beside this folder, are shared with chain replication.
+//! `replica.rs`, in `shared/replication/`, are shared with chain replication.
 
 mod protocol_info;
 mod backup;
@@ -37,19 +37,22 @@ mod views;
 #[cfg(test)]
 mod tests;
 
-pub use crate::replica::{
+pub use crate::shared::replication::replica::{
     AnsweredRead, PendingRead, Replica, SentBefore, ToldClients, Update, UpdateLog,
 };
-pub use crate::replica_group::{ClientAnswer, Disk, GroupConfig, ServerStatus, Timer, View};
-pub use crate::view_service::ViewService;
+pub use crate::shared::replication::replica_group::{
+    ClientAnswer, Disk, GroupConfig, ServerStatus, Timer, View,
+};
+pub use crate::shared::replication::view_service::ViewService;
 pub use config::{Config, Relaxations};
 pub use message::Message;
 pub use node_state::{Node, Primary, Server};
 pub use properties::CheckerState;
 
-use crate::kv_store::Command;
-use crate::replica_group::{GroupNotes, GroupProperties, ReplicaGroup};
-use crate::{kv_requests, view_service};
+use crate::shared::kv::kv_requests;
+use crate::shared::kv::kv_store::Command;
+use crate::shared::replication::replica_group::{GroupNotes, GroupProperties, ReplicaGroup};
+use crate::shared::replication::view_service;
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 use protocol_info::{note, property};
 

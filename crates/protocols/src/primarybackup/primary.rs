@@ -4,9 +4,9 @@
 use super::node_state::{Primary, Server};
 use super::protocol_info::note;
 use super::{ClientAnswer, Message, PendingRead, PrimaryBackup, Update};
-use crate::kv_requests::name;
-use crate::kv_store::{Command, Key, Operation};
-use crate::replica::{WAITING_MAX, answer_read, confirm};
+use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::{Command, Key, Operation};
+use crate::shared::replication::replica::{WAITING_MAX, answer_read, confirm};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, RequestId};

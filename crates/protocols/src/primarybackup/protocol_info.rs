@@ -1,8 +1,10 @@
 //! The tables with which the protocol describes itself.
 
-use crate::kv_requests::request;
-use crate::protocol_info_rows::{message, metric, note, property, role, routine, table};
-use crate::replica_group::{answer, timer};
+use crate::shared::declare::protocol_info_rows::{
+    message, metric, note, property, role, routine, table,
+};
+use crate::shared::kv::kv_requests::request;
+use crate::shared::replication::replica_group::{answer, timer};
 use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
 use faultline_kernel::{
     ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition, NoteKind,

@@ -3,8 +3,8 @@
 use super::node_state::{Node, Primary, Server};
 use super::protocol_info::role;
 use super::{Disk, ServerStatus, ViewService};
-use crate::replica::{cells_on_disk, variables};
-use crate::replica_group::names;
+use crate::shared::replication::replica::{cells_on_disk, variables};
+use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
 use faultline_kernel::{Field, NodeId, NodeSpec, NodeView, NumberBadge, OverlayLink, VoteCount};
 

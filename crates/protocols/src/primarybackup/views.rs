@@ -4,7 +4,7 @@
 use super::node_state::{Primary, Server};
 use super::protocol_info::note;
 use super::{Disk, PrimaryBackup, ServerStatus, View, primary};
-use crate::replica_group;
+use crate::shared::replication::replica_group;
 use faultline_kernel::{Cx, Note};
 
 /// Starts a server.

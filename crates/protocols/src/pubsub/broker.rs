@@ -6,8 +6,8 @@ use super::protocol_info::note;
 use super::{
     BrokerRecord, BrokerWrite, Event, Filter, HeldEvents, Message, Place, PubSub, Stamp, Stamps,
 };
-use crate::delivery::Unacknowledged;
-use crate::number_set::NumberSet;
+use crate::shared::collections::number_set::NumberSet;
+use crate::shared::delivery::Unacknowledged;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Time};
 

@@ -1,9 +1,9 @@
 //! The knobs, and which node is which: the publisher, the broker, the subscribers.
 
 use super::Filter;
-use crate::delivery::DeliveryLevel;
-use crate::knob_values::KnobValues;
-use crate::role_groups::{add_group, nodes};
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::{add_group, nodes};
+use crate::shared::delivery::DeliveryLevel;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

@@ -4,7 +4,7 @@ use super::config::BROKER;
 use super::node_state::{ClientAnswer, Request, Timer};
 use super::protocol_info::note;
 use super::{Event, Message, Place, PubSub, Stamp, Stamps, Topic};
-use crate::delivery::Unacknowledged;
+use crate::shared::delivery::Unacknowledged;
 use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{Cx, Note, RequestId};
 

@@ -1,11 +1,11 @@
 //! Unit tests of the rules.
 
 use super::{Disk, Event, Filter, Message, Node, Place, PubSub, Request, Stamp, Timer, Topic};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<PubSub>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<PubSub>;
 
 const PUBLISHER: NodeId = NodeId(0);
 const BROKER: NodeId = NodeId(1);

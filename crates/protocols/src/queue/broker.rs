@@ -3,8 +3,8 @@
 use super::node_state::{DiskWrite, Timer};
 use super::protocol_info::note;
 use super::{Config, Message, MessageQueue, Payment, QueuedPayment};
-use crate::delivery::Unacknowledged;
-use crate::number_set::NumberSet;
+use crate::shared::collections::number_set::NumberSet;
+use crate::shared::delivery::Unacknowledged;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Time};

@@ -1,9 +1,9 @@
 //! The knobs, and which node is which: the producer, the broker, the consumers, the ledger.
 
 use super::Account;
-use crate::delivery::DeliveryLevel;
-use crate::knob_values::KnobValues;
-use crate::role_groups::add_group;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::add_group;
+use crate::shared::delivery::DeliveryLevel;
 use alloc::vec::Vec;
 use core::ops::Range;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};

@@ -4,7 +4,7 @@ use super::config::BROKER;
 use super::node_state::{ClientAnswer, Request, Timer};
 use super::protocol_info::note;
 use super::{Message, MessageQueue, Payment};
-use crate::delivery::Unacknowledged;
+use crate::shared::delivery::Unacknowledged;
 use faultline_kernel::{Cx, Note, RequestId};
 
 /// The memory of the producer.

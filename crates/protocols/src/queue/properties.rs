@@ -3,8 +3,8 @@
 use super::config::BROKER;
 use super::protocol_info::property;
 use super::{Config, MessageQueue, Node, QueuedPayment};
-use crate::number_set::NumberSet;
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::collections::number_set::NumberSet;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::{

@@ -1,11 +1,11 @@
 //! Unit tests of the rules.
 
 use super::{Account, Message, MessageQueue, Node, Payment, QueuedPayment, Request, Timer};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<MessageQueue>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<MessageQueue>;
 
 const CONSUMERS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 

@@ -2,7 +2,7 @@
 
 use super::quorum::SERVERS_MAX;
 use super::reads::ReadMode;
-use crate::knob_values::KnobValues;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
 

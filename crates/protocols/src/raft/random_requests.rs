@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn some_runs_use_all_kinds_of_requests_and_others_only_a_few() {
-        let mut config = crate::test_helpers::default_config();
+        let mut config = crate::shared::test_helpers::default_config();
         assert!(kinds(&config, 0)[..7].iter().all(|count| *count > 20));
         assert_eq!(kinds(&config, 1), [0, 0, 0, 0, 3_000, 0, 0, 0]);
         let [reads, sessions, .., changes, _, _, _] = kinds(&config, 2);

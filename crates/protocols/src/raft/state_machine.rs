@@ -13,7 +13,7 @@
 
 use super::client_api::ClientAnswer;
 use super::entry::{Command, CommandId, Entry, Key};
-use crate::kv_store::append_digits;
+use crate::shared::kv::kv_store::append_digits;
 use alloc::collections::BTreeMap;
 use core::num::NonZeroU32;
 use serde::{Deserialize, Serialize};

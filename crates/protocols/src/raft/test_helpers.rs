@@ -10,11 +10,11 @@ use core::num::NonZeroU32;
 use faultline_kernel::{NodeId, Time};
 
 /// The context of one server in a cluster.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Raft>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Raft>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32, servers: u32) -> Self {
-        Self::with(me, Config { servers, ..crate::test_helpers::default_config() })
+        Self::with(me, Config { servers, ..crate::shared::test_helpers::default_config() })
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::protocol_info::property;
 use super::{Config, Node, RemoteCalls};
-use crate::number_set::NumberSet;
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::collections::number_set::NumberSet;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

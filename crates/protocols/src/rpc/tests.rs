@@ -2,12 +2,12 @@
 
 use super::node_state::{Caller, Disk, Server};
 use super::{ClientAnswer, Key, Message, Node, RemoteCalls, Request, Timer};
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Span, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<RemoteCalls>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<RemoteCalls>;
 
 const SERVER: NodeId = NodeId(1);
 

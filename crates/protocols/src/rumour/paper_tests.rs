@@ -166,7 +166,7 @@ fn assert_matches_paper(
     [residue, residue_tolerance]: [u64; 2],
     [traffic, traffic_tolerance]: [u64; 2],
 ) {
-    let mut config: Config = crate::test_helpers::default_config();
+    let mut config: Config = crate::shared::test_helpers::default_config();
     (config.nodes, config.k, config.jitter) = (NODES, k, Span::ZERO);
     change(&mut config);
     for at_once in [false, true] {

@@ -4,11 +4,11 @@ use super::Rumour;
 use super::node_state::{Node, State};
 
 /// The context of one of sixteen sites.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Rumour>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Rumour>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32) -> Self {
-        Self::with(me, crate::test_helpers::default_config())
+        Self::with(me, crate::shared::test_helpers::default_config())
     }
 
     /// Whether the timer is set after what the handlers have done.

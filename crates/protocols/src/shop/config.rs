@@ -1,8 +1,8 @@
 //! The knobs, and which node is which.
 
 use super::message::Step;
-use crate::knob_values::KnobValues;
-use crate::role_groups::add_group;
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

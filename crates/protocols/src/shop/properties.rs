@@ -4,7 +4,7 @@ use super::config::{DATABASE, ORDERS, PAYMENT};
 use super::node_state::{OrderState, Payment};
 use super::protocol_info::property;
 use super::{Config, Shop};
-use crate::progress_deadlines::{is_late, stable_period, waiting_since};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period, waiting_since};
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
 };

@@ -5,11 +5,11 @@ use super::node_state::{Disk, DiskWrite, Orders};
 use super::{
     ClientAnswer, Message, Node, OrderState, Payment, Purchase, Request, Shop, Step, Timer,
 };
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::collections::BTreeMap;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Shop>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Shop>;
 
 const ORDER: Purchase = Purchase { number: 1, can_pay: true };
 

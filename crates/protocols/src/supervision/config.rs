@@ -1,6 +1,6 @@
 //! The knobs, and the tree: the top supervisor, the supervisor below it, and its workers.
 
-use crate::knob_values::KnobValues;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
 

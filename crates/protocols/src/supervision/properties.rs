@@ -5,7 +5,7 @@ use super::node_state::{Life, LifeState, Node};
 use super::protocol_info::property;
 use super::supervisor::{ChildState, Supervisor};
 use super::{Config, Supervision};
-use crate::progress_deadlines::{is_late, stable_period};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,

@@ -5,7 +5,7 @@ use super::lifecycle::report_exit;
 use super::node_state::{Life, LifeState, Timer};
 use super::protocol_info::note;
 use super::{Address, Message, Supervision};
-use crate::progress_deadlines::waiting_since;
+use crate::shared::declare::progress_deadlines::waiting_since;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Span, Time, Value};

@@ -3,11 +3,11 @@
 use super::{
     ChildState, Disk, Life, LifeState, Message, Node, Request, Supervision, Timer, Worker,
 };
-use crate::test_helpers::config_with;
+use crate::shared::test_helpers::config_with;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RequestId, Time};
 
-type RecordingCx = crate::test_helpers::RecordingCx<Supervision>;
+type RecordingCx = crate::shared::test_helpers::RecordingCx<Supervision>;
 
 const WORKERS: [NodeId; 3] = [NodeId(2), NodeId(3), NodeId(4)];
 

@@ -17,7 +17,7 @@ pub(super) fn config(changes: &[(&str, u64)]) -> Config {
 }
 
 /// The context of one of five members, unless the knobs say otherwise.
-pub(super) type RecordingCx = crate::test_helpers::RecordingCx<Swim>;
+pub(super) type RecordingCx = crate::shared::test_helpers::RecordingCx<Swim>;
 
 impl RecordingCx {
     pub(super) fn new(me: u32, changes: &[(&str, u64)]) -> Self {

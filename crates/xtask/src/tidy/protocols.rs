@@ -4,6 +4,8 @@ use super::RepoFile;
 use std::collections::BTreeSet;
 
 const PROTOCOLS_DIR: &str = "crates/protocols/src/";
+/// The one folder there that is no protocol.
+const SHARED_FOLDER: &str = "shared";
 /// The files of every protocol; its rules have further files.
 const REQUIRED_FILES: [&str; 7] = [
     "mod.rs",
@@ -18,8 +20,8 @@ const REQUIRED_FILES: [&str; 7] = [
 /// Protocols that lack one of these files, or have no scenario.
 pub(super) fn missing_files(sources: &[RepoFile]) -> Vec<String> {
     let inside = || sources.iter().filter_map(|source| source.path.strip_prefix(PROTOCOLS_DIR));
-    let protocols: BTreeSet<&str> =
-        inside().filter_map(|path| Some(path.split_once('/')?.0)).collect();
+    let folders = inside().filter_map(|path| Some(path.split_once('/')?.0));
+    let protocols: BTreeSet<&str> = folders.filter(|folder| *folder != SHARED_FOLDER).collect();
     let mut violations = Vec::new();
     for protocol in protocols {
         let files = || inside().filter_map(|path| path.strip_prefix(protocol)?.strip_prefix('/'));
@@ -43,6 +45,7 @@ mod tests {
         let source =
             |name: &str| RepoFile { path: format!("{PROTOCOLS_DIR}{name}"), text: String::new() };
         let mut sources = vec![source("lib.rs"), source("echo/scenarios/a.toml")];
+        sources.push(source("shared/mod.rs"));
         sources.extend(REQUIRED_FILES.map(|file| source(&format!("echo/{file}"))));
         assert!(missing_files(&sources).is_empty());
         sources.retain(|source| {

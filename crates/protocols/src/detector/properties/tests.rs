@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::detector::{Disk, heartbeats};
-use crate::test_helpers::{RecordingCx, default_config};
+use crate::shared::test_helpers::{RecordingCx, default_config};
 use faultline_kernel::{NodeSpec, NodeStorage, ProtocolConfig, Span};
 
 /// Four nodes that have just started.

@@ -2,7 +2,7 @@
 //! that starts phase 2 must not find two values of which either may have been chosen.
 
 use super::super::{Config, coordinator};
-use crate::ballot::{Ballot, Vote};
+use crate::shared::consensus::ballot::{Ballot, Vote};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 

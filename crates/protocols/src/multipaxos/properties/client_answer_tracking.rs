@@ -4,8 +4,8 @@
 //! answer waits until the leader's disk has the chosen slot.
 
 use super::slot_histories::Slots;
-use crate::ballot::Ballot;
-use crate::kv_store::Command;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::kv_store::Command;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 

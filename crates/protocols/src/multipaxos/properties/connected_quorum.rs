@@ -7,8 +7,8 @@
 use super::liveness::election_deadline;
 use super::property;
 use crate::multipaxos::{Config, MultiPaxos, lease};
-use crate::progress_deadlines::is_late;
-use crate::quorum::Acceptors;
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::declare::progress_deadlines::is_late;
 use faultline_kernel::{ClusterState, NodeId, Time, Violations};
 
 /// What the checker remembers.

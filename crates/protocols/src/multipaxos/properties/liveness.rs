@@ -3,14 +3,14 @@
 //!
 //! Nothing is demanded with settings under which servers may preempt one another forever: election
 //! timeouts that differ too little, or heartbeats that are too rare; see
-//! `../../progress_deadlines.rs`.
+//! `shared/declare/progress_deadlines.rs`.
 
 use super::super::node_state::Node;
 use super::super::{Config, MultiPaxos};
 use super::connected_quorum::LastQuorumLeader;
 use super::property;
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::quorum::Acceptors;
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, Span, StablePeriod, Time, Violations};
 

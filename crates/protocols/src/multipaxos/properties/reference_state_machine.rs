@@ -4,7 +4,7 @@
 //! implementation of the commands, because the variables of the servers are compared with it.
 
 use super::slot_histories::Slots;
-use crate::kv_store::{Command, Key, KvStore, Operation, append_digits};
+use crate::shared::kv::kv_store::{Command, Key, KvStore, Operation, append_digits};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! What happened in each slot.
 
-use crate::ballot_history::BallotHistory;
-use crate::kv_store::Command;
+use crate::shared::consensus::ballot_history::BallotHistory;
+use crate::shared::kv::kv_store::Command;
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 

@@ -1,12 +1,12 @@
 //! Each property can break, and is reported when it does.
 
 use super::*;
-use crate::kv_store::Key;
 use crate::multipaxos::Config;
 use crate::multipaxos::disk::DiskWrite;
 use crate::multipaxos::node_state::{CatchUpSource, Leader, Proposal, start};
 use crate::multipaxos::test_helpers::{RecordingCx, put, vote};
-use crate::quorum::Acceptors;
+use crate::shared::consensus::quorum::Acceptors;
+use crate::shared::kv::kv_store::Key;
 use alloc::collections::VecDeque;
 use faultline_kernel::{
     NodeSpec, NodeStorage, ProtocolConfig, RequestId, Span, StablePeriod, Time, content_bytes,

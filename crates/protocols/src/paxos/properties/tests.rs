@@ -5,7 +5,7 @@ use crate::paxos::disk::DiskWrite;
 use crate::paxos::node_state::{Node, start};
 use crate::paxos::test_helpers::{RecordingCx, decree, vote};
 use crate::paxos::{Config, Quorum};
-use crate::quorum::Acceptors;
+use crate::shared::consensus::quorum::Acceptors;
 use faultline_kernel::{
     NodeSpec, NodeStorage, ProtocolConfig, Span, StablePeriod, Time, content_bytes,
 };

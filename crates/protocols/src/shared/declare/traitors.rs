@@ -3,7 +3,7 @@
 //! The knobs `traitor` and `second_traitor` name them, counted from 1. What they send is drawn at
 //! random, so that a search can find what does harm. Checkers look at the other nodes only.
 
-use crate::knob_values::KnobValues;
+use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 

@@ -1,6 +1,6 @@
 //! The state machine of a replicated log: a few variables, and the commands of clients.
 
-use crate::scenario_commands::RawCommand;
+use crate::shared::kv::scenario_commands::RawCommand;
 use alloc::vec::Vec;
 use core::fmt;
 use faultline_kernel::{ShortText, Value};

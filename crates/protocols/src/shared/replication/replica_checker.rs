@@ -1,10 +1,10 @@
 //! The properties of replicated data that are the same however the servers pass updates on. They
 //! compare what clients were told with what the servers have.
 
-use crate::kv_store::Key;
-use crate::progress_deadlines::{is_late, stable_period};
-use crate::replica::{Replica, Update};
-use crate::replica_group::{GroupConfig, ReplicaGroup, ServerStatus};
+use crate::shared::declare::progress_deadlines::{is_late, stable_period};
+use crate::shared::kv::kv_store::Key;
+use crate::shared::replication::replica::{Replica, Update};
+use crate::shared::replication::replica_group::{GroupConfig, ReplicaGroup, ServerStatus};
 use alloc::collections::BTreeMap;
 use faultline_kernel::{ClusterState, NodeId, RequestId, Span, StablePeriod, Time, Violations};
 

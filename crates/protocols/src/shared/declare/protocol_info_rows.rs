@@ -19,16 +19,16 @@ use faultline_kernel::{
 /// ```
 macro_rules! table {
     ($module:ident: $row:ty { $($name:ident = $value:expr,)* }) => {
-        pub(super) mod $module {
+        pub(crate) mod $module {
             use super::*;
 
             pub(crate) const ROWS: &[$row] = &[$($value),*];
-            $crate::protocol_info_rows::table!(@number 0; $($name)*);
+            $crate::shared::declare::protocol_info_rows::table!(@number 0; $($name)*);
         }
     };
     (@number $number:expr; $name:ident $($rest:ident)*) => {
         pub(crate) const $name: u8 = $number;
-        $crate::protocol_info_rows::table!(@number $name + 1; $($rest)*);
+        $crate::shared::declare::protocol_info_rows::table!(@number $name + 1; $($rest)*);
     };
     (@number $number:expr;) => {};
 }

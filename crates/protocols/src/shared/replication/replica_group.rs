@@ -5,12 +5,12 @@
 //! decides on it: see `view_service.rs`. A server obeys only the view with the highest number that
 //! it has heard of. What it keeps is in `replica.rs`.
 
-use crate::knob_values::KnobValues;
-use crate::kv_requests;
-use crate::kv_store::Outcome;
-use crate::protocol_info_rows::table;
-use crate::replica::{Replica, UpdateLog};
-use crate::role_groups::{add_group, nodes};
+use crate::shared::declare::knob_values::KnobValues;
+use crate::shared::declare::protocol_info_rows::table;
+use crate::shared::declare::role_groups::{add_group, nodes};
+use crate::shared::kv::kv_requests;
+use crate::shared::kv::kv_store::Outcome;
+use crate::shared::replication::replica::{Replica, UpdateLog};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::fmt::Write;

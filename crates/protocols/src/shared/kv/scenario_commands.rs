@@ -1,6 +1,6 @@
 //! How scenarios write commands: `{ put = "x", value = 9 }`.
 
-use crate::kv_store::{CLIENTS_MAX, Command, CommandId, Key, Operation};
+use crate::shared::kv::kv_store::{CLIENTS_MAX, Command, CommandId, Key, Operation};
 use serde::{Deserialize, Serialize};
 
 /// A command in a scenario, before it is validated.

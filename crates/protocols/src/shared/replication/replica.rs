@@ -1,7 +1,7 @@
 //! What a server keeps: the updates in their order, and the variables after some of them.
 
-use crate::kv_store::{Command, Key, KvStore, Operation, Outcome};
-use crate::replica_group::{ClientAnswer, Disk, ReplicaGroup, ServerStatus};
+use crate::shared::kv::kv_store::{Command, Key, KvStore, Operation, Outcome};
+use crate::shared::replication::replica_group::{ClientAnswer, Disk, ReplicaGroup, ServerStatus};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -1,8 +1,8 @@
 //! What happened in the ballots of one instance of consensus, as the checkers of the Paxos
 //! protocols record it.
 
-use crate::ballot::Ballot;
-use crate::quorum::{Acceptors, Quorum};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::quorum::{Acceptors, Quorum};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 

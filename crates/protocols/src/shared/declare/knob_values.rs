@@ -1,6 +1,6 @@
 //! The values of a protocol's knobs, looked up by their ids.
 
-use crate::quorum::{Quorum, majority};
+use crate::shared::consensus::quorum::{Quorum, majority};
 use faultline_kernel::{Knob, ProtocolConfig, Span};
 
 /// What a scenario gives to [`ProtocolConfig::from_values`]: one value for each of

@@ -1,8 +1,8 @@
 //! The requests of clients that read and write variables, as the event list and the linearizability
 //! checker need them.
 
-use crate::kv_store::{CLIENTS_MAX, Command, CommandId, Key, Operation, Outcome};
-use crate::protocol_info_rows::{request, table};
+use crate::shared::declare::protocol_info_rows::{request, table};
+use crate::shared::kv::kv_store::{CLIENTS_MAX, Command, CommandId, Key, Operation, Outcome};
 use alloc::vec::Vec;
 use faultline_kernel::{
     self as kernel, KeyedRng, OpKind, ProtocolRequest, RequestKind, RequestView, ShortText, Value,

@@ -10,7 +10,9 @@
 //! The view service is a single node here. If it is down, the servers go on in the last view, but
 //! none of them can be replaced. In practice it is replicated itself, by Raft or Paxos.
 
-use crate::replica_group::{Disk, ReplicaGroup, ServerStatus, Timer, View, names};
+use crate::shared::replication::replica_group::{
+    Disk, ReplicaGroup, ServerStatus, Timer, View, names,
+};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, Note, Time};

@@ -1,0 +1,6 @@
+//! Sets, maps and caches for the state of a node.
+//! They never know a protocol, a message or a knob.
+
+pub(crate) mod number_set;
+pub(crate) mod shared_map;
+pub(crate) mod ttl_cache;
