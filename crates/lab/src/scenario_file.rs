@@ -75,11 +75,14 @@ impl ScenarioFile {
             text = punctuation::mend(&text, syntax);
             parse(&text)
         })?;
-        // The place of a scenario in the library is no part of it.
-        if let Some(keys) = value.as_object_mut()
-            && keys.get("order").is_some_and(Value::is_i64)
-        {
-            keys.remove("order");
+        // Neither its place in the library nor its schema for editors is a part of a scenario.
+        if let Some(keys) = value.as_object_mut() {
+            if keys.get("order").is_some_and(Value::is_i64) {
+                keys.remove("order");
+            }
+            if keys.get("$schema").is_some_and(Value::is_string) {
+                keys.remove("$schema");
+            }
         }
         Ok(Self { text, parsed: Some((syntax, value)) })
     }

@@ -85,6 +85,8 @@ fn what_has_one_meaning_gives_the_scenario_of_the_clean_file() {
         ("\"Größe: the “5 €” run\"", "“Größe: the “5 €” run”"),
         ("\"Größe: the “5 €” run\"", "“””\nGröße: the “5 €” run”””"),
         ("format", "```toml\nformat"),
+        ("format", "#:schema https://example.org/scenario.schema.json\nformat"),
+        ("format", "\"$schema\" = \"scenario.schema.json\"\nformat"),
     ] {
         assert_eq!(read(&changed(from, to)).as_ref(), Ok(&clean), "{to}");
     }
@@ -93,6 +95,7 @@ fn what_has_one_meaning_gives_the_scenario_of_the_clean_file() {
         json.replace(",\"", ",\u{a0}\""),
         json.replace("\"seed\"", "“seed”"),
         json.replace("\"seed\"", "\"summary\":null,\"seed\""),
+        json.replace("\"seed\"", "\"$schema\":\"https://example.org/schema.json#\",\"seed\""),
         json.replace("\"at_us\":350000", "\"at\":\"350ms\""),
         format!("// A run\n{}, /* the end */ }}", &json[..json.len() - 1]),
         format!("Try this:\r\n<https://example.org/#{}>\r\n", link::encode(&clean)),
