@@ -3,12 +3,10 @@
 #[path = "build/words.rs"]
 mod words;
 
+use faultline_catalogue::{Catalogue, Entry};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 use words::rerun_if_changed;
-
-/// The protocols that can run as a swarm, each by a function of its name in `swarms`.
-const SWARM_PROTOCOLS: [&str; 1] = ["rumour"];
 
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
@@ -17,8 +15,8 @@ fn main() {
         fs::write(out.join(name), source).expect("cargo has made the output folder");
     };
     let protocols = here.join("../protocols/src");
-    let library = protocol_lines(&protocols.join("lib.rs"));
-    let ids: Vec<String> = library.iter().map(|(id, _)| id.clone()).collect();
+    let library = Catalogue::for_build_script(&here.join("../protocols"));
+    let ids: Vec<String> = library.selected().map(|entry| entry.id.clone()).collect();
     let words_of = |id: &String| protocols.join(id).join("en.ftl");
     // The library shows the titles of all protocols, also of those that are not loaded.
     let is_title = |id: &str| id.ends_with("-title") && !id.contains("-title-");
@@ -33,27 +31,16 @@ fn main() {
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &protocols, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, &protocols)).collect());
-    let solved = library.iter().filter(|(_, problem)| !problem.is_empty());
-    write("problems.txt", solved.map(|(id, problem)| format!("{id}\t{problem}\n")).collect());
-    write("swarm_protocols.rs", format!("&{SWARM_PROTOCOLS:?}"));
-    write(
-        "swarms.rs",
-        list("SwarmEntry", SWARM_PROTOCOLS, |id| format!("(faultline_swarms::{id})")),
-    );
+    let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
+    write("problems.txt", library.selected().filter_map(solved).collect());
+    let swarms = library.entries().iter().filter(|entry| entry.swarm);
+    let swarms: Vec<&str> = swarms.map(|entry| entry.id.as_str()).collect();
+    write("swarm_protocols.rs", format!("&{swarms:?}"));
+    write("swarms.rs", list("SwarmEntry", swarms, |id| format!("(faultline_swarms::{id})")));
     write(
         "random_runs.rs",
         list("RandomRunHooks", ids.iter().map(String::as_str), |_| "()".to_owned()),
     );
-}
-
-/// The public modules of the crate `protocols`: the id of each protocol, and the problem that it
-/// solves, which is empty if no other protocol solves it.
-fn protocol_lines(library: &Path) -> Vec<(String, String)> {
-    rerun_if_changed(library);
-    let text = fs::read_to_string(library).expect("the crate protocols has a lib.rs");
-    let modules = text.lines().filter_map(|line| line.strip_prefix("pub mod ")?.split_once(';'));
-    let problem = |comment: &str| comment.trim_start_matches([' ', '/']).to_owned();
-    modules.map(|(id, comment)| (id.to_owned(), problem(comment))).collect()
 }
 
 /// The source of a list with an entry for each of these protocols.

@@ -1,4 +1,4 @@
-//! The catalogue: the protocols that `protocols/src/lib.rs` lists, without their types.
+//! The catalogue: the protocols that `protocols/catalogue.toml` lists, without their types.
 //!
 //! A protocol comes with its texts and its scenarios. In the page they are a chunk of the program,
 //! which is loaded when the protocol is first opened ([`load`]); every other program has them all

@@ -8,50 +8,90 @@
 #![no_std]
 #![forbid(unsafe_code)]
 #![warn(clippy::float_arithmetic, clippy::wildcard_enum_match_arm)]
+#![cfg_attr(
+    feature = "selection",
+    allow(unused, unreachable_pub, reason = "shared code serves protocols that are left out")
+)]
 
 extern crate alloc;
 
-// One line for each protocol, in the order of the library; the page opens the first one if the link
-// names none. `lab/build.rs` reads these lines: to add a protocol, add its folder and its line.
-// Behind the line stands the problem that it solves, if others in the list solve the same: the page
-// offers to compare them.
-pub mod raft; // replication
-pub mod paxos; // consensus
-pub mod multipaxos; // replication
-pub mod fastpaxos; // consensus
-pub mod commit;
-pub mod rumour; // broadcast
-pub mod primarybackup; // replication
-pub mod chain; // replication
-pub mod leaderless; // replication
-pub mod dht;
-pub mod bittorrent;
-pub mod partitioning;
+// Written by `cargo xtask catalogue` from `catalogue.toml`.
+#[cfg(not(left_out = "antientropy"))]
 pub mod antientropy;
-pub mod crdt;
-pub mod broadcast; // broadcast
-pub mod swim; // failure detection
-pub mod detector; // failure detection
-pub mod mutex;
-pub mod election;
-pub mod clocks;
-pub mod multicast;
-pub mod globalsnapshot;
-pub mod locks;
-pub mod generals;
-pub mod byzantine;
-pub mod pbft; // replication
+#[cfg(not(left_out = "balancer"))]
 pub mod balancer;
-pub mod cache;
-pub mod dns;
-pub mod shop;
-pub mod mapreduce;
+#[cfg(not(left_out = "bittorrent"))]
+pub mod bittorrent;
+#[cfg(not(left_out = "blockchain"))]
 pub mod blockchain;
-pub mod rpc;
-pub mod mail;
-pub mod queue;
-pub mod pubsub;
-pub mod supervision;
+#[cfg(not(left_out = "broadcast"))]
+pub mod broadcast;
+#[cfg(not(left_out = "byzantine"))]
+pub mod byzantine;
+#[cfg(not(left_out = "cache"))]
+pub mod cache;
+#[cfg(not(left_out = "chain"))]
+pub mod chain;
+#[cfg(not(left_out = "clocks"))]
+pub mod clocks;
+#[cfg(not(left_out = "commit"))]
+pub mod commit;
+#[cfg(not(left_out = "crdt"))]
+pub mod crdt;
+#[cfg(not(left_out = "detector"))]
+pub mod detector;
+#[cfg(not(left_out = "dht"))]
+pub mod dht;
+#[cfg(not(left_out = "dns"))]
+pub mod dns;
+#[cfg(not(left_out = "echo"))]
 pub mod echo;
+#[cfg(not(left_out = "election"))]
+pub mod election;
+#[cfg(not(left_out = "fastpaxos"))]
+pub mod fastpaxos;
+#[cfg(not(left_out = "generals"))]
+pub mod generals;
+#[cfg(not(left_out = "globalsnapshot"))]
+pub mod globalsnapshot;
+#[cfg(not(left_out = "leaderless"))]
+pub mod leaderless;
+#[cfg(not(left_out = "locks"))]
+pub mod locks;
+#[cfg(not(left_out = "mail"))]
+pub mod mail;
+#[cfg(not(left_out = "mapreduce"))]
+pub mod mapreduce;
+#[cfg(not(left_out = "multicast"))]
+pub mod multicast;
+#[cfg(not(left_out = "multipaxos"))]
+pub mod multipaxos;
+#[cfg(not(left_out = "mutex"))]
+pub mod mutex;
+#[cfg(not(left_out = "partitioning"))]
+pub mod partitioning;
+#[cfg(not(left_out = "paxos"))]
+pub mod paxos;
+#[cfg(not(left_out = "pbft"))]
+pub mod pbft;
+#[cfg(not(left_out = "primarybackup"))]
+pub mod primarybackup;
+#[cfg(not(left_out = "pubsub"))]
+pub mod pubsub;
+#[cfg(not(left_out = "queue"))]
+pub mod queue;
+#[cfg(not(left_out = "raft"))]
+pub mod raft;
+#[cfg(not(left_out = "rpc"))]
+pub mod rpc;
+#[cfg(not(left_out = "rumour"))]
+pub mod rumour;
+#[cfg(not(left_out = "shop"))]
+pub mod shop;
+#[cfg(not(left_out = "supervision"))]
+pub mod supervision;
+#[cfg(not(left_out = "swim"))]
+pub mod swim;
+// End of what `cargo xtask catalogue` writes.
 
 mod shared;

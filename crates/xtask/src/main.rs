@@ -1,7 +1,7 @@
 //! `cargo xtask <command>`: sets up, builds, serves, tests and measures Faultline.
 //!
 //! It installs what a command needs into an ignored folder of the project, and prints what it
-//! does. It depends on none of the other crates.
+//! does. Of the other crates it depends only on the reader of the catalogue.
 
 #![expect(
     clippy::disallowed_types,
@@ -49,6 +49,7 @@ cargo xtask <command>
                          everything
   tidy                   check the rules for the repository
   new-protocol NAME      copy the protocol echo under another name
+  catalogue              declare the modules of the protocols after a change to catalogue.toml
   setup                  install what is missing, and nothing else
 
 Stages of test: tidy format lint unit release no-std protocol wasm page browser.
@@ -85,6 +86,7 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
             [name] => new_protocol::create(name)?,
             _ => bail!("name the new protocol: cargo xtask new-protocol two_phase"),
         },
+        "catalogue" => new_protocol::declare_modules()?,
         "help" | "--help" | "-h" => print!("{HELP}"),
         other => bail!("there is no command {other:?}; `cargo xtask help` lists them"),
     }

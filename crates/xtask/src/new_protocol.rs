@@ -1,15 +1,15 @@
-//! `cargo xtask new-protocol`: copies the smallest protocol under another name and adds its line to
-//! the catalogue.
+//! `cargo xtask new-protocol`: copies the smallest protocol under another name and adds its entry
+//! to the catalogue. `cargo xtask catalogue`: declares the modules of the catalogue's entries.
 
 use crate::{build_fingerprint, paths, shell};
 use anyhow::{Context, Result, bail, ensure};
+use faultline_catalogue::{CATALOGUE_FILE, Catalogue, MODULES_FILE};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The list of protocols.
-const PROTOCOLS_LIB: &str = "crates/protocols/src/lib.rs";
+/// The folder of the crate that has the catalogue.
+pub(crate) const PROTOCOLS_CRATE: &str = "crates/protocols";
 const PROTOCOLS_DIR: &str = "crates/protocols/src";
-const ECHO_MOD_LINE: &str = "pub mod echo;";
 
 /// Names that are taken: Rust's keywords, and crates that every crate can use.
 const RESERVED_NAMES: [&str; 54] = [
@@ -29,8 +29,7 @@ struct ProtocolName {
 /// A file to write, and its contents.
 pub(crate) type PlannedFile = (PathBuf, String);
 
-/// Copies `echo` as `id` and adds it to the list of protocols. The first test run writes its
-/// golden log.
+/// Copies `echo` as `id` and adds it to the catalogue. The first test run writes its golden log.
 pub(crate) fn create(id: &str) -> Result<()> {
     // Everything is prepared before the first file is written, so a failure changes nothing.
     for (path, text) in plan_files(paths::root(), id)? {
@@ -42,12 +41,34 @@ pub(crate) fn create(id: &str) -> Result<()> {
     }
     shell::run(shell::command("cargo").args(["fmt", "--all"]))?;
     println!("{PROTOCOLS_DIR}/{id}/ is a copy of echo: begin with message.rs.");
-    println!("Its goldens are written by `FAULTLINE_UPDATE=1 cargo test -p faultline-tests`.");
+    println!("`FAULTLINE_UPDATE=1 cargo xtask test --protocol {id}` writes its goldens.");
     Ok(())
 }
 
+/// Makes the modules of the crate `protocols` those of the catalogue.
+pub(crate) fn declare_modules() -> Result<()> {
+    let folder = paths::in_repo(PROTOCOLS_CRATE);
+    let (path, text) = plan_modules(&folder, &Catalogue::read(&folder)?)?;
+    // Writing the same text would make cargo build everything again.
+    if fs::read_to_string(&path)? != text {
+        fs::write(&path, text)?;
+    }
+    println!("{} declares the protocols of {CATALOGUE_FILE}.", paths::relative_path(&path));
+    Ok(())
+}
+
+fn plan_modules(folder: &Path, catalogue: &Catalogue) -> Result<PlannedFile> {
+    let path = folder.join(MODULES_FILE);
+    let text = catalogue.declare_modules(&read(&path)?)?;
+    Ok((path, text))
+}
+
+fn read(path: &Path) -> Result<String> {
+    fs::read_to_string(path).with_context(|| format!("{} is missing", paths::relative_path(path)))
+}
+
 /// All files of a new protocol in the checkout at `root`: those of its folder, with the logs that
-/// its scenarios will produce, and the list of protocols.
+/// its scenarios will produce, the catalogue, and the file that declares the modules.
 pub(crate) fn plan_files(root: &Path, id: &str) -> Result<Vec<PlannedFile>> {
     let name = ProtocolName::of(id)?;
     let protocols = root.join(PROTOCOLS_DIR);
@@ -67,23 +88,17 @@ pub(crate) fn plan_files(root: &Path, id: &str) -> Result<Vec<PlannedFile>> {
         }
         written.push((folder.join(file.strip_prefix(&echo)?), rename_echo(&text, &name)));
     }
-    let library = root.join(PROTOCOLS_LIB);
-    let list =
-        fs::read_to_string(&library).with_context(|| format!("{PROTOCOLS_LIB} is missing"))?;
-    let (before, after) =
-        list.split_once(ECHO_MOD_LINE).context("the list of protocols does not name echo")?;
-    written.push((library, format!("{before}{ECHO_MOD_LINE}\npub mod {};{after}", name.id)));
+    let package = root.join(PROTOCOLS_CRATE);
+    let path = package.join(CATALOGUE_FILE);
+    let catalogue = format!("{}\n\n[[protocol]]\nid = \"{id}\"\n", read(&path)?.trim_end());
+    written.push(plan_modules(&package, &Catalogue::parse(&catalogue)?)?);
+    written.push((path, catalogue));
     Ok(written)
 }
 
 impl ProtocolName {
     fn of(id: &str) -> Result<Self> {
-        let word = |part: &str| {
-            let mut letters = part.chars();
-            letters.next().is_some_and(|first| first.is_ascii_lowercase())
-                && letters.all(|c| c.is_ascii_lowercase() || c.is_ascii_digit())
-        };
-        if !id.split('_').all(word) {
+        if !faultline_catalogue::is_id(id) {
             bail!("a protocol's name consists of lower-case words, such as two_phase, not {id:?}");
         }
         if RESERVED_NAMES.contains(&id) {
@@ -146,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_protocol_is_one_folder_and_one_line() {
+    fn a_new_protocol_is_one_folder_and_one_entry() {
         let root = paths::root();
         let folder = root.join("crates/protocols/src/two_phase");
         let (inside, outside): (Vec<PlannedFile>, Vec<PlannedFile>) = plan_files(root, "two_phase")
@@ -157,12 +172,20 @@ mod tests {
         assert!(
             has("mod.rs") && has("protocol_info.rs") && has("en.ftl") && has("there-and-back.toml")
         );
-        let [(path, after)] = &outside[..] else { panic!("{} files change", outside.len()) };
-        let before = fs::read_to_string(path).expect("it is there");
-        let (before, after): (Vec<_>, Vec<_>) = (before.lines().collect(), after.lines().collect());
-        let new: Vec<_> = after.iter().filter(|line| !before.contains(line)).collect();
-        assert_eq!(new, [&"pub mod two_phase;"]);
-        assert_eq!(after.len(), before.len() + 1);
+        let added = |(path, after): &PlannedFile| {
+            let before = fs::read_to_string(path).expect("it is there");
+            let mut before = before.lines().peekable();
+            let new: Vec<_> = after.lines().filter(|it| before.next_if_eq(it).is_none()).collect();
+            assert_eq!(before.next(), None, "every line stays");
+            new.join("\n")
+        };
+        assert_eq!(
+            outside.iter().map(added).collect::<Vec<_>>(),
+            [
+                "#[cfg(not(left_out = \"two_phase\"))]\npub mod two_phase;",
+                "\n[[protocol]]\nid = \"two_phase\""
+            ]
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Checks that adding a protocol takes one folder and one line: in a copy of the checkout, a copy
+//! Checks that adding a protocol takes one folder and one entry: in a copy of the checkout, a copy
 //! of the smallest protocol must build, and its scenarios must produce the logs of the original.
 
 use crate::test::TestCounts;
@@ -10,9 +10,8 @@ use std::path::{Path, PathBuf};
 
 /// The name of the copy.
 const COPY_NAME: &str = "trial_copy";
-/// The protocols of the checkout that is built: the original, the copy, and the one that `swarms`
-/// names. The others would take two minutes.
-const KEPT: [&str; 3] = ["echo", COPY_NAME, "rumour"];
+/// The crates whose code depends on the protocols, which are compiled for the copy.
+const REBUILT: [&str; 4] = ["protocols", "swarms", "lab", "cli"];
 
 /// Builds the copy and runs its scenarios.
 pub(crate) fn check() -> Result<TestCounts> {
@@ -34,8 +33,7 @@ pub(crate) fn check() -> Result<TestCounts> {
             let scene = file.file_stem().context("a log has a name")?;
             goldens.push((scene.to_string_lossy().into_owned(), text.clone()));
         }
-        let is_list = file.ends_with("protocols/src/lib.rs");
-        files.insert(file, if is_list { without_others(&text) } else { text }.into_bytes());
+        files.insert(file, text.into_bytes());
     }
     sync_folder(&copy, &files)?;
     build(&copy)?;
@@ -57,12 +55,13 @@ pub(crate) fn check() -> Result<TestCounts> {
     Ok(count)
 }
 
-/// Makes a folder contain exactly these files. Files that are up to date are not written
-/// again, so that cargo does not rebuild them.
+/// Makes a folder contain exactly these files. Cargo goes by dates, and the copy shares its target
+/// folder with the checkout: a file that is as its original gets the date of the original, so that
+/// neither build makes the other one stale.
 fn sync_folder(copy: &Path, files: &BTreeMap<PathBuf, Vec<u8>>) -> Result<()> {
     let mut wanted = BTreeMap::new();
     for (file, text) in files {
-        wanted.insert(copy.join(file.strip_prefix(paths::root())?), text);
+        wanted.insert(copy.join(file.strip_prefix(paths::root())?), (file, text));
     }
     if copy.is_dir() {
         for file in build_fingerprint::files_under(copy)? {
@@ -71,37 +70,31 @@ fn sync_folder(copy: &Path, files: &BTreeMap<PathBuf, Vec<u8>>) -> Result<()> {
             }
         }
     }
-    for (file, text) in wanted {
+    for (file, (original, text)) in wanted {
         if fs::read(&file).ok().as_ref() != Some(text) {
             fs::create_dir_all(file.parent().context("a file has a folder")?)?;
-            fs::write(file, text)?;
+            fs::write(&file, text)?;
+        }
+        if fs::read(original).ok().as_ref() == Some(text) {
+            let modified = fs::metadata(original)?.modified()?;
+            fs::File::options().write(true).open(&file)?.set_modified(modified)?;
         }
     }
     Ok(())
 }
 
-/// The list of protocols with only the [`KEPT`] ones. What the others share is not used then.
-fn without_others(list: &str) -> String {
-    let is_kept = |line: &&str| {
-        let module = line.strip_prefix("pub mod ").and_then(|rest| rest.split_once(';'));
-        module.is_none_or(|(name, _)| KEPT.contains(&name))
-    };
-    let lines: Vec<&str> = list.lines().filter(is_kept).collect();
-    lines
-        .join("\n")
-        .replace("#![no_std]", "#![no_std]\n#![allow(dead_code, unreachable_pub, unused)]")
-}
-
-/// Builds the command line of the copy, without optimisation: nothing is measured here. It is built
-/// as a part of the whole workspace, for which the tests have compiled all dependencies.
+/// Builds the command line with only the new protocol, without optimisation: nothing is measured
+/// here. It is built as a part of the whole workspace, for which the tests have compiled all
+/// dependencies.
 fn build(copy: &Path) -> Result<()> {
     let mut cargo = shell::command("cargo");
     cargo
         .current_dir(copy)
         .args(["build", "--quiet", "--locked", "--profile", "test"])
-        .args(["--workspace", "--bin", "faultline"])
-        .env("CARGO_TARGET_DIR", paths::target())
-        .env("CARGO_PROFILE_TEST_OPT_LEVEL", "0");
+        .args(["--workspace", "--bin", "faultline", "--features", "faultline-lab/selection"])
+        .args(REBUILT.map(|it| format!("--config=profile.test.package.faultline-{it}.opt-level=0")))
+        .env(faultline_catalogue::SELECTION_VARIABLE, COPY_NAME)
+        .env("CARGO_TARGET_DIR", paths::target());
     if shell::run(&mut cargo)?.success() {
         return Ok(());
     }

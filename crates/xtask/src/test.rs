@@ -51,7 +51,7 @@ const STAGES: [Stage; 10] = [
     ("unit", "unit tests, goldens and laws", unit),
     ("release", "programs that were written against a release", |_| released_programs::check()),
     ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
-    ("protocol", "adding a protocol takes one folder and one line", |_| {
+    ("protocol", "adding a protocol takes one folder and one entry", |_| {
         new_protocol_check::check()
     }),
     ("wasm", "the same logs in WebAssembly as natively", wasm),
