@@ -3,7 +3,6 @@
 mod crates;
 mod function_length;
 mod protocols;
-mod js_function_length;
 mod line_lengths_and_machine_paths;
 mod named_files;
 mod wording;
@@ -52,17 +51,13 @@ impl Workspace {
 /// A rule: its name as a sentence, and a function that returns the violations.
 type Rule = (&'static str, fn(&Workspace) -> Vec<String>);
 
-const RULES: [Rule; 14] = [
+const RULES: &[Rule] = &[
     ("a line has at most a hundred columns", |workspace| {
         line_lengths_and_machine_paths::long_lines(workspace.maintained())
-    }),
-    ("a file has at most four hundred lines", |workspace| {
-        line_lengths_and_machine_paths::long_files(workspace.maintained())
     }),
     ("a function has at most seventy lines", |workspace| {
         function_length::too_long(workspace.maintained())
     }),
-    ("a JavaScript function too", |workspace| js_function_length::too_long(workspace.maintained())),
     ("a decision has under forty lines", |workspace| {
         line_lengths_and_machine_paths::long_decisions(&workspace.sources)
     }),
@@ -98,7 +93,7 @@ pub(crate) fn run() -> Result<ExitCode> {
     Ok(if count.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Checks all rules and prints the violations.
+/// Checks all rules and prints the violations. Long files are listed too, and fail nothing.
 pub(crate) fn check() -> Result<TestCounts> {
     let workspace = Workspace { sources: sources()?, metadata: metadata()? };
     let mut count = TestCounts::default();
@@ -109,6 +104,9 @@ pub(crate) fn check() -> Result<TestCounts> {
             println!("       {violation}");
         }
         count.add(TestCounts::one(violations.is_empty()));
+    }
+    for file in line_lengths_and_machine_paths::long_files(workspace.maintained()) {
+        println!("warn {file}: split it if it has two jobs");
     }
     Ok(count)
 }

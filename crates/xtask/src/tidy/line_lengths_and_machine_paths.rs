@@ -5,7 +5,7 @@ use crate::paths;
 
 const CODE_EXTENSIONS: [&str; 4] = [".rs", ".mjs", ".js", ".css"];
 const COLUMNS_MAX: usize = 100;
-/// A longer file has two subjects.
+/// A longer file often has two subjects.
 const LINES_MAX: usize = 400;
 const DECISION_LINES_MAX: usize = 39;
 
