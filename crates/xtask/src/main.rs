@@ -20,6 +20,7 @@ mod new_protocol_check;
 mod page_files;
 mod paths;
 mod new_protocol;
+mod script_lint;
 mod serve;
 mod setup;
 mod shell;
@@ -48,6 +49,7 @@ cargo xtask <command>
                          (all of them) or `consensus` (more runs of Raft and Paxos); without one,
                          everything
   tidy                   check the rules for the repository
+  lint-scripts           lint JavaScript and Python and check their types, as the stage lint does
   new-protocol NAME      copy the protocol echo under another name
   catalogue              declare the modules of the protocols after a change to catalogue.toml
   setup                  install what is missing, and nothing else
@@ -78,6 +80,7 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         "serve" => serve::run(port(rest)?)?,
         "test" => return test::run(rest),
         "tidy" => return tidy::run(),
+        "lint-scripts" => return script_lint::run(),
         "bench" => bench::run(rest)?,
         "fuzz" => fuzz::run(rest)?,
         "nightly" => return bench::nightly(rest),

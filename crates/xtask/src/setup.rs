@@ -151,15 +151,15 @@ fn installed_version(binary: &str) -> Option<String> {
     Some(told.split_whitespace().nth(1)?.to_owned())
 }
 
-/// Installs wasm-opt, terser, Playwright and axe as the lock file says, unless that was done.
-fn install_node_packages() -> Result<()> {
+/// Installs the packages of Node as the lock file says, unless that was done.
+pub(crate) fn install_node_packages() -> Result<()> {
     let folder = paths::page_tests();
     let want = build_fingerprint::of_files(&[folder.join("package-lock.json")])?;
     let done = folder.join("node_modules/.faultline");
     if build_fingerprint::read(&done) == Some(want) {
         return Ok(());
     }
-    eprintln!("Installing the packages of tests/page (wasm-opt, terser, Playwright, axe)");
+    eprintln!("Installing the packages of tests/page (wasm-opt, terser, Playwright, axe, linters)");
     let mut npm = shell::command("npm");
     npm.current_dir(&folder).args([
         "ci",

@@ -30,6 +30,10 @@ impl TestCounts {
         self.skipped += other.skipped;
     }
 
+    pub(crate) fn exit_code(self) -> ExitCode {
+        if self.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    }
+
     /// `N passed, N failed`, as the closing line has it.
     pub(crate) fn summary(self) -> String {
         let skipped = match self.skipped {
@@ -47,7 +51,7 @@ type Stage = (&'static str, &'static str, fn(&[String]) -> Result<TestCounts>);
 const STAGES: [Stage; 10] = [
     ("tidy", "rules for the repository", |_| tidy::check()),
     ("format", "cargo fmt", |_| format()),
-    ("lint", "clippy, natively and for the page", |_| lint()),
+    ("lint", "clippy, natively and for the page; JavaScript and Python", |_| lint()),
     ("unit", "unit tests, goldens and laws", unit),
     ("release", "programs that were written against a release", |_| released_programs::check()),
     ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
@@ -123,7 +127,7 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
     }
     println!("──\n{}\n", slow.join("\n"));
     println!("{}", total.summary());
-    Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(total.exit_code())
 }
 
 fn run_check(command: &mut Command) -> Result<TestCounts> {
@@ -157,6 +161,7 @@ fn lint() -> Result<TestCounts> {
         "-D",
         "warnings",
     ]))?);
+    count.add(crate::script_lint::check()?);
     Ok(count)
 }
 

@@ -90,7 +90,7 @@ const RULES: &[Rule] = &[
 pub(crate) fn run() -> Result<ExitCode> {
     let count = check()?;
     println!("{}", count.summary());
-    Ok(if count.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(count.exit_code())
 }
 
 /// Checks all rules and prints the violations. Long files are listed too, and fail nothing.
@@ -121,17 +121,24 @@ fn metadata() -> Result<Value> {
     serde_json::from_str(&told).context("cargo metadata is not JSON")
 }
 
-fn sources() -> Result<Vec<RepoFile>> {
+/// The path of every file from the root, with `/`.
+pub(crate) fn file_paths() -> Result<Vec<String>> {
     let mut files = build_fingerprint::files_under(paths::root())?;
-    for hidden in [".ci", ".cargo"] {
+    for hidden in [".ci", ".cargo", ".github"] {
         if paths::in_repo(hidden).is_dir() {
             files.extend(build_fingerprint::files_under(&paths::in_repo(hidden))?);
         }
     }
+    // `FAULTLINE_TOOLS` and `CARGO_TARGET_DIR` may name folders of the checkout.
+    files.retain(|file| !file.starts_with(paths::tools()) && !file.starts_with(paths::target()));
+    Ok(files.iter().map(|file| paths::relative_path(file).replace('\\', "/")).collect())
+}
+
+fn sources() -> Result<Vec<RepoFile>> {
     let mut sources = Vec::new();
-    for file in files {
-        if let Ok(text) = String::from_utf8(fs::read(&file)?) {
-            sources.push(RepoFile { path: paths::relative_path(&file).replace('\\', "/"), text });
+    for path in file_paths()? {
+        if let Ok(text) = String::from_utf8(fs::read(paths::in_repo(&path))?) {
+            sources.push(RepoFile { path, text });
         }
     }
     sources.sort_by_key(RepoFile::is_recorded);
