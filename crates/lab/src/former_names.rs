@@ -20,7 +20,7 @@ pub mod crowd {
 }
 
 pub(crate) mod in_chaos {
-    pub use crate::chaos::{
+    pub use crate::search::chaos::{
         ALL_FAULTS as EVERYTHING, EARLY_TIMEOUTS as CONTESTED, FaultMix as Mix,
         LONG_PARTITIONS as PARTED, RAPID_FAULTS as RESTLESS, RandomClients as Clients,
         chaos_with as chaos_of, random_scenario as wild,
@@ -28,11 +28,11 @@ pub(crate) mod in_chaos {
 }
 
 pub(crate) mod in_drawing {
-    pub use crate::drawing::{NODES_MAX as NODES_MOST, PictureKind as View};
+    pub use crate::export::drawing::{NODES_MAX as NODES_MOST, PictureKind as View};
 }
 
 pub(crate) mod in_link {
-    pub use crate::link::{
+    pub use crate::sources::link::{
         LENGTH_MAX as MOST, LENGTH_WARNING as WARN, READ_CHARS_MAX as READ_MOST,
         encode_json as encode_text, library_link as readable, library_link_at as readable_at,
         unknown_param as strange,
@@ -40,7 +40,7 @@ pub(crate) mod in_link {
 }
 
 pub(crate) mod in_metrics {
-    pub use crate::metrics::{MetricDescription as MetricListing, run_key as key};
+    pub use crate::analysis::metrics::{MetricDescription as MetricListing, run_key as key};
 }
 
 pub(crate) mod in_scenario {
@@ -52,7 +52,7 @@ pub(crate) mod in_scenario {
 }
 
 pub(crate) mod in_words {
-    pub use crate::words::{
+    pub use crate::catalogue::words::{
         MessageTable as Table, TextArgument as Arg, truncate_middle as shortened,
     };
 }

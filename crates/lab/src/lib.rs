@@ -5,83 +5,56 @@
 
 #![forbid(unsafe_code)]
 
-mod former_names;
-mod input_validation;
-mod protocol_catalogue;
-pub mod chaos;
-mod causes;
-mod client_history;
-mod client_operations;
-mod command;
-mod comparison;
-mod contradicting_entries;
-pub mod swarm;
-pub mod drawing;
-pub mod export_text;
-mod error;
-mod json_export;
-mod broken_properties;
-mod interventions;
-mod library;
-pub mod many_runs;
-mod node_table;
-mod scoped_network;
-pub mod link;
-mod catalogue_listing;
-pub mod metrics;
-mod session_link;
-mod scenario_export;
-mod long_tasks;
-mod inspector;
-mod scene_builder;
-mod scenario_run;
-mod session_views;
-mod headless_run;
-mod log_export;
-mod protocol_entry;
-mod panels_and_rows;
-mod event_text;
-mod input_sentences;
-mod expectation;
-mod faults_at_leader;
-mod other_protocol;
-mod unknown_names;
-mod read_json;
-mod request_form;
-mod run_until;
+// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+mod base;
+mod catalogue;
 pub mod scenario;
-mod scenario_file;
-mod scenario_validation;
-mod scene;
-mod scene_clients;
+mod sources;
+mod run;
 mod session;
-pub mod settings;
-mod shrink;
-pub mod space_time;
-mod stored_positions;
-mod stored_values;
-mod story;
-mod navigation;
-mod swarm_validation;
-mod text_encoding;
-mod typography;
-mod playback_clock;
-mod branch_run;
-pub mod violation_search;
-pub mod words;
+mod forms;
+pub mod swarm;
+mod analysis;
+mod search;
+mod export;
+mod former_names;
+
+pub use analysis::many_runs;
+pub use analysis::metrics;
+pub use analysis::space_time;
+pub use base::export_text;
+pub use catalogue::words;
+pub use export::drawing;
+pub use forms::settings;
+pub use search::chaos;
+pub use search::violation_search;
+pub use sources::link;
 
 /// An input whose request, if it has one, is still JSON.
 pub type Input = faultline_sim::Input<serde_json::Value>;
 
-pub use broken_properties::BrokenProperty;
-pub use catalogue_listing::{
+pub use analysis::client_history::ClientLine;
+pub use analysis::client_operations::{ClientOperation, Linearizability, OperationResult};
+pub use analysis::comparison::{Cost, UnlikeEntry};
+pub use analysis::other_protocol::UnderOtherProtocol;
+pub use base::error::{Error, PathStep};
+pub use base::panels_and_rows::{
+    Action, BranchRow, EventRow, FieldRow, LibraryRow, MarkLevel, MessagePanel, NodePanel,
+    PropertyRow, TimelineMark, Violation,
+};
+pub use base::read_json::read_json;
+pub use base::scene::{
+    Condition, Countdown, CutLink, LinkKind, MessageId, MessageState, Moment, Scene, SceneMessage,
+    SceneNode,
+};
+pub use base::text_encoding::decode_text;
+pub use base::unknown_names::nearest_first;
+pub use catalogue::protocol_catalogue::load as load_protocol;
+pub use export::catalogue_listing::{
     KnobListing, PropertyListing, ProtocolListing, ScenarioListing, SwarmSupport, listing,
 };
-pub use client_history::ClientLine;
-pub use client_operations::{ClientOperation, Linearizability, OperationResult};
-pub use command::{Command, Tempo};
-pub use comparison::{Cost, UnlikeEntry};
-pub use error::{Error, PathStep};
+pub use export::json_export::{ExportedEvent, Exporter, NodeState};
+pub use export::log_export::{ARROWS_MAX, EXPORTED_EVENTS_MAX};
 pub use faultline_check as check;
 pub use faultline_kernel::{
     CellState, ExchangeRole, MessageKind, MessageShape, NodeId, RoleKind, RoleShape, Span,
@@ -91,38 +64,25 @@ pub use faultline_sim::swarm::TimeModel;
 pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
 #[doc(hidden)]
 pub use former_names::*;
-pub use headless_run::HeadlessRun;
-pub use json_export::{ExportedEvent, Exporter, NodeState};
-pub use library::{
+pub use forms::request_form::{RequestField, RequestForm};
+pub use forms::story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
+pub use forms::story::editor::{Fact, StoryDraft};
+pub use run::broken_properties::BrokenProperty;
+pub use run::headless_run::HeadlessRun;
+pub use run::node_table::NodeTable;
+pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
+pub use scenario::story::exercise::{Exercise, Goal};
+pub use scenario::story::{PossibleOutcome, Question, Step};
+pub use scenario::{Expectation, OpenView, Scenario};
+pub use search::shrink::Shrinker;
+pub use session::Session;
+pub use session::command::{Command, Tempo};
+pub use session::run_until::StopCondition;
+pub use session::scene_clients::{RequestRow, RequestState, SceneClient};
+pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
+pub use sources::library::{
     find as find_scenario, first as default_scenario, missing_protocol, missing_protocol_in_json,
     protocol_title, protocols, rows as library, scenario as library_scenario,
 };
-pub use log_export::{ARROWS_MAX, EXPORTED_EVENTS_MAX};
-pub use node_table::NodeTable;
-pub use other_protocol::UnderOtherProtocol;
-pub use panels_and_rows::{
-    Action, BranchRow, EventRow, FieldRow, LibraryRow, MarkLevel, MessagePanel, NodePanel,
-    PropertyRow, TimelineMark, Violation,
-};
-pub use protocol_catalogue::load as load_protocol;
-pub use read_json::read_json;
-pub use request_form::{RequestField, RequestForm};
-pub use run_until::StopCondition;
-pub use scenario::{Expectation, OpenView, Scenario};
-pub use scenario_file::ScenarioFile;
-pub use scenario_file::values::{read_knob, read_span};
-pub use scene::{
-    Condition, Countdown, CutLink, LinkKind, MessageId, MessageState, Moment, Scene, SceneMessage,
-    SceneNode,
-};
-pub use scene_clients::{RequestRow, RequestState, SceneClient};
-pub use scoped_network::{OVERRIDES_MAX, ScopedNetwork};
-pub use session::Session;
-pub use shrink::Shrinker;
-pub use story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
-pub use story::editor::{Fact, StoryDraft};
-pub use story::exercise::{Exercise, Goal};
-pub use story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
-pub use story::{PossibleOutcome, Question, Step};
-pub use text_encoding::decode_text;
-pub use unknown_names::nearest_first;
+pub use sources::scenario_file::ScenarioFile;
+pub use sources::scenario_file::values::{read_knob, read_span};

@@ -2,10 +2,10 @@
 //! the steps of its story.
 
 use super::Session;
-use crate::command::Tempo;
-use crate::playback_clock::{TempoContext, TrafficLevel};
+use crate::run::scenario_run::mean_latency;
 use crate::scenario::TIME_MAX;
-use crate::scenario_run::mean_latency;
+use crate::session::command::Tempo;
+use crate::session::playback_clock::{TempoContext, TrafficLevel};
 use faultline_kernel::{Span, Time};
 use faultline_sim::{FlightStatus, FlightView};
 

@@ -1,9 +1,10 @@
 //! Metrics of a whole run of a swarm, computed from its counts.
 
 use super::{SwarmEntry, SwarmRun};
-use crate::metrics::{MetricDescription, too_long};
-use crate::unknown_names::nearest_first;
-use crate::{Error, Scenario, protocol_catalogue};
+use crate::analysis::metrics::{MetricDescription, too_long};
+use crate::base::unknown_names::nearest_first;
+use crate::catalogue::protocol_catalogue;
+use crate::{Error, Scenario};
 use faultline_kernel::{SwarmMeasure, Time};
 use faultline_sim::swarm::SliceCounts;
 use std::collections::BTreeMap;
@@ -56,7 +57,7 @@ pub(crate) fn metrics(protocol: &str) -> Vec<MetricDescription> {
 /// measured never happened.
 ///
 /// # Errors
-/// As [`crate::metrics::measure`].
+/// As [`crate::analysis::metrics::measure`].
 pub(crate) fn measure(
     scenario: &Scenario,
     until: Time,

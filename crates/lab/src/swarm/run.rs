@@ -1,10 +1,11 @@
 //! A run of a swarm, slice by slice, with the counts of each.
 
 use super::{SwarmConfig, SwarmEntry};
-use crate::protocol_entry::ProtocolEntry;
+use crate::catalogue::protocol_catalogue;
+use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::TIME_MAX;
-use crate::swarm_validation::DEFAULT_SLICE;
-use crate::{Error, Input, Scenario, protocol_catalogue};
+use crate::scenario::swarm_validation::DEFAULT_SLICE;
+use crate::{Error, Input, Scenario};
 use faultline_kernel::{Digest, NodeId, ProtocolInfo, Span, Time};
 use faultline_sim::swarm::{DynSwarm, SLICES_MAX, SliceCounts, StopReason, TimeModel};
 use faultline_sim::{ScheduledInput, SimConfig};
@@ -226,7 +227,7 @@ impl SwarmRun {
     pub fn check_value(&self) -> String {
         let mut digest = Digest::default();
         digest.bytes(&self.canonical());
-        crate::stored_positions::check_text(digest.value())
+        crate::scenario::stored_positions::check_text(digest.value())
     }
 
     /// Plays a scenario to the end of its golden file, else to its own end, else to `default_end`.

@@ -3,9 +3,9 @@
 use super::SwarmRun;
 use super::past_node_roles::{PackedRoles, RoleHistory, unpack};
 use super::seek::LatestRoles;
-use crate::input_validation::check_input;
 use crate::scenario::INPUTS_MAX;
-use crate::story::progress::StoryProgress;
+use crate::scenario::input_validation::check_input;
+use crate::session::story::progress::StoryProgress;
 use crate::{Command, Error, Input, Scenario, Tempo};
 use faultline_kernel::Time;
 use faultline_sim::ScheduledInput;
@@ -191,7 +191,7 @@ impl SwarmSession {
         let input = ScheduledInput { at, after: None, input };
         check_inputs(std::slice::from_ref(&input)).map_err(Error::new)?;
         if self.scenario.inputs.len() >= INPUTS_MAX || at > self.time_limit() {
-            return Err(Error::new(crate::words::plain("lab-run-is-full")));
+            return Err(Error::new(crate::catalogue::words::plain("lab-run-is-full")));
         }
         self.run.protocol.decode_input(&input.input, nodes)?;
         self.redo_stack.clear();

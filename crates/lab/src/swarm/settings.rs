@@ -1,9 +1,10 @@
 //! The settings of a swarm, as a form shows them.
 
 use super::SwarmSession;
+use crate::catalogue::protocol_catalogue;
+use crate::forms::settings::{NetworkSetting, Setting, SettingRow, SettingScope};
 use crate::scenario::TIME_MAX;
-use crate::settings::{NetworkSetting, Setting, SettingRow, SettingScope};
-use crate::{Error, Scenario, protocol_catalogue};
+use crate::{Error, Scenario};
 use faultline_kernel::Time;
 use faultline_sim::swarm::TimeModel;
 

@@ -2,10 +2,10 @@
 //! slices answer.
 
 use super::{SwarmRun, SwarmSession};
-use crate::expectation::Expectation;
 use crate::scenario::TIME_MAX;
-use crate::story::view::{StoryPhase, StoryView};
-use crate::story::{Question, Step};
+use crate::scenario::expectation::Expectation;
+use crate::scenario::story::{Question, Step};
+use crate::session::story::view::{StoryPhase, StoryView};
 use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 

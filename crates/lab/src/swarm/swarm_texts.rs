@@ -1,8 +1,8 @@
 //! The texts of a swarm: its counts and the user's inputs in sentences.
 
 use super::SwarmSession;
-use crate::input_sentences::input_text;
-use crate::words::{TextArgument, plain, say, seconds, word};
+use crate::catalogue::words::{TextArgument, plain, say, seconds, word};
+use crate::run::input_sentences::input_text;
 use faultline_kernel::RoleShape;
 use faultline_sim::swarm::{DOWN, SliceCounts, TimeModel};
 

@@ -1,7 +1,7 @@
 //! The counts of a swarm as a table: for the terminal, for other programs, for golden files.
 
 use super::SwarmRun;
-use crate::words::{plain, word};
+use crate::catalogue::words::{plain, word};
 use faultline_kernel::Time;
 use faultline_sim::swarm::{SliceCounts, TimeModel};
 use serde::Serialize;

@@ -1,0 +1,197 @@
+//! What each client asked and was told, with the time that it took, and whether all of it is
+//! linearizable.
+
+use crate::analysis::client_history::{ClientLine, RunHistory, history_until};
+use crate::check::{History, LineKind, OpFunction, Verdict, check};
+use crate::run::event_text::EventFormatter;
+use crate::session::Session;
+use faultline_kernel::Time;
+use faultline_sim::Party;
+use serde_json::Value as Json;
+
+/// How many steps the check takes at most: a few milliseconds.
+const CHECK_STEPS: u64 = 20_000;
+
+/// An operation, from the client's call to its answer.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ClientOperation {
+    /// The client.
+    pub client: Party,
+    /// A client that does not wait for its answers has several operations open: their number.
+    pub process: u64,
+    /// When it was called.
+    pub from: Time,
+    /// When the client learned how it ended.
+    pub until: Option<Time>,
+    /// The operation with its result in a few letters, such as `x = 2`.
+    pub label: String,
+    /// The call as a sentence.
+    pub sentence: String,
+    /// How it ended, as far as the client knows.
+    pub result: OperationResult,
+    /// The event in which it was called.
+    pub event: u32,
+}
+
+/// How an operation ended, as far as its client knows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum OperationResult {
+    /// It took effect.
+    Done,
+    /// It did not take effect.
+    Failed,
+    /// The client does not know.
+    Unknown,
+    /// Its answer contradicts the others.
+    Contradicts,
+}
+
+/// Whether one order of all operations explains every answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Linearizability {
+    /// There is one.
+    Holds,
+    /// There is none. The data with this key are wrong.
+    Broken(String),
+    /// The search for it took too long.
+    Undecided,
+}
+
+impl Session {
+    /// The last operations of all clients up to the moment that is shown, at most `most`, in the
+    /// order of their calls; and whether all operations are linearizable. Without any, clients of
+    /// this protocol share no data, or have not asked for any.
+    #[must_use]
+    pub fn client_operations(&self, most: usize) -> (Vec<ClientOperation>, Linearizability) {
+        let play = &self.branch_run().play;
+        let texts = EventFormatter { about: self.protocol.about, play };
+        let log = play.run.log();
+        let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
+        let RunHistory { model, lines, earlier_lines } = history_until(play, self.event_count());
+        let mut operations: Vec<ClientOperation> = Vec::new();
+        let mut answered_by = vec![None; lines.len()];
+        for (place, ClientLine { client, line, event }) in
+            lines.iter().enumerate().skip(earlier_lines)
+        {
+            if line.kind == LineKind::Invoke {
+                operations.push(ClientOperation {
+                    client: *client,
+                    process: line.process,
+                    from: time(*event),
+                    until: None,
+                    label: label(line.function, line.key.as_ref(), line.value.as_ref()),
+                    sentence: String::new(),
+                    result: OperationResult::Unknown,
+                    event: *event,
+                });
+                continue;
+            }
+            // A process has one operation open at a time.
+            let Some(called) = operations.iter().rposition(|it| it.process == line.process) else {
+                continue;
+            };
+            answered_by[place] = Some(called);
+            let operation = &mut operations[called];
+            operation.until = Some(time(*event));
+            operation.result = match line.kind {
+                LineKind::Ok => OperationResult::Done,
+                LineKind::Fail => OperationResult::Failed,
+                LineKind::Info | LineKind::Invoke => OperationResult::Unknown,
+            };
+            if let Some(found) = &line.value {
+                operation.label.push_str(" → ");
+                operation.label.push_str(&short(found));
+            }
+        }
+        let mut history = History::new(model);
+        let accepted = lines.iter().all(|line| history.push(line.line.clone()).is_ok());
+        let linearizability = match check(&history, CHECK_STEPS).verdict {
+            Verdict::Linearizable if accepted => Linearizability::Holds,
+            Verdict::NotLinearizable { lines, key, .. } => {
+                if let Some(Some(place)) = answered_by.get((lines as usize).wrapping_sub(1)) {
+                    operations[*place].result = OperationResult::Contradicts;
+                }
+                Linearizability::Broken(key.trim_matches('"').to_owned())
+            }
+            Verdict::Linearizable | Verdict::Unknown => Linearizability::Undecided,
+        };
+        operations.drain(..operations.len().saturating_sub(most));
+        for operation in &mut operations {
+            operation.sentence = texts.row(operation.event).map_or_else(String::new, |it| it.text);
+        }
+        (operations, linearizability)
+    }
+}
+
+fn label(function: Option<OpFunction>, key: Option<&Json>, value: Option<&Json>) -> String {
+    let key = key.map_or_else(String::new, short);
+    let part = |place: usize| value.and_then(|pair| pair.get(place)).map_or_else(none, short);
+    match function {
+        Some(OpFunction::Write | OpFunction::Put) => {
+            [&key, " = ", &value.map_or_else(none, short)].concat()
+        }
+        Some(OpFunction::Append) => [&key, " + ", &value.map_or_else(none, short)].concat(),
+        Some(OpFunction::Cas) => [&key, ": ", &part(0), " ⇒ ", &part(1)].concat(),
+        Some(OpFunction::Read | OpFunction::Get) | None => key,
+    }
+}
+
+fn short(value: &Json) -> String {
+    match value {
+        Json::Null => none(),
+        Json::String(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
+
+fn none() -> String {
+    "–".to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Command;
+
+    fn operations(scene: &str, until: u64) -> (Vec<ClientOperation>, Linearizability) {
+        let scenario = crate::library_scenario("raft", scene).expect("it is there");
+        let mut session = Session::open(scenario).expect("it is valid");
+        session.apply(Command::RunTo(Time(until))).expect("it can be played");
+        while session.work(100_000) {}
+        session.client_operations(40)
+    }
+
+    #[test]
+    fn a_write_ends_when_its_client_is_answered() {
+        let (all, linearizability) = operations("leader-cut-off", 460_000);
+        assert_eq!(linearizability, Linearizability::Holds);
+        let labels: Vec<_> = all.iter().map(|it| (it.label.as_str(), it.result)).collect();
+        let unknown = ("y = 2", OperationResult::Unknown);
+        assert_eq!(labels, [("x = 1", OperationResult::Done), unknown]);
+        assert!(all[0].until > Some(all[0].from) && all[1].until.is_none());
+        assert_eq!(all[0].sentence, "c1 asks n1 to write x = 1.");
+    }
+
+    #[test]
+    fn a_value_that_is_on_the_disks_at_first_may_be_read_and_is_no_operation_of_a_client() {
+        let scenario = crate::library_scenario("leaderless", "two-of-three").expect("it is there");
+        let read = serde_json::json!({ "get": "x" });
+        let input = crate::Input::request(faultline_kernel::NodeId(0), Some(read));
+        let inputs = vec![faultline_sim::ScheduledInput { at: Time(1_000), after: None, input }];
+        let scenario = crate::Scenario { inputs, steps: Vec::new(), ..scenario };
+        let mut session = Session::open(scenario).expect("it is valid");
+        session.apply(Command::RunTo(Time(500_000))).expect("it can be played");
+        while session.work(100_000) {}
+        let (all, linearizability) = session.client_operations(40);
+        assert_eq!(all.iter().map(|it| it.label.as_str()).collect::<Vec<_>>(), ["x → 1"]);
+        assert_eq!(linearizability, Linearizability::Holds);
+    }
+
+    #[test]
+    fn a_stale_read_contradicts_the_others() {
+        let (all, linearizability) = operations("stale-leader-answers", 3_000_000);
+        assert_eq!(linearizability, Linearizability::Broken("x".into()));
+        let wrong = all.iter().filter(|it| it.result == OperationResult::Contradicts);
+        assert_eq!(wrong.map(|it| it.label.as_str()).collect::<Vec<_>>(), ["x → 1"]);
+    }
+}

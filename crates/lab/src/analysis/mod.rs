@@ -1,0 +1,11 @@
+//! What is worked out from whole runs: metrics, histories of clients, comparisons, many seeds.
+//! It never makes up a fault, and never knows the format of another program.
+
+pub(crate) mod client_history;
+pub(crate) mod client_operations;
+pub(crate) mod comparison;
+mod faults_at_leader;
+pub mod many_runs;
+pub mod metrics;
+pub(crate) mod other_protocol;
+pub mod space_time;

@@ -1,0 +1,200 @@
+//! The same run under another protocol that solves the same problem: as many nodes as it allows,
+//! the same network, the same clients and the same faults.
+
+use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
+use crate::catalogue::protocol_catalogue;
+use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::input_validation::check_input;
+use crate::session::Session;
+use crate::{Error, Input, Scenario, protocol_title};
+use faultline_kernel::{NodeId, RoleShape, Span};
+use faultline_sim::{ScheduledInput, Workload};
+
+/// How long a client waits that would have waited for ever.
+const CLIENT_TIMEOUT: Span = Span::millis(500);
+/// The knobs that say how many nodes a protocol has, whatever it calls them.
+const SIZE_KNOBS: [&str; 4] = ["servers", "replicas", "nodes", "members"];
+/// So many faults follow the leader: for each of them the run is played up to there, at once.
+const LEADER_FAULTS_MAX: usize = 4;
+
+/// A run under another protocol.
+#[derive(Clone, PartialEq, Debug)]
+pub struct UnderOtherProtocol {
+    /// The run, from its beginning.
+    pub scenario: Scenario,
+    /// How many nodes it has, which may be more or fewer.
+    pub nodes: usize,
+    /// Whether something was done to the leader: it is done to the leader here, and waits for it.
+    pub follows_leader: bool,
+    /// How many interventions are left out, because this protocol has nothing of the kind.
+    pub left_out: usize,
+}
+
+impl Session {
+    /// The other protocols that solve the same problem: their ids and their titles. None of them
+    /// needs to be loaded.
+    #[must_use]
+    pub fn protocols_for_same_problem(&self) -> Vec<(&'static str, String)> {
+        let problems = protocol_catalogue::problems().lines().filter_map(|it| it.split_once('\t'));
+        let own = problems.clone().find(|(id, _)| *id == self.protocol.about.id);
+        let same = problems.filter(|it| own.is_some_and(|own| own.1 == it.1 && own.0 != it.0));
+        same.map(|(id, _)| (id, protocol_title(id))).collect()
+    }
+
+    /// The run that is shown, under another protocol, which has to be loaded. What was done to the
+    /// leader is done to its leader.
+    ///
+    /// # Errors
+    /// If there is no such protocol, or if it cannot run in this way.
+    pub fn under_other_protocol(&self, id: &str) -> Result<UnderOtherProtocol, Error> {
+        let own = self.branch_as_scenario();
+        let protocol = protocol_catalogue::protocol(id)?;
+        // The samples of protocols differ in how many read.
+        let [own_reads, reads] = [self.protocol, protocol].map(|it| (it.sample_reads)());
+        let workload = own.workload.map(|load| match own_reads {
+            Some(usual) if own_reads != reads => {
+                let usual = u32::try_from(usual * 10_000).unwrap_or_default();
+                Workload { reads_ppm: load.reads_ppm.or(Some(usual)), ..load }
+            }
+            _ => load,
+        });
+        let mut scenario =
+            Scenario { network: own.network.clone(), workload, ..Scenario::plain(id, own.seed)? };
+        if let Some(size) = protocol.knobs.iter().find(|knob| SIZE_KNOBS.contains(&knob.id)) {
+            let nodes = u64::try_from(self.nodes()).unwrap_or(u64::MAX);
+            scenario.config.insert(size.id.to_owned(), nodes.clamp(size.min, size.max));
+        }
+        if protocol.members(&scenario).is_err() {
+            scenario.config.clear();
+        }
+        let members = protocol.members(&scenario)?;
+        let play = &self.branch_run().play;
+        let mut at_leader = faults_at_leader(self.protocol.about, play, &own, LEADER_FAULTS_MAX);
+        // The place of each intervention among those that are left.
+        let mut places = vec![None; own.inputs.len()];
+        for (place, ScheduledInput { at, input, .. }) in own.inputs.iter().enumerate() {
+            if let Some(input) = self.translated(protocol, members, input) {
+                places[place] = Some(scenario.inputs.len());
+                scenario.inputs.push(ScheduledInput { at: *at, after: None, input });
+            }
+        }
+        let left_out = places.iter().filter(|place| place.is_none()).count();
+        at_leader.retain_mut(|(fault, _)| places[*fault].map(|place| *fault = place).is_some());
+        let has_leaders = protocol.about.roles.iter().any(|it| it.shape == RoleShape::Crowned);
+        let exists = |(_, leader): &(usize, NodeId)| has_leaders && leader.index() < members;
+        at_leader.retain(exists);
+        scenario.adapt_to_settings()?;
+        move_to_leader(&mut scenario, &at_leader)?;
+        let follows_leader = !at_leader.is_empty();
+        Ok(UnderOtherProtocol { scenario, nodes: members, follows_leader, left_out })
+    }
+
+    /// An intervention as another protocol knows it: a request for the same operation, or one that
+    /// is written in the same way. Messages have no counterpart there.
+    fn translated(&self, other: &ProtocolEntry, members: usize, input: &Input) -> Option<Input> {
+        let mut input = input.clone();
+        match &mut input {
+            Input::Hold { .. }
+            | Input::Drop { .. }
+            | Input::Duplicate { .. }
+            | Input::Deliver { .. }
+            | Input::Delay { .. } => return None,
+            Input::Request { request, timeout, .. } => {
+                if let Some(request) = request
+                    && let Some(operation) = self.protocol.operation_of(request)
+                {
+                    *request = (other.request_for)(&operation)?;
+                }
+                // A client with a time-out finds the server that answers in this protocol.
+                timeout.get_or_insert(CLIENT_TIMEOUT);
+            }
+            _ => {}
+        }
+        let known = check_input(&input, other.about, members).is_ok()
+            && other.decode_input(&input, members).is_ok();
+        known.then_some(input)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Command;
+    use faultline_kernel::Time;
+
+    fn played(scenario: Scenario, end: u64) -> Session {
+        let mut session = Session::open(scenario).expect("it is valid");
+        session.apply(Command::RunTo(Time(end))).expect("it can be played");
+        while session.work(100_000) {}
+        session
+    }
+
+    #[test]
+    fn a_crash_of_the_leader_hits_the_leader_under_the_other_protocol_too() {
+        let scenario = crate::library_scenario("raft", "leader-crash").expect("it exists");
+        let mut raft = played(scenario, 3_000_000);
+        let every = raft.other_settings().swap_remove(0);
+        raft = played(raft.with_setting(&every, 20).expect("clients ask"), 3_000_000);
+        let other = raft.under_other_protocol("multipaxos").expect("it can run so");
+        let inputs = &other.scenario.inputs;
+        assert_eq!(inputs.len() + other.left_out, raft.intervention_count());
+        let crash = inputs.iter().find(|it| matches!(it.input, Input::Crash { .. }));
+        let crash = crash.expect("the crash is the same in both");
+        let crashed = crash.input.nodes()[0];
+        let before = played(other.scenario.clone(), crash.at.0 - 1).scene();
+        assert_eq!(before.nodes[crashed.index()].role.shape, faultline_kernel::RoleShape::Crowned);
+        let cost = played(other.scenario, 3_000_000).cost();
+        assert!(cost.answered > 50 && cost.longest_outage > cost.median_wait, "{cost:?}");
+    }
+
+    #[test]
+    fn clients_of_a_load_ask_for_the_same_under_every_protocol() {
+        let raft = played(Scenario::plain("raft", 1).expect("it exists"), 1_000_000);
+        let every = raft.other_settings().swap_remove(0);
+        let raft = played(raft.with_setting(&every, 20).expect("clients ask"), 2_000_000);
+        let asked = |session: &Session| -> Vec<String> {
+            let events = session.events(0..session.event_count()).into_iter();
+            let asks =
+                events.filter_map(|event| event.text.split(" to write ").nth(1).map(str::to_owned));
+            asks.collect()
+        };
+        let other = raft.under_other_protocol("multipaxos").expect("it can run so");
+        let below = played(other.scenario, 2_000_000);
+        assert!(asked(&raft).len() > 50);
+        assert_eq!(asked(&raft), asked(&below));
+    }
+
+    #[test]
+    fn requests_are_for_the_same_operations() {
+        let raft = Scenario::plain("raft", 1).expect("it exists");
+        let mut raft = played(raft, 1_000_000);
+        for request in raft.request_forms() {
+            let (ask, _) = raft.fill_in_request(NodeId(0), &request).expect("an example");
+            raft.apply(Command::Intervene(ask)).expect("it is valid");
+        }
+        let other = raft.under_other_protocol("chain").expect("it can run so");
+        // A server of a chain cannot be added or removed, and it has no leader to be replaced.
+        assert_eq!((other.scenario.inputs.len(), other.left_out), (4, 4));
+        let texts = other.scenario.inputs.iter().map(|it| format!("{:?}", it.input));
+        assert!(texts.collect::<String>().contains("append"), "{:?}", other.scenario.inputs);
+    }
+
+    #[test]
+    fn every_protocol_can_run_in_the_way_of_those_that_solve_the_same_problem() {
+        let mut pairs = 0;
+        for row in crate::library().chunk_by(|a, b| a.protocol == b.protocol).map(|rows| &rows[0]) {
+            let id = row.protocol;
+            let first = crate::library_scenario(id, row.id).expect("it exists");
+            let end = first.default_end().0.min(2_000_000);
+            let first = if first.is_swarm() { continue } else { played(first, end) };
+            for (other, title) in first.protocols_for_same_problem() {
+                let under = first.under_other_protocol(other);
+                let under = under.unwrap_or_else(|error| panic!("{id} as {title}: {error}"));
+                let played = played(under.scenario, end);
+                assert!(played.event_count() > 0, "{id} as {title}");
+                pairs += 1;
+            }
+        }
+        assert!(pairs >= 30, "{pairs}");
+    }
+}

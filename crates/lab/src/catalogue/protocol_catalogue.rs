@@ -1,0 +1,118 @@
+//! The catalogue: the protocols that `protocols/catalogue.toml` lists, without their types.
+//!
+//! A protocol comes with its texts and its scenarios. In the page they are a chunk of the program,
+//! which is loaded when the protocol is first opened ([`load`]); every other program has them all
+//! from the start.
+
+use crate::Error;
+use crate::base::unknown_names::nearest_first;
+use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::catalogue::words::{MessageTable, table};
+use std::sync::{LazyLock, OnceLock};
+#[cfg(feature = "chunks")]
+use wasm_split_helpers::SplitLoaderError;
+
+/// What belongs to one protocol.
+pub(crate) struct ProtocolBundle {
+    protocol: &'static ProtocolEntry,
+    pub(crate) words: &'static LazyLock<MessageTable>,
+    /// Its scenarios, in the order of the library.
+    pub(crate) scenarios: &'static [BundledScenario],
+}
+
+/// A scenario of the library.
+pub(crate) struct BundledScenario {
+    pub(crate) id: &'static str,
+    /// Whether a reader is led to it from the story before.
+    pub(crate) in_path: bool,
+    pub(crate) title: &'static str,
+    pub(crate) summary: &'static str,
+    /// Empty until it is loaded: of the first protocol, the page has only the first scenario.
+    pub(crate) json: &'static str,
+}
+
+/// A protocol of the library.
+pub(crate) struct LoadableProtocol {
+    pub(crate) id: &'static str,
+    /// The id and the title of its first scenario, known before the protocol is loaded.
+    pub(crate) first: Option<(&'static str, &'static str)>,
+    /// What the program had from the start.
+    included: Option<&'static ProtocolBundle>,
+    /// What was loaded later.
+    loaded: OnceLock<&'static ProtocolBundle>,
+}
+
+impl LoadableProtocol {
+    const fn new(
+        id: &'static str,
+        first: Option<(&'static str, &'static str)>,
+        included: Option<&'static ProtocolBundle>,
+    ) -> Self {
+        Self { id, first, included, loaded: OnceLock::new() }
+    }
+
+    /// What belongs to the protocol, if it is loaded.
+    pub(crate) fn bundle(&self) -> Option<&'static ProtocolBundle> {
+        self.loaded.get().copied().or(self.included)
+    }
+
+    /// Whether all is there that the scenario with this id needs; without an id, the first one.
+    pub(crate) fn has(&self, scenario: Option<&str>) -> bool {
+        self.bundle().is_some_and(|bundle| {
+            let mut all = bundle.scenarios.iter();
+            let wanted = all.clone().find(|it| scenario == Some(it.id)).or(all.next());
+            wanted.is_none_or(|it| !it.json.is_empty())
+        })
+    }
+}
+
+// The build script writes the static `CATALOGUE`, and the function `fetch`, which loads a chunk.
+include!(concat!(env!("OUT_DIR"), "/catalogue.rs"));
+
+/// All protocols, in the order of the library. A link without a protocol opens the first, which
+/// every program has.
+pub(crate) fn entries() -> &'static [LoadableProtocol] {
+    &CATALOGUE
+}
+
+/// The titles of all scenarios, also of those that are not loaded. The page has them in the part
+/// that shows the library.
+pub(crate) fn titles() -> &'static str {
+    include_str!(concat!(env!("OUT_DIR"), "/titles.txt"))
+}
+
+/// Protocols that solve the same problem as others: in each line the id and the problem. The page
+/// has them in the part that compares runs.
+pub(crate) fn problems() -> &'static str {
+    include_str!(concat!(env!("OUT_DIR"), "/problems.txt"))
+}
+
+/// The entry of a protocol, if it exists.
+pub(crate) fn entry(id: &str) -> Option<&'static LoadableProtocol> {
+    CATALOGUE.iter().find(|entry| entry.id == id)
+}
+
+/// The protocols that are loaded.
+pub(crate) fn protocols() -> impl Iterator<Item = &'static ProtocolEntry> {
+    CATALOGUE.iter().filter_map(|entry| Some(entry.bundle()?.protocol))
+}
+
+/// The protocol with this id.
+pub(crate) fn protocol(id: &str) -> Result<&'static ProtocolEntry, Error> {
+    let Some(entry) = entry(id) else {
+        let ids: Vec<&str> = CATALOGUE.iter().map(|entry| entry.id).collect();
+        let ids = nearest_first(id, &ids);
+        return Err(Error::new(format!("there is no protocol “{id}”; there are {ids}")));
+    };
+    let bundle = entry.bundle().ok_or_else(|| Error::new(format!("{id} could not be loaded")));
+    Ok(bundle?.protocol)
+}
+
+/// Loads a protocol with all its scenarios. Returns `false` if that fails; it can be tried again.
+pub async fn load(protocol: &str) -> bool {
+    let (Some(entry), Some(bundle)) = (entry(protocol), fetch(protocol).await) else {
+        return false;
+    };
+    entry.loaded.get_or_init(|| bundle);
+    true
+}

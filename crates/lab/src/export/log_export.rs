@@ -1,0 +1,204 @@
+//! The run so far as text for other programs: a table, a log with vector clocks, a sequence
+//! diagram.
+
+use crate::base::export_text::{csv_cell, plain_line};
+use crate::base::panels_and_rows::{EventRow, MarkLevel};
+use crate::catalogue::words::{say, word};
+use crate::session::Session;
+use faultline_kernel::NodeId;
+use faultline_sim::{EventKind, Record};
+
+/// How many events are exported at most: the newest ones.
+pub const EXPORTED_EVENTS_MAX: u32 = 20_000;
+/// How many arrows a diagram has at most: Mermaid draws no more.
+pub const ARROWS_MAX: u32 = 400;
+/// How many bytes of arrows and notes a diagram has at most, with its participants. Mermaid refuses
+/// a text of more than 50 000 characters.
+const DIAGRAM_BYTES_MAX: usize = 49_800;
+/// ShiViz takes the first line of a file for the pattern of an event, and the second for the
+/// pattern that separates runs.
+const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
+
+impl Session {
+    /// The events as a table in CSV (RFC 4180).
+    #[must_use]
+    pub fn csv(&self) -> String {
+        let mut text = String::from("event,time_us,node,cause,text,source\r\n");
+        if let Some(left_out) = left_out(self.event_count(), EXPORTED_EVENTS_MAX) {
+            text.push_str(&[",,,,\"", &left_out, "\",\"\"\r\n"].concat());
+        }
+        for row in self.exported_events() {
+            let node = row.node.map(|node| node.to_string()).unwrap_or_default();
+            let cause = row.cause.map(|cause| cause.to_string()).unwrap_or_default();
+            let cells = [row.event.to_string(), row.time.0.to_string(), node, cause];
+            text.push_str(&cells.join(","));
+            for cell in [&row.text, row.source] {
+                text.push(',');
+                text.push_str(&csv_cell(cell));
+            }
+            text.push_str("\r\n");
+        }
+        text
+    }
+
+    /// The events with vector clocks for ShiViz: after its header, a line with the node and its
+    /// clock, and a line with the event.
+    #[must_use]
+    pub fn shiviz(&self) -> String {
+        let mut text = String::from(SHIVIZ_HEADER);
+        // The vector clock of each event, and that of the newest event of each node.
+        let mut clocks: Vec<(u32, Vec<u32>)> = vec![];
+        let mut newest = vec![vec![0; self.nodes()]; self.nodes()];
+        for row in self.exported_events() {
+            let Some(node) = row.node else { continue };
+            let mut clock = newest[node.index()].clone();
+            let known = |event| clocks.binary_search_by_key(&event, |(event, _)| *event).ok();
+            if let Some(place) = row.cause.and_then(known) {
+                for (own, count) in clock.iter_mut().zip(&clocks[place].1) {
+                    *own = (*own).max(*count);
+                }
+            }
+            clock[node.index()] += 1;
+            let parts: Vec<String> = (0..)
+                .map(NodeId)
+                .zip(&clock)
+                .filter(|(_, count)| **count > 0)
+                .map(|(node, count)| ["\"", &node.to_string(), "\":", &count.to_string()].concat())
+                .collect();
+            let event = plain_line(&row.text);
+            text.push_str(
+                &[&node.to_string(), " {", &parts.join(","), "}\n", &event, "\n"].concat(),
+            );
+            newest[node.index()].clone_from(&clock);
+            clocks.push((row.event, clock));
+        }
+        if clocks.is_empty() {
+            // ShiViz refuses a log without an event.
+            text.push_str(&["n1 {\"n1\":1}\n", &say("lab-no-events", &[]), "\n"].concat());
+        }
+        text
+    }
+
+    /// The messages and the marked events, as a sequence diagram for Mermaid.
+    #[must_use]
+    pub fn mermaid(&self) -> String {
+        let mut text = String::from("sequenceDiagram\n");
+        for node in (0..).map(NodeId).take(self.nodes()) {
+            text.push_str(&["  participant ", &node.to_string(), "\n"].concat());
+        }
+        let lines: Vec<String> =
+            self.exported_events().iter().filter_map(|row| self.line(row)).collect();
+        let all = u32::try_from(lines.len()).unwrap_or(u32::MAX);
+        let (mut shown, mut bytes) = (0, text.len());
+        for line in lines.iter().rev().take(ARROWS_MAX as usize) {
+            bytes += line.len() + "  \n".len();
+            shown += u32::from(bytes <= DIAGRAM_BYTES_MAX);
+        }
+        if let Some(left_out) = left_out(all, shown) {
+            text.push_str(&["  Note over n1: ", &left_out, "\n"].concat());
+        }
+        for line in &lines[lines.len() - shown as usize..] {
+            text.push_str(&["  ", line, "\n"].concat());
+        }
+        text
+    }
+
+    /// The line of an event in a sequence diagram, if it has one.
+    fn line(&self, row: &EventRow) -> Option<String> {
+        let record = self.branch_run().play.run.log().get(row.event)?;
+        // Mermaid ends a text at a semicolon or a hash sign.
+        let plain_text = |text: &str| plain_line(text).replace([';', '#'], ",");
+        let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
+            let about = self.protocol.about;
+            let message =
+                word(&[about.id, "message", about.messages[usize::from(record.subkind())].id]);
+            Some([&from.to_string(), sign, &to.to_string(), ": ", &plain_text(&message)].concat())
+        };
+        let (node, other) = (row.node?, NodeId(record.other));
+        match record.kind() {
+            EventKind::Deliver => arrow(other, "->>", node, record),
+            EventKind::Lost => arrow(node, "--x", other, record),
+            _ if row.mark.is_some_and(|mark| mark != MarkLevel::Disturbance) => {
+                Some(["Note over ", &node.to_string(), ": ", &plain_text(&row.text)].concat())
+            }
+            _ => None,
+        }
+    }
+
+    fn exported_events(&self) -> Vec<EventRow> {
+        let count = self.event_count();
+        let first = count.saturating_sub(EXPORTED_EVENTS_MAX);
+        (first..count)
+            .step_by(10_000)
+            .flat_map(|at| self.events(at..count.min(at + 10_000)))
+            .collect()
+    }
+}
+
+/// The note in an export that lacks its first events.
+fn left_out(all: u32, max: u32) -> Option<String> {
+    let count = all.checked_sub(max).filter(|count| *count > 0)?;
+    Some(say("lab-left-out", &[("count", count.into())]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Command;
+
+    fn session() -> Session {
+        let scenario = crate::library_scenario("raft", "first-leader").expect("it is there");
+        let mut session = Session::open(scenario).expect("it opens");
+        session.apply(Command::NextMark).expect("there is one");
+        while session.work(10_000) {}
+        session
+    }
+
+    #[test]
+    fn a_table_has_a_line_for_each_event_and_quoted_texts() {
+        let session = session();
+        let csv = session.csv();
+        assert_eq!(csv.lines().count() as u32, session.event_count() + 1);
+        assert!(csv.lines().skip(1).all(|line| line.matches('"').count() >= 4));
+    }
+
+    #[test]
+    fn an_export_without_the_first_events_says_so() {
+        let mut session = session();
+        let whole = |session: &Session| {
+            let (table, diagram) = (session.csv(), session.mermaid());
+            (table.contains("left out"), diagram.contains("left out"))
+        };
+        assert_eq!(whole(&session), (false, false));
+        let far = faultline_kernel::Time(3_600_000_000);
+        while session.event_count() <= EXPORTED_EVENTS_MAX {
+            session.advance_to(far);
+        }
+        assert_eq!(whole(&session), (true, true));
+        let csv = session.csv();
+        let second = csv.lines().nth(1).expect("there are lines");
+        let count = session.event_count() - EXPORTED_EVENTS_MAX;
+        assert_eq!(second, format!(",,,,\"{count} earlier events are left out.\",\"\""));
+        assert_eq!(csv.lines().count() as u32, EXPORTED_EVENTS_MAX + 2);
+        let arrows = session.mermaid().lines().filter(|line| line.contains(": ")).count();
+        assert_eq!(arrows as u32, ARROWS_MAX + 1);
+    }
+
+    #[test]
+    fn a_vector_clock_includes_that_of_the_cause() {
+        let text = session().shiviz();
+        let lines: Vec<&str> = text.lines().collect();
+        let place = lines.iter().position(|line| line.contains("receives")).expect("a delivery");
+        // The receiver of a message has an entry for its sender.
+        assert!(lines[place - 1].contains(','), "{}", lines[place - 1]);
+    }
+
+    #[test]
+    fn a_diagram_has_an_arrow_for_each_delivery() {
+        let session = session();
+        let delivered = |row: &&EventRow| row.text.contains(" receives ");
+        let count = session.exported_events().iter().filter(delivered).count();
+        assert!(count > 0);
+        assert_eq!(session.mermaid().matches("->>").count(), count);
+    }
+}

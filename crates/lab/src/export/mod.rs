@@ -1,0 +1,7 @@
+//! Runs and the catalogue for other programs: JSON, tables, logs and pictures.
+//! It returns text, and never opens a file.
+
+pub(crate) mod catalogue_listing;
+pub mod drawing;
+pub(crate) mod json_export;
+pub(crate) mod log_export;

@@ -1,0 +1,168 @@
+//! The settings of a run, each with its name and its bounds, as a form shows them. A change gives
+//! another scenario: the same one, played from its start with the new value.
+
+mod interventions;
+mod network;
+mod planned_inputs;
+mod scenario_settings;
+
+pub use network::{NetworkSetting, SettingScope};
+
+use planned_inputs::planned_inputs;
+
+use crate::catalogue::words::word;
+use crate::session::Session;
+use crate::{Error, Scenario};
+use faultline_kernel::Time;
+use faultline_sim::Workload;
+
+/// When the clients of a workload ask for the first time.
+const FIRST_REQUEST: Time = Time(200_000);
+
+/// A percent in millionths.
+const PPM_PER_CENT: u64 = 10_000;
+
+/// Something that can be set before a run begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Setting {
+    /// A knob of the protocol.
+    Knob(&'static str),
+    /// A setting of the network or of disks and clocks.
+    Network(SettingScope, NetworkSetting),
+    /// The time between two requests of the clients; 0 if there are none.
+    RequestsEvery,
+    /// How many clients take turns.
+    Clients,
+    /// How many of their requests read.
+    Reads,
+    /// The seed of all random numbers.
+    Seed,
+    /// When an intervention happens, by its place in their order.
+    InterventionTime(usize),
+}
+
+/// A setting with all that a form needs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SettingRow {
+    /// Which one it is.
+    pub setting: Setting,
+    /// Its name.
+    pub name: String,
+    /// Its unit.
+    pub unit: SettingUnit,
+    /// Its value.
+    pub value: u64,
+    /// The smallest value allowed.
+    pub min: u64,
+    /// The largest value allowed.
+    pub max: u64,
+    /// The value that it has if nothing is set.
+    pub default: u64,
+    /// For a rule that can be broken: the property that does not hold then.
+    pub breaks: Option<String>,
+}
+
+/// The unit of a setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SettingUnit {
+    /// A number of things.
+    Count,
+    /// Milliseconds.
+    Millis,
+    /// Percent.
+    Percent,
+    /// 0 is off, 1 is on.
+    Switch,
+}
+
+impl Session {
+    /// The knobs of the protocol, first those for its rules as they are, then the rules that can be
+    /// broken.
+    #[must_use]
+    pub fn knob_settings(&self) -> [Vec<SettingRow>; 2] {
+        self.scenario.knob_rows(self.protocol)
+    }
+
+    /// The names of all settings.
+    #[must_use]
+    pub fn setting_names(&self) -> Vec<String> {
+        let knobs = self.knob_settings().into_iter().flatten();
+        let rows = knobs.chain(self.network_settings(SettingScope::All));
+        rows.chain(self.other_settings()).map(|row| row.name).collect()
+    }
+
+    /// The settings of the network for a part of the cluster.
+    #[must_use]
+    pub fn network_settings(&self, part: SettingScope) -> Vec<SettingRow> {
+        self.scenario.network_rows(part)
+    }
+
+    /// How often clients ask and what, and the seed.
+    #[must_use]
+    pub fn other_settings(&self) -> Vec<SettingRow> {
+        let (row, count) = (other_row, SettingUnit::Count);
+        let every = self.scenario.workload.map_or(0, |workload| workload.every.0 / 1_000);
+        let every =
+            row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
+        let mut rows = vec![every];
+        if let Some(workload) = self.scenario.workload {
+            let clients = u64::from(workload.clients);
+            let most = u64::from(Workload::CLIENTS_MAX);
+            rows.push(row(Setting::Clients, "clients", count, clients, [1, 1, most]));
+        }
+        if let Some(usual) = (self.protocol.sample_reads)() {
+            let reads = self.scenario.workload.and_then(|workload| workload.reads_ppm);
+            let reads = reads.map_or(usual, |ppm| u64::from(ppm) / PPM_PER_CENT);
+            rows.push(row(Setting::Reads, "reads", SettingUnit::Percent, reads, [0, usual, 100]));
+        }
+        rows.push(self.scenario.seed_row());
+        rows
+    }
+
+    /// The scenario with another value for a setting, which opens at the same time. It has the
+    /// interventions of the branch that is shown, as far as they still make sense.
+    ///
+    /// # Errors
+    /// Why this value is impossible, in words for the user.
+    pub fn with_setting(&self, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
+        let mut scenario = self.scenario_of_branch();
+        scenario.set(self.protocol, row, value)?;
+        Ok(scenario)
+    }
+
+    /// The scenario of the branch that is shown, without the others. The interventions of the user
+    /// belong to it as those of any other scenario do.
+    pub(crate) fn branch_as_scenario(&self) -> Scenario {
+        Scenario {
+            inputs: planned_inputs(&self.branch_run().play),
+            counting: crate::Counting::Events,
+            end: None,
+            branches: Vec::new(),
+            branch: 0,
+            moment: None,
+            check: None,
+            ..self.scenario()
+        }
+    }
+
+    /// The same to be played with other settings, up to the same time. What was done to a message
+    /// is done again if the same message is sent, and has no effect otherwise.
+    pub(crate) fn scenario_of_branch(&self) -> Scenario {
+        Scenario { open_us: Some(self.moment().time), ..self.branch_as_scenario() }
+    }
+}
+
+/// The row of a setting that is neither a knob nor about the network.
+fn other_row(
+    setting: Setting,
+    id: &str,
+    unit: SettingUnit,
+    value: u64,
+    [min, default, max]: [u64; 3],
+) -> SettingRow {
+    let name = word(&["setting", id]);
+    SettingRow { setting, name, unit, value, min, max, default, breaks: None }
+}
+
+#[cfg(test)]
+mod tests;

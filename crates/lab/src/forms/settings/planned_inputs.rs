@@ -1,0 +1,109 @@
+//! The interventions of a run, made by hand, as a scenario plans them: by their times alone. Under
+//! other settings their places among the events mean nothing.
+
+use crate::run::scenario_run::ScenarioRun;
+use crate::{Input, MessageId};
+use faultline_kernel::Time;
+use faultline_sim::{EventKind, Log, MarkLevel, ScheduledInput};
+
+/// All interventions. One that was made after an event of the same time happens a microsecond
+/// later, and so do those after it.
+pub(super) fn planned_inputs(play: &ScenarioRun) -> Vec<ScheduledInput<serde_json::Value>> {
+    let log = play.run.log();
+    // The moments in which this is so, and how many events were before.
+    let mut split: Vec<(Time, u32)> = Vec::new();
+    let mut inputs = play.inputs();
+    for scheduled in &mut inputs {
+        if let Some(message) = message_of(&mut scheduled.input)
+            && let Some((_, before)) = split.iter().find(|(time, _)| *time == message.sent_us)
+        {
+            send_later(message, log, *before);
+        }
+        let Some(after) = scheduled.after.take() else { continue };
+        let before = log.events_at(play.run.head().counting(), after).unwrap_or(after);
+        if follows_event(log, scheduled.at, before) {
+            if split.last().is_none_or(|(time, _)| *time != scheduled.at) {
+                split.push((scheduled.at, before));
+            }
+            scheduled.at.0 += 1;
+        }
+    }
+    inputs
+}
+
+/// Whether anything but interventions has happened at this time among so many events.
+fn follows_event(log: &Log, time: Time, events: u32) -> bool {
+    let mut event = time.0.checked_sub(1).map_or(0, |before| log.count_until(Time(before)));
+    while event < events {
+        if log.get(event).is_some_and(|it| it.mark() != Some(MarkLevel::Intervention)) {
+            return true;
+        }
+        event = log.step_end(event);
+    }
+    false
+}
+
+fn message_of(input: &mut Input) -> Option<&mut MessageId> {
+    match input {
+        Input::Drop { message }
+        | Input::Duplicate { message }
+        | Input::Deliver { message }
+        | Input::Delay { message, .. } => Some(message),
+        _ => None,
+    }
+}
+
+/// Renames a message that was sent after the first `before` events, and now is a microsecond later.
+fn send_later(message: &mut MessageId, log: &Log, before: u32) {
+    let (time, mut earlier) = (message.sent_us, 0);
+    for event in (0..before).rev() {
+        let Some(record) = log.get(event).filter(|record| record.time == time) else { break };
+        let between = (record.node, record.other) == (message.from.0, message.to.0);
+        earlier += u16::from(record.kind() == EventKind::Send && between);
+    }
+    if let Some(ordinal) = message.ordinal.checked_sub(earlier) {
+        *message = MessageId { sent_us: Time(time.0 + 1), ordinal, ..*message };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Command, Input, RoleShape, Scenario, Session};
+    use faultline_kernel::Time;
+
+    fn apply(session: &mut Session, command: Command) {
+        session.apply(command).expect("a sound command");
+        while session.work(100_000) {}
+    }
+
+    #[test]
+    fn what_was_delivered_by_hand_is_delivered_again_under_other_settings() {
+        let plain = Scenario::plain("raft", 1).expect("it exists");
+        let mut session = Session::open(plain).expect("it is valid");
+        apply(&mut session, Command::RunTo(Time(500_000)));
+        // Now an event has just happened.
+        apply(&mut session, Command::StepForward);
+        let nodes = session.scene().nodes;
+        let leader = nodes.iter().find(|node| node.role.shape == RoleShape::Crowned);
+        let leader = leader.expect("it was elected").id;
+        apply(&mut session, Command::Intervene(Input::Hold { on: true }));
+        apply(&mut session, Command::Intervene(Input::request(leader, None)));
+        apply(&mut session, Command::Intervene(Input::request(leader, None)));
+        let now = session.moment().time;
+        let sent = session.scene().messages;
+        let sent: Vec<_> = sent.iter().map(|it| it.name).filter(|it| it.sent_us == now).collect();
+        assert!(sent.len() >= 4, "the entry goes to all followers: {sent:?}");
+        for message in sent {
+            apply(&mut session, Command::Intervene(Input::Deliver { message }));
+        }
+        let [rules, _] = session.knob_settings();
+        let row =
+            rules.iter().find(|row| row.name.starts_with("entries per")).expect("it is there");
+        let changed = session.with_setting(row, row.value - 1).expect("it is allowed");
+        let mut changed = Session::open(changed).expect("it is valid");
+        while changed.work(100_000) {}
+        let text = changed.csv();
+        assert!(text.contains("is delivered at once"), "{text}");
+        assert!(!text.contains("had no effect"), "{text}");
+    }
+}

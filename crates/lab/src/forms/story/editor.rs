@@ -1,0 +1,343 @@
+//! Writing a story about a run: what can decide a question or be the goal of an exercise, and the
+//! scenario with the new story.
+
+use crate::base::read_json::read_json;
+use crate::catalogue::words::{TextArgument, say, word};
+use crate::run::event_text;
+use crate::run::stored_values;
+use crate::scenario::expectation::{Expectation, ROLE};
+use crate::scenario::story::exercise::{Exercise, Goal};
+use crate::scenario::story::{Question, Step};
+use crate::session::Session;
+use crate::{Error, Scenario};
+use faultline_kernel::{NodeId, Time, Value};
+use serde::{Deserialize, Serialize};
+
+/// A story that is being written. Parts of it may still be empty.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StoryDraft {
+    /// The protocol and the title of the run that it is about.
+    pub protocol: String,
+    /// See `protocol`.
+    pub run: String,
+    /// Its title.
+    pub title: String,
+    /// What it is about, or the question that it answers.
+    pub summary: String,
+    /// Its steps.
+    pub steps: Vec<Step>,
+    /// The settings of the run for which they were written, or under which they were last read.
+    #[serde(default)]
+    pub settings: String,
+}
+
+impl StoryDraft {
+    /// How many steps it may have.
+    pub const STEPS_MAX: usize = crate::scenario::story::STEPS_MAX;
+
+    /// The draft as a text, to be kept.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("texts and numbers can be written")
+    }
+
+    /// Whether it is about the run of this session, or that run already tells it.
+    #[must_use]
+    pub fn is_about(&self, session: &Session) -> bool {
+        let titles = [self.run.trim(), self.title.trim()];
+        self.protocol == session.protocol() && titles.contains(&session.title().trim())
+    }
+
+    /// A draft that was kept.
+    ///
+    /// # Errors
+    /// Where the text is not that of a draft.
+    pub fn from_json(text: &str) -> Result<Self, Error> {
+        read_json(text)
+    }
+}
+
+/// Something that is so at a moment, and can decide a question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Fact {
+    /// What it is, such as `n1: role leader`.
+    pub text: String,
+    /// The condition of an answer that is right if it comes true.
+    pub condition: Expectation,
+}
+
+impl Session {
+    /// The story of this run, to be written on.
+    #[must_use]
+    pub fn written_story(&self) -> StoryDraft {
+        let Scenario { title, summary, .. } = self.scenario();
+        let protocol = self.protocol().to_owned();
+        let run = title.clone();
+        let settings = self.settings_of_story();
+        StoryDraft { protocol, run, title, summary, steps: self.story.steps.clone(), settings }
+    }
+
+    /// The settings on which it depends whether a story fits this run.
+    #[must_use]
+    pub fn settings_of_story(&self) -> String {
+        let mut all = self.settings_as_text();
+        // Interventions are a part of the story.
+        all.pop();
+        let all: Vec<String> = all.into_iter().map(|(name, value)| name + " " + &value).collect();
+        format!("{}, {}", self.scenario.seed, all.join(", "))
+    }
+
+    /// What is so at this moment: how many nodes have each role, the properties, and then for every
+    /// node its role and its fields.
+    #[must_use]
+    pub fn facts(&self) -> Vec<Fact> {
+        let about = self.protocol.about;
+        let at_us = self.cursor.time;
+        let nothing = Expectation::at(at_us);
+        let world = self.branch_run().play.run.view();
+        let nodes = || world.members().iter().map(|member| member.id);
+        let mut conditions = Vec::new();
+        for (place, role) in (0..).zip(about.roles) {
+            let count = nodes().filter(|node| world.node_view(*node).role == place).count();
+            let (role, nodes) = (Some(role.id.to_owned()), u32::try_from(count).ok());
+            conditions.push(Expectation { role, nodes, ..nothing.clone() });
+        }
+        let broken: Vec<u8> = self.properties_broken().collect();
+        for (place, property) in (0..).zip(about.properties) {
+            let (property, holds) = (Some(property.id.to_owned()), Some(!broken.contains(&place)));
+            conditions.push(Expectation { property, holds, ..nothing.clone() });
+        }
+        for node in nodes() {
+            let view = world.node_view(node);
+            let field = |field: &str, of: Option<NodeId>, value: String| Expectation {
+                node: Some(node),
+                field: Some(field.to_owned()),
+                of,
+                value: Some(value),
+                ..nothing.clone()
+            };
+            let role = about.roles[usize::from(view.role)].id;
+            conditions.push(field(ROLE, None, role.to_owned()));
+            // Times run on: a reader cannot guess them.
+            let fields = view.fields.iter().filter(|it| !matches!(it.value, Value::Span(_)));
+            conditions.extend(
+                fields.map(|it| field(it.id, it.of, stored_values::store(about, it.value))),
+            );
+        }
+        let fact = |condition| Fact { text: self.condition_text(&condition), condition };
+        conditions.into_iter().map(fact).collect()
+    }
+
+    /// A condition of an answer, in words.
+    #[must_use]
+    pub fn condition_text(&self, condition: &Expectation) -> String {
+        let about = self.protocol.about;
+        let Expectation { node, field, of, value, role, nodes, property, holds, .. } = condition;
+        let text = |id: &Option<String>, kind| {
+            TextArgument::from(word(&[about.id, kind, id.as_deref().unwrap_or_default()]))
+        };
+        if property.is_some() {
+            let id = if *holds == Some(true) { "fact-holds" } else { "fact-violated" };
+            return say(id, &[("property", text(property, "property"))]);
+        }
+        if role.is_some() {
+            let count = u64::from(nodes.unwrap_or_default());
+            return say("fact-roles", &[("count", count.into()), ("role", text(role, "role"))]);
+        }
+        let node = node.map_or_else(String::new, |node| node.to_string());
+        let (name, value) = match field.as_deref() {
+            Some(ROLE) => (word(&["fact-role"]), text(value, "role")),
+            field => (
+                event_text::label(about, field.unwrap_or_default(), *of),
+                stored_values::show(about, value.as_deref().unwrap_or_default()).into(),
+            ),
+        };
+        say("fact-field", &[("node", node.into()), ("field", name.into()), ("value", value)])
+    }
+
+    /// What an exercise can ask for, each with a text.
+    #[must_use]
+    pub fn possible_goals(&self) -> Vec<(String, Goal)> {
+        let about = self.protocol.about;
+        let waiting = Goal { waiting_us: Some(Time(1_000_000)), all_up: true, ..Goal::default() };
+        let mut goals = vec![waiting];
+        for role in about.roles {
+            for nodes in [1, 2] {
+                let role = Some(role.id.to_owned());
+                goals.push(Goal { role, nodes: Some(nodes), ..Goal::default() });
+            }
+        }
+        let broken = |id: &str| Goal { broken: Some(id.to_owned()), ..Goal::default() };
+        goals.extend(about.properties.iter().map(|property| broken(property.id)));
+        goals.into_iter().map(|goal| (self.goal_text(&goal), goal)).collect()
+    }
+
+    /// The goal of an exercise, in words.
+    #[must_use]
+    pub fn goal_text(&self, goal: &Goal) -> String {
+        let about = self.protocol.about;
+        let mut texts = Vec::new();
+        if let Some(property) = &goal.broken {
+            let property = word(&[about.id, "property", property]);
+            texts.push(say("fact-violated", &[("property", property.into())]));
+        }
+        if let Some(role) = &goal.role {
+            let count = goal.nodes.unwrap_or(1) as u64;
+            let role = word(&[about.id, "role", role]);
+            texts.push(say("fact-roles", &[("count", count.into()), ("role", role.into())]));
+        }
+        if let Some(time) = goal.waiting_us {
+            let time = crate::catalogue::words::span(time.since(Time::ZERO));
+            texts.push(say("fact-waits", &[("time", time.into())]));
+        }
+        if goal.all_up {
+            texts.push(word(&["fact-all-up"]));
+        }
+        texts.join("; ")
+    }
+
+    /// The run that is shown, with this story. Its steps are put in the order of their times.
+    ///
+    /// # Errors
+    /// What is missing in the story: the number of the step, and which field.
+    pub fn with_story(&self, draft: &StoryDraft) -> Result<Scenario, Error> {
+        let StoryDraft { title, summary, mut steps, .. } = draft.clone();
+        steps.sort_by_key(|step| step.at_us);
+        let empty = |text: &str| text.trim().is_empty();
+        let unwritten = steps.iter().position(|step| {
+            let question = step.question.as_ref();
+            let asks_nothing = question.is_some_and(|question| {
+                empty(&question.text) || question.answers.iter().any(|answer| empty(&answer.text))
+            });
+            let exercise: Option<&Exercise> = step.exercise.as_ref();
+            empty(&step.text) || asks_nothing || exercise.is_some_and(|it| empty(&it.text))
+        });
+        if let Some(place) = unwritten {
+            return Err(Error::new(say("story-unwritten", &[("step", (place as u64 + 1).into())])));
+        }
+        let undecided = steps.iter().position(|step| {
+            step.question.as_ref().is_some_and(|question| {
+                let without = question.answers.iter().filter(|answer| answer.condition.is_none());
+                without.count() > 1 || question.decided_at() <= step.at_us
+            })
+        });
+        if let Some(place) = undecided {
+            return Err(Error::new(say("story-undecided", &[("step", (place as u64 + 1).into())])));
+        }
+        let run = self.branch_as_scenario();
+        // What was done at the moment of a step belongs to it, though it is done a moment later.
+        for step in &mut steps {
+            let later = Time(step.at_us.0 + 1);
+            if run.inputs.iter().any(|input| input.at == later) {
+                step.at_us = later;
+            }
+        }
+        let late = (1..steps.len()).find(|place| {
+            let question = steps[place - 1].question.as_ref();
+            question.is_some_and(|it| it.decided_at() > steps[*place].at_us)
+        });
+        if let Some(place) = late {
+            return Err(Error::new(say("story-late", &[("step", (place as u64).into())])));
+        }
+        // The answer is read before the next step begins.
+        for place in 1..steps.len() {
+            let decided = steps[place - 1].question.as_ref().map(Question::decided_at);
+            if decided == Some(steps[place].at_us) {
+                steps[place].at_us.0 += 1;
+            }
+        }
+        let first = steps.first().map(|step| step.at_us);
+        let scenario = Scenario {
+            title: title.trim().to_owned(),
+            summary: summary.trim().to_owned(),
+            steps,
+            expect: Vec::new(),
+            library_id: String::new(),
+            // The reader does not wait for the first step.
+            open_us: first,
+            ..run
+        };
+        scenario.check()?;
+        Ok(scenario)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::story::{PossibleOutcome, Question};
+    use crate::{Command, Input, library_scenario};
+
+    fn at(session: &mut Session, micros: u64) {
+        session.apply(Command::RunTo(Time(micros))).expect("it can be played");
+        while session.work(100_000) {}
+    }
+
+    fn step(at_us: Time, text: &str) -> Step {
+        Step { at_us, text: text.into(), question: None, exercise: None }
+    }
+
+    #[test]
+    fn a_story_about_an_own_run_asks_what_the_run_answers() {
+        let first = library_scenario("raft", "first-leader").expect("it exists");
+        let planned = first.inputs.len();
+        let mut session = Session::open(first).expect("it is valid");
+        at(&mut session, 400_000);
+        let leader = session.facts().into_iter().find(|fact| fact.text.ends_with("role leader"));
+        let leader = leader.expect("there is a leader").condition.node.expect("a node");
+        session.apply(Command::Intervene(Input::Crash { node: leader })).expect("it runs");
+        at(&mut session, 1_500_000);
+        let facts = session.facts();
+        let decides = facts.iter().find(|fact| fact.text.ends_with("role leader"));
+        let decides = decides.expect("there is another leader").condition.clone();
+        let answer = |text: &str, condition| PossibleOutcome { text: text.into(), condition };
+        let question = Question {
+            text: "Who leads now?".into(),
+            because: "Its timeout ran out first.".into(),
+            answers: vec![answer("This one", Some(decides)), answer("None", None)],
+        };
+        let crash = Step { question: Some(question), ..step(Time(410_000), "The leader crashes.") };
+        let steps = vec![crash, step(Time(300_000), "There is a leader.")];
+        let (title, summary) = ("Mine".into(), "Why?".into());
+        let draft = StoryDraft { title, summary, steps, ..session.written_story() };
+        assert_eq!(StoryDraft::from_json(&draft.to_json()), Ok(draft.clone()));
+        let mine = session.with_story(&draft).expect("it is complete");
+        assert!(mine.steps.is_sorted_by_key(|step| step.at_us));
+        assert_eq!(mine.inputs.len(), planned + 1);
+        let mut told = Session::open(mine).expect("it is valid");
+        told.tell_story();
+        while told.work(100_000) {}
+        assert_eq!(told.moment().time, Time(300_000), "it opens at the first step");
+        at(&mut told, 410_000);
+        assert!(told.waits_for_answer());
+        told.apply(Command::Answer(0)).expect("it is an answer");
+        while told.playing() {
+            told.tick(100.0);
+        }
+        let asked = told.story().expect("it is told").steps[1].question.clone();
+        assert_eq!(asked.and_then(|it| it.outcome).expect("the run has answered").0, 0);
+    }
+
+    #[test]
+    fn what_is_missing_is_named() {
+        let first = library_scenario("raft", "first-leader").expect("it exists");
+        let session = Session::open(first).expect("it is valid");
+        let steps = vec![step(Time(1), "One."), step(Time(2), " ")];
+        let draft = StoryDraft { steps, ..StoryDraft::default() };
+        let refused = session.with_story(&draft).expect_err("the second one is empty");
+        assert!(refused.to_string().contains('2'), "{refused}");
+    }
+
+    #[test]
+    fn every_goal_on_offer_can_be_set_and_has_a_text() {
+        for protocol in crate::library().iter().map(|row| row.protocol) {
+            let scenario = Scenario::plain(protocol, 1).expect("it exists");
+            let session = Session::open(scenario).expect("it is valid");
+            for (text, goal) in session.possible_goals() {
+                let exercise = Exercise { text: "Do it.".into(), interventions_max: None, goal };
+                assert!(exercise.check(session.protocol.about).is_ok(), "{protocol}: {text}");
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Writing a story about a run, and keeping it until it is finished.
+
+pub(crate) mod draft_store;
+pub(crate) mod editor;
+mod unfinished;

@@ -1,0 +1,121 @@
+//! A scenario that is played without a session: for tests, the command line and pictures.
+
+use crate::catalogue::protocol_catalogue;
+use crate::run::event_text::EventFormatter;
+use crate::run::scenario_run::ScenarioRun;
+use crate::{Error, Question, Scenario};
+use faultline_kernel::{NodeId, NodeSpec, NodeView, ProtocolInfo, Time};
+use faultline_sim::{Log, Progress};
+
+/// The run of a scenario's trunk.
+pub struct HeadlessRun {
+    pub(crate) about: &'static ProtocolInfo,
+    pub(crate) play: ScenarioRun,
+}
+
+impl HeadlessRun {
+    /// A recording at the beginning of its run.
+    ///
+    /// # Errors
+    /// What is wrong with the scenario.
+    pub fn begin(scenario: &Scenario, check_properties: bool) -> Result<Self, Error> {
+        scenario.check()?;
+        let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
+        Ok(Self { about: protocol.about, play: protocol.open(scenario, check_properties)? })
+    }
+
+    /// Plays a scenario to the end of its golden log, to its own end, or to `default_end`.
+    ///
+    /// # Errors
+    /// What is wrong with the scenario.
+    pub fn of(scenario: &Scenario, default_end: Time) -> Result<Self, Error> {
+        let mut recording = Self::begin(scenario, true)?;
+        let until = scenario.golden_us.or(scenario.until_us).unwrap_or(default_end);
+        recording.play_until(until);
+        Ok(recording)
+    }
+
+    /// Plays on to a time. Returns `false` if the run reaches its maximum length before.
+    pub fn play_until(&mut self, time: Time) -> bool {
+        loop {
+            match self.play.run.advance(time, 100_000) {
+                Progress::More => {}
+                Progress::Done => return true,
+                Progress::Full => return false,
+            }
+        }
+    }
+
+    /// Plays on without a log, to measure the simulator alone.
+    pub fn play_unrecorded_until(&mut self, time: Time) {
+        self.play.run.advance_unrecorded(time, u32::MAX);
+    }
+
+    /// The events.
+    #[must_use]
+    pub fn log(&self) -> &Log {
+        self.play.run.log()
+    }
+
+    /// The tables of the protocol.
+    #[must_use]
+    pub fn about(&self) -> &'static ProtocolInfo {
+        self.about
+    }
+
+    /// The nodes.
+    #[must_use]
+    pub fn members(&self) -> &[NodeSpec] {
+        self.play.run.head().members()
+    }
+
+    /// The view of a node after a number of events.
+    #[must_use]
+    pub fn node_view(&self, events: u32, node: NodeId) -> NodeView {
+        let node_view = self.play.node_view_at(events, node, u32::MAX);
+        node_view.expect("no run is longer than this budget")
+    }
+
+    /// The views of all nodes at the end, in the order of members.
+    #[must_use]
+    pub fn node_views(&self) -> Vec<NodeView> {
+        let events = self.log().len();
+        self.members().iter().map(|member| self.node_view(events, member.id)).collect()
+    }
+
+    /// All events as text; see [`Self::line`].
+    #[must_use]
+    pub fn transcript(&self) -> String {
+        (0..self.log().len()).filter_map(|event| self.line(event)).collect()
+    }
+
+    /// An event as a line of text. The first event of a step has its time and its cause, the others
+    /// have the section that states their rule.
+    #[must_use]
+    pub fn line(&self, event: u32) -> Option<String> {
+        let row = EventFormatter { about: self.about, play: &self.play }.row(event)?;
+        Some(if row.begins_step {
+            let cause = row.cause.map_or(String::new(), |cause| format!(" ←{cause}"));
+            format!("{:>6} {} {}{cause}\n", row.event, row.time, row.text)
+        } else {
+            let source = if row.source.is_empty() { "" } else { " — " };
+            format!("{:>6}          {}{source}{}\n", row.event, row.text, row.source)
+        })
+    }
+
+    /// Which answer to a question of the story is right in this run.
+    #[must_use]
+    pub fn right_answer(&self, question: &Question) -> usize {
+        question.right_answer(|expected| expected.why_unmet(self.about, &self.play).is_none())
+    }
+
+    /// The expectations that did not come true, each as a sentence.
+    #[must_use]
+    pub fn unmet_expectations(&self, scenario: &Scenario) -> Vec<String> {
+        scenario
+            .expect
+            .iter()
+            .filter_map(|expected| expected.why_unmet(self.about, &self.play))
+            .collect()
+    }
+}

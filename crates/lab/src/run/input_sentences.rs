@@ -1,0 +1,198 @@
+//! Makes a sentence of each input.
+
+use crate::Input;
+use crate::catalogue::words::{TextArgument, plain, say, span, truncate_middle, word};
+use faultline_kernel::{NodeId, ProtocolInfo, Span, SpanRange};
+use faultline_sim::{MessageScope, Override};
+
+/// How many characters the list of the nodes on one side of a partition has at most. Of a longer
+/// one the middle is left out.
+const NODE_LIST_CHARS_MAX: usize = 120;
+
+/// An input as a sentence.
+pub(crate) fn input_text(about: &ProtocolInfo, input: &Input) -> String {
+    let node = |node: &NodeId| ("node", node.to_string().into());
+    let link = |from: &NodeId, to: &NodeId| {
+        vec![("from", from.to_string().into()), ("to", to.to_string().into())]
+    };
+    let (id, arguments): (&str, Vec<(&str, TextArgument)>) = match input {
+        Input::Crash { node: at }
+        | Input::Restart { node: at }
+        | Input::Pause { node: at }
+        | Input::Resume { node: at }
+        | Input::LoseDisk { node: at } => (node_input_id(input), vec![node(at)]),
+        Input::Clock { node: at, rate_ppm } => {
+            ("input-clock", vec![node(at), ("rate", (rate_ppm / 10_000).into())])
+        }
+        Input::Fire { node: at, timer, .. } => {
+            ("input-fire", vec![node(at), ("timer", word(&[about.id, "timer", timer]).into())])
+        }
+        Input::Request { node: at, .. } => ("input-request", vec![node(at)]),
+        Input::Cut { groups } => cut_message(groups),
+        Input::CrashSome { ppm } => ("input-crash-some", vec![("percent", percent(*ppm).into())]),
+        Input::Heal => ("input-heal", Vec::new()),
+        Input::CutLink { from, to, both: false } => ("input-cut-link", link(from, to)),
+        Input::CutLink { from, to, both: true } => ("input-cut-link-both", link(from, to)),
+        Input::HealLink { from, to, both: false } => ("input-heal-link", link(from, to)),
+        Input::HealLink { from, to, both: true } => ("input-heal-link-both", link(from, to)),
+        Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. } => network_input_message(input),
+        Input::Override(setting) => override_message(setting),
+        Input::Drop { message: name } => ("input-drop", link(&name.from, &name.to)),
+        Input::Duplicate { message } => ("input-duplicate", link(&message.from, &message.to)),
+        Input::Deliver { message } => ("input-deliver", link(&message.from, &message.to)),
+        Input::Delay { message, by_us } => {
+            let mut arguments = link(&message.from, &message.to);
+            arguments.push(("by", span(Span(*by_us)).into()));
+            ("input-delay", arguments)
+        }
+        Input::Hold { on: true } => ("input-hold-on", Vec::new()),
+        Input::Hold { on: false } => ("input-hold-off", Vec::new()),
+    };
+    say(id, &arguments)
+}
+
+/// The message for an input that has no values but its node.
+fn node_input_id(input: &Input) -> &'static str {
+    match input {
+        Input::Restart { .. } => "input-restart",
+        Input::Pause { .. } => "input-pause",
+        Input::Resume { .. } => "input-resume",
+        Input::LoseDisk { .. } => "input-lose-disk",
+        _ => "input-crash",
+    }
+}
+
+/// The message for an input that changes the whole network.
+fn network_input_message(input: &Input) -> (&'static str, Vec<(&'static str, TextArgument)>) {
+    let range = |min: u64, max: u64| vec![("time", range(Span(min), Span(max)).into())];
+    match input {
+        Input::Loss { ppm } => ("input-loss", vec![("percent", percent(*ppm).into())]),
+        Input::Duplication { ppm } => {
+            ("input-duplication", vec![("percent", percent(*ppm).into())])
+        }
+        Input::Disk { min_us, max_us } => ("input-disk", range(*min_us, *max_us)),
+        Input::Latency { min_us, max_us } => ("input-latency", range(*min_us, *max_us)),
+        _ => ("input-latency", Vec::new()),
+    }
+}
+
+/// What is done to a part of the network, or to one disk.
+fn override_message(setting: &Override) -> (&'static str, Vec<(&'static str, TextArgument)>) {
+    let set = |times: &SpanRange| vec![("time", range(times.min, times.max).into())];
+    let share = |ppm: &u32| vec![("percent", percent(*ppm).into())];
+    let (id, value, about) = match setting {
+        Override::Latency(scope, value) => (
+            ["input-latency-part", "input-latency-off"],
+            value.as_ref().map(set),
+            scope_text(scope),
+        ),
+        Override::Loss(scope, value) => {
+            (["input-loss-part", "input-loss-off"], value.as_ref().map(share), scope_text(scope))
+        }
+        Override::Duplication(scope, value) => (
+            ["input-duplication-part", "input-duplication-off"],
+            value.as_ref().map(share),
+            scope_text(scope),
+        ),
+        Override::Disk(node, value) => {
+            (["input-disk-part", "input-disk-off"], value.as_ref().map(set), node.to_string())
+        }
+    };
+    let id = id[usize::from(value.is_none())];
+    let mut arguments = value.unwrap_or_default();
+    arguments.push(("part", about.into()));
+    (id, arguments)
+}
+
+/// The messages that a setting is for, as the end of a sentence about messages.
+fn scope_text(scope: &MessageScope) -> String {
+    match scope {
+        MessageScope::Node(node) => say("scope-node", &[("node", node.to_string().into())]),
+        MessageScope::Groups(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| node_list(group)).collect();
+            say("scope-groups", &[("groups", groups.join("; ").into())])
+        }
+        MessageScope::Link { from, to, both } => {
+            let id = if *both { "scope-link-both" } else { "scope-link" };
+            say(id, &[("from", from.to_string().into()), ("to", to.to_string().into())])
+        }
+    }
+}
+
+/// A time, or the shortest and the longest one.
+fn range(min: Span, max: Span) -> String {
+    match min == max {
+        true => span(min),
+        false => say("word-range", &[("min", span(min).into()), ("max", span(max).into())]),
+    }
+}
+
+fn percent(ppm: u32) -> String {
+    match (ppm / 10_000, ppm % 10_000 / 1_000) {
+        (whole, 0) => whole.to_string(),
+        (whole, tenth) => format!("{whole}.{tenth}"),
+    }
+}
+
+/// A partition. If only one side is given, all other nodes are on the other.
+fn cut_message<P: ToString>(
+    groups: &[Vec<P>],
+) -> (&'static str, Vec<(&'static str, TextArgument)>) {
+    let mut sides: Vec<String> = groups.iter().map(|group| node_list(group)).collect();
+    if let [_] = sides[..] {
+        sides.push(plain("word-others"));
+    }
+    match &sides[..] {
+        [one, other] => ("input-cut", vec![("one", (&**one).into()), ("other", (&**other).into())]),
+        _ => {
+            let count = sides.len() as u64;
+            ("input-cut-many", vec![("count", count.into()), ("sides", sides.join("; ").into())])
+        }
+    }
+}
+
+/// Nodes as a list: "n1, n2 and n3".
+fn node_list<P: ToString>(nodes: &[P]) -> String {
+    let names: Vec<String> = nodes.iter().map(P::to_string).collect();
+    truncate_middle(list(&names), NODE_LIST_CHARS_MAX)
+}
+
+/// A list with "and" before its last item.
+fn list(items: &[String]) -> String {
+    match items {
+        [first @ .., before, last] => {
+            let both = [("before", (&**before).into()), ("last", (&**last).into())];
+            first.iter().map(|item| format!("{item}, ")).chain([say("list-end", &both)]).collect()
+        }
+        _ => items.concat(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_partition_names_the_nodes_on_each_side() {
+        let told = |groups: &[&[u32]]| {
+            let side = |side: &&[u32]| side.iter().copied().map(NodeId).collect();
+            let (id, arguments) =
+                cut_message::<NodeId>(&groups.iter().map(side).collect::<Vec<_>>());
+            say(id, &arguments)
+        };
+        for (groups, sentence) in [
+            (
+                &[&[0_u32, 2, 4][..]][..],
+                ": n1, n3 and n5 on one side, all other nodes on the other.",
+            ),
+            (&[&[0], &[1, 2]], ": n1 on one side, n2 and n3 on the other."),
+            (&[&[0, 1], &[2], &[3]], " into 3 parts: n1 and n2; n3; n4."),
+        ] {
+            let sentence = format!("The network splits{sentence}");
+            assert_eq!(told(groups), sentence);
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! The inspectors of a node and of a message: their fields and the inputs that are possible.
+
+use crate::Input;
+use crate::base::panels_and_rows::{Action, FieldRow, MessagePanel, NodePanel};
+use crate::base::scene::{MessageId, Moment};
+use crate::catalogue::words::{plain, say, word};
+use crate::run::event_text::{label, message as message_word, value, with_node};
+use crate::run::scenario_run::{NodeSnapshot, ScenarioRun};
+use faultline_kernel::{Field, NodeId, NodeView, ProtocolInfo, StoredIn, Value};
+use faultline_sim::Condition;
+
+/// The rates of clocks that the inspector offers, in millionths of the normal rate.
+const FAST_PPM: u32 = 2_000_000;
+const SLOW_PPM: u32 = 500_000;
+const NORMAL_PPM: u32 = 1_000_000;
+
+/// How many events one call replays at most to find what the last step changed.
+const BEFORE_EVENTS: u32 = 8_000;
+
+pub(crate) fn node(
+    about: &ProtocolInfo,
+    play: &ScenarioRun,
+    moment: Moment,
+    node: NodeId,
+) -> NodePanel {
+    let facts = play.facts(node);
+    let log = play.run.log();
+    let step = moment.events.checked_sub(1).map(|last| log.step_begin(last));
+    // In a very long run this takes a few calls. Until then no field is shown as changed.
+    let before = step.and_then(|begin| play.node_view_at(begin, node, BEFORE_EVENTS));
+    let role = word(&[about.id, "role", about.roles[usize::from(facts.node_view.role)].id]);
+    let title = match facts.condition {
+        Condition::Down => say("panel-node-down", &[("node", node.to_string().into())]),
+        Condition::Up | Condition::Paused => {
+            say("panel-node", &[("node", node.to_string().into()), ("role", role.into())])
+        }
+    };
+    NodePanel {
+        node,
+        title,
+        fields: fields(about, &facts.node_view, before.as_ref()),
+        actions: node_actions(about, node, &facts),
+        last_event: last_event(play, moment, node),
+    }
+}
+
+fn fields(about: &ProtocolInfo, node_view: &NodeView, before: Option<&NodeView>) -> Vec<FieldRow> {
+    let row = |field: &Field| {
+        let same = |old: &&Field| old.id == field.id && old.of == field.of;
+        let old = before.map(|node_view| node_view.fields.iter().find(same));
+        FieldRow {
+            label: label(about, field.id, field.of),
+            value: value(about, field.value),
+            stored_in: field.stored_in,
+            changed: old.is_some_and(|old| old.is_none_or(|old| old.value != field.value)),
+        }
+    };
+    node_view.fields.iter().map(row).collect()
+}
+
+/// The last event that happened at the node.
+fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Option<u32> {
+    let first = moment.events.saturating_sub(2_000);
+    let at_node =
+        |event: &u32| play.run.log().get(*event).is_some_and(|record| record.node == node.0);
+    (first..moment.events).rev().find(at_node)
+}
+
+fn node_actions(about: &ProtocolInfo, node: NodeId, facts: &NodeSnapshot) -> Vec<Action> {
+    let action = |id: &str, input: Input| Action { label: plain(id), input };
+    if facts.condition == Condition::Down {
+        return vec![
+            action("action-restart", Input::Restart { node }),
+            action("action-lose-disk", Input::LoseDisk { node }),
+        ];
+    }
+    let mut actions = vec![
+        action("action-crash", Input::Crash { node }),
+        action("action-request", Input::request(node, None)),
+    ];
+    if facts.condition == Condition::Paused {
+        actions.insert(1, action("action-resume", Input::Resume { node }));
+        return actions;
+    }
+    actions.push(action("action-pause", Input::Pause { node }));
+    // Timers that are not drawn are offered as well.
+    for timer in &facts.timers {
+        let kind = &about.timers[usize::from(timer.kind)];
+        let name = with_node(word(&[about.id, "timer", kind.id]), timer.about);
+        let input = Input::Fire { node, timer: kind.id.to_owned(), about: timer.about };
+        let label = say("action-fire", &[("timer", name.into())]);
+        actions.push(Action { label, input });
+    }
+    let clock = |rate_ppm| Input::Clock { node, rate_ppm };
+    if facts.rate_ppm == NORMAL_PPM {
+        actions.push(action("action-clock-fast", clock(FAST_PPM)));
+        actions.push(action("action-clock-slow", clock(SLOW_PPM)));
+    } else {
+        actions.push(action("action-clock-true", clock(NORMAL_PPM)));
+    }
+    actions
+}
+
+pub(crate) fn message(
+    about: &ProtocolInfo,
+    play: &ScenarioRun,
+    name: &MessageId,
+) -> Option<MessagePanel> {
+    let (facts, card) = play.message(name)?;
+    let title = say(
+        "panel-message",
+        &[
+            ("message", message_word(about, &facts).into()),
+            ("from", name.from.to_string().into()),
+            ("to", name.to.to_string().into()),
+        ],
+    );
+    let row = |(id, field): &(&'static str, faultline_kernel::Value)| FieldRow {
+        label: label(about, id, None),
+        value: value(about, *field),
+        stored_in: StoredIn::Memory,
+        changed: false,
+    };
+    let action = |id: &str, input: Input| Action { label: plain(id), input };
+    let message = *name;
+    let mut actions = vec![
+        action("action-deliver", Input::Deliver { message }),
+        action("action-drop", Input::Drop { message }),
+        action("action-delay", Input::Delay { message, by_us: 50_000 }),
+    ];
+    // There is at most one copy of a message.
+    if !name.copy && play.message(&MessageId { copy: true, ..message }).is_none() {
+        actions.push(action("action-duplicate", Input::Duplicate { message }));
+    }
+    // Numbers are the protocol's own.
+    let data = card.iter().filter_map(|(_, field)| match field {
+        Value::Label(text) => Some(text.as_str().to_owned()),
+        _ => None,
+    });
+    Some(MessagePanel {
+        name: *name,
+        title,
+        data: data.collect(),
+        fields: card.iter().map(row).collect(),
+        actions,
+        sent_by: Some(facts.sent_by),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Command, MessageState, Session, Time, library_scenario};
+
+    #[test]
+    fn a_message_that_is_held_back_can_be_duplicated_once() {
+        let scenario = library_scenario("raft", "first-leader").expect("the scenario exists");
+        let mut session = Session::open(scenario).expect("the scenario is valid");
+        let held = |session: &Session| -> Vec<MessageId> {
+            let messages = session.scene().messages.into_iter();
+            messages.filter(|it| it.fate == MessageState::Held).map(|it| it.name).collect()
+        };
+        let apply = |session: &mut Session, input: Input| {
+            session.apply(Command::Intervene(input)).expect("the input is valid");
+            while session.work(100_000) {}
+        };
+        apply(&mut session, Input::Hold { on: true });
+        while held(&session).is_empty() {
+            session.apply(Command::RunTo(Time(session.moment().time.0 + 10_000))).expect("valid");
+            while session.work(100_000) {}
+        }
+        let message = held(&session)[0];
+        let duplicate = |session: &Session| {
+            let panel = session.message_panel(&message).expect("the message is in flight");
+            panel.actions.into_iter().find(|it| matches!(it.input, Input::Duplicate { .. }))
+        };
+        let action = duplicate(&session).expect("it can be duplicated");
+        apply(&mut session, action.input);
+        assert!(session.scene().messages.iter().any(|it| it.name.copy), "there is a copy");
+        assert!(duplicate(&session).is_none(), "a second copy is not possible");
+    }
+
+    #[test]
+    fn the_inspector_offers_every_timer_that_is_set() {
+        let scenario = library_scenario("raft", "first-leader").expect("it is there");
+        let mut session = Session::open(scenario).expect("it opens");
+        let leads = |session: &Session| {
+            session.scene().nodes.iter().find(|node| node.role.id == "leader").map(|node| node.id)
+        };
+        while leads(&session).is_none() {
+            session.apply(Command::NextMark).expect("there is one");
+            while session.work(100_000) {}
+        }
+        let leader = leads(&session).expect("there is a leader");
+        let panel = session.node_panel(leader).expect("the node is there");
+        let fires = |action: &&Action| matches!(action.input, Input::Fire { .. });
+        let fire = panel.actions.iter().find(fires).expect("its heartbeat timer is set");
+        assert_eq!(fire.label, "Time out: heartbeat");
+        let sent = session.scene().messages.len();
+        session.apply(Command::Intervene(fire.input.clone())).expect("it is set");
+        session.apply(Command::StepForward).expect("it runs out");
+        assert!(session.scene().messages.len() > sent, "the leader sends heartbeats");
+    }
+}

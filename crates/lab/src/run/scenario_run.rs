@@ -1,0 +1,189 @@
+//! A run with its protocol.
+
+use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::catalogue::words;
+use crate::{Error, Input};
+use faultline_kernel::{
+    CellState, EarlierOperation, MessageView, NodeId, NodeView, Span, StripCell, Time,
+};
+use faultline_sim::{
+    Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, TimerView, World,
+};
+use serde_json::Value;
+use std::rc::Rc;
+
+/// A run whose inputs are read and written as in scenarios. See [`Run`] for the rest.
+pub(crate) struct ScenarioRun {
+    pub(crate) run: Run,
+    pub(crate) protocol: &'static ProtocolEntry,
+    /// The nodes whose disks the scenario describes.
+    pub(crate) given_disks: Rc<[NodeId]>,
+    /// What these disks say of the data that clients share.
+    pub(crate) earlier_operations: Rc<[EarlierOperation]>,
+}
+
+/// The state of a node at the moment of the view.
+pub(crate) struct NodeSnapshot {
+    pub(crate) node_view: NodeView,
+    pub(crate) tentative_cells: u64,
+    pub(crate) group: u32,
+    pub(crate) rank: u32,
+    pub(crate) condition: Condition,
+    pub(crate) rate_ppm: u32,
+    pub(crate) writing: bool,
+    pub(crate) timers: Vec<TimerView>,
+}
+
+impl ScenarioRun {
+    /// How many nodes there are.
+    pub(crate) fn members(&self) -> usize {
+        self.run.head().members().len()
+    }
+
+    /// Whether the scenario describes the disk with which the node starts.
+    pub(crate) fn has_given_disk(&self, node: NodeId) -> bool {
+        self.given_disks.contains(&node)
+    }
+
+    pub(crate) fn head_time(&self) -> Time {
+        self.run.head().now()
+    }
+
+    pub(crate) fn head_events(&self) -> u32 {
+        self.run.head().events()
+    }
+
+    pub(crate) fn inputs(&self) -> Vec<ScheduledInput<Value>> {
+        let encode = |scheduled: &ScheduledInput<_>| ScheduledInput {
+            at: scheduled.at,
+            after: scheduled.after,
+            input: self.protocol.encode_input(&scheduled.input),
+        };
+        self.run.inputs().iter().map(encode).collect()
+    }
+
+    pub(crate) fn input(&self, number: u32) -> Option<Input> {
+        let scheduled = self.run.inputs().get(number as usize)?;
+        Some(self.protocol.encode_input(&scheduled.input))
+    }
+
+    pub(crate) fn inputs_done_at(&self, events: u32) -> usize {
+        let done = self.run.with_world_at(events, u32::MAX, World::inputs_done);
+        done.expect("the budget is larger than any run")
+    }
+
+    pub(crate) fn act(&mut self, time: Time, input: &Input) -> Result<(), Error> {
+        let input = self.protocol.decode_input(input, self.members())?;
+        if self.run.is_full() {
+            return Err(Error::new(words::plain("lab-run-is-full")));
+        }
+        self.run.intervene(time, input);
+        Ok(())
+    }
+
+    pub(crate) fn rewind(
+        &mut self,
+        events: u32,
+        inputs: &[ScheduledInput<Value>],
+    ) -> Result<(), Error> {
+        self.run.rewind(events, self.protocol.decode_inputs(inputs, self.members())?);
+        Ok(())
+    }
+
+    pub(crate) fn branch(
+        &self,
+        events: u32,
+        inputs: &[ScheduledInput<Value>],
+    ) -> Result<Self, Error> {
+        let inputs = self.protocol.decode_inputs(inputs, self.members())?;
+        let run = self.run.branch(events, inputs);
+        Ok(Self {
+            run,
+            protocol: self.protocol,
+            given_disks: Rc::clone(&self.given_disks),
+            earlier_operations: Rc::clone(&self.earlier_operations),
+        })
+    }
+
+    pub(crate) fn facts(&self, node: NodeId) -> NodeSnapshot {
+        let world = self.run.view();
+        let node_view = world.node_view(node);
+        NodeSnapshot {
+            tentative_cells: self.tentative_cells(node, &node_view),
+            node_view,
+            group: world.members()[node.index()].group,
+            rank: world.members()[node.index()].rank,
+            condition: world.condition(node),
+            rate_ppm: world.rate_ppm(node),
+            writing: world.writing(node),
+            timers: world.armed_timers(node).collect(),
+        }
+    }
+
+    pub(crate) fn node_view_at(&self, events: u32, node: NodeId, budget: u32) -> Option<NodeView> {
+        self.run.with_world_at(events, budget, |world| world.node_view(node))
+    }
+
+    /// Whether the protocol shows only the end of each node's strip, because it is a log.
+    pub(crate) fn has_full_strip(&self, node: NodeId) -> bool {
+        !self.run.view().full_strip(node).is_empty()
+    }
+
+    /// How many cells of a node's strip can still change, with those that are not shown. The cells
+    /// that are final come first.
+    fn tentative_cells(&self, node: NodeId, node_view: &NodeView) -> u64 {
+        let count = |strip: &[StripCell]| {
+            strip.iter().filter(|cell| cell.state == CellState::Tentative).count() as u64
+        };
+        let shown = count(&node_view.strip);
+        match node_view.strip_before > 0 && shown == node_view.strip.len() as u64 {
+            true => count(&self.run.view().full_strip(node)).max(shown),
+            false => shown,
+        }
+    }
+
+    /// All cells of a node's strip, and the index of the first.
+    pub(crate) fn indexed_strip(&self, node: NodeId) -> (u64, Vec<StripCell>) {
+        indexed_strip(self.run.view(), node)
+    }
+
+    pub(crate) fn messages(&self) -> Vec<FlightView> {
+        self.run.view().flights().collect()
+    }
+
+    pub(crate) fn message(&self, name: &MessageId) -> Option<(FlightView, MessageView)> {
+        let world = self.run.view();
+        let flight = world.flights().find(|flight| flight.name == *name)?;
+        let message = world.message(&flight);
+        Some((flight, message))
+    }
+
+    pub(crate) fn network(&self) -> &Network {
+        self.run.view().network()
+    }
+}
+
+/// Whether a message waits at `now` for the user to deliver it. The view is at the last event, so a
+/// message that has arrived since then is not yet marked as held.
+pub(crate) fn is_held(flight: &FlightView, network: &Network, now: Time) -> bool {
+    match flight.transit {
+        FlightStatus::Held => true,
+        FlightStatus::OnTime => network.holding() && flight.arrives <= now,
+        FlightStatus::WillDrop(_) => false,
+    }
+}
+
+/// The average latency of messages.
+pub(crate) fn mean_latency(network: &Network) -> Span {
+    Span((network.config.latency.min.0 + network.config.latency.max.0) / 2)
+}
+
+/// All cells of a node's strip, and the index of the first. A log that begins with a snapshot does
+/// not begin at index 1.
+pub(crate) fn indexed_strip(world: &World, node: NodeId) -> (u64, Vec<StripCell>) {
+    let NodeView { strip, strip_before, .. } = world.node_view(node);
+    let last_index = strip_before + strip.len() as u64;
+    let full = world.full_strip(node);
+    let cells = if full.is_empty() { strip } else { full };
+    (last_index + 1 - cells.len() as u64, cells)
+}

@@ -1,0 +1,118 @@
+use super::*;
+use crate::sources::link;
+use crate::{Command, Input, Session, protocols};
+use faultline_kernel::{NodeId, Time};
+
+fn opened(scenario: Scenario) -> Session {
+    let mut session = Session::open(scenario).expect("it is valid");
+    while session.work(100_000) {}
+    session
+}
+
+fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) {
+    for command in commands {
+        session.apply(command).expect("a sound command");
+        while session.work(100_000) {}
+    }
+}
+
+/// A crash between two steps of one instant, and a branch with a pause before it.
+fn with_interventions(protocol: &str) -> Session {
+    let mut session = opened(Scenario::plain(protocol, 1).expect("it is there"));
+    let (node, step) = (NodeId(0), Command::StepForward);
+    apply(&mut session, [Command::RunTo(Time(400_000))]);
+    apply(&mut session, [Command::Intervene(Input::request(node, None)), step.clone()]);
+    apply(&mut session, [Command::Intervene(Input::Crash { node }), step.clone()]);
+    apply(&mut session, [Command::StepBack, Command::StepBack, Command::StepBack]);
+    apply(&mut session, [Command::Intervene(Input::Pause { node }), step]);
+    session
+}
+
+#[test]
+fn a_link_counts_steps_and_a_file_events_and_both_open_the_same_run() {
+    for (about, _) in protocols() {
+        let session = with_interventions(about.id);
+        let (file, linked) = (session.scenario(), session.scenario_for_link());
+        assert_eq!(link::decode(&session.fragment()).as_ref(), Ok(&linked));
+        let (file_json, link_json) = (file.to_json(), linked.to_json());
+        assert!(file_json.contains("\"after\":") && !file_json.contains("steps\":"), "{file_json}");
+        assert!(link_json.contains("\"after_steps\":"), "{link_json}");
+        assert!(!["\"after\"", "\"events\"", "counting"].iter().any(|key| link_json.contains(key)));
+        for stored in [file.clone(), linked] {
+            let trunk = stored.current_branch().expect("it is valid");
+            assert_eq!(trunk.difference_to_saved_run(), Ok(None), "{}", about.id);
+            let again = opened(stored);
+            assert_eq!((again.moment(), again.notice()), (session.moment(), None), "{}", about.id);
+            assert_eq!(again.scenario(), file, "{}", about.id);
+        }
+    }
+}
+
+#[test]
+fn a_scenario_with_positions_of_both_kinds_is_refused() {
+    let json = with_interventions("echo").scenario_for_link().to_json();
+    let mixed = Scenario::from_json(&json.replacen("after_steps", "after", 1));
+    assert!(mixed.expect_err("it is ambiguous").to_string().contains("only one kind"));
+}
+
+#[test]
+fn a_position_that_was_not_played_keeps_its_counting() {
+    let mut scenario = Scenario::plain("echo", 1).expect("it is there");
+    let input = Input::Crash { node: NodeId(0) };
+    scenario.inputs.push(ScheduledInput { at: Time(900_000), after: Some(500), input });
+    let linked = opened(scenario.clone()).scenario_for_link();
+    assert_eq!((linked.counting, linked.inputs), (Counting::Events, scenario.inputs));
+}
+
+#[test]
+fn the_user_is_told_once_of_another_version_or_check_until_the_reader_acts() {
+    let saved = with_interventions("raft").scenario().current_branch().expect("it is valid");
+    let wrong = Some("0".repeat(16));
+    for (scenario, says) in [
+        (Scenario { check: wrong.clone(), ..saved.clone() }, "its run is different"),
+        (Scenario { version: 1, ..saved.clone() }, "made with version 1 of raft"),
+        (Scenario { version: 1, check: wrong, ..saved }, "made with version 1 of raft"),
+    ] {
+        let said = scenario.difference_to_saved_run().expect("it is valid").expect("it differs");
+        assert_eq!(said.matches(says).count(), 1, "{said}");
+        let mut session = opened(scenario);
+        apply(&mut session, [Command::Play]);
+        assert_eq!(session.notice(), Some(said.as_str()));
+        apply(&mut session, [Command::StepForward]);
+        assert_eq!(session.notice(), None);
+    }
+}
+
+#[test]
+fn every_protocol_still_has_the_notes_that_positions_count() {
+    for row in COUNTED_NOTES.split(' ') {
+        let (id, _) = row.split_once('=').expect("a row has two parts");
+        let (about, _) = protocols().find(|(about, _)| about.id == id).expect("it is there");
+        assert!(about.notes.len() >= first_late_note(id).expect("it is named").into(), "{id}");
+    }
+}
+
+/// `steps=` changes the counting of the whole scenario.
+#[test]
+fn no_scenario_of_the_library_stores_a_position() {
+    for row in crate::library() {
+        let scenario = crate::library_scenario(row.protocol, row.id).expect("it is there");
+        let has_none = scenario.inputs.iter().all(|input| input.after.is_none());
+        assert!(has_none && scenario.branches.is_empty() && scenario.end.is_none(), "{}", row.id);
+    }
+}
+
+#[test]
+fn a_story_of_an_older_version_says_so_at_its_first_step_only() {
+    let story = crate::library_scenario("raft", "first-leader").expect("it is there");
+    let mut session = opened(Scenario { version: 1, ..story });
+    session.tell_story();
+    let opens = session.opening_command().expect("it plays to its first step");
+    apply(&mut session, [opens]);
+    while session.playing() {
+        session.tick(200.0);
+    }
+    assert!(session.notice().is_some());
+    apply(&mut session, [Command::Continue]);
+    assert_eq!(session.notice(), None);
+}

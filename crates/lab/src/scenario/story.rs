@@ -1,0 +1,138 @@
+//! The story of a scenario: steps at which the run waits for the reader, questions that the run
+//! answers, and exercises that the simulator marks.
+
+pub(crate) mod exercise;
+
+use crate::Error;
+use crate::scenario::expectation::Expectation;
+use crate::scenario::input_validation::check_time;
+use exercise::Exercise;
+use faultline_kernel::{ProtocolInfo, Time};
+use serde::{Deserialize, Serialize};
+
+/// How many steps a story may have.
+pub(crate) const STEPS_MAX: usize = 200;
+/// How many answers a question may offer.
+const ANSWERS_MAX: usize = 6;
+
+/// A step of a story: what there is to say about a moment.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Step {
+    /// The moment. The run stops there until the reader goes on.
+    pub at_us: Time,
+    /// What happened, and why.
+    pub text: String,
+    /// What the reader is asked before the run goes on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<Question>,
+    /// What the reader should bring about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exercise: Option<Exercise>,
+}
+
+/// A question about what happens next. The run answers it: the right answer is written nowhere.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Question {
+    /// The question.
+    pub text: String,
+    /// The answers on offer.
+    pub answers: Vec<PossibleOutcome>,
+    /// Why it is so, shown when the run has answered.
+    pub because: String,
+}
+
+/// An answer on offer.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PossibleOutcome {
+    /// The answer.
+    pub text: String,
+    /// It is right if this comes true. Without it, it is right if no other answer is.
+    #[serde(rename = "if", default, skip_serializing_if = "Option::is_none")]
+    pub condition: Option<Expectation>,
+}
+
+impl Question {
+    /// Which answer is right in a run that was played to [`Self::decided_at`].
+    pub(crate) fn right_answer(&self, comes_true: impl Fn(&Expectation) -> bool) -> usize {
+        let is_right =
+            |answer: &PossibleOutcome| answer.condition.as_ref().is_some_and(&comes_true);
+        let otherwise = || self.answers.iter().position(|answer| answer.condition.is_none());
+        let last = self.answers.len().saturating_sub(1);
+        self.answers.iter().position(is_right).or_else(otherwise).unwrap_or(last)
+    }
+
+    /// The moment at which the run has answered it.
+    #[must_use]
+    pub fn decided_at(&self) -> Time {
+        let conditions = self.answers.iter().filter_map(|answer| answer.condition.as_ref());
+        conditions.map(|condition| condition.at_us).max().unwrap_or_default()
+    }
+
+    /// Checks a question that is asked at `asked` and must be answered by `end`.
+    pub(crate) fn check(
+        &self,
+        asked: Time,
+        end: Option<Time>,
+        about: &ProtocolInfo,
+        members: usize,
+    ) -> Result<(), Error> {
+        if !(2..=ANSWERS_MAX).contains(&self.answers.len()) {
+            let message = format!("a question has two to {ANSWERS_MAX} answers");
+            return Err(Error::new(message).within("answers"));
+        }
+        let mut is_otherwise = false;
+        for (place, answer) in self.answers.iter().enumerate() {
+            let checked = match &answer.condition {
+                Some(condition) => condition.check(about, members),
+                None if !std::mem::replace(&mut is_otherwise, true) => Ok(()),
+                None => Err(Error::new("only one answer can do without it")),
+            };
+            checked.map_err(|error| error.within("if").within(place).within("answers"))?;
+        }
+        let decided = self.decided_at();
+        if decided <= asked || end.is_some_and(|end| decided > end) {
+            let message = "the run must answer after this step and before the next one ends";
+            return Err(Error::new(message).within("answers"));
+        }
+        Ok(())
+    }
+}
+
+/// Checks the steps of a story.
+pub(crate) fn check_steps(
+    steps: &[Step],
+    about: &ProtocolInfo,
+    members: usize,
+) -> Result<(), Error> {
+    if steps.len() > STEPS_MAX {
+        return Err(Error::new(format!("at most {STEPS_MAX} are allowed")));
+    }
+    for (place, step) in steps.iter().enumerate() {
+        let next = steps.get(place + 1).map(|next| next.at_us);
+        check_step(step, next, about, members).map_err(|error| error.within(place))?;
+    }
+    Ok(())
+}
+
+fn check_step(
+    step: &Step,
+    next: Option<Time>,
+    about: &ProtocolInfo,
+    members: usize,
+) -> Result<(), Error> {
+    check_time("at_us", Some(step.at_us))?;
+    if next.is_some_and(|next| next < step.at_us) {
+        return Err(Error::new("the next step is earlier").within("at_us"));
+    }
+    if let Some(question) = &step.question {
+        let checked = question.check(step.at_us, next, about, members);
+        checked.map_err(|error| error.within("question"))?;
+    }
+    match &step.exercise {
+        Some(exercise) => exercise.check(about).map_err(|error| error.within("exercise")),
+        None => Ok(()),
+    }
+}

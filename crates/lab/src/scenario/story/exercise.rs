@@ -1,0 +1,101 @@
+//! Exercises: the reader brings something about, and the simulator says whether it is done.
+
+use crate::Error;
+use crate::base::unknown_names::nearest_first;
+use crate::scenario::expectation::count_role;
+use crate::scenario::input_validation::check_time;
+use crate::session::Session;
+use crate::session::scene_clients::RequestState;
+use faultline_kernel::{ProtocolInfo, Time};
+use faultline_sim::Condition;
+use serde::{Deserialize, Serialize};
+
+/// Something that the reader is asked to bring about.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Exercise {
+    /// What to do.
+    pub text: String,
+    /// How many interventions it may take.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub interventions_max: Option<u32>,
+    /// When it is done.
+    pub goal: Goal,
+}
+
+/// What must be so at one moment of the run. All that is given must hold.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Goal {
+    /// This property is broken.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub broken: Option<String>,
+    /// At least `nodes` nodes have this role at once.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
+    /// See `role`; one if it is not given.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub nodes: Option<usize>,
+    /// A client has waited for an answer for this long.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting_us: Option<Time>,
+    /// Every node is up.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub all_up: bool,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+fn is_false(value: &bool) -> bool {
+    !value
+}
+
+impl Exercise {
+    /// Checks that there is everything it names.
+    pub(crate) fn check(&self, about: &ProtocolInfo) -> Result<(), Error> {
+        let check_name = |key: &str, what, name: &Option<String>, known: Vec<&str>| match name {
+            Some(name) if !known.contains(&name.as_str()) => {
+                let names = nearest_first(name, &known);
+                let message = format!("{} has no {what} “{name}”; it has {names}", about.id);
+                Err(Error::new(message).within(key))
+            }
+            _ => Ok(()),
+        };
+        let Goal { broken, role, nodes, waiting_us, all_up: _ } = &self.goal;
+        let properties = about.properties.iter().map(|kind| kind.id).collect();
+        let checked = check_name("broken", "property", broken, properties)
+            .and_then(|()| {
+                check_name("role", "role", role, about.roles.iter().map(|kind| kind.id).collect())
+            })
+            .and_then(|()| check_time("waiting_us", *waiting_us))
+            .and_then(|()| match (broken, role, nodes, waiting_us) {
+                (None, None, _, None) => Err(Error::new("it needs broken, role or waiting_us")),
+                (_, None, Some(_), _) => Err(Error::new("it needs a role").within("nodes")),
+                _ => Ok(()),
+            });
+        checked.map_err(|error| error.within("goal"))
+    }
+}
+
+impl Session {
+    /// Whether the goal is reached at this moment.
+    pub(crate) fn reaches(&self, goal: &Goal) -> bool {
+        let about = self.protocol.about;
+        let play = &self.branch_run().play;
+        let world = play.run.view();
+        let has_role = |role: &String| count_role(about, world, role) >= goal.nodes.unwrap_or(1);
+        let is_broken = |property: &String| {
+            self.properties_broken().any(|kind| about.properties[usize::from(kind)].id == property)
+        };
+        let waits = |duration: &Time| {
+            self.clients().iter().any(|client| {
+                let since = self.moment().time.since(client.asked_at);
+                client.state == RequestState::Waiting && since.0 >= duration.0
+            })
+        };
+        goal.broken.as_ref().is_none_or(is_broken)
+            && goal.role.as_ref().is_none_or(has_role)
+            && goal.waiting_us.as_ref().is_none_or(waits)
+            && (!goal.all_up
+                || world.members().iter().all(|it| world.condition(it.id) == Condition::Up))
+    }
+}

@@ -1,0 +1,6 @@
+//! Random faults, the search for a run that breaks a property, and its shrinking.
+//! It never knows how a result is shown or exported.
+
+pub mod chaos;
+pub(crate) mod shrink;
+pub mod violation_search;

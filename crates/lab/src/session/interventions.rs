@@ -1,0 +1,369 @@
+//! Inputs of the user: apply, undo, redo.
+
+use crate::base::scene::Moment;
+use crate::catalogue::words;
+use crate::scenario::input_validation::check_input;
+use crate::scenario::{BRANCHES_MAX, INPUTS_MAX};
+use crate::session::Session;
+use crate::{Command, Error, Input};
+use faultline_sim::Progress;
+
+/// An input that can be undone.
+#[derive(Clone, Debug)]
+pub(crate) struct UndoableInput {
+    /// The branch that has it.
+    branch: u32,
+    /// The parent of that branch, if the input opened it.
+    opened_from: Option<u32>,
+    /// The moment at which it was applied.
+    moment: Moment,
+    /// Its index in the inputs of the branch.
+    place: usize,
+    /// Whether it was applied together with the entry before, and is undone with it.
+    grouped: bool,
+    input: Input,
+}
+
+impl Session {
+    /// Replays about `budget` events of what a command needs that changes the past. Returns whether
+    /// the command can run now without a replay.
+    pub(crate) fn prepare(&mut self, command: &Command, budget: u32) -> bool {
+        let (branch, moment) = match command {
+            Command::Intervene(_) | Command::InterveneAll(_) => {
+                let newest =
+                    self.at_end() && self.branch_run().play.head_time() <= self.cursor.time;
+                if newest && !self.follows_story() {
+                    return true;
+                }
+                (self.branch_run().id, self.cursor)
+            }
+            Command::Undo => match self.last_undo_group().map(|first| &self.undo_stack[first]) {
+                Some(act) if act.opened_from.is_none() => (act.branch, act.moment),
+                _ => return true,
+            },
+            Command::Redo => match self.redo_stack.last() {
+                Some(act) => (act.opened_from.unwrap_or(act.branch), act.moment),
+                None => return true,
+            },
+            _ => return true,
+        };
+        let Some(place) = self.branch_index(branch) else {
+            return true;
+        };
+        let recorded = *command != Command::Redo || self.replay_branch_to(place, moment, budget);
+        recorded && self.branch_runs[place].play.run.replay_to(moment.events, budget)
+    }
+
+    /// The index of the first of the inputs that were applied together last.
+    fn last_undo_group(&self) -> Option<usize> {
+        self.undo_stack.iter().rposition(|act| !act.grouped)
+    }
+
+    /// Applies inputs at this moment. At the end of a branch they extend it; before its end they
+    /// open a new branch, and nothing is lost. If one of them is impossible, none is applied.
+    pub(crate) fn act(&mut self, inputs: &[Input]) -> Result<(), Error> {
+        let (about, nodes) = (self.protocol.about, self.nodes());
+        inputs.iter().try_for_each(|input| check_input(input, about, nodes))?;
+        for (place, input) in inputs.iter().enumerate() {
+            // The story stays as it is, so that there is a way back.
+            let opens_branch = !self.at_end() || self.follows_story();
+            if let Err(error) = self.intervene_once(input, opens_branch) {
+                if place > 0 {
+                    let redo_stack = self.redo_stack.len();
+                    self.undo()?;
+                    self.redo_stack.truncate(redo_stack);
+                }
+                return Err(error);
+            }
+            if let Some(act) = self.undo_stack.last_mut() {
+                act.grouped = place > 0;
+            }
+        }
+        self.redo_stack.clear();
+        Ok(())
+    }
+
+    /// Applies one input, on this branch or on a new one that is `opened` here.
+    fn intervene_once(&mut self, input: &Input, opened: bool) -> Result<(), Error> {
+        check_input(input, self.protocol.about, self.nodes())?;
+        let moment = self.cursor;
+        let from = self.branch_run().id;
+        if self.branch_run().play.run.inputs_done() >= INPUTS_MAX {
+            return Err(Error::new(words::plain("lab-too-many-acts")));
+        }
+        if self.event_capacity_left() == 0 {
+            return Err(Error::new(words::plain("lab-run-is-full")));
+        }
+        if opened {
+            self.open_branch(moment)?;
+        } else if self.branch_run().play.head_time() > moment.time {
+            // The run is ahead of this moment though no event was added: messages were held, or
+            // wait for a paused node.
+            self.rewind_to(moment)?;
+        }
+        let place = self.branch_run().play.run.inputs_done();
+        let outcome = self.branch_run_mut().play.act(moment.time, input);
+        if let Err(error) = outcome {
+            if opened {
+                self.branch_runs.pop();
+                self.current = self.branch_index(from).unwrap_or(0);
+            }
+            return Err(error);
+        }
+        let branch_run = self.branch_run_mut();
+        // The time after this moment was played without an event, which may be different now.
+        branch_run.end = moment.time;
+        branch_run.scan_marks();
+        self.cursor =
+            branch_run.nearest_moment(Moment { events: branch_run.end().events, ..moment });
+        self.undo_stack.push(UndoableInput {
+            branch: self.branch_run().id,
+            opened_from: opened.then_some(from),
+            moment,
+            place,
+            grouped: false,
+            input: input.clone(),
+        });
+        Ok(())
+    }
+
+    /// Opens a new branch at `moment`. It has the later inputs that the scenario file plans, and
+    /// not those that the user applied.
+    fn open_branch(&mut self, moment: Moment) -> Result<(), Error> {
+        if self.branch_runs.len() > BRANCHES_MAX {
+            return Err(Error::new(words::plain("lab-too-many-branches")));
+        }
+        let parent = self.branch_run();
+        let inherited_inputs = parent.play.inputs_done_at(moment.events);
+        let mut number = 0;
+        let mut inputs = parent.play.inputs();
+        inputs.retain(|scheduled| {
+            number += 1;
+            number <= inherited_inputs || scheduled.after.is_none()
+        });
+        let play = parent.play.branch(moment.events, &inputs)?;
+        let id = (1..)
+            .find(|id| self.branch_index(*id).is_none())
+            .expect("there are fewer branches than numbers");
+        let branch_run = parent.fork(id, moment, inherited_inputs, play);
+        self.branch_runs.push(branch_run);
+        self.current = self.branch_runs.len() - 1;
+        Ok(())
+    }
+
+    /// Removes the inputs that were applied together last, and the branch if they opened one.
+    pub(crate) fn undo(&mut self) -> Result<(), Error> {
+        let Some(first) = self.last_undo_group() else {
+            return Ok(());
+        };
+        let UndoableInput { branch, opened_from, moment, .. } = self.undo_stack[first];
+        let place =
+            self.branch_index(branch).expect("a branch exists as long as its inputs can be undone");
+        if let Some(parent) = opened_from {
+            self.branch_runs.remove(place);
+            self.current = self.branch_index(parent).unwrap_or(0);
+        } else {
+            self.current = place;
+            let branch_run = &mut self.branch_runs[place];
+            let mut inputs = branch_run.play.inputs();
+            // From the last to the first, so that the indexes of the others stay valid.
+            for act in self.undo_stack[first..].iter().rev() {
+                if act.place < inputs.len() {
+                    inputs.remove(act.place);
+                }
+            }
+            branch_run.play.rewind(moment.events, &inputs)?;
+            branch_run.forget_marks_after(moment);
+        }
+        self.go(moment);
+        self.redo_stack.extend(self.undo_stack.drain(first..).rev());
+        Ok(())
+    }
+
+    /// Applies the inputs that were undone last once more.
+    pub(crate) fn redo(&mut self) -> Result<(), Error> {
+        self.redo_once()?;
+        while self.redo_stack.last().is_some_and(|act| act.grouped) {
+            self.redo_once()?;
+        }
+        Ok(())
+    }
+
+    fn redo_once(&mut self) -> Result<(), Error> {
+        let Some(act) = self.redo_stack.pop() else {
+            return Ok(());
+        };
+        let before = (self.branch_run().id, self.cursor);
+        let outcome = self.redo_entry(&act);
+        if outcome.is_err() {
+            self.redo_stack.push(act);
+            self.current = self.branch_index(before.0).unwrap_or(self.current);
+            self.go(before.1);
+        }
+        outcome
+    }
+
+    fn redo_entry(&mut self, act: &UndoableInput) -> Result<(), Error> {
+        let branch = act.opened_from.unwrap_or(act.branch);
+        self.current = self.branch_index(branch).unwrap_or(self.current);
+        self.replay_branch_to(self.current, act.moment, u32::MAX);
+        let head = self.branch_run().play.run.head();
+        let beyond = (head.events(), head.now()) > (act.moment.events, act.moment.time);
+        if beyond && act.opened_from.is_none() {
+            self.rewind_to(act.moment)?;
+        }
+        self.go(act.moment);
+        self.intervene_once(&act.input, act.opened_from.is_some())?;
+        if let Some(again) = self.undo_stack.last_mut() {
+            again.grouped = act.grouped;
+        }
+        Ok(())
+    }
+
+    /// Plays a branch on to a moment, by about `budget` events: an undo removes what came after the
+    /// input. Returns whether it has reached the moment.
+    fn replay_branch_to(&mut self, place: usize, moment: Moment, budget: u32) -> bool {
+        let branch_run = &mut self.branch_runs[place];
+        let limit = branch_run.play.head_events().saturating_add(budget);
+        while branch_run.play.head_events() < moment.events {
+            if branch_run.play.head_events() >= limit {
+                return false;
+            }
+            if branch_run.advance(moment.time, 1) != Progress::More {
+                break;
+            }
+        }
+        branch_run.end = branch_run.end.max(moment.time);
+        true
+    }
+
+    /// Removes what the branch played after `moment`. There are no inputs of the user in it.
+    fn rewind_to(&mut self, moment: Moment) -> Result<(), Error> {
+        let branch_run = self.branch_run_mut();
+        let inputs = branch_run.play.inputs();
+        branch_run.play.rewind(moment.events, &inputs)?;
+        branch_run.forget_marks_after(moment);
+        Ok(())
+    }
+
+    pub(crate) fn branch_index(&self, id: u32) -> Option<usize> {
+        self.branch_runs.iter().position(|branch_run| branch_run.id == id)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Scenario;
+    use crate::session::long_tasks::PlaybackTask;
+    use faultline_kernel::{NodeId, Time};
+
+    fn played(until: u64) -> Session {
+        let scenario = Scenario::plain("raft", 7).expect("the protocol is there");
+        let mut session = Session::open(scenario).expect("a plain scenario opens");
+        play(&mut session, until);
+        session
+    }
+
+    fn play(session: &mut Session, until: u64) {
+        while session.work(100_000) {}
+        session.apply(Command::End).expect("there is an end");
+        while session.end().time < Time(until) {
+            session.advance_to(Time(until));
+        }
+    }
+
+    /// Executes a command in slices of ten events, without the snapshots that it needs. Returns how
+    /// many slices it took.
+    fn in_slices(session: &mut Session, command: Command) -> u32 {
+        let head = session.branch_run().play.head_events();
+        session.branch_run_mut().play.run.seek(head, 0);
+        session.tasks.push_back(PlaybackTask::Execute(command));
+        let mut slices = 1;
+        while session.work(10) {
+            slices += 1;
+        }
+        slices
+    }
+
+    #[test]
+    fn inputs_in_the_past_have_the_same_result_in_slices() {
+        let crash = |node| Input::Crash { node: NodeId(node) };
+        let (mut quick, mut slow) = (played(700_000), played(700_000));
+        let commands = [
+            Command::SeekTime(Time(400_000)),
+            Command::Intervene(crash(0)),
+            Command::Undo,
+            Command::Redo,
+            Command::SeekTime(Time(350_000)),
+            Command::InterveneAll(vec![crash(1), crash(2)]),
+            Command::Undo,
+            Command::Redo,
+        ];
+        for command in commands {
+            quick.apply(command.clone()).expect("it can be done");
+            let slices = in_slices(&mut slow, command.clone());
+            let past =
+                matches!(command, Command::Intervene(_) | Command::InterveneAll(_) | Command::Redo);
+            assert_eq!(past, slices > slow.moment().events / 20, "{command:?}: {slices} slices");
+            assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
+            assert_eq!(slow.scene(), quick.scene(), "{command:?}");
+        }
+    }
+
+    #[test]
+    fn undo_and_redo_have_the_same_result_in_slices() {
+        let both = [Input::Crash { node: NodeId(1) }, Input::Crash { node: NodeId(2) }];
+        let (mut quick, mut slow) = (played(400_000), played(400_000));
+        for session in [&mut quick, &mut slow] {
+            session.apply(Command::InterveneAll(both.to_vec())).expect("they run");
+            play(session, 900_000);
+        }
+        let acted = quick.undo_stack[0].moment.events;
+        for command in [Command::Undo, Command::Redo, Command::Undo] {
+            quick.apply(command.clone()).expect("it can be done");
+            let slices = in_slices(&mut slow, command.clone());
+            assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
+            assert!(command != Command::Undo || slices > acted / 20, "{slices} slices");
+            play(&mut quick, 900_000);
+            play(&mut slow, 900_000);
+        }
+    }
+
+    #[test]
+    fn commands_wait_for_a_replay() {
+        let (mut quick, mut slow) = (played(700_000), played(700_000));
+        for session in [&mut quick, &mut slow] {
+            session.apply(Command::SeekTime(Time(400_000))).expect("a moment of it");
+        }
+        let crash = |node| Command::Intervene(Input::Crash { node: NodeId(node) });
+        slow.tasks.push_back(PlaybackTask::Execute(crash(0)));
+        for command in [crash(0), crash(1), Command::StepForward, Command::Undo, crash(99)] {
+            let done = quick.apply(command.clone());
+            assert_eq!(done.is_err(), command == crash(99));
+            if command != crash(0) {
+                slow.apply(command).expect("it waits");
+                assert!(slow.pending());
+            }
+        }
+        while slow.work(10) {}
+        assert_eq!(slow.scenario(), quick.scenario());
+        assert!(slow.notice().is_some_and(|why| why.contains("n100")), "{:?}", slow.notice());
+        for _ in 0..100 {
+            slow.tasks.push_back(PlaybackTask::Execute(Command::Pause));
+        }
+        assert!(slow.apply(Command::Pause).is_err(), "the number of waiting commands is limited");
+    }
+
+    #[test]
+    fn play_waits_until_a_long_scenario_is_open() {
+        let scenario = Scenario { open_us: Some(Time(20_000_000)), ..played(1).scenario };
+        let mut session = Session::open(scenario).expect("a plain scenario opens");
+        session.apply(Command::Play).expect("it plays from there on");
+        assert!(session.pending() && session.playing());
+        session.tick(100.0);
+        assert!(session.pending() && session.moment().time < Time(20_000_000));
+        while session.work(1_000) {}
+        assert!(session.playing() && session.moment().time == Time(20_000_000));
+    }
+}

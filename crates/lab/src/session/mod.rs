@@ -1,0 +1,388 @@
+//! A session: an open scenario, and the moment of it that is shown.
+
+pub(crate) mod command;
+mod interventions;
+mod long_tasks;
+mod navigation;
+mod playback_clock;
+pub(crate) mod run_until;
+mod scenario_export;
+pub(crate) mod scene_clients;
+mod session_link;
+mod session_views;
+pub(crate) mod story;
+
+use crate::Input;
+use crate::base::scene::Moment;
+use crate::catalogue::protocol_catalogue;
+use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::catalogue::words;
+use crate::run::branch_run::BranchRun;
+use crate::run::event_text::EventFormatter;
+use crate::scenario::TIME_MAX;
+use crate::session::command::{Command, Tempo};
+use crate::session::interventions::UndoableInput;
+use crate::session::long_tasks::PlaybackTask;
+use crate::session::playback_clock::PlaybackClock;
+use crate::session::story::progress::StoryProgress;
+use crate::sources::library;
+use crate::{Error, OpenView, Scenario};
+use faultline_kernel::Time;
+use faultline_sim::Progress;
+use std::collections::VecDeque;
+
+/// How many events one call of [`Session::tick`] plays at most. They take about four milliseconds.
+pub(crate) const TICK_EVENTS: u32 = 4_000;
+
+/// How many commands may wait for the replay that they need.
+const WAITING_COMMANDS_MAX: usize = 64;
+
+/// How many events all branches of a session may have together. What branches share counts once.
+const EVENTS_MAX: u32 = 10_000_000;
+
+/// An open scenario.
+pub struct Session {
+    pub(crate) scenario: Scenario,
+    pub(crate) protocol: &'static ProtocolEntry,
+    pub(crate) branch_runs: Vec<BranchRun>,
+    /// The index of the shown branch in `branch_runs`.
+    pub(crate) current: usize,
+    pub(crate) cursor: Moment,
+    pub(crate) tasks: VecDeque<PlaybackTask>,
+    pub(crate) undo_stack: Vec<UndoableInput>,
+    pub(crate) redo_stack: Vec<UndoableInput>,
+    pub(crate) revision: u64,
+    pub(crate) playing: bool,
+    pub(crate) opening: bool,
+    pub(crate) notice: Option<String>,
+    /// Why this may not be the run that was saved. It stays until the reader acts, or another
+    /// notice has taken its place.
+    pub(crate) difference: Option<String>,
+    /// How many events all branches may have together.
+    event_capacity: u32,
+    playback_clock: PlaybackClock,
+    /// The fraction of a virtual microsecond that has passed but does not count yet.
+    carry: f64,
+    pub(crate) story: StoryProgress,
+}
+
+impl Session {
+    /// Opens a scenario at its moment, paused. A long one is played in slices by [`Session::work`].
+    ///
+    /// # Errors
+    /// What is wrong with the scenario.
+    pub fn open(mut scenario: Scenario) -> Result<Self, Error> {
+        scenario.check()?;
+        if !library::is_unchanged_library_scenario(&scenario) {
+            scenario.library_id.clear();
+        }
+        let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
+        let story = StoryProgress::new(scenario.steps.clone());
+        let trunk = BranchRun::new(0, 0, Moment::default(), 0, protocol.open(&scenario, true)?);
+        let mut session = Self {
+            tasks: PlaybackTask::open(&scenario),
+            difference: scenario.difference(false),
+            scenario,
+            protocol,
+            branch_runs: vec![trunk],
+            current: 0,
+            cursor: Moment::default(),
+            undo_stack: Vec::new(),
+            redo_stack: Vec::new(),
+            revision: 0,
+            playing: false,
+            opening: true,
+            notice: None,
+            event_capacity: EVENTS_MAX,
+            playback_clock: PlaybackClock::default(),
+            carry: 0.0,
+            story,
+        };
+        session.branch_run_mut().play.run.record_clients();
+        if let Some(moment) = session.scenario.moment {
+            session.skip_story_until(moment.time);
+        }
+        session.work(TICK_EVENTS);
+        Ok(session)
+    }
+
+    /// Executes a command. If it needs a long replay first, [`Session::work`] does that in slices,
+    /// and later commands wait. They also wait while a scenario that is being opened repeats the
+    /// inputs that were applied in it. If a command fails then, a notice says why. A command that
+    /// navigates ends the way to another moment.
+    ///
+    /// # Errors
+    /// Why the command is impossible. Nothing has changed then.
+    pub fn apply(&mut self, command: Command) -> Result<(), Error> {
+        let waiting =
+            self.tasks.iter().filter(|task| matches!(task, PlaybackTask::Execute(_))).count();
+        if waiting >= WAITING_COMMANDS_MAX {
+            return Err(Error::new(words::plain("lab-much-waits")));
+        }
+        if waiting > 0 || (command.cancels_navigation() && self.is_replaying_acts()) {
+            self.tasks.push_back(PlaybackTask::Execute(command));
+            return Ok(());
+        }
+        let before = (self.tasks.clone(), self.notice.take(), self.opening);
+        if command.cancels_navigation() {
+            self.cancel_navigation();
+        }
+        let has_read = self.is_of_a_reader(&command) || before.1.is_some();
+        let outcome = self.execute(command);
+        match outcome {
+            Ok(()) => {
+                self.revision += 1;
+                self.difference.take_if(|_| has_read);
+            }
+            Err(_) => (self.tasks, self.notice, self.opening) = before,
+        }
+        outcome
+    }
+
+    /// Whether a command is one that no page gives by itself when it opens a scenario.
+    fn is_of_a_reader(&self, command: &Command) -> bool {
+        match command {
+            Command::Continue => {
+                self.scenario.steps.first().is_some_and(|first| first.at_us <= self.cursor.time)
+            }
+            Command::StepForward | Command::Intervene(_) | Command::Answer(_) => true,
+            _ => false,
+        }
+    }
+
+    pub(crate) fn execute(&mut self, command: Command) -> Result<(), Error> {
+        if !self.prepare(&command, TICK_EVENTS) {
+            self.tasks.push_back(PlaybackTask::Execute(command));
+            return Ok(());
+        }
+        match command {
+            Command::Play => self.play(),
+            Command::Pause => self.playing = false,
+            Command::StepForward => self.step_forward(),
+            Command::StepBack => self.step_back(),
+            Command::NextMark => self.next_mark(),
+            Command::RunUntil(condition) => self.run_until(condition),
+            Command::PreviousMark => self.previous_mark(),
+            Command::Start => self.go_paused(self.moment_at(Time::ZERO)),
+            Command::End => self.go_paused(self.end()),
+            Command::SeekTime(time) => self.go(self.moment_at(time)),
+            Command::RunTo(time) => self.run_to(time),
+            Command::Seek(moment) => self.go_paused(moment),
+            Command::Tempo(tempo) => self.set_tempo(tempo),
+            Command::Intervene(input) => {
+                let runs_out = matches!(input, Input::Fire { .. });
+                if runs_out || matches!(input, Input::Deliver { .. }) {
+                    self.let_a_moment_pass();
+                }
+                self.act(&[input])?;
+                if runs_out && !self.playing {
+                    // What the node does then is the next event.
+                    self.step_forward();
+                }
+            }
+            Command::InterveneAll(inputs) => self.act(&inputs)?,
+            Command::Undo => self.undo()?,
+            Command::Redo => self.redo()?,
+            Command::Branch(id) => self.go_to_branch(id)?,
+            Command::Continue => self.continue_story(),
+            Command::PreviousStep => self.previous_step(),
+            Command::GoToStep(place) => self.go_to_step(place),
+            Command::ReadAgain => {
+                self.story.forget_replies();
+                self.go_to_step(0);
+            }
+            Command::Answer(place) => self.answer(place),
+            Command::ReturnToStory => self.return_to_story(),
+        }
+        Ok(())
+    }
+
+    /// Whether time runs.
+    #[must_use]
+    pub fn playing(&self) -> bool {
+        self.playing
+    }
+
+    /// The tempo that was set.
+    #[must_use]
+    pub fn tempo(&self) -> Tempo {
+        self.playback_clock.tempo
+    }
+
+    /// The speed now, in virtual seconds per second.
+    #[must_use]
+    pub fn virtual_speed(&self) -> f64 {
+        self.playback_clock.speed()
+    }
+
+    /// The moment that is shown.
+    #[must_use]
+    pub fn moment(&self) -> Moment {
+        self.cursor
+    }
+
+    /// The newest moment of the branch that was played.
+    #[must_use]
+    pub fn end(&self) -> Moment {
+        self.branch_run().end()
+    }
+
+    /// Whether the newest event that was played is shown.
+    #[must_use]
+    pub fn at_end(&self) -> bool {
+        self.cursor.events == self.branch_run().play.head_events()
+    }
+
+    /// A number that grows when anything but the time has changed.
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// A message for the user, such as a limit that was reached; the next command removes it. Or
+    /// that this is not the run that was saved, until the reader acts.
+    #[must_use]
+    pub fn notice(&self) -> Option<&str> {
+        self.notice.as_deref().or(self.difference.as_deref())
+    }
+
+    /// Whether there is an input to undo.
+    #[must_use]
+    pub fn can_undo(&self) -> bool {
+        !self.undo_stack.is_empty()
+    }
+
+    /// Whether there is an input to redo.
+    #[must_use]
+    pub fn can_redo(&self) -> bool {
+        !self.redo_stack.is_empty()
+    }
+
+    /// The id of the protocol.
+    #[must_use]
+    pub fn protocol(&self) -> &'static str {
+        self.protocol.about.id
+    }
+
+    /// The title of the scenario.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        &self.scenario.title
+    }
+
+    /// The view that the story needs below the graph, if it is told.
+    #[must_use]
+    pub fn opens_view(&self) -> Option<OpenView> {
+        self.scenario.view.filter(|_| self.has_story())
+    }
+
+    /// How many nodes there are.
+    #[must_use]
+    pub fn nodes(&self) -> usize {
+        self.branch_run().play.run.head().members().len()
+    }
+
+    /// The memory of all branches, in bytes.
+    #[must_use]
+    pub fn heap_bytes(&self) -> usize {
+        self.branch_runs.iter().map(|branch_run| branch_run.play.run.heap_bytes()).sum()
+    }
+
+    pub(crate) fn branch_run(&self) -> &BranchRun {
+        &self.branch_runs[self.current]
+    }
+
+    pub(crate) fn branch_run_mut(&mut self) -> &mut BranchRun {
+        &mut self.branch_runs[self.current]
+    }
+
+    pub(crate) fn event_formatter(&self) -> EventFormatter<'_> {
+        EventFormatter { about: self.protocol.about, play: &self.branch_run().play }
+    }
+
+    /// The moment after all events of the branch up to a time.
+    pub(crate) fn moment_at(&self, time: Time) -> Moment {
+        Moment { events: self.branch_run().play.run.log().count_until(time), time }
+    }
+
+    /// Goes to a moment of the branch.
+    pub(crate) fn go(&mut self, moment: Moment) {
+        self.cursor = self.branch_run().nearest_moment(moment);
+        let events = self.cursor.events;
+        self.tasks.retain(|task| !matches!(task, PlaybackTask::SeekView));
+        if !self.branch_run_mut().play.run.seek(events, TICK_EVENTS) {
+            self.tasks.push_back(PlaybackTask::SeekView);
+        }
+    }
+
+    pub(crate) fn go_paused(&mut self, moment: Moment) {
+        self.playing = false;
+        self.go(moment);
+    }
+
+    /// The time up to which the run may go now: to its end, or to an open question.
+    pub(crate) fn time_limit(&self) -> Time {
+        self.end_time().min(self.open_question_at().unwrap_or(TIME_MAX))
+    }
+
+    /// The time at which the run ends: that of its story, its own, or a virtual day.
+    fn end_time(&self) -> Time {
+        let own = self.scenario.until_us.unwrap_or(TIME_MAX);
+        let story = self.story_end().filter(|_| !self.opening);
+        own.min(story.unwrap_or(TIME_MAX))
+    }
+
+    /// Whether the run ends at this moment.
+    #[must_use]
+    pub fn ended(&self) -> bool {
+        let over = self.cursor.time >= self.end_time();
+        over || (self.at_end() && self.is_full())
+    }
+
+    /// Whether the branch has reached its maximum length.
+    pub(crate) fn is_full(&self) -> bool {
+        self.branch_run().play.run.is_full() || self.event_capacity_left() == 0
+    }
+
+    /// How many more events all branches together may have.
+    pub(crate) fn event_capacity_left(&self) -> u32 {
+        let own = |branch_run: &BranchRun| {
+            branch_run.play.head_events().saturating_sub(branch_run.forked_at.events)
+        };
+        self.branch_runs
+            .iter()
+            .fold(self.event_capacity, |left, branch_run| left.saturating_sub(own(branch_run)))
+    }
+
+    pub(crate) fn notify_full(&mut self) {
+        self.notice = Some(words::plain("lab-run-is-full"));
+    }
+
+    /// Goes to a later time, and plays on if it was not played yet.
+    pub(crate) fn advance_to(&mut self, time: Time) {
+        let before = self.cursor;
+        if !self.at_end() {
+            let there = self.moment_at(time);
+            self.go(Moment { events: there.events.max(before.events), time });
+        } else {
+            let budget = TICK_EVENTS.min(self.event_capacity_left());
+            let progress = self.branch_run_mut().advance(time, budget);
+            let head = self.branch_run().play.head_time();
+            let reached = if progress == Progress::Done { time } else { head };
+            self.cursor = Moment {
+                events: self.branch_run().play.head_events(),
+                time: reached.max(self.cursor.time),
+            };
+            if self.is_full() {
+                self.notify_full();
+            }
+        }
+        if self.cursor.events != before.events {
+            self.revision += 1;
+        }
+    }
+}
+
+mod playing;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,268 @@
+//! The views of a session: the scene, the timeline, sentences, lists and inspectors.
+
+use crate::base::panels_and_rows::{
+    BranchRow, EventRow, MarkLevel, MessagePanel, NodePanel, PropertyRow, TimelineMark, Violation,
+    drawn_as,
+};
+use crate::base::scene::{MessageId, Scene};
+use crate::catalogue::words;
+use crate::run::branch_run::BranchRun;
+use crate::run::contradicting_entries::ContradictingEntries;
+use crate::run::event_text::EventFormatter;
+use crate::run::node_table::NodeTable;
+use crate::run::{inspector, scene_builder};
+use crate::session::Session;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_sim::EventKind;
+use std::ops::Range;
+
+/// How many marks a timeline has at most. Of more, the least important ones are left out.
+const MARKS_MAX: usize = 300;
+
+/// How many causes the answer to *Why?* has at most.
+const CAUSE_CHAIN_MAX: usize = 40;
+
+/// How long before a step of a story the event can be of which it speaks.
+const STORY_LOOKBACK: Span = Span(8_000);
+
+/// How many events are searched for the sentence that is shown while time runs.
+const SENTENCE_LOOKBACK: u32 = 400;
+
+impl Session {
+    /// The scene at this moment.
+    #[must_use]
+    pub fn scene(&self) -> Scene {
+        let witnesses: Vec<NodeId> =
+            self.broken().into_iter().flat_map(|(_, broken)| broken.witnesses).collect();
+        scene_builder::scene(self.protocol.about, &self.branch_run().play, self.cursor, &witnesses)
+    }
+
+    /// The logs of all nodes, or their fields, in at most so many columns.
+    #[must_use]
+    pub fn node_table(&self, columns_max: usize) -> NodeTable {
+        NodeTable::of(self.protocol.about, &self.branch_run().play, columns_max)
+    }
+
+    /// The branches, the trunk first.
+    #[must_use]
+    pub fn branches(&self) -> Vec<BranchRow> {
+        let row = |(place, branch_run): (usize, &BranchRun)| {
+            let own = branch_run
+                .marks()
+                .iter()
+                .filter(|(event, _)| *event >= branch_run.forked_at.events);
+            let own = own.map(|(_, mark)| TimelineMark {
+                kind: drawn_as(self.protocol.about, mark.kind),
+                ..*mark
+            });
+            BranchRow {
+                id: branch_run.id,
+                forked_at: (branch_run.id != 0)
+                    .then_some((branch_run.parent, branch_run.forked_at.time)),
+                end: branch_run.end(),
+                marks: thin_out(own.collect()),
+                current: place == self.current,
+            }
+        };
+        self.branch_runs.iter().enumerate().map(row).collect()
+    }
+
+    /// What was done where a branch left its parent; `None` for the trunk.
+    #[must_use]
+    pub fn branch_name(&self, branch: u32) -> Option<String> {
+        let branch_run = self.branch_runs.iter().find(|it| it.id == branch && branch != 0)?;
+        let is_own = |(event, mark): &&(u32, TimelineMark)| {
+            mark.kind == MarkLevel::Intervention && *event >= branch_run.forked_at.events
+        };
+        let (event, _) = branch_run.marks().iter().find(is_own)?;
+        let formatter = EventFormatter { about: self.protocol.about, play: &branch_run.play };
+        formatter.row(*event).map(|row| row.text)
+    }
+
+    /// What just happened: while time runs the last marked event, else the last step. Where a story
+    /// waits, it is the most important event of which its text can speak.
+    #[must_use]
+    pub fn sentence(&self) -> Option<EventRow> {
+        let log = self.branch_run().play.run.log();
+        let last = self.cursor.events.checked_sub(1)?;
+        let event_formatter = self.event_formatter();
+        let step = log.step_begin(last);
+        let note = (step..=last).filter(|event| {
+            log.get(*event).is_some_and(|record| {
+                matches!(record.kind(), EventKind::Note | EventKind::Broken | EventKind::Lost)
+            })
+        });
+        let mark = |event: &u32| log.get(*event).map(faultline_sim::Record::mark);
+        let of_step = note.max_by_key(mark).unwrap_or(step);
+        let first = last.saturating_sub(SENTENCE_LOOKBACK);
+        let is_marked = |event: &u32| log.get(*event).is_some_and(|record| record.mark().is_some());
+        if !self.playing {
+            let is_recent = |event: &u32| {
+                let time = log.get(*event).map_or(Time::ZERO, |record| record.time);
+                self.cursor.time.since(time) <= STORY_LOOKBACK
+            };
+            let told = (first..=last).filter(|event| self.is_at_step() && is_recent(event));
+            let told = told.filter(is_marked).max_by_key(mark);
+            return event_formatter.row(told.unwrap_or(of_step));
+        }
+        let marked = (first..=last).rev().find(is_marked);
+        event_formatter.row(marked.unwrap_or(of_step))
+    }
+
+    /// How many events have happened.
+    #[must_use]
+    pub fn event_count(&self) -> u32 {
+        self.cursor.events
+    }
+
+    /// A range of events.
+    #[must_use]
+    pub fn events(&self, range: Range<u32>) -> Vec<EventRow> {
+        let event_formatter = self.event_formatter();
+        range.take(10_000).map_while(|event| event_formatter.row(event)).collect()
+    }
+
+    /// The event, its cause, the cause of that, and so on.
+    #[must_use]
+    pub fn why(&self, event: u32) -> Vec<EventRow> {
+        let mut rows = self.event_formatter().why(event, CAUSE_CHAIN_MAX);
+        let is_violation = |row: &&mut EventRow| row.mark == Some(MarkLevel::Broken);
+        if let Some(violation) = rows.first_mut().filter(is_violation) {
+            if let Some(found) = ContradictingEntries::at(&self.branch_run().play, event) {
+                let [node, other] = found.nodes.map(|node| node.to_string().into());
+                let [here, there] = found.entries.map(|entry| entry.as_str().into());
+                let arguments = [
+                    ("index", found.index.into()),
+                    ("node", node),
+                    ("here", here),
+                    ("other", other),
+                    ("there", there),
+                ];
+                violation.text.push(' ');
+                violation.text.push_str(&words::say("why-entries", &arguments));
+            }
+            for rule in self.broken_rules() {
+                violation.text.push(' ');
+                violation.text.push_str(&words::say("why-broken-rule", &[("rule", rule.into())]));
+            }
+        }
+        rows
+    }
+
+    /// The rules that are broken on purpose in this run.
+    fn broken_rules(&self) -> impl Iterator<Item = String> {
+        let is_on = |id: &str| self.scenario.config.get(id).is_some_and(|value| *value > 0);
+        let switches = self.protocol.knobs.iter().filter(|knob| knob.breaks.is_some());
+        let switches = switches.filter(move |knob| is_on(knob.id));
+        switches.map(|knob| words::word(&[self.protocol.about.id, "knob", knob.id]))
+    }
+
+    /// The inspector of a node.
+    #[must_use]
+    pub fn node_panel(&self, node: NodeId) -> Option<NodePanel> {
+        let known = node.index() < self.nodes();
+        known.then(|| {
+            inspector::node(self.protocol.about, &self.branch_run().play, self.cursor, node)
+        })
+    }
+
+    /// The inspector of a message in flight.
+    #[must_use]
+    pub fn message_panel(&self, name: &MessageId) -> Option<MessagePanel> {
+        inspector::message(self.protocol.about, &self.branch_run().play, name)
+    }
+
+    /// The properties, and whether they hold at this moment.
+    #[must_use]
+    pub fn properties(&self) -> Vec<PropertyRow> {
+        let protocol = self.protocol.about.id;
+        let broken = self.broken();
+        let row = |(subkind, kind): (u8, &faultline_kernel::PropertyKind)| PropertyRow {
+            name: words::word(&[protocol, "property", kind.id]),
+            statement: words::word(&[protocol, "property", kind.id, "says"]),
+            source: kind.source,
+            broken: broken.iter().find(|(of, _)| *of == subkind).map(|(_, broken)| broken.clone()),
+        };
+        (0..).zip(self.protocol.about.properties).map(row).collect()
+    }
+
+    /// The kinds of the properties that do not hold at this moment.
+    pub(crate) fn properties_broken(&self) -> impl Iterator<Item = u8> {
+        self.broken().into_iter().map(|(kind, _)| kind)
+    }
+
+    /// The properties that do not hold at this moment.
+    fn broken(&self) -> Vec<(u8, Violation)> {
+        let branch_run = self.branch_run();
+        let log = branch_run.play.run.log();
+        let happened = branch_run.broken().iter().filter(|(event, _)| *event < self.cursor.events);
+        let broken = |(event, mark): &(u32, TimelineMark)| {
+            let record = log.get(*event)?;
+            let broken = Violation {
+                event: *event,
+                moment: mark.moment,
+                witnesses: self.event_formatter().witnesses(record),
+                text: self.event_formatter().row(*event)?.text,
+            };
+            Some((record.subkind(), broken))
+        };
+        happened.filter_map(broken).collect()
+    }
+}
+
+/// Removes marks if there are too many, the least important ones first.
+fn thin_out(mut marks: Vec<TimelineMark>) -> Vec<TimelineMark> {
+    let kinds = [
+        MarkLevel::Decision,
+        MarkLevel::Disturbance,
+        MarkLevel::Intervention,
+        MarkLevel::Leadership,
+        MarkLevel::Broken,
+    ];
+    for kind in kinds {
+        let of_kind = marks.iter().filter(|mark| mark.kind == kind).count();
+        let left = MARKS_MAX.saturating_sub(marks.len() - of_kind);
+        if of_kind <= left {
+            continue;
+        }
+        // Those that stay are spread evenly over the timeline.
+        let mut count = 0;
+        marks.retain(|mark| {
+            let before = count * left / of_kind;
+            count += usize::from(mark.kind == kind);
+            mark.kind != kind || count * left / of_kind > before
+        });
+    }
+    marks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::scene::Moment;
+    use faultline_kernel::Time;
+
+    #[test]
+    fn a_timeline_has_a_limited_number_of_marks() {
+        let kinds = [
+            MarkLevel::Leadership,
+            MarkLevel::Decision,
+            MarkLevel::Intervention,
+            MarkLevel::Disturbance,
+        ];
+        let mark = |place: u32| TimelineMark {
+            kind: kinds[place as usize % 4],
+            moment: Moment { events: place, time: Time(0) },
+        };
+        for count in [10, MARKS_MAX, MARKS_MAX + 1, 1_000, 5_000] {
+            let marks: Vec<_> = (0..).map(mark).take(count).collect();
+            let thinned = thin_out(marks.clone());
+            assert_eq!(thinned.len(), count.min(MARKS_MAX));
+            assert!(thinned.is_sorted_by_key(|mark| mark.moment.events));
+            let leads = |marks: &[TimelineMark]| {
+                marks.iter().filter(|mark| mark.kind == MarkLevel::Leadership).count()
+            };
+            assert_eq!(leads(&thinned), leads(&marks).min(MARKS_MAX));
+        }
+    }
+}

@@ -1,0 +1,9 @@
+//! Following a story: where the run stops, what the reader has answered, and what is shown.
+
+#[cfg(test)]
+mod play_through_tests;
+mod playback;
+pub(crate) mod progress;
+#[cfg(test)]
+pub(crate) mod tests;
+pub(crate) mod view;

@@ -1,0 +1,173 @@
+//! A story of Raft that stops, asks and sets an exercise.
+
+use crate::{Command, Input, Scenario, Session, StoryPhase};
+use faultline_kernel::{NodeId, Time};
+
+/// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
+pub(crate) const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,
+    "open_us":150700,
+    "inputs":[{"at_us":200000,"do":"request","node":"n4","request":{"put":"x","value":9}}],
+    "steps":[
+        {"at_us":155000,"text":"n4 asks for votes."},
+        {"at_us":160000,"text":"The votes are counted.","question":{
+            "text":"Who becomes the leader?",
+            "answers":[
+                {"text":"n1","if":{"at_us":180000,"node":"n1","field":"role","value":"leader"}},
+                {"text":"n4","if":{"at_us":180000,"node":"n4","field":"role","value":"leader"}},
+                {"text":"nobody"}],
+            "because":"Three votes are a majority."}},
+        {"at_us":250000,"text":"Stop the cluster.","exercise":{
+            "text":"Crash servers until no client gets an answer.","interventions_max":4,
+            "goal":{"waiting_us":100000}}}]}"#;
+
+pub(crate) fn open(json: &str) -> Session {
+    let scenario = Scenario::from_json(json).expect("the story is valid");
+    let mut session = Session::open(scenario).expect("it opens");
+    session.tell_story();
+    while session.work(10_000) {}
+    session
+}
+
+pub(crate) fn apply(session: &mut Session, command: Command) {
+    session.apply(command).expect("it can be done");
+    while session.work(10_000) {}
+}
+
+/// Lets a playing run go on until it stops, and returns the milliseconds that this took.
+pub(crate) fn play(session: &mut Session) -> u32 {
+    for frame in 0..100_000 {
+        if !session.playing() {
+            return frame * 16;
+        }
+        session.tick(16.0);
+    }
+    panic!("it does not stop");
+}
+
+#[test]
+fn the_run_stops_at_each_step_and_at_a_question_until_it_is_answered() {
+    let mut session = open(STORY);
+    let story = session.story().expect("there is one");
+    assert_eq!((story.steps.len(), story.state), (1, StoryPhase::Continues), "the first is shown");
+    apply(&mut session, Command::Continue);
+    play(&mut session);
+    assert_eq!(session.moment().time, Time(155_000));
+    apply(&mut session, Command::Continue);
+    play(&mut session);
+    assert_eq!(session.moment().time, Time(160_000));
+    assert_eq!(session.story().expect("it goes on").state, StoryPhase::Asks);
+    for command in
+        [Command::Play, Command::Continue, Command::StepForward, Command::NextMark, Command::End]
+    {
+        apply(&mut session, command.clone());
+        play(&mut session);
+        assert!(session.moment().time <= Time(160_000), "{command:?} shows the answer");
+    }
+    assert!(session.end().time <= Time(160_000), "the timeline does not show it either");
+}
+
+#[test]
+fn the_run_says_which_answer_is_right() {
+    for (chosen, seed, right) in [(0, 4, 1), (1, 4, 1), (1, 3, 2)] {
+        let mut session = open(&STORY.replace(r#""seed":4"#, &format!(r#""seed":{seed}"#)));
+        apply(&mut session, Command::RunTo(Time(160_000)));
+        apply(&mut session, Command::Answer(9));
+        assert_eq!(session.story().expect("it waits").state, StoryPhase::Asks, "there is no tenth");
+        apply(&mut session, Command::Answer(chosen));
+        play(&mut session);
+        assert_eq!(session.moment().time, Time(180_000), "it stops when the run has answered");
+        let question = session.story().and_then(|mut story| story.steps.pop()?.question);
+        let question = question.expect("the step is still shown");
+        assert_eq!(question.chosen, Some(chosen));
+        assert_eq!(question.outcome, Some((right, "Three votes are a majority.".into())));
+    }
+}
+
+#[test]
+fn a_run_that_plays_through_waits_until_each_step_is_read() {
+    let mut session = open(
+        r#"{"format":1,"protocol":"raft","version":2,"seed":4,"steps":[
+            {"at_us":155000,"text":"One."},{"at_us":160000,"text":"Two."},
+            {"at_us":250000,"text":"Three."}]}"#,
+    );
+    apply(&mut session, Command::Play);
+    let duration = play(&mut session);
+    assert!(duration >= 4_000, "two of three steps are held for two seconds each: {duration} ms");
+    assert_eq!(session.moment().time, Time(250_000), "a story ends with its last step");
+    assert_eq!(session.story().expect("it is over").state, StoryPhase::Ended);
+    apply(&mut session, Command::Play);
+    session.tick(1_000.0);
+    assert!(session.moment().time > Time(250_000), "playing on leaves the story");
+}
+
+#[test]
+fn an_intervention_leaves_the_story_and_there_is_a_way_back() {
+    let mut session = open(STORY);
+    apply(&mut session, Command::RunTo(Time(155_000)));
+    let before = session.scene();
+    apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(3) }));
+    assert_eq!(session.story().expect("it is there").state, StoryPhase::Left(true));
+    apply(&mut session, Command::Play);
+    session.tick(200.0);
+    apply(&mut session, Command::ReturnToStory);
+    assert_eq!((session.scene(), session.branches().len()), (before, 2), "the branch stays");
+    assert_eq!(session.story().expect("it goes on").state, StoryPhase::Continues);
+}
+
+#[test]
+fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
+    let mut session = open(STORY);
+    apply(&mut session, Command::RunTo(Time(250_000)));
+    let done = |session: &Session| {
+        let exercise = session.story().and_then(|mut story| story.steps.pop()?.exercise);
+        exercise.expect("it is the last step").done
+    };
+    assert!(!done(&session));
+    let crash = |node| Input::Crash { node: NodeId(node) };
+    apply(&mut session, Command::InterveneAll(vec![crash(0), crash(1), crash(2)]));
+    apply(&mut session, Command::Intervene(Input::request(NodeId(3), None)));
+    apply(&mut session, Command::Play);
+    play(&mut session);
+    assert!(done(&session), "a client has waited for 100 ms");
+    let link = open(&session.scenario().to_json());
+    assert!(done(&link), "the link shows it");
+}
+
+#[test]
+fn a_link_to_a_moment_does_not_ask_what_came_before_it() {
+    let mut session = open(STORY);
+    apply(&mut session, Command::RunTo(Time(200_000)));
+    assert_eq!(session.moment().time, Time(200_000));
+    let link = open(&session.scenario().to_json());
+    assert_eq!(link.moment().time, Time(200_000));
+    assert_eq!(link.story().expect("it is there").state, StoryPhase::Continues);
+}
+
+#[test]
+fn a_story_that_cannot_be_told_is_refused() {
+    let refused = |from: &str, to: &str| {
+        let changed = STORY.replacen(from, to, 1);
+        assert_ne!(changed, STORY);
+        Scenario::from_json(&changed).expect_err("it is wrong").to_string()
+    };
+    for (from, to, what) in [
+        (
+            r#""at_us":155000"#,
+            r#""at_us":165000"#,
+            "steps: number 1: at_us: the next step is earlier",
+        ),
+        (
+            "at_us\":180000,\"node\":\"n1",
+            "at_us\":380000,\"node\":\"n1",
+            "steps: number 2: question",
+        ),
+        (r#""value":"leader""#, r#""value":"boss""#, "raft has no role “boss”"),
+        ("waiting_us", "patience_us", "there is no such key"),
+        (r#"{"waiting_us":100000}"#, "{}", "exercise: goal: it needs broken, role or waiting_us"),
+        (r#"{"waiting_us":100000}"#, r#"{"role":"boss"}"#, "goal: role: raft has no role “boss”"),
+        (r#"{"waiting_us":100000}"#, r#"{"broken":"x"}"#, "goal: broken: raft has no property “x”"),
+    ] {
+        let error = refused(from, to);
+        assert!(error.contains(what), "{error}");
+    }
+}

@@ -1,0 +1,147 @@
+//! What the page shows of a story.
+
+use super::progress::{AnswerState, StoryProgress};
+use crate::Scenario;
+use crate::base::panels_and_rows::LibraryRow;
+use crate::scenario::story::{Question, Step};
+use crate::session::Session;
+use crate::sources::library;
+use faultline_kernel::Time;
+
+/// A story, as far as it was told.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StoryView {
+    /// What it shows, in a sentence or two.
+    pub summary: String,
+    /// The steps up to the current one, which is the last.
+    pub steps: Vec<StepView>,
+    /// The moments of all steps.
+    pub moments: Vec<Time>,
+    /// What the reader can do now.
+    pub state: StoryPhase,
+    /// The story to read after this one.
+    pub next: Option<LibraryRow>,
+    /// Whether nothing follows in the run: then there is nothing to go on with.
+    pub run_is_over: bool,
+}
+
+/// What the reader can do now.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoryPhase {
+    /// Continue with the next step.
+    Continues,
+    /// Answer the question of this step.
+    Asks,
+    /// This is the last step.
+    Ended,
+    /// The reader has intervened, or went on after the end. The flag says whether there is a way
+    /// back to the story.
+    Left(bool),
+}
+
+/// A step that was told.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StepView {
+    /// Its text.
+    pub text: String,
+    /// Its question.
+    pub question: Option<QuestionView>,
+    /// Its exercise.
+    pub exercise: Option<ExerciseView>,
+}
+
+/// A question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct QuestionView {
+    /// The question.
+    pub text: String,
+    /// The answers on offer.
+    pub answers: Vec<String>,
+    /// What the reader chose; `None` also if the run was opened after the question, or played
+    /// through it.
+    pub chosen: Option<usize>,
+    /// The right answer and why it is right, when the run has said it.
+    pub outcome: Option<(usize, String)>,
+}
+
+/// An exercise.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ExerciseView {
+    /// What to do.
+    pub text: String,
+    /// How many interventions are left, if there is a limit.
+    pub interventions_left: Option<usize>,
+    /// Whether it is done.
+    pub done: bool,
+}
+
+impl StoryProgress {
+    /// What the page shows at a step of the scenario's story, after so many interventions.
+    pub(crate) fn view(
+        &self,
+        scenario: &Scenario,
+        current: usize,
+        interventions: usize,
+        state: StoryPhase,
+    ) -> StoryView {
+        let told = self.steps.iter().enumerate().take(current + 1);
+        let step_view = |(place, step): (usize, &Step)| StepView {
+            text: step.text.clone(),
+            question: step.question.as_ref().map(|question| self.question_view(place, question)),
+            exercise: step.exercise.as_ref().map(|exercise| ExerciseView {
+                text: exercise.text.clone(),
+                interventions_left: exercise
+                    .interventions_max
+                    .map(|max| (max as usize).saturating_sub(interventions)),
+                done: self.exercise_done,
+            }),
+        };
+        StoryView {
+            summary: scenario.summary.clone(),
+            steps: told.map(step_view).collect(),
+            moments: self.steps.iter().map(|step| step.at_us).collect(),
+            state,
+            next: library::row_after(&scenario.protocol, &scenario.title),
+            run_is_over: false,
+        }
+    }
+
+    fn question_view(&self, place: usize, question: &Question) -> QuestionView {
+        let (chosen, right) = match self.reply(place) {
+            AnswerState::Given { chosen, right } => (chosen, right),
+            AnswerState::Open | AnswerState::Skipped => (None, None),
+        };
+        QuestionView {
+            text: question.text.clone(),
+            answers: question.answers.iter().map(|answer| answer.text.clone()).collect(),
+            chosen,
+            outcome: right.map(|right| (right, question.because.clone())),
+        }
+    }
+}
+
+impl Session {
+    /// The story, if the scenario has one.
+    #[must_use]
+    pub fn story(&self) -> Option<StoryView> {
+        let view = || {
+            let (step, state) = (self.current_step(), self.story_state());
+            self.story.view(&self.scenario, step, self.interventions(), state)
+        };
+        self.has_story().then(view)
+    }
+
+    fn story_state(&self) -> StoryPhase {
+        if self.waits_for_answer() {
+            StoryPhase::Asks
+        } else if !self.follows_story() {
+            StoryPhase::Left(self.branch_run().id != 0)
+        } else {
+            match self.story_end() {
+                Some(end) if self.cursor.time < end => StoryPhase::Continues,
+                Some(_) => StoryPhase::Ended,
+                None => StoryPhase::Left(false),
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! Scenario files as users bring them: TOML, JSON, or a text with a link in it. The content decides
+//! which of them a file is, not its name.
+//!
+//! [`Scenario::from_json`] reads what programs write. This reader also takes what people write,
+//! where it has only one meaning; the page loads it with the first file.
+
+mod error_position;
+mod punctuation;
+mod spelling;
+pub(crate) mod values;
+
+use crate::base::error::quoted;
+use crate::base::read_json;
+use crate::base::typography::find_name;
+use crate::scenario::JSON_BYTES_MAX;
+use crate::sources::{library, link};
+use crate::{Error, Scenario, decode_text};
+use serde_json::Value;
+use toml::de::DeTable;
+
+/// A file that was parsed. In the page its protocol has to be loaded before it can be read.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ScenarioFile {
+    text: String,
+    /// `None` if the text has a link.
+    parsed: Option<(Syntax, Value)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Syntax {
+    Toml,
+    Json,
+}
+
+impl ScenarioFile {
+    /// How many bytes a file may have: the longest scenario in UTF-16, with its byte order mark.
+    pub const BYTES_MAX: usize = 2 * JSON_BYTES_MAX + 2;
+
+    /// Parses a file in one of the encodings of [`decode_text`].
+    ///
+    /// # Errors
+    /// What is wrong with its encoding or its syntax, and in which line.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, Error> {
+        let text = (bytes.len() <= Self::BYTES_MAX).then(|| decode_text(bytes)).transpose()?;
+        let text = text.filter(|text| text.len() <= JSON_BYTES_MAX);
+        let text =
+            text.ok_or_else(|| Error::new(format!("it has more than {JSON_BYTES_MAX} bytes")))?;
+        let start = punctuation::start(&text);
+        let is_list = start.strip_prefix('[').is_some_and(|it| it.trim_start().starts_with('{'));
+        if start.is_empty() {
+            Err(Error::new("it is empty"))
+        } else if is_list {
+            Err(Error::new("this is a list; a scenario file has one scenario"))
+        } else if start.starts_with('{') {
+            Self::parse(text, Syntax::Json)
+        } else if !has_keys_of_toml(&text) && link::is_in(&text) {
+            Ok(Self { text, parsed: None })
+        } else {
+            Self::parse(text, Syntax::Toml)
+        }
+    }
+
+    /// Parses a text as TOML, whatever it looks like.
+    ///
+    /// # Errors
+    /// What is wrong with its syntax, and in which line.
+    pub fn from_toml(text: &str) -> Result<Self, Error> {
+        Self::parse(text.to_owned(), Syntax::Toml)
+    }
+
+    fn parse(mut text: String, syntax: Syntax) -> Result<Self, Error> {
+        let parse = |text: &str| match syntax {
+            Syntax::Toml => toml::from_str(text).map_err(|error| toml_error(text, &error)),
+            Syntax::Json => read_json::parse(text).map_err(|error| json_error(text, error)),
+        };
+        let mut value: Value = parse(&text).or_else(|_| {
+            text = punctuation::mend(&text, syntax);
+            parse(&text)
+        })?;
+        // Neither its place in the library nor its schema for editors is a part of a scenario.
+        if let Some(keys) = value.as_object_mut() {
+            if keys.get("order").is_some_and(Value::is_i64) {
+                keys.remove("order");
+            }
+            if keys.get("$schema").is_some_and(Value::is_string) {
+                keys.remove("$schema");
+            }
+        }
+        Ok(Self { text, parsed: Some((syntax, value)) })
+    }
+
+    /// The text, if it has a link instead of a scenario.
+    #[must_use]
+    pub fn link(&self) -> Option<&str> {
+        self.parsed.is_none().then_some(&self.text)
+    }
+
+    /// The protocol that has to be loaded before [`Self::scenario`] is called, if there is one.
+    #[must_use]
+    pub fn missing_protocol(&self) -> Option<&'static str> {
+        let Some((_, value)) = &self.parsed else { return library::missing_protocol(&self.text) };
+        library::if_missing(protocol_of(value)?, None)
+    }
+
+    /// Reads the scenario and checks it.
+    ///
+    /// # Errors
+    /// What is wrong or has more than one meaning, with its line and its key.
+    pub fn scenario(&self) -> Result<Scenario, Error> {
+        let Some((syntax, value)) = &self.parsed else { return link::decode(&self.text) };
+        // What is right as it stands is never respelled.
+        let read = Scenario::from_value(value)
+            .or_else(|_| Scenario::from_value(&spelling::respell(value, protocol_of(value))?));
+        read.map_err(|error| {
+            let position = match syntax {
+                Syntax::Toml => error_position::in_toml(&self.text, error.path()),
+                Syntax::Json => error_position::in_json(&self.text, error.path()),
+            };
+            match position {
+                Some((line, column)) => {
+                    Error::new(format!("line {line}, column {column}: {error}"))
+                }
+                None => error,
+            }
+        })
+    }
+}
+
+/// The id of the protocol that a scenario names, if it exists.
+fn protocol_of(scenario: &Value) -> Option<&'static str> {
+    let mut entries = scenario.as_object()?.iter();
+    let (_, written) = entries.find(|(key, _)| spelling::key(key) == "protocol")?;
+    find_name(written.as_str()?, &library::protocol_ids())
+}
+
+/// A scenario that has a mistake, and a link in a comment, must not be taken for that link.
+fn has_keys_of_toml(text: &str) -> bool {
+    text.split(['\n', '\r']).any(|line| {
+        let key = line.split_once('=').map(|(key, _)| spelling::key(&key.replace(['"', '\''], "")));
+        line.trim_start().starts_with("[[")
+            || key.is_some_and(|key| ["protocol", "version", "title"].contains(&&*key))
+    })
+}
+
+/// Adds the line to an error that ends as in `at line 3 column 11`.
+fn json_error(text: &str, error: Error) -> Error {
+    let line = error.message().rsplit(' ').nth(2).and_then(|line| line.parse::<usize>().ok());
+    match line.and_then(|line| text.lines().nth(line.checked_sub(1)?)) {
+        Some(written) => Error::new(format!("{error}: {}", quoted(written.trim()))),
+        None => error,
+    }
+}
+
+fn toml_error(text: &str, error: &toml::de::Error) -> Error {
+    if let Some(span) = error.span() {
+        let (line, column) = error_position::line_and_column(text, span.start);
+        let written = text.lines().nth(line - 1).unwrap_or_default().trim();
+        let written = quoted(written);
+        return Error::new(format!("line {line}, column {column}: {}: {written}", error.message()));
+    }
+    let message = match error.message() {
+        "recursion limit" => "a key has too many parts",
+        other => other,
+    };
+    Error::new(format!("line {}: {message}", line_of(text, error)))
+}
+
+/// The line of an error that has no position, as for a key with too many parts: the first line with
+/// which the text up to there has the same error.
+fn line_of(text: &str, error: &toml::de::Error) -> usize {
+    let ends: Vec<usize> = text.match_indices('\n').map(|(end, _)| end + 1).collect();
+    let is_good = |end: &usize| {
+        let (_, errors) = DeTable::parse_recoverable(&text[..*end]);
+        errors.iter().all(|other| other.message() != error.message())
+    };
+    ends.partition_point(is_good) + 1
+}
+
+#[cfg(test)]
+mod tests;
