@@ -9,7 +9,7 @@ const FORBIDDEN_VARS: [(&str, &str); 2] = [
     ("FAULTLINE_RECORD", "a release would be recorded instead of being compared"),
 ];
 /// Variables that make the tests run longer. The tests never run less than they
-/// usually do (`tests/src/iterations.rs`); a value that is not a number would be ignored.
+/// usually do (`tests/src/support/iterations.rs`); a value that is not a number would be ignored.
 const ITERATION_VARS: [&str; 3] = ["FAULTLINE_SEEDS", "FAULTLINE_MUTATIONS", "FAULTLINE_JOURNEYS"];
 
 /// Refuses an environment that would weaken the tests; the error names the variable.

@@ -8,9 +8,9 @@
 mod other_inputs;
 mod scenarios;
 
-use crate::damaged_input;
-use crate::iterations::{iterations, print_result};
 use crate::parallel::on_all_cores;
+use crate::support::damaged_input;
+use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::{KeyedRng, RngPurpose};
 use std::hint::black_box;
 use std::panic::{AssertUnwindSafe, catch_unwind};

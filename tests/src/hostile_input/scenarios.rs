@@ -1,9 +1,9 @@
 //! Scenarios: as JSON, as links, as names of the library, as TOML.
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts, pick};
-use crate::damaged_input;
-use crate::goldens::{golden_path, scenarios, swarms};
-use crate::random_sessions::random_session;
+use crate::engine::random_sessions::random_session;
+use crate::library::goldens::{golden_path, scenarios, swarms};
+use crate::support::damaged_input;
 use faultline_kernel::{KeyedRng, NodeId, Time};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{

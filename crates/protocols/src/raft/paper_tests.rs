@@ -17,7 +17,7 @@
 //!   `voting.rs`.
 //! - §5.2, a candidate becomes a follower again: `a_candidate_follows_…`.
 //! - §5.2, election timeouts are random: `election_timeouts_are_random_…`. How few of them collide
-//!   is counted in `tests/src/raft_liveness.rs`.
+//!   is counted in `tests/src/protocols/raft_liveness.rs`.
 //! - §5.3, a leader starts replication: `a_leader_appends_and_sends_…`.
 //! - §5.3, a leader commits, and says so: `the_next_message_brings_…`.
 //! - §5.3, a majority acknowledges: `an_entry_is_committed_once_…`.

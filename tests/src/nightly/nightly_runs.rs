@@ -1,9 +1,9 @@
 //! More seeds than CI has time for: every consensus protocol under random faults, every property
 //! checked after every event, and the linearizability of what clients saw.
 
-use crate::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
 use crate::parallel::on_all_cores;
-use crate::run_outcome::{count_notes, fault, has_leader_at_end, serves_after_faults};
+use crate::support::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
+use crate::support::run_outcome::{count_notes, fault, has_leader_at_end, serves_after_faults};
 use faultline_lab::chaos::with_clients;
 use faultline_lab::{HeadlessRun, Scenario};
 use faultline_sim::EventKind;
@@ -184,7 +184,7 @@ impl NightlyCounts {
             Ok(None) => {}
             Ok(Some(found)) => {
                 self.wrong = 1;
-                let link = crate::run_outcome::failure_link(scenario, Some(found.at));
+                let link = crate::support::run_outcome::failure_link(scenario, Some(found.at));
                 self.failures.push(format!("seed {seed}: {} {link}", found.text));
             }
             Err(error) => {

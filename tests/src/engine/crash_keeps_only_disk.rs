@@ -116,7 +116,7 @@ fn law<P: Protocol>() {
     }
     let CrashEffects { forgot, kept, writing } = seen;
     let id = P::INFO.id;
-    crate::iterations::print_result(&format!(
+    crate::support::iterations::print_result(&format!(
         "crashes in {id}: {forgot} forgot something, {kept} kept something, {writing} while writing"
     ));
     assert!(forgot > 0, "{id}: no node had anything to forget");

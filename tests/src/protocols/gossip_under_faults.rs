@@ -1,9 +1,9 @@
 //! Gossip protocols under random faults: what holds once all faults have ended.
 
-use crate::chaos_scenarios::{FAULTS_END, UNTIL};
-use crate::consensus_under_faults::{record_run, seed_count};
 use crate::parallel::on_all_cores;
-use crate::run_outcome::failure_link;
+use crate::protocols::consensus_under_faults::{record_run, seed_count};
+use crate::support::chaos_scenarios::{FAULTS_END, UNTIL};
+use crate::support::run_outcome::failure_link;
 use faultline_kernel::{Field, NodeId, NodeView, Span, SpanRange, Time, Value};
 use faultline_lab::chaos::{ALL_FAULTS, Fault, FaultMix, RAPID_FAULTS, chaos_with};
 use faultline_lab::{HeadlessRun, Input, Scenario};

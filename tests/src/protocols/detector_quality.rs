@@ -1,7 +1,7 @@
 //! Numbers of the papers on failure detection, out of runs.
 
-use crate::iterations::print_result;
 use crate::parallel::on_all_cores;
+use crate::support::iterations::print_result;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::metrics::measure;
 use faultline_lab::{HeadlessRun, Input, Scenario};

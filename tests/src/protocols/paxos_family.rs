@@ -1,8 +1,8 @@
 //! The three protocols of the Paxos family under random faults that end: no safety or liveness
 //! property breaks, and what clients of Multi-Paxos see is linearizable.
 
-use crate::iterations::{iterations, print_result};
 use crate::parallel::on_all_cores;
+use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
 use faultline_lab::{BrokenProperty, Error, HeadlessRun, Input, NodeId, Scenario, link};

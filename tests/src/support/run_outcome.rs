@@ -1,6 +1,6 @@
 //! The outcome of a run of a consensus protocol.
 
-use crate::chaos_scenarios::FAULTS_END;
+use crate::support::chaos_scenarios::FAULTS_END;
 use faultline_kernel::{Time, Value};
 use faultline_lab::{HeadlessRun, Scenario, link};
 use faultline_sim::{EventKind, Record};

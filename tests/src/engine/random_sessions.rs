@@ -1,10 +1,10 @@
 //! Random sessions: whatever a user does in whatever order, nothing panics, undo takes everything
 //! back, redo does it again, and a link restores all of it.
 
-use crate::assert_same_scenario::assert_same_scenario;
-use crate::goldens::scenarios;
-use crate::iterations::iterations;
+use crate::library::goldens::scenarios;
 use crate::parallel::for_each_on_all_cores;
+use crate::support::assert_same_scenario::assert_same_scenario;
+use crate::support::iterations::iterations;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::{Command, Input, Moment, Scenario, Session, Tempo, link};

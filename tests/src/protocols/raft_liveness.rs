@@ -1,8 +1,8 @@
 //! Once Raft is left alone it serves again: within a bounded number of election timeouts there is a
 //! leader, and what clients ask is committed.
 
-use crate::iterations::{iterations, print_result};
 use crate::parallel::on_all_cores;
+use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, random_scenario};
 use faultline_lab::{HeadlessRun, Scenario, library_scenario, link};

@@ -1,7 +1,7 @@
 //! Rumours in swarms: the paper's numbers, the effect of faults, and results that do not depend on
 //! how many events each call plays.
 
-use crate::swarm_equals_world::{SLICE, client_request, config, counts_of_slices, recipe};
+use crate::swarm::swarm_equals_world::{SLICE, client_request, config, counts_of_slices, recipe};
 use faultline_kernel::{NodeId, RngVersion, Span, SpanRange, Time};
 use faultline_protocols::rumour::Rumour;
 use faultline_sim::swarm::{DOWN, DynSwarm, SliceCounts, StopReason, Swarm, TimeModel};

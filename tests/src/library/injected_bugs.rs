@@ -1,8 +1,8 @@
 //! Each bug injected on purpose, in every protocol, is found by the random runs of the command
 //! line: `faultline check raft --seeds 1..1000 --chaos --set early_change=on`.
 
-use crate::iterations::{iterations, print_result};
 use crate::parallel::first_number;
+use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::Time;
 use faultline_lab::chaos::random_scenario;
 use faultline_lab::{HeadlessRun, Scenario, link, protocols};

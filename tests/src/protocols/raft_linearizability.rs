@@ -1,8 +1,8 @@
 //! What the clients of random runs of Raft see is linearizable, in every way to serve reads, with
 //! commands of sessions that are asked for twice; and it is not where a rule about that is broken.
 
-use crate::iterations::{iterations, print_result};
 use crate::parallel::on_all_cores;
+use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
 use faultline_lab::{HeadlessRun, Input, Scenario, link};

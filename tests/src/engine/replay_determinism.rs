@@ -1,6 +1,6 @@
 //! Laws over the whole catalogue: whatever the scenario, these hold.
 
-use crate::goldens::{DEFAULT_END, scenarios};
+use crate::library::goldens::{DEFAULT_END, scenarios};
 use crate::parallel::for_each_on_all_cores;
 use faultline_lab::{
     Command, Condition, HeadlessRun, Input, Moment, NodeId, Scenario, Session, Time, link,

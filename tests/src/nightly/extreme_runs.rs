@@ -95,7 +95,7 @@ impl fmt::Display for ProtocolCounts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::iterations::iterations;
+    use crate::support::iterations::iterations;
     use faultline_kernel::{NodeId, Protocol, ProtocolConfig};
     use faultline_lab::{protocols, words};
 

@@ -1,0 +1,8 @@
+//! What comes with every protocol is true: its goldens, stories, cases, tables and injected bugs.
+//! It never knows the rules of one protocol.
+
+mod cases;
+pub(crate) mod goldens;
+mod injected_bugs;
+mod protocol_declarations;
+mod stories;

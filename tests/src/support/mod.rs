@@ -1,0 +1,15 @@
+//! What the groups of tests share: scenarios to run, and ways to read and compare runs.
+//! It never knows a group, so that no group has to import another.
+
+#[cfg(test)]
+pub(crate) mod assert_same_scenario;
+pub mod chaos_scenarios;
+#[cfg(test)]
+pub(crate) mod count_raft_events;
+#[cfg(test)]
+pub(crate) mod count_raft_features;
+#[cfg(test)]
+pub(crate) mod damaged_input;
+#[cfg(test)]
+pub(crate) mod iterations;
+pub mod run_outcome;

@@ -1,0 +1,6 @@
+//! Swarms: that they are equal to worlds, their sessions, and the numbers of rumours in them.
+//! It never knows the other groups.
+
+mod rumour_swarm;
+mod swarm_equals_world;
+mod swarm_session;
