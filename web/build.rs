@@ -9,12 +9,12 @@ use std::{env, fs};
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets this variable"));
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets this variable"));
-    let files =
-        ["words/page.ftl", "words/concepts.ftl", "words/swarm.ftl"].map(|file| here.join(file));
+    let files = ["src/base/page.ftl", "src/concepts/concepts.ftl", "src/pages/swarm/swarm.ftl"]
+        .map(|file| here.join(file));
     // What a part of the page needs that is loaded later stands in a file of its own.
-    let settings = [here.join("words/settings.ftl")];
-    let lower_view = [here.join("words/lower_view.ftl")];
-    let dialogs = [here.join("words/dialogs.ftl")];
+    let settings = [here.join("src/panel/settings.ftl")];
+    let lower_view = [here.join("src/views/lower_view.ftl")];
+    let dialogs = [here.join("src/dialog/dialogs.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),

@@ -1,54 +1,21 @@
 //! The page of Faultline. It shows what the lab returns and sends commands to it. It knows no
 //! protocol.
 
-mod address_bar;
-mod run_page;
-mod branch_lanes;
-mod browser_storage;
-mod chunk;
-mod concepts;
-mod stroke_effect;
-mod dialog;
-mod draw;
-mod early_keys;
-mod commands_at_end;
-mod local_files;
-mod first_paint;
-mod frame_loop;
-mod full_screen;
-mod geometry;
+// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+mod base;
+mod browser;
+mod actions;
+mod diagram;
+mod state;
+mod widgets;
 mod glossary;
-mod group_bands;
-mod handover;
-mod header;
-mod host_messages;
-mod host_page;
-mod icons;
-mod keyboard_shortcuts;
-mod lab;
-mod ring_layout;
-mod live_region;
-mod scenario_files;
-mod scenario_loading;
-mod shared_widgets;
-mod page_url;
-mod mount_page;
-mod panel;
-mod partition_line_geometry;
-mod pointer_place;
-mod playback_controls;
-mod side_panels;
-mod sort;
+mod concepts;
+mod opening;
+mod views;
 mod stage;
-mod story_drafts;
-mod open_from_address;
-mod swarm;
-mod theme;
-mod timeline;
-mod view_options;
-mod user_actions;
-mod viewport_observer;
-mod words;
+mod panel;
+mod dialog;
+mod pages;
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -66,5 +33,5 @@ fn main() {
         // If the error screen is missing, there is no other way to report the panic.
         let _ = show_panic(&panic.to_string());
     }));
-    spawn_local(open_from_address::open_initial_scenario());
+    spawn_local(pages::open_from_address::open_initial_scenario());
 }

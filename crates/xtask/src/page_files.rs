@@ -202,11 +202,18 @@ mod tests {
         for file in &files {
             assert!(paths::in_repo(file).is_file(), "{file} is missing");
         }
-        for sheet in
-            build_fingerprint::files_under(&paths::in_repo("web/styles")).expect("it is there")
-        {
-            let shown = paths::relative_path(&sheet);
-            assert!(files.contains(&shown.as_str()), "{shown} is on no page");
+        let all = build_fingerprint::files_under(&paths::in_repo("web")).expect("it is there");
+        let ending_in = |ending: &'static str| {
+            all.iter().filter(move |file| file.extension().is_some_and(|it| it == ending))
+        };
+        for sheet in ending_in("css") {
+            // A chunk brings its own sheets: a source file beside them includes them.
+            let include = format!("include_str!(\"{}\")", chunk_loader::file_name(sheet));
+            let mut beside = ending_in("rs").filter(|source| source.parent() == sheet.parent());
+            let in_chunk = beside
+                .any(|source| fs::read_to_string(source).is_ok_and(|it| it.contains(&include)));
+            let shown = paths::relative_path(sheet);
+            assert!(files.contains(&shown.as_str()) != in_chunk, "{shown} is not loaded once");
         }
     }
 

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-#[path = "../../../web/src/view_options.rs"]
+#[path = "../../../web/src/base/view_options.rs"]
 mod view_options;
 
 use view_options::ViewOptions;

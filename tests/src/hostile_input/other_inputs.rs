@@ -2,7 +2,7 @@
 //! command line.
 
 // The query is read by a file of the page that uses nothing of the page.
-#[path = "../../../web/src/view_options.rs"]
+#[path = "../../../web/src/base/view_options.rs"]
 mod view_options;
 
 use super::{PLAY_BYTES_MAX, READ_BYTES_MAX, check_mutations, mutate_texts, pick};

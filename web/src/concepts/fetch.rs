@@ -1,11 +1,11 @@
 //! Fetches the texts of concepts, and keeps them.
 
 use super::{ConceptsPage, Fetched};
-use crate::browser_storage::{StorageKey, load_setting, save_setting};
+use crate::base::lab::link::library_link;
+use crate::base::words::{self, TextArgument};
+use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
+use crate::browser::mount_page::add_styles;
 use crate::glossary::{fetch_file, map};
-use crate::lab::link::library_link;
-use crate::mount_page::add_styles;
-use crate::words::{self, TextArgument};
 use faultline_concepts::{ConceptSummary, FIRST, Text};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

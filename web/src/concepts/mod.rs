@@ -9,10 +9,10 @@ mod fetch;
 mod linked_text;
 mod whole_map;
 
-use crate::chunk::chunk;
+use crate::actions::user_actions::UserAction;
+use crate::browser::chunk::chunk;
+use crate::browser::theme::Theme;
 use crate::glossary;
-use crate::theme::Theme;
-use crate::user_actions::UserAction;
 use std::pin::Pin;
 use yew::prelude::*;
 

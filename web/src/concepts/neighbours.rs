@@ -2,8 +2,8 @@
 //! concepts above and below. Each of them is a link to its page.
 
 use super::link;
+use crate::base::words;
 use crate::glossary;
-use crate::words;
 use faultline_concepts::{ConceptSummary, Relation};
 use gloo::utils::document;
 use std::collections::BTreeMap;

@@ -4,9 +4,9 @@
 use super::fetch;
 use super::link;
 use super::neighbours::{class, curve, move_focus};
+use crate::base::sort::sorted_by_key;
+use crate::base::words;
 use crate::glossary;
-use crate::sort::sorted_by_key;
-use crate::words;
 use faultline_concepts::{ConceptSummary, Family, Map, Relation};
 use yew::prelude::*;
 

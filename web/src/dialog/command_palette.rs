@@ -1,13 +1,13 @@
 //! The command palette: finds concepts, scenarios, nodes and commands by name.
 
 use super::Modal;
+use crate::actions::early_keys;
+use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
+use crate::base::lab::{Command, Input, LabHandle, Session, library, protocol_title};
+use crate::base::words::{self, TextArgument};
 use crate::concepts::ConceptsPage;
-use crate::early_keys;
 use crate::glossary;
-use crate::lab::{Command, Input, LabHandle, Session, library, protocol_title};
-use crate::scenario_loading::ScenarioRequest;
-use crate::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
-use crate::words::{self, TextArgument};
+use crate::opening::scenario_loading::ScenarioRequest;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,11 +1,11 @@
 //! The stories that the user is writing, at the top of the library.
 
-use crate::keyboard_shortcuts::focus;
-use crate::lab::protocol_title;
-use crate::local_files;
-use crate::story_drafts;
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::protocol_title;
+use crate::base::words;
+use crate::opening::local_files;
+use crate::state::story_drafts;
 use faultline_lab::{DraftRow, StoryDraft};
 use wasm_bindgen::JsValue;
 use web_sys::Element;

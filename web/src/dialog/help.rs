@@ -1,9 +1,9 @@
 //! Help: what the marks on the stage mean, and all keyboard shortcuts.
 
 use super::Modal;
-use crate::keyboard_shortcuts::SHORTCUTS;
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::keyboard_shortcuts::SHORTCUTS;
+use crate::actions::user_actions::UserAction;
+use crate::base::words;
 use yew::prelude::*;
 
 /// What the dialog is given.

@@ -1,10 +1,10 @@
 //! The legend: every kind of mark that is on the stage now, with its meaning.
 
-use crate::draw::node::{NodePart, NodeStyle};
-use crate::draw::{add_element, link, message, node, set};
-use crate::geometry::Point;
-use crate::lab::{LabHandle, LinkKind, Scene, Session};
-use crate::stage::stage_marks::{StageMark, visible};
+use crate::base::lab::{LabHandle, LinkKind, Scene, Session};
+use crate::diagram::draw::node::{NodePart, NodeStyle};
+use crate::diagram::draw::{add_element, link, message, node, set};
+use crate::diagram::geometry::Point;
+use crate::diagram::stage_marks::{StageMark, visible};
 use web_sys::Element;
 use yew::prelude::*;
 

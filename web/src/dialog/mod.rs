@@ -12,11 +12,11 @@ pub(crate) mod scenario_library;
 pub(crate) mod share;
 pub(crate) mod partition;
 
-use crate::chunk::chunk;
-use crate::lab::Command;
-use crate::shared_widgets::close_button;
-use crate::user_actions::{Dialog, UserAction};
-use crate::words;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::base::lab::Command;
+use crate::base::words;
+use crate::browser::chunk::chunk;
+use crate::widgets::shared_widgets::close_button;
 use std::sync::Once;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;

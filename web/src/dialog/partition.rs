@@ -1,9 +1,9 @@
 //! Partitions the network without drawing: the user chooses a side for each node.
 
 use super::Modal;
-use crate::lab::{Command, Input, LabHandle, NodeId, Session};
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Input, LabHandle, NodeId, Session};
+use crate::base::words;
 use yew::prelude::*;
 
 /// The names of the sides on offer.

@@ -1,11 +1,11 @@
 //! The diagram as a picture for slides, and as a short film of what happens next.
 
-use crate::draw::svg_file;
-use crate::frame_loop::now_ms;
-use crate::lab::{Command, LabHandle, Session};
-use crate::local_files;
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, LabHandle, Session};
+use crate::base::words;
+use crate::diagram::draw::svg_file;
+use crate::opening::local_files;
+use crate::widgets::frame_loop::now_ms;
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -6,11 +6,11 @@ use super::legend::Legend;
 use super::partition::Partition;
 use super::scenario_library::ScenarioLibrary;
 use super::share::Share;
-use crate::keyboard_shortcuts::SHORTCUTS;
-use crate::lab::{LabHandle, Scenario, ViewVersion};
+use crate::actions::keyboard_shortcuts::SHORTCUTS;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::base::lab::{LabHandle, Scenario, ViewVersion};
 use crate::panel::cause_chain::CauseChain;
-use crate::story_drafts::scenario_to_save;
-use crate::user_actions::{Dialog, UserAction};
+use crate::state::story_drafts::scenario_to_save;
 use yew::prelude::*;
 
 /// The page under it.

@@ -2,14 +2,14 @@
 
 use super::Modal;
 use super::picture_export;
-use crate::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, LabHandle, Scenario, Session, link};
-use crate::local_files;
-use crate::open_from_address::join_sentences;
-use crate::page_url;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, LabHandle, Scenario, Session, link};
+use crate::base::words::{self, TextArgument};
+use crate::browser::page_url;
+use crate::opening::local_files;
+use crate::pages::open_from_address::join_sentences;
 use crate::panel::settings::settings;
-use crate::story_drafts::{self, SharedDraft};
-use crate::user_actions::UserAction;
-use crate::words::{self, TextArgument};
+use crate::state::story_drafts::{self, SharedDraft};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};

@@ -1,9 +1,9 @@
 //! Texts in which words are explained.
 
 use super::find_words::{GlossaryEntry, Piece, entries, split};
+use crate::base::words;
 use crate::concepts::link;
-use crate::shared_widgets::scroll_story_to;
-use crate::words;
+use crate::widgets::shared_widgets::scroll_story_to;
 use yew::prelude::*;
 
 /// See [`super::explain`].

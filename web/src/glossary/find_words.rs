@@ -1,7 +1,7 @@
 //! Finds the words in a text that the glossary explains.
 
 use super::MAP;
-use crate::sort::sorted_by_key;
+use crate::base::sort::sorted_by_key;
 use faultline_concepts::{ConceptSummary, Map};
 use std::sync::OnceLock;
 

@@ -8,9 +8,9 @@ mod find_words;
 
 pub(crate) use find_words::{Piece, entries, split};
 
-use crate::chunk::chunk;
-use crate::lab::read_json;
-use crate::mount_page::add_styles;
+use crate::base::lab::read_json;
+use crate::browser::chunk::chunk;
+use crate::browser::mount_page::add_styles;
 use faultline_concepts::Map;
 use std::pin::Pin;
 use std::sync::OnceLock;

@@ -1,11 +1,11 @@
 //! The chain of causes behind “Why?”. A click on a cause goes to its moment.
 
 use super::event_row_classes;
-use crate::keyboard_shortcuts::focus;
-use crate::lab::{Command, EventRow, LabHandle, MarkLevel, ViewVersion};
-use crate::shared_widgets::close_button;
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, EventRow, LabHandle, MarkLevel, ViewVersion};
+use crate::base::words;
+use crate::widgets::shared_widgets::close_button;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The list of events, the latest at the bottom. A click on an event goes to its moment.
 
 use super::{Props, event_row_classes};
-use crate::lab::{Command, EventRow, Session};
-use crate::user_actions::{Selection, UserAction};
-use crate::words;
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{Command, EventRow, Session};
+use crate::base::words;
 use web_sys::Element;
 use yew::prelude::*;
 

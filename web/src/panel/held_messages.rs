@@ -2,9 +2,9 @@
 //! can be done with it.
 
 use super::Props;
-use crate::lab::{Action, Command, Input, MessageState, NodeId, SceneMessage, Session};
-use crate::user_actions::{Selection, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{Action, Command, Input, MessageState, NodeId, SceneMessage, Session};
+use crate::base::words::{self, TextArgument};
 use yew::prelude::*;
 
 /// How many messages are listed.

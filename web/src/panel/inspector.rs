@@ -2,11 +2,11 @@
 //! and changes are marked.
 
 use super::Props;
-use crate::draw::link::LinkState;
-use crate::lab::{CellState, FieldRow, NodeId, SceneMessage, SceneNode, Session, StoredIn};
-use crate::stage::painter::link_state;
-use crate::user_actions::{Selection, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{CellState, FieldRow, NodeId, SceneMessage, SceneNode, Session, StoredIn};
+use crate::base::words::{self, TextArgument};
+use crate::diagram::draw::link::LinkState;
+use crate::diagram::painter::link_state;
 use yew::prelude::*;
 
 /// How many messages and how many links of a node are listed.
@@ -142,7 +142,7 @@ fn log(node: &SceneNode) -> Html {
             CellState::Settled => ("committed", "page-cell-firm"),
             CellState::Tentative => ("uncommitted", "page-cell-open"),
         };
-        let class = classes!("log-cell", crate::draw::hue(cell.hue), state_class);
+        let class = classes!("log-cell", crate::diagram::draw::hue(cell.hue), state_class);
         let entry_index = node.strip_before + index as u64 + 1;
         html! {
             <li {class} title={words::plain(state)}>

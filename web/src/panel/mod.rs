@@ -1,5 +1,6 @@
 //! The panels beside the diagram.
 
+pub(crate) mod side_panels;
 pub(crate) mod cause_chain;
 pub(crate) mod events;
 pub(crate) mod held_messages;
@@ -16,8 +17,8 @@ mod settings_navigation;
 pub(crate) mod story;
 mod story_editor;
 
-use crate::lab::{EventRow, LabHandle, MarkLevel, ViewVersion};
-use crate::user_actions::{Selection, UserAction};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{EventRow, LabHandle, MarkLevel, ViewVersion};
 use yew::prelude::*;
 
 /// What a panel is given.

@@ -1,7 +1,7 @@
 //! Setting a group of nodes apart from the others, as in a data centre of their own.
 
-use crate::lab::NodeId;
-use crate::words;
+use crate::base::lab::NodeId;
+use crate::base::words;
 use yew::prelude::*;
 
 /// What the form is given.

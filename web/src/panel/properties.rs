@@ -1,9 +1,9 @@
 //! The properties of the protocol: those that are broken, and the others behind one line.
 
 use super::Props;
-use crate::lab::{Command, PropertyRow, Session};
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, PropertyRow, Session};
+use crate::base::words;
 use yew::prelude::*;
 
 /// The panel.

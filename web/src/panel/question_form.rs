@@ -2,8 +2,8 @@
 //! the run.
 
 use super::story_editor::{Field, Msg, StoryEditor, area, line};
-use crate::lab::Session;
-use crate::words;
+use crate::base::lab::Session;
+use crate::base::words;
 use faultline_lab::{Exercise, Expectation, Fact, Goal, PossibleOutcome, Question};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;

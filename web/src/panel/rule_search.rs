@@ -1,10 +1,10 @@
 //! The search for a run in which a broken rule does harm: a button below the rule, and how far the
 //! search is.
 
-use crate::frame_loop::now_ms;
-use crate::lab::LabHandle;
-use crate::user_actions::UserAction;
-use crate::words;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::LabHandle;
+use crate::base::words;
+use crate::widgets::frame_loop::now_ms;
 use faultline_lab::violation_search::{SearchState, ViolationSearch};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The field of one setting: a switch, or a number with a slider, and why a value was refused.
 
-use crate::words;
+use crate::base::words;
 use faultline_lab::settings::{Setting, SettingRow, SettingUnit};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;

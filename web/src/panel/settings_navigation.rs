@@ -1,8 +1,8 @@
 //! The ways from the settings to other panels, other groups of settings, and the run as it was.
 
 use super::settings::SettingsProps;
-use crate::user_actions::{Tab, UserAction};
-use crate::words;
+use crate::actions::user_actions::{Tab, UserAction};
+use crate::base::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

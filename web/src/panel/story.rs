@@ -1,15 +1,15 @@
 //! The story of the scenario: its steps up to now, a question, and the buttons that go on.
 
-use crate::glossary;
-use crate::icons::{Icon, icon};
-use crate::lab::{
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{
     Command, ExerciseView, LabHandle, QuestionView, Session, StepView, StoryPhase, StoryView,
     ViewVersion,
 };
-use crate::scenario_loading::ScenarioRequest;
-use crate::shared_widgets::scroll_story_to;
-use crate::user_actions::UserAction;
-use crate::words::{self, TextArgument};
+use crate::base::words::{self, TextArgument};
+use crate::glossary;
+use crate::opening::scenario_loading::ScenarioRequest;
+use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::scroll_story_to;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -3,10 +3,10 @@
 
 use super::question_form::{view_exercise, view_question};
 use super::settings::SettingsProps;
-use crate::lab::{Command, LabHandle, Time};
-use crate::story_drafts;
-use crate::user_actions::{Dialog, UserAction};
-use crate::words;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::base::lab::{Command, LabHandle, Time};
+use crate::base::words;
+use crate::state::story_drafts;
 use faultline_lab::{
     Exercise, Expectation, Fact, Goal, PossibleOutcome, Question, Session, Step, StoryDraft,
 };

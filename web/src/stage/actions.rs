@@ -1,11 +1,11 @@
 //! The actions for the selection, in a frame beside it.
 
-use crate::draw::link;
-use crate::geometry::Point;
-use crate::lab::{Action, Command, Input, LabHandle, NodeId, Session, ViewVersion};
-use crate::stage::painter::link_state;
-use crate::user_actions::{Selection, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{Action, Command, Input, LabHandle, NodeId, Session, ViewVersion};
+use crate::base::words::{self, TextArgument};
+use crate::diagram::draw::link;
+use crate::diagram::geometry::Point;
+use crate::diagram::painter::link_state;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -123,5 +123,5 @@ fn move_beside_selection(lab: &LabHandle, selection: Selection, frame: &HtmlElem
         return;
     };
     let Some(corner) = corner else { return };
-    crate::draw::move_html(frame, corner);
+    crate::diagram::draw::move_html(frame, corner);
 }

@@ -2,30 +2,21 @@
 
 pub(crate) mod actions;
 mod client_requests;
-mod client_view;
-mod comparison;
-pub(crate) mod lower_view;
-mod log_view;
-mod metric_chart;
-mod space_time;
-mod space_time_scale;
-pub(crate) mod stage_marks;
 pub(crate) mod node_buttons;
-pub(crate) mod painter;
 pub(crate) mod tools;
 mod tooltip;
 
-use crate::geometry::Point;
-use crate::lab::{Command, Input, LabHandle, NodeId, ViewVersion};
-use crate::pointer_place::pointer_place;
-use crate::ring_layout::StageArea;
-use crate::stroke_effect::{CLICK_MAX_PX, StrokeEffect, TAP_MAX_PX};
-use crate::user_actions::{Selection, Tool, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::user_actions::{Selection, Tool, UserAction};
+use crate::base::lab::{Command, Input, LabHandle, NodeId, ViewVersion};
+use crate::base::words::{self, TextArgument};
+use crate::diagram::geometry::Point;
+use crate::diagram::painter::{Hit, Painter};
+use crate::diagram::pointer_place::pointer_place;
+use crate::diagram::ring_layout::StageArea;
+use crate::diagram::stroke_effect::{CLICK_MAX_PX, StrokeEffect, TAP_MAX_PX};
 use actions::SelectionActions;
 use client_requests::Clients;
 use node_buttons::NodeButtons;
-use painter::{Hit, Painter};
 use tools::Tools;
 use tooltip::MarkTooltip;
 use wasm_bindgen::JsCast;
@@ -286,8 +277,12 @@ impl Stage {
         let hit = ctx.props().lab.with_painter(|painter| painter.hit(point));
         if let Some(stage) = self.stage.cast::<Element>() {
             let clickable = hit.is_some_and(|hit| hit != Hit::Nothing);
-            crate::draw::toggle(&stage, "clickable", clickable);
-            crate::draw::toggle(&stage, "over-partition-line", hit == Some(Hit::PartitionLine));
+            crate::diagram::draw::toggle(&stage, "clickable", clickable);
+            crate::diagram::draw::toggle(
+                &stage,
+                "over-partition-line",
+                hit == Some(Hit::PartitionLine),
+            );
         }
     }
 
@@ -307,8 +302,8 @@ impl Stage {
 /// The element of the diagram: the one from the shell, or a new one.
 fn picture_element(lab: &LabHandle, reduced_motion: bool) -> Node {
     let svg = lab.with_painter(|painter| painter.svg()).unwrap_or_else(|| {
-        let svg = crate::draw::add_element(&gloo::utils::body(), "svg", "picture");
-        crate::draw::set(&svg, "aria-hidden", "true");
+        let svg = crate::diagram::draw::add_element(&gloo::utils::body(), "svg", "picture");
+        crate::diagram::draw::set(&svg, "aria-hidden", "true");
         lab.set_painter(Some(Painter::new(&svg, reduced_motion)));
         svg
     });

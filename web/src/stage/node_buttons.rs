@@ -1,10 +1,10 @@
 //! The nodes as a list of buttons, for the keyboard and for screen readers.
 
-use crate::draw::log_strip::is_single_value;
-use crate::keyboard_shortcuts::focus;
-use crate::lab::{Condition, LabHandle, SceneNode, Session, ViewVersion};
-use crate::user_actions::{Selection, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{Condition, LabHandle, SceneNode, Session, ViewVersion};
+use crate::base::words::{self, TextArgument};
+use crate::diagram::draw::log_strip::is_single_value;
 use yew::prelude::*;
 
 /// What the list is given.

@@ -1,9 +1,9 @@
 //! The tools above the diagram.
 
-use crate::icons::{Icon, icon};
-use crate::lab::{Command, Input, LabHandle, ViewVersion};
-use crate::user_actions::{Dialog, Tool, UserAction};
-use crate::words::{self, TextArgument};
+use crate::actions::user_actions::{Dialog, Tool, UserAction};
+use crate::base::lab::{Command, Input, LabHandle, ViewVersion};
+use crate::base::words::{self, TextArgument};
+use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
 /// What the tools are given.
@@ -19,7 +19,7 @@ pub(crate) struct Props {
 /// Cut, Crash, Request, Hold, and Heal if any link is cut.
 #[component]
 pub(crate) fn Tools(props: &Props) -> Html {
-    let scene = props.lab.read(crate::lab::Session::scene);
+    let scene = props.lab.read(crate::base::lab::Session::scene);
     let holding = scene.holding;
     let any_cut = !scene.sides.is_empty() || !scene.cut_links.is_empty();
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());

@@ -1,0 +1,29 @@
+//! What is opened together with the next scenario, whichever of the two pages shows it.
+
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::opening::scenario_loading::ScenarioRequest;
+use std::cell::Cell;
+use yew::Callback;
+
+thread_local! {
+    static NEXT: Cell<(Option<Dialog>, Option<Tab>)> = const { Cell::new((None, None)) };
+}
+
+/// Keeps the dialog and the panel that the user has opened while the scenario was loading. A draft
+/// opens in the editor.
+pub(crate) fn keep(dialog: Option<Dialog>, tab: Option<Tab>, request: &ScenarioRequest) {
+    // The sides were chosen for other nodes.
+    let dialog = dialog.filter(|dialog| *dialog != Dialog::Partition);
+    NEXT.set((dialog, request.opens_editor.then_some(Tab::Story).or(tab)));
+}
+
+/// Opens them.
+pub(crate) fn carry_out(send: &Callback<UserAction>) {
+    let (dialog, tab) = NEXT.take();
+    if tab.is_some() {
+        send.emit(UserAction::OpenTab(tab));
+    }
+    if dialog.is_some() {
+        send.emit(UserAction::ShowDialog(dialog));
+    }
+}

@@ -1,0 +1,113 @@
+//! Keyboard shortcuts.
+
+use crate::actions::early_keys;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::base::lab::Command;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
+
+/// All shortcuts, with the ids of their descriptions. Keys after ` / ` are alternatives.
+pub(crate) const SHORTCUTS: [(&str, &str); 17] = [
+    ("N / Shift N", "page-key-story"),
+    ("Space / K", "page-key-play"),
+    ("→ / L", "page-key-step"),
+    ("← / J", "page-key-back"),
+    ("Shift L", "page-key-next"),
+    ("Shift J", "page-key-previous"),
+    ("Home", "page-key-start"),
+    ("End", "page-key-end"),
+    (", / .", "page-key-speed"),
+    ("← / → / ↑ / ↓", "page-key-arrows"),
+    ("M", "page-key-actions"),
+    ("W", "page-key-why"),
+    ("Ctrl K", "page-key-find"),
+    ("Ctrl Z", "page-key-undo"),
+    ("Ctrl Shift Z", "page-key-redo"),
+    ("Esc", "page-key-escape"),
+    ("?", "page-key-help"),
+];
+
+/// Moves the focus to an element, if there is one and it can have the focus.
+pub(crate) fn focus(element: Option<Element>) {
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        // Without the focus the element can still be used.
+        let _ = element.focus();
+    }
+}
+
+/// After a click with a pointer on a tool or a playback button, gives the focus back to the page:
+/// the next Space plays, and does not press the button again.
+pub(crate) fn release_focus(event: &MouseEvent) {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let button = target.and_then(|it| it.closest(".tools button, .steps button").ok()?);
+    // A key that presses a button is no click of a pointer.
+    let clicked = button.filter(|_| event.detail() > 0);
+    if let Some(button) = clicked.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        // If this fails, Space presses the button.
+        let _ = button.blur();
+    }
+}
+
+/// The action for a key, if it has one where the focus is now.
+///
+/// While the user types text or a dialog is open, keys keep their usual meaning. `shortcuts` is
+/// whether single keys are shortcuts.
+pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<UserAction> {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let within = |selector: &str| {
+        target.as_ref().is_some_and(|target| target.closest(selector).is_ok_and(|e| e.is_some()))
+    };
+    let key = event.key();
+    // The focus does not say whether a dialog is open: it can be on nothing behind an open one.
+    let in_dialog =
+        gloo::utils::document().query_selector("dialog[open]").is_ok_and(|it| it.is_some());
+    // The browser would close the dialog too, but tell the page only after further keys.
+    if key == "Escape" && !event.is_composing() && (in_dialog || early_keys::is_awaiting()) {
+        return Some(UserAction::ShowDialog(None));
+    }
+    if in_dialog || !within("dialog") && within("textarea, select, input:not([type=checkbox])") {
+        return None;
+    }
+    if event.ctrl_key() || event.meta_key() {
+        return match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
+            ("k", false) => Some(UserAction::ShowDialog(Some(Dialog::CommandPalette))),
+            ("z", false) => Some(UserAction::Do(Command::Undo)),
+            ("z", true) | ("y", false) => Some(UserAction::Do(Command::Redo)),
+            _ => None,
+        };
+    }
+    // In the text around a run, keys keep their usual meaning.
+    if event.alt_key() || within("body:has(.with-map, .with-concept)") && !within(".run") {
+        return None;
+    }
+    match (key.as_str(), event.shift_key()) {
+        ("ContextMenu", _) | ("F10", true) => return Some(UserAction::FocusActions),
+        ("Escape", _) => return Some(UserAction::Escape),
+        ("Home", false) => return Some(UserAction::Do(Command::Start)),
+        ("End", false) => return Some(UserAction::Do(Command::End)),
+        _ => {}
+    }
+    if !shortcuts {
+        return None;
+    }
+    // Space presses the focused button, and arrow keys belong to the focused list or timeline.
+    let control_has_focus = within("button, summary, input, [tabindex]");
+    match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
+        (" ", false) if !control_has_focus => Some(UserAction::PlayOrPause),
+        ("arrowright", false) if !control_has_focus => Some(UserAction::Do(Command::StepForward)),
+        ("arrowleft", false) if !control_has_focus => Some(UserAction::Do(Command::StepBack)),
+        ("n", false) => Some(UserAction::Do(Command::Continue)),
+        ("n", true) => Some(UserAction::Do(Command::PreviousStep)),
+        ("k", false) => Some(UserAction::PlayOrPause),
+        ("l", false) => Some(UserAction::Do(Command::StepForward)),
+        ("j", false) => Some(UserAction::Do(Command::StepBack)),
+        ("l", true) => Some(UserAction::Do(Command::NextMark)),
+        ("j", true) => Some(UserAction::Do(Command::PreviousMark)),
+        (",", false) => Some(UserAction::ChangeSpeed(-1)),
+        (".", false) => Some(UserAction::ChangeSpeed(1)),
+        ("m", false) => Some(UserAction::FocusActions),
+        ("w", false) => Some(UserAction::ExplainCurrent),
+        ("?", _) => Some(UserAction::ShowDialog(Some(Dialog::Help))),
+        _ => None,
+    }
+}

@@ -1,0 +1,7 @@
+//! What the user can ask for, as data, and the keys that ask for it.
+//! It never carries out an action: the pages do.
+
+pub(crate) mod early_keys;
+pub(crate) mod handover;
+pub(crate) mod keyboard_shortcuts;
+pub(crate) mod user_actions;

@@ -1,0 +1,207 @@
+//! Everything that the user can ask of the page with buttons, keys and gestures.
+
+use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
+use crate::browser::page_url::{ShownControls, ViewOptions};
+use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
+
+/// Something the user does.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum UserAction {
+    /// Sends a command to the session.
+    Do(Command),
+    /// Plays if paused, pauses if playing.
+    PlayOrPause,
+    /// Plays faster (1) or slower (-1).
+    ChangeSpeed(i32),
+    /// Cuts or heals several links at once.
+    DoAll(Vec<Input>),
+    /// Selects something in the diagram, or nothing.
+    Select(Option<Selection>),
+    /// Clicks a node: the active tool acts on it, or else it is selected.
+    ClickNode(NodeId),
+    /// Activates a tool, or deactivates the active one.
+    PickTool(Option<Tool>),
+    /// Opens a dialog, or closes the open one.
+    ShowDialog(Option<Dialog>),
+    /// Cancels, closes or deselects one thing.
+    Escape,
+    /// Shows the causes of an event, or hides them.
+    Explain(Option<u32>),
+    /// Shows the causes of the latest event, or of the last one of the selection.
+    ExplainCurrent,
+    /// Shows or hides the panels and, on small windows, the playback controls beside a story.
+    ShowDetails(bool),
+    /// Shows a second view below the graph, or hides it.
+    ShowView(Option<LowerView>),
+    /// Opens a panel on a narrow window, or closes the open one.
+    OpenTab(Option<Tab>),
+    /// Asks for another scenario, whose protocol may have to be loaded.
+    Request(ScenarioRequest),
+    /// Leaves the page of a concept. Its run goes on in the lab.
+    OpenLab,
+    /// Opens a scenario for which all is loaded, or says why it is invalid.
+    Open(ScenarioRequest, Box<Result<Scenario, String>>),
+    /// Plays the run with other settings, and keeps it as it was.
+    PlayInstead(Box<Scenario>),
+    /// Shows the run as it was before its settings were changed, or from there the changed one.
+    ShowOtherRun,
+    /// Shows that a scenario is being loaded, or could not be, or neither.
+    ShowOpening(OpeningStatus),
+    /// Saves the run as a scenario file.
+    Save,
+    /// Switches to the next theme.
+    NextTheme,
+    /// Fills the screen with the page, large enough for a lecture hall.
+    FullScreen,
+    /// Switches the single-key shortcuts on or off.
+    Shortcuts(bool),
+    /// Shows a message in the banner, or closes the banner.
+    Banner(Option<String>),
+    /// Moves the focus to the actions for the selection.
+    FocusActions,
+    /// Redraws the diagram, because its size has changed.
+    Redraw,
+}
+
+impl UserAction {
+    /// Whether the action changes the run, or opens something that does.
+    pub(crate) fn intervenes(&self) -> bool {
+        match self {
+            Self::Do(command) => matches!(
+                command,
+                Command::Intervene(_) | Command::InterveneAll(_) | Command::Undo | Command::Redo
+            ),
+            Self::DoAll(_) | Self::PickTool(Some(_)) | Self::PlayInstead(_) => true,
+            Self::Request(request) => request.is_file(),
+            action => {
+                action.opens_settings()
+                    || matches!(action, Self::ShowDialog(Some(Dialog::Partition)))
+            }
+        }
+    }
+
+    /// Whether the action opens a dialog or the chain of causes.
+    pub(crate) fn opens_overlay(&self) -> bool {
+        matches!(self, Self::ShowDialog(Some(_)) | Self::Explain(Some(_)) | Self::ExplainCurrent)
+    }
+
+    /// Whether the action opens the settings of the run.
+    pub(crate) fn opens_settings(&self) -> bool {
+        matches!(self, Self::OpenTab(Some(tab)) if tab.is_settings())
+    }
+
+    /// Whether the view options allow the action, whether it comes from a button, a key or a
+    /// gesture.
+    pub(crate) fn is_allowed(&self, view_options: &ViewOptions) -> bool {
+        let all_controls = view_options.controls == ShownControls::Full;
+        let opens_palette = matches!(self, Self::ShowDialog(Some(Dialog::CommandPalette)));
+        let may_intervene = all_controls && view_options.editable;
+        (all_controls || !opens_palette) && (may_intervene || !self.intervenes())
+    }
+}
+
+/// What is selected in the diagram.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Selection {
+    Node(NodeId),
+    /// A message in flight.
+    Message(MessageId),
+    /// The link between two nodes.
+    Link(NodeId, NodeId),
+}
+
+/// A tool that changes what the pointer does in the diagram.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Tool {
+    /// Drawing a line cuts links.
+    Cut,
+    /// A click crashes a node, or restarts it.
+    Crash,
+    /// A click sends a client request to a node.
+    Request,
+}
+
+/// A view of the run below the graph.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum LowerView {
+    /// A line for each node, and messages as arrows.
+    SpaceTime,
+    /// The logs of all nodes, aligned by index.
+    Logs,
+    /// What each client asked and was told.
+    Clients,
+    /// A metric in the course of the run.
+    Chart,
+    /// Another run at the same time.
+    Comparison,
+}
+
+/// A dialog.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Dialog {
+    /// Links, HTML for other pages, and files.
+    Share,
+    /// What the marks mean, and the keyboard shortcuts.
+    Help,
+    /// The scenario library.
+    Library,
+    /// Finds scenarios, nodes and commands by name.
+    CommandPalette,
+    /// Partitions the network without drawing.
+    Partition,
+}
+
+/// A panel that opens with a tab on narrow windows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Tab {
+    /// The state of the selection.
+    Inspector,
+    /// The properties of the protocol, and whether they hold.
+    Properties,
+    Events,
+    /// What the run is like: the protocol, the network and the clients.
+    Settings,
+    /// The same run under many seeds.
+    ManyRuns,
+    /// A story about the run, to be written.
+    Story,
+}
+
+impl Tab {
+    /// Whether it is in the part of the program that changes what the run is like.
+    pub(crate) fn is_settings(self) -> bool {
+        matches!(self, Self::Settings | Self::ManyRuns | Self::Story)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_that_is_only_for_watching_allows_no_change_of_the_run() {
+        let changes = [
+            UserAction::Do(Command::Intervene(Input::Heal)),
+            UserAction::Do(Command::Undo),
+            UserAction::Do(Command::Redo),
+            UserAction::DoAll(vec![Input::Heal]),
+            UserAction::PickTool(Some(Tool::Crash)),
+            UserAction::ShowDialog(Some(Dialog::Partition)),
+            UserAction::OpenTab(Some(Tab::Settings)),
+            UserAction::Request(ScenarioRequest::file(String::new())),
+        ];
+        let harmless = [
+            UserAction::Do(Command::StepBack),
+            UserAction::PlayOrPause,
+            UserAction::ShowDialog(Some(Dialog::Share)),
+        ];
+        for query in ["", "edit=0", "controls=play", "controls=none"] {
+            let view_options = ViewOptions::parse(query, false);
+            let allowed = |action: &UserAction| action.is_allowed(&view_options);
+            assert!(changes.iter().all(|action| allowed(action) == query.is_empty()), "{query}");
+            assert!(harmless.iter().all(allowed), "{query}");
+            let palette = UserAction::ShowDialog(Some(Dialog::CommandPalette));
+            assert_eq!(allowed(&palette), !query.starts_with("controls"));
+        }
+    }
+}

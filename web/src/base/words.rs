@@ -1,0 +1,122 @@
+//! All texts of the page: its own, which the build script compiles from the `.ftl` files beside
+//! the code, and those of the lab.
+
+pub(crate) use faultline_lab::words::{TextArgument, id, span, truncate_middle};
+
+use crate::base::lab::Time;
+use faultline_lab::words::{MessageTable, say as lab_text, say_from, seconds, table};
+use std::cell::RefCell;
+use std::sync::LazyLock;
+use yew::prelude::*;
+
+static WORDS: LazyLock<MessageTable> =
+    LazyLock::new(|| table(include_str!(concat!(env!("OUT_DIR"), "/words.txt"))));
+
+thread_local! {
+    /// The texts of parts of the page that were loaded later.
+    static ADDED: RefCell<Vec<MessageTable>> = RefCell::default();
+}
+
+/// Adds the texts of a part of the page, as the build script has compiled them. The part calls this
+/// once, before it is drawn.
+pub(crate) fn add(text: &'static str) {
+    ADDED.with_borrow_mut(|added| added.push(table(text)));
+}
+
+/// The text with this id and these arguments.
+pub(crate) fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
+    let added =
+        || ADDED.with_borrow(|added| added.iter().find_map(|table| say_from(table, id, arguments)));
+    say_from(&WORDS, id, arguments).or_else(added).unwrap_or_else(|| lab_text(id, arguments))
+}
+
+/// The text with this id, which takes no arguments.
+pub(crate) fn plain(id: &str) -> String {
+    say(id, &[])
+}
+
+/// A moment as the clock shows it, such as `1.382 s`.
+pub(crate) fn clock(time: Time) -> String {
+    say("page-clock", &[("seconds", seconds(time).into())])
+}
+
+/// A number as it is read: `12 ms`, or `12` if it counts something.
+pub(crate) fn with_unit(number: String, unit: &str) -> String {
+    if unit.is_empty() { number } else { [&number, " ", unit].concat() }
+}
+
+/// A line below a list that says how many more entries there are.
+pub(crate) fn and_more(count: usize) -> Html {
+    let said = say("page-and-more", &[("count", TextArgument::from(count as u64))]);
+    html! { <p class="secondary-text" hidden={count == 0}>{ said }</p> }
+}
+
+/// A speed in virtual seconds per second, such as `1/50×`.
+pub(crate) fn speed(ratio: f64) -> String {
+    if ratio <= 0.0 {
+        return String::new();
+    }
+    if ratio >= 0.95 {
+        let tenths = (ratio * 10.0).round() as u64;
+        return match (tenths / 10, tenths % 10) {
+            (whole, 0) => format!("{whole}×"),
+            (whole, part) => format!("{whole}.{part}×"),
+        };
+    }
+    let share = 1.0 / ratio;
+    // Two digits, because the number changes all the time while the speed is automatic.
+    let share = match share.round() as u64 {
+        small @ 0..20 => small,
+        middle @ 20..200 => middle / 5 * 5,
+        large => large / 50 * 50,
+    };
+    format!("1/{share}×")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{WORDS, table};
+    use std::fs;
+    use std::path::Path;
+
+    /// All string literals of the page's sources that begin with `page-`.
+    fn ids_in_sources(folder: &Path) -> Vec<String> {
+        let mut ids = Vec::new();
+        for entry in fs::read_dir(folder).expect("the folder exists") {
+            let path = entry.expect("the folder can be read").path();
+            if path.is_dir() {
+                ids.extend(ids_in_sources(&path));
+            } else if path.extension().is_some_and(|ending| ending == "rs") {
+                let source = fs::read_to_string(&path).expect("a source file is text");
+                let literals = source.split('"').filter(|text| text.starts_with("page-"));
+                ids.extend(literals.map(str::to_owned));
+            }
+        }
+        ids
+    }
+
+    #[test]
+    fn every_text_that_the_page_uses_exists_and_every_text_is_used() {
+        let used = ids_in_sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+        let settings = table(include_str!(concat!(env!("OUT_DIR"), "/settings.txt")));
+        let lower_view = table(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));
+        let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
+        let all = || WORDS.iter().chain(&settings).chain(&lower_view).chain(&dialogs);
+        // Some ids are put together from a prefix such as `page-theme-` and a name.
+        let matches =
+            |used: &str, id: &str| used == id || used.ends_with('-') && id.starts_with(used);
+        for id in &used {
+            assert!(all().any(|(known, _)| matches(id, known)), "there is no text {id}");
+        }
+        for (id, _) in all() {
+            assert!(used.iter().any(|used| matches(used, id)), "the text {id} is not used");
+        }
+    }
+
+    #[test]
+    fn no_text_of_the_page_has_the_id_of_a_text_of_the_lab() {
+        assert!(!WORDS.is_empty());
+        let common = faultline_lab::words::ids().find(|id| WORDS.iter().any(|own| own.0 == *id));
+        assert_eq!(common, None);
+    }
+}

@@ -1,0 +1,82 @@
+//! The address bar: its fragment follows the run, and every scenario that the user opens gets an
+//! entry of its own in the browser's history.
+
+use crate::base::words;
+use crate::browser::page_url;
+use gloo::timers::callback::Timeout;
+use yew::Callback;
+
+/// The address is updated at most this often, in milliseconds.
+const UPDATE_INTERVAL_MS: u32 = 2_000;
+
+/// The fragment of the address, and the timer that updates it.
+pub(crate) struct AddressBar {
+    /// An embedded page never changes its address: the history belongs to the page around it.
+    embedded: bool,
+    /// Called when it is time for [`AddressBar::update`].
+    on_due: Callback<()>,
+    timer: Option<Timeout>,
+    /// The fragment that this page has read or written last.
+    known_fragment: String,
+    /// Whether the run was short enough for the address at the last update.
+    run_fits: bool,
+}
+
+impl AddressBar {
+    /// Starts with the current address. `on_due` is called when it is time to update it.
+    pub(crate) fn new(embedded: bool, on_due: Callback<()>) -> Self {
+        let known_fragment = page_url::fragment();
+        Self { embedded, on_due, timer: None, known_fragment, run_fits: true }
+    }
+
+    /// Calls `on_due` after a while, unless it is already going to be called.
+    pub(crate) fn schedule_update(&mut self) {
+        if self.timer.is_none() && !self.embedded {
+            let on_due = self.on_due.clone();
+            self.timer = Some(Timeout::new(UPDATE_INTERVAL_MS, move || on_due.emit(())));
+        }
+    }
+
+    /// Replaces the fragment by that of the current run. Returns a warning for the user when the
+    /// run has just become too long for an address.
+    pub(crate) fn update(&mut self, fragment: &str) -> Option<String> {
+        self.timer = None;
+        if self.embedded || self.changed_by_user() {
+            return None;
+        }
+        let fitted = self.run_fits;
+        self.run_fits = page_url::replace_fragment(fragment);
+        self.known_fragment = page_url::fragment();
+        (fitted && !self.run_fits).then(|| words::plain("page-address-full"))
+    }
+
+    /// Adds a history entry for a scenario that was just opened, so that the browser's back button
+    /// returns to the one before.
+    pub(crate) fn push(&mut self, fragment: &str) {
+        self.run_fits = true;
+        if !self.embedded {
+            page_url::push_fragment(fragment);
+            self.known_fragment = page_url::fragment();
+        }
+    }
+
+    /// The page has followed the address, or need not do so any more: the address follows the run
+    /// again.
+    pub(crate) fn follow_run(&mut self) {
+        self.run_fits = true;
+        self.known_fragment = page_url::fragment();
+    }
+
+    /// Leaves the address as it is until [`AddressBar::follow_run`]: what it names could not be
+    /// opened, and can be tried again or mended.
+    pub(crate) fn leave_alone(&mut self) {
+        // No fragment begins like this, not even an empty one.
+        self.known_fragment = "#".to_owned();
+    }
+
+    /// Whether the user has asked for another scenario that is not open yet. Writing the address
+    /// now would lose that request.
+    fn changed_by_user(&self) -> bool {
+        page_url::fragment() != self.known_fragment
+    }
+}

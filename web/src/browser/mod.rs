@@ -1,0 +1,12 @@
+//! What the page asks of the browser: storage, the address, chunks, the theme, the clock.
+//! It never knows a run or what the user does with it.
+
+pub(crate) mod address_bar;
+pub(crate) mod browser_storage;
+pub(crate) mod chunk;
+pub(crate) mod full_screen;
+pub(crate) mod live_region;
+pub(crate) mod mount_page;
+pub(crate) mod page_url;
+pub(crate) mod theme;
+pub(crate) mod viewport_observer;

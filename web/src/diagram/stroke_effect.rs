@@ -1,0 +1,142 @@
+//! What a stroke across the diagram does: it partitions the network, or cuts a few links.
+
+use crate::diagram::geometry::{Point, crossings};
+
+/// A shorter movement of the pointer is a click, in pixels.
+pub(crate) const CLICK_MAX_PX: f32 = 8.0;
+
+/// A pointer that cannot draw still clicks if it moves no further than this, in pixels.
+pub(crate) const TAP_MAX_PX: f32 = 16.0;
+
+/// How many pairs of a link and a part of the stroke are checked each time the pointer moves.
+const CROSSINGS_MAX: usize = 4_000_000;
+
+/// What a stroke does when the pointer is released.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum StrokeEffect {
+    /// It crosses no link.
+    Nothing,
+    /// It cuts these links, and all nodes can still reach each other.
+    CutLinks(Vec<(usize, usize)>),
+    /// It partitions the network into these sides.
+    Partition(Vec<Vec<usize>>),
+}
+
+/// Finds out what a stroke does to the nodes at `places`. `open` returns whether a link is not cut
+/// yet. With very many nodes a simplified stroke is used; see [`CROSSINGS_MAX`].
+pub(crate) fn interpret(
+    stroke: &[Point],
+    places: &[Point],
+    open: impl Fn(usize, usize) -> bool,
+) -> StrokeEffect {
+    let count = places.len();
+    let simplified;
+    let parts = CROSSINGS_MAX / (count * count).max(1) + 1;
+    let stroke = if stroke.len() > parts + 1 {
+        let at = |part| stroke[part * (stroke.len() - 1) / parts];
+        simplified = (0..=parts).map(at).collect::<Vec<_>>();
+        &simplified
+    } else {
+        stroke
+    };
+    let mut crossed = vec![];
+    let mut kept = vec![];
+    for a in 0..count {
+        for b in a + 1..count {
+            if !open(a, b) {
+                continue;
+            }
+            if crossings(stroke, places[a], places[b]) > 0 {
+                crossed.push((a, b));
+            } else {
+                kept.push((a, b));
+            }
+        }
+    }
+    if crossed.is_empty() {
+        return StrokeEffect::Nothing;
+    }
+    let before: Vec<(usize, usize)> = kept.iter().chain(&crossed).copied().collect();
+    let sides = components(count, &kept);
+    if sides.len() > components(count, &before).len() {
+        StrokeEffect::Partition(sides)
+    } else {
+        StrokeEffect::CutLinks(crossed)
+    }
+}
+
+/// The connected components of the network, sorted by their first nodes.
+fn components(count: usize, links: &[(usize, usize)]) -> Vec<Vec<usize>> {
+    let mut part: Vec<usize> = (0..count).collect();
+    // In each pass the lowest index spreads over at least one more link of its component.
+    let mut moved = true;
+    while moved {
+        moved = false;
+        for &(a, b) in links {
+            let least = part[a].min(part[b]);
+            moved |= part[a] != part[b];
+            part[a] = least;
+            part[b] = least;
+        }
+    }
+    let mut parts: Vec<Vec<usize>> = vec![];
+    for first in 0..count {
+        let members: Vec<usize> = (0..count).filter(|&node| part[node] == first).collect();
+        if !members.is_empty() {
+            parts.push(members);
+        }
+    }
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SQUARE: [Point; 4] = [
+        Point::new(0.0, 0.0),
+        Point::new(100.0, 0.0),
+        Point::new(100.0, 100.0),
+        Point::new(0.0, 100.0),
+    ];
+
+    #[test]
+    fn a_stroke_through_the_whole_cluster_partitions_it() {
+        let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 120.0)];
+        let sides = StrokeEffect::Partition(vec![vec![0, 3], vec![1, 2]]);
+        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), sides);
+    }
+
+    #[test]
+    fn a_shorter_stroke_cuts_the_links_it_crosses() {
+        let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 20.0)];
+        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), StrokeEffect::CutLinks(vec![(0, 1)]));
+    }
+
+    #[test]
+    fn a_second_stroke_divides_a_side_further() {
+        let open = |a: usize, b: usize| [0, 3].contains(&a) == [0, 3].contains(&b);
+        let stroke = [Point::new(-20.0, 50.0), Point::new(40.0, 50.0)];
+        let sides = StrokeEffect::Partition(vec![vec![0], vec![1, 2], vec![3]]);
+        assert_eq!(interpret(&stroke, &SQUARE, open), sides);
+    }
+
+    #[test]
+    fn a_long_stroke_partitions_a_thousand_nodes_without_delay() {
+        let place = |node: u16| Point::from_angle(f32::from(node) * 0.006_28) * 300.0;
+        let places: Vec<Point> = (0..1_000).map(place).collect();
+        let stroke: Vec<Point> =
+            (0..400).map(|x| Point::new(x as f32 * 2.0 - 400.0, 7.0)).collect();
+        let StrokeEffect::Partition(sides) = interpret(&stroke, &places, |_, _| true) else {
+            panic!("the stroke crosses the whole ring")
+        };
+        let sizes: Vec<usize> = sides.iter().map(Vec::len).collect();
+        assert!(sides.len() == 2 && sizes.iter().all(|size| *size > 450), "{sizes:?}");
+    }
+
+    #[test]
+    fn a_stroke_beside_the_cluster_does_nothing() {
+        let stroke = [Point::new(-50.0, -20.0), Point::new(-50.0, 120.0)];
+        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), StrokeEffect::Nothing);
+    }
+}

@@ -1,0 +1,241 @@
+//! The page that embeds this one: its messages are answered, and it is told how the run goes.
+//!
+//! Only messages of the parent frame are read, by the same bounded parser as all messages to the
+//! lab. None of them can navigate or store anything, and all that they can fetch are the chunks of
+//! this program. They are carried out one after another: those that follow a scenario wait until
+//! its protocol is loaded.
+
+use crate::base::lab::{LabHandle, Session};
+use crate::browser::page_url::ViewOptions;
+use crate::opening::host_messages::host_messages;
+use crate::opening::scenario_loading::{LoadOutcome, ScenarioRequest};
+use crate::pages::first_paint::end_of_task;
+use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
+use gloo::events::EventListener;
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{MessageEvent, Window};
+use yew::Callback;
+
+/// The embedding page is told about the progress at most this often, in milliseconds.
+const REPORT_INTERVAL_MS: f64 = 250.0;
+
+/// So long after the page was opened, a report waits for the program that writes it, in
+/// milliseconds.
+const LOADING_MS_MAX: f64 = 30_000.0;
+
+/// How many events are reported at a time: the latest ones, if there are more.
+const REPORTED_EVENTS_MAX: usize = 8;
+
+/// How many new events are searched for those that are worth reporting.
+const SEARCHED_EVENTS_MAX: u32 = 2_000;
+
+/// How many messages wait while a protocol is being loaded. More get an error as their reply.
+const WAITING_MAX: usize = 1_000;
+
+thread_local! {
+    /// The page that carries out the requests now: that of a run, or that of a swarm.
+    static RECEIVER: RefCell<Option<Callback<ReceivedRequest>>> = const { RefCell::new(None) };
+}
+
+/// A request of the embedding page. What it needs is loaded.
+pub(crate) struct ReceivedRequest {
+    pub(crate) id: Option<f64>,
+    pub(crate) request: HostRequest,
+    /// Not so for what an option in a loaded link asks for.
+    pub(crate) is_answered: bool,
+}
+
+/// The embedding page, and what it was told last.
+pub(crate) struct HostPage {
+    parent: Window,
+    reported_at: f64,
+    /// The scenario (`epoch`) and the number of its events or slices.
+    reported: (u32, u32),
+}
+
+/// The scenario that a request opens, if it opens one.
+pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioRequest> {
+    match request {
+        HostRequest::Load { scenario: Some(text), .. } => Some(ScenarioRequest::file(text.clone())),
+        HostRequest::Load { link: Some(link), .. } => {
+            Some(ScenarioRequest::link_of_host(link.clone()))
+        }
+        _ => None,
+    }
+}
+
+impl HostPage {
+    /// The parent frame, if this page is embedded. From now on its requests go to `receiver`. The
+    /// first time it is told that the page is ready.
+    pub(crate) fn connect(receiver: Callback<ReceivedRequest>) -> Option<Self> {
+        let window = gloo::utils::window();
+        let parent = window.parent().ok().flatten()?;
+        if js_sys::Object::is(&parent, &window) {
+            return None;
+        }
+        let is_first = RECEIVER.replace(Some(receiver)).is_none();
+        if is_first {
+            listen(&window, &parent);
+            let parent = parent.clone();
+            spawn_local(async move {
+                if host_messages::load().await {
+                    post(
+                        &parent,
+                        &OutgoingMessage::new(faultline_wasm::host_message_handler::ready(), None),
+                    );
+                }
+            });
+        }
+        Some(Self { parent, reported_at: 0.0, reported: (0, 0) })
+    }
+
+    /// Answers a request.
+    pub(crate) fn reply(&self, reply: MessageToHost, id: Option<f64>) {
+        post(&self.parent, &OutgoingMessage::new(reply, id));
+    }
+
+    /// Reports new milestones and the current moment of a run. Returns `true` if that has to wait
+    /// for a later frame.
+    pub(crate) fn report_progress(&mut self, lab: &LabHandle, epoch: u32, now: f64) -> bool {
+        let Some(messages) = host_messages::loaded() else { return now < LOADING_MS_MAX };
+        let events = lab.read(Session::event_count);
+        let (reported_epoch, reported_events) = self.reported;
+        let reported_events = if epoch == reported_epoch { reported_events } else { 0 };
+        if events == reported_events {
+            return false;
+        }
+        if now - self.reported_at < REPORT_INTERVAL_MS {
+            return true;
+        }
+        // After a step back there are no new events, only another moment.
+        let first = reported_events.min(events).max(events.saturating_sub(SEARCHED_EVENTS_MAX));
+        let rows = lab.read(|session| session.events(first..events));
+        let milestones: Vec<MessageToHost> = rows.iter().filter_map(messages.event).collect();
+        let skipped = milestones.len().saturating_sub(REPORTED_EVENTS_MAX);
+        for milestone in milestones.into_iter().skip(skipped) {
+            self.reply(milestone, None);
+        }
+        self.reply(lab.read(messages.tick), None);
+        (self.reported_at, self.reported) = (now, (epoch, events));
+        false
+    }
+
+    /// Reports the current slice of a swarm if it has changed.
+    pub(crate) fn report_slice(&mut self, epoch: u32, slice: u32, time_us: u64, now: f64) {
+        let is_due = now - self.reported_at >= REPORT_INTERVAL_MS;
+        if is_due && self.reported != (epoch, slice) && host_messages::loaded().is_some() {
+            (self.reported_at, self.reported) = (now, (epoch, slice));
+            self.reply(MessageToHost::Tick { time_us, events: slice }, None);
+        }
+    }
+}
+
+/// Listens to the parent frame as long as the page is open.
+fn listen(window: &Window, parent: &Window) {
+    let parent = parent.clone();
+    // The first message stays in here until it is carried out.
+    let waiting = Rc::new(RefCell::new(VecDeque::new()));
+    let on_message = move |event: &web_sys::Event| {
+        let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
+        let from_parent = event.source().is_some_and(|source| js_sys::Object::is(&source, &parent));
+        // Until it can be read, any message may be for the lab.
+        let is_ours = || host_messages::loaded().is_none_or(|it| (it.is_ours)(&event.data()));
+        if !from_parent || !is_ours() {
+            return;
+        }
+        let count = waiting.borrow().len();
+        if count == WAITING_MAX {
+            return refuse(&parent, &event.data(), "too many messages are waiting");
+        }
+        waiting.borrow_mut().push_back(event.data());
+        if count == 0 {
+            spawn_local(carry_out(parent.clone(), Rc::clone(&waiting)));
+        }
+    };
+    EventListener::new(window, "message", on_message).forget();
+}
+
+/// Passes the messages on in their order.
+async fn carry_out(parent: Window, waiting: Rc<RefCell<VecDeque<JsValue>>>) {
+    loop {
+        let Some(message) = waiting.borrow().front().cloned() else { return };
+        let messages = host_messages::load().await.then(host_messages::loaded).flatten();
+        let ours = messages.filter(|messages| (messages.is_ours)(&message));
+        match ours.map(|messages| (messages.read)(&message)) {
+            None => {}
+            Some(Ok((id, request))) => {
+                pass_on(&parent, &message, ReceivedRequest { id, request, is_answered: true })
+                    .await;
+            }
+            Some(Err(refusal)) => post(&parent, &refusal),
+        }
+        waiting.borrow_mut().pop_front();
+    }
+}
+
+/// Loads what a request needs, and passes it on.
+async fn pass_on(parent: &Window, value: &JsValue, message: ReceivedRequest) {
+    let scenario = requested_scenario(&message.request);
+    if let Some(scenario) = &scenario {
+        match scenario.load(|| {}).await {
+            LoadOutcome::Scenario(read) => {
+                if let Err(reason) = *read {
+                    return refuse(parent, value, &reason);
+                }
+            }
+            LoadOutcome::Unavailable => {
+                return refuse(parent, value, "its protocol could not be loaded");
+            }
+            LoadOutcome::Superseded => {
+                return refuse(parent, value, "the user has opened another scenario meanwhile");
+            }
+        }
+    }
+    let emit = |message| RECEIVER.with_borrow(Clone::clone).map(|receiver| receiver.emit(message));
+    let options = requests_of_options(&message.request);
+    emit(message);
+    if scenario.is_some() {
+        // Another page may take the place of this one, and the next message is for that.
+        end_of_task().await;
+    }
+    for request in options.into_iter().flatten() {
+        emit(ReceivedRequest { id: None, request, is_answered: false });
+    }
+}
+
+/// What the options `speed`, `t` and `autoplay` of a loaded link ask for. The frame keeps its own
+/// layout.
+fn requests_of_options(request: &HostRequest) -> [Option<HostRequest>; 3] {
+    let query = match request {
+        HostRequest::Load { scenario: None, link: Some(link) } => {
+            link.split('#').next().and_then(|address| Some(address.split_once('?')?.1))
+        }
+        _ => None,
+    };
+    let options = ViewOptions::parse(query.unwrap_or_default(), false);
+    [
+        options.speed.map(|speed| HostRequest::SetSpeed { speed: Some(speed) }),
+        options.at_ms.map(|ms| HostRequest::Seek { time_us: Some(ms as f64 * 1e3), events: None }),
+        options.autoplay.map(|plays| if plays { HostRequest::Play } else { HostRequest::Pause }),
+    ]
+}
+
+/// Answers a message that is not carried out.
+fn refuse(parent: &Window, message: &JsValue, reason: &str) {
+    let read = host_messages::loaded().and_then(|messages| (messages.read)(message).ok());
+    let id = read.and_then(|(id, _)| id);
+    let error = MessageToHost::Error { code: "scenario", message: reason.to_owned() };
+    post(parent, &OutgoingMessage::new(error, id));
+}
+
+fn post(parent: &Window, envelope: &OutgoingMessage) {
+    // Any origin may read this: it contains no secret, and a sandboxed parent has no origin that
+    // could be named. If the parent is gone, the message is lost.
+    if let Some(messages) = host_messages::loaded() {
+        let _ = parent.post_message(&(messages.write)(envelope), "*");
+    }
+}

@@ -1,0 +1,62 @@
+//! Saves and opens scenario files.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::words;
+use crate::opening::scenario_loading::ScenarioRequest;
+use faultline_lab::ScenarioFile;
+use js_sys::{Array, Uint8Array};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
+use yew::Callback;
+
+pub(crate) use faultline_lab::export_text::file_name;
+
+/// Larger files are not read, in bytes.
+const FILE_BYTES_MAX: f64 = ScenarioFile::BYTES_MAX as f64;
+
+/// Offers a text for download as a file with this name; `None` if the browser refuses.
+pub(crate) fn save(name: &str, text: &str) -> Option<()> {
+    let parts = Array::of1(&JsValue::from_str(text));
+    save_blob(name, &Blob::new_with_str_sequence(&parts).ok()?)
+}
+
+/// Offers data for download as a file with this name; `None` if the browser refuses.
+pub(crate) fn save_blob(name: &str, blob: &Blob) -> Option<()> {
+    let address = Url::create_object_url_with_blob(blob).ok()?;
+    save_from(name, &address)?;
+    Url::revoke_object_url(&address).ok()
+}
+
+/// Offers what is at an address for download.
+pub(crate) fn save_from(name: &str, address: &str) -> Option<()> {
+    let document = window()?.document()?;
+    let anchor: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
+    anchor.set_href(address);
+    anchor.set_download(name);
+    anchor.click();
+    Some(())
+}
+
+/// Reads a file and sends its content, or an error.
+pub(crate) fn read(file: &File, send: Callback<UserAction>) {
+    if file.size() > FILE_BYTES_MAX {
+        send.emit(UserAction::Banner(Some(words::plain("page-file-too-large"))));
+        return;
+    }
+    let Ok(reader) = FileReader::new() else { return };
+    let ended = {
+        let reader = reader.clone();
+        Closure::once_into_js(move || {
+            // There is nothing if the file has disappeared or may not be read.
+            let buffer = reader.result().ok().filter(JsValue::is_object);
+            send.emit(buffer.map_or_else(
+                || UserAction::Banner(Some(words::plain("page-file-unreadable"))),
+                |it| UserAction::Request(ScenarioRequest::file(Uint8Array::new(&it).to_vec())),
+            ));
+        })
+    };
+    reader.set_onloadend(Some(ended.unchecked_ref()));
+    // Fails only for an object that is not a file.
+    let _ = reader.read_as_array_buffer(file);
+}

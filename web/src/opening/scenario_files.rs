@@ -1,0 +1,25 @@
+//! The reader of scenario files, with TOML and the encodings. A chunk of the program: most readers
+//! open no file.
+
+use crate::browser::chunk::chunk;
+use faultline_lab::{Error, Scenario, ScenarioFile};
+
+/// What the page wants to know about the bytes of a file.
+pub(crate) struct ScenarioFilesChunk {
+    pub(crate) scenario: fn(&[u8]) -> Result<Scenario, Error>,
+    pub(crate) missing_protocol: fn(&[u8]) -> Option<&'static str>,
+    /// Its text, if that has a link.
+    pub(crate) link: fn(&[u8]) -> Option<String>,
+}
+
+static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
+    scenario: |bytes| ScenarioFile::from_bytes(bytes)?.scenario(),
+    missing_protocol: |bytes| ScenarioFile::from_bytes(bytes).ok()?.missing_protocol(),
+    link: |bytes| ScenarioFile::from_bytes(bytes).ok()?.link().map(str::to_owned),
+};
+
+chunk!(
+    scenario_files,
+    crate::opening::scenario_files::SCENARIO_FILES,
+    crate::opening::scenario_files::ScenarioFilesChunk
+);

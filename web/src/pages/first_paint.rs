@@ -1,0 +1,93 @@
+//! The first frames: the cluster is visible and moving before the rest of the page is built.
+//!
+//! `index.html` contains an empty shell with the layout of the page. The diagram is drawn into the
+//! shell at once; building all buttons and lists takes as long as several frames and comes later.
+
+use crate::base::lab::Session;
+use crate::browser::mount_page;
+use crate::diagram::draw;
+use crate::diagram::painter::Painter;
+use crate::pages::open_from_address::RunPageProps;
+use crate::pages::run_page::{RunPage, page_class};
+use crate::stage;
+use crate::widgets::frame_loop::{self, now_ms};
+use js_sys::Promise;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, HtmlElement};
+
+/// How many frames are drawn before the page is built: enough to show that the run is moving.
+const FIRST_FRAMES: u32 = 2;
+/// A page in a background tab gets no frames. It continues after this many milliseconds.
+const FRAME_TIMEOUT_MS: i32 = 120;
+
+/// Draws the first frames, then builds the page around the diagram.
+pub(crate) async fn render(start: RunPageProps) {
+    let mut last_frame_ms = now_ms();
+    if attach_painter(&start).is_some() {
+        start.lab.draw(last_frame_ms);
+        for _ in 0..FIRST_FRAMES {
+            // Only the page knows where a run pauses.
+            if !start.lab.read(Session::playing) || start.view_options.until_ms.is_some() {
+                break;
+            }
+            next_frame().await;
+            let now = now_ms();
+            start.lab.advance(now - last_frame_ms);
+            start.lab.draw(now);
+            frame_loop::mark_first_message(&start.lab);
+            last_frame_ms = now;
+        }
+        // The last of these frames is painted before the page is built.
+        end_of_task().await;
+    }
+    mount_page::replace::<RunPage>(start);
+}
+
+/// Shows a sentence in the shell, below the empty diagram.
+pub(crate) fn show_sentence(text: &str) {
+    let place = gloo::utils::document().query_selector(".shell .sentence").ok().flatten();
+    if let Some(place) = place {
+        place.set_text_content(Some(text));
+    }
+}
+
+/// Adds the diagram to the shell; `None` if the page has no shell.
+fn attach_painter(start: &RunPageProps) -> Option<()> {
+    let find = |selector: &str| gloo::utils::document().query_selector(selector).ok().flatten();
+    let has_story = start.lab.read(Session::has_story);
+    let class = page_class(&start.view_options, start.view_options.details, has_story);
+    draw::set(&find(".page")?, "class", &class);
+    let stage: HtmlElement = find(".stage")?.dyn_into().ok()?;
+    let svg: Element = find(".picture")?;
+    let mut painter = Painter::new(&svg, start.view_options.reduced_motion);
+    painter.resize(stage::stage_area(&stage));
+    start.lab.set_painter(Some(painter));
+    Some(())
+}
+
+/// Waits for the next frame, but not longer than [`FRAME_TIMEOUT_MS`].
+async fn next_frame() {
+    wait(|window, resolve| {
+        // Neither call fails, because `resolve` is a function. The promise keeps the first answer.
+        let _ = window.request_animation_frame(resolve);
+        let _ =
+            window.set_timeout_with_callback_and_timeout_and_arguments_0(resolve, FRAME_TIMEOUT_MS);
+    })
+    .await;
+}
+
+/// Lets the browser finish its current task and paint.
+pub(crate) async fn end_of_task() {
+    wait(|window, resolve| {
+        let _ = window.set_timeout_with_callback(resolve);
+    })
+    .await;
+}
+
+/// Waits until the browser calls the function that is passed to `request`.
+async fn wait(request: impl Fn(&web_sys::Window, &js_sys::Function)) {
+    let promise = Promise::new(&mut |resolve, _| request(&gloo::utils::window(), &resolve));
+    // The promise is never rejected.
+    let _ = JsFuture::from(promise).await;
+}

@@ -1,0 +1,211 @@
+//! Opens the scenario that the address asks for, with the view options of the address.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, LabHandle, Scenario, Session, Tempo, Time, link};
+use crate::base::view_options::{InvalidOption, excerpt};
+use crate::base::words::{self, TextArgument};
+use crate::browser::mount_page;
+use crate::browser::page_url::{self, ViewOptions};
+use crate::browser::theme::Theme;
+use crate::concepts::ConceptsPage;
+use crate::opening::scenario_loading::{LoadOutcome, OpeningStatus, ScenarioRequest, loading_text};
+use crate::pages::first_paint;
+use crate::pages::run_page::RunPage;
+use crate::pages::run_page::open_scenario::cannot_open;
+use crate::pages::swarm;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// What the page of a run starts with.
+#[derive(Properties, PartialEq)]
+pub(crate) struct RunPageProps {
+    pub(crate) lab: LabHandle,
+    pub(crate) view_options: ViewOptions,
+    pub(crate) banner: Option<String>,
+    /// What is shown instead of the lab.
+    pub(crate) place: Option<ConceptsPage>,
+    /// The scenario in the address, if it could not be loaded.
+    pub(crate) opening: OpeningStatus,
+    /// Whether the address names something that could not be opened, and stays as it is.
+    pub(crate) keeps_address: bool,
+    /// The moment at which the run opens. With the option `loop` it plays again from here.
+    pub(crate) start_time: Time,
+}
+
+/// Shows the scenario in the address. If that fails, shows the first one, and a message says why.
+pub(crate) async fn open_initial_scenario() {
+    let view_options = page_url::view_options();
+    Theme::initial(&view_options).apply();
+    let request = ScenarioRequest::address();
+    let title = request.protocol_title();
+    let loaded = request.load(move || first_paint::show_sentence(&loading_text(&title))).await;
+    let mut banner = join_sentences([request.unknown_part(), invalid_options_text(&view_options)]);
+    let mut opening = OpeningStatus::Hidden;
+    let reason = match loaded {
+        LoadOutcome::Scenario(scenario) => match *scenario {
+            Ok(scenario) => match show(scenario, &view_options, banner.clone(), &request).await {
+                Ok(()) => return,
+                Err(reason) => reason,
+            },
+            Err(reason) => reason,
+        },
+        LoadOutcome::Unavailable | LoadOutcome::Superseded => {
+            opening = OpeningStatus::Failed(request);
+            String::new()
+        }
+    };
+    if opening == OpeningStatus::Hidden {
+        let problem = words::say("page-broken-link", &[("reason", reason.into())]);
+        banner = join_sentences([Some(problem), invalid_options_text(&view_options)]);
+    }
+    let first = link::decode("").map_err(|error| error.to_string());
+    match first.and_then(|first| run_page(first, &view_options, banner)) {
+        Ok(props) => {
+            first_paint::render(RunPageProps { opening, keeps_address: true, ..props }).await
+        }
+        Err(reason) => panic!("the first scenario of the library does not open: {reason}"),
+    }
+}
+
+async fn show(
+    scenario: Scenario,
+    view_options: &ViewOptions,
+    banner: Option<String>,
+    request: &ScenarioRequest,
+) -> Result<(), String> {
+    if scenario.is_swarm() {
+        return swarm::show(scenario, view_options.clone(), banner).await;
+    }
+    let props = run_page(scenario, view_options, banner)?;
+    match request.place().cloned() {
+        // The shell has the layout of the lab.
+        Some(place) => mount_page::replace::<RunPage>(RunPageProps { place: Some(place), ..props }),
+        None => first_paint::render(props).await,
+    }
+    Ok(())
+}
+
+/// Shows another scenario in the place of the current page, which is for the other kind.
+async fn show_other_page(
+    scenario: Scenario,
+    view_options: &ViewOptions,
+    request: &ScenarioRequest,
+) -> Result<(), String> {
+    let banner = request.unknown_part();
+    // These options are about the scenario with which the page was opened.
+    let view_options = ViewOptions {
+        speed: None,
+        at_ms: None,
+        autoplay: None,
+        start_on_click: false,
+        ..view_options.clone()
+    };
+    if scenario.is_swarm() {
+        return swarm::show(scenario, view_options, banner).await;
+    }
+    let place = request.place().cloned();
+    mount_page::replace::<RunPage>(RunPageProps {
+        place,
+        ..run_page(scenario, &view_options, banner)?
+    });
+    Ok(())
+}
+
+/// Leaves the page for the other kind of page, with another scenario. If that fails, the page stays
+/// and its banner says why.
+pub(crate) fn leave_page(
+    send: &Callback<UserAction>,
+    scenario: Scenario,
+    view_options: &ViewOptions,
+    request: &ScenarioRequest,
+) {
+    let (send, view_options, request) = (send.clone(), view_options.clone(), request.clone());
+    spawn_local(async move {
+        if let Err(reason) = show_other_page(scenario, &view_options, &request).await {
+            send.emit(UserAction::Banner(Some(cannot_open(reason))));
+        }
+    });
+}
+
+/// Opens a run. A page that does not show stories is not stopped by them.
+pub(crate) fn open_session(
+    scenario: Scenario,
+    view_options: &ViewOptions,
+) -> Result<Session, String> {
+    let mut session = Session::open(scenario).map_err(|error| error.to_string())?;
+    if view_options.has_story() {
+        session.tell_story();
+    }
+    Ok(session)
+}
+
+/// Opens a run with the view options.
+fn run_page(
+    scenario: Scenario,
+    view_options: &ViewOptions,
+    banner: Option<String>,
+) -> Result<RunPageProps, String> {
+    let lab = LabHandle::open(open_session(scenario, view_options)?);
+    let plays = lab.read(Session::opening_command).filter(|_| view_options.at_ms.is_none());
+    let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
+    let through = view_options.plays_without_reader() && !stands;
+    for command in first_commands(view_options, through.then_some(Command::Play).or(plays)) {
+        lab.go_on(command, through)?;
+    }
+    let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
+    let start_time = lab.read(|session| session.moment().time);
+    let view_options = view_options.clone();
+    let opening = OpeningStatus::Hidden;
+    Ok(RunPageProps {
+        lab,
+        view_options,
+        banner,
+        place: None,
+        opening,
+        keeps_address: false,
+        start_time,
+    })
+}
+
+/// What the view options do with a run when the page opens. `plays` is the command that lets it
+/// play if the options do not say whether it plays.
+pub(crate) fn first_commands(
+    options: &ViewOptions,
+    plays: Option<Command>,
+) -> impl Iterator<Item = Command> + use<> {
+    let plays = match options.autoplay {
+        Some(true) => Some(Command::Play),
+        Some(false) => None,
+        None => plays,
+    };
+    let commands = [
+        options.speed.map(|speed| Command::Tempo(Tempo::Fixed(speed))),
+        options.at_ms.map(|ms| Command::RunTo(Time(ms.saturating_mul(1_000)))),
+        plays.filter(|_| !options.start_on_click),
+    ];
+    commands.into_iter().flatten()
+}
+
+/// Joins the sentences that are there; `None` if there are none.
+pub(crate) fn join_sentences(
+    sentences: impl IntoIterator<Item = Option<String>>,
+) -> Option<String> {
+    sentences.into_iter().flatten().reduce(|text, next| text + " " + &next)
+}
+
+/// A warning about the view options that could not be understood.
+fn invalid_options_text(view_options: &ViewOptions) -> Option<String> {
+    let text = |InvalidOption { name, value }: &InvalidOption| {
+        Some(unknown_part_text(&[name, "=", value].concat()))
+    };
+    join_sentences(view_options.invalid_options.iter().map(text))
+}
+
+/// A warning about the first part of a link's fragment that could not be understood.
+pub(crate) fn unknown_fragment_text(fragment: &str) -> Option<String> {
+    link::unknown_param(&link::clean(fragment).ok()?).map(unknown_part_text)
+}
+
+fn unknown_part_text(part: &str) -> String {
+    words::say("page-strange-value", &[("part", TextArgument::from(excerpt(part)))])
+}

@@ -1,0 +1,54 @@
+//! Events from outside the page's own elements: keys, changes of the address, dropped files.
+
+use crate::actions::early_keys;
+use crate::actions::keyboard_shortcuts;
+use crate::actions::user_actions::UserAction;
+use crate::browser::browser_storage::shortcuts_enabled;
+use crate::opening::local_files;
+use crate::opening::scenario_loading::ScenarioRequest;
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+/// Listens to the keyboard, and to addresses that the user types or goes back to.
+pub(crate) fn listen(act: Callback<UserAction>) -> [EventListener; 3] {
+    let window = gloo::utils::window();
+    let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
+    let on_key = move |event: &web_sys::Event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+        if early_keys::keep(event) {
+            event.prevent_default();
+        } else if let Some(action) = keyboard_shortcuts::action_for_key(event, shortcuts_enabled())
+        {
+            event.prevent_default();
+            act.emit(action);
+        }
+    };
+    let options = gloo::events::EventListenerOptions::enable_prevent_default();
+    [
+        EventListener::new_with_options(&window, "keydown", options, on_key),
+        EventListener::new(&window, "click", |event| {
+            event.dyn_ref().into_iter().for_each(keyboard_shortcuts::release_focus);
+        }),
+        EventListener::new(&window, "hashchange", move |_| open_from_url.emit(())),
+    ]
+}
+
+/// Opens a scenario file that is dropped on the page.
+pub(crate) fn drop_file(send: &Callback<UserAction>) -> Callback<DragEvent> {
+    let send = send.clone();
+    Callback::from(move |event: DragEvent| {
+        event.prevent_default();
+        let file = event.data_transfer().and_then(|data| data.files()?.get(0));
+        if let Some(file) = file {
+            local_files::read(&file, send.clone());
+        }
+    })
+}
+
+/// Moves the focus to the first action for the selection.
+pub(super) fn focus_actions() {
+    let first = gloo::utils::document().query_selector(".actions button:not([hidden])");
+    keyboard_shortcuts::focus(first.ok().flatten());
+}

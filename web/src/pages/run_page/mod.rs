@@ -1,0 +1,381 @@
+//! The page of a run: it holds the session, carries out what the user does, and redraws the parts.
+
+pub(crate) mod listen;
+mod overlays;
+mod page_chunks;
+pub(crate) mod concepts_around_run;
+pub(crate) mod open_scenario;
+mod follow_run;
+mod pending_scenario;
+mod selection;
+
+use crate::actions::early_keys;
+use crate::actions::handover;
+use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
+use crate::base::lab::{Command, LabHandle, Session, ViewVersion, protocol_title};
+use crate::base::words;
+use crate::browser::address_bar::AddressBar;
+use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
+use crate::browser::full_screen::fill_screen;
+use crate::browser::live_region::{Announcement, LiveRegion};
+use crate::browser::page_url::{ShownControls, ViewOptions};
+use crate::browser::theme::Theme;
+use crate::browser::viewport_observer::ViewportObserver;
+use crate::concepts::ConceptsPage;
+use crate::dialog::{OpenDialog, dialogs};
+use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::opening::scenario_loading::OpeningStatus;
+use crate::pages::open_from_address::RunPageProps;
+use crate::panel::story::RunStory;
+use crate::stage::Stage;
+use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
+use crate::widgets::header::Header;
+use crate::widgets::playback_controls::{self, PlaybackControls, PlaybackRefs};
+use crate::widgets::shared_widgets::start_button;
+use concepts_around_run::fetch_glossary;
+use gloo::events::EventListener;
+use gloo::render::{AnimationFrame, request_animation_frame};
+use listen::{drop_file, focus_actions, listen};
+use overlays::ChunkStatus;
+use yew::prelude::*;
+
+/// The state of the page. The state of the run is in `lab`.
+pub(crate) struct RunPage {
+    lab: LabHandle,
+    /// Created once: with a new callback each time, every panel would be redrawn on every change.
+    send: Callback<UserAction>,
+    view_version: ViewVersion,
+    selection: Option<Selection>,
+    tool: Option<Tool>,
+    dialog: OpenDialog,
+    /// The event whose causes are shown.
+    explained_event: Option<u32>,
+    /// Whether the panels were asked for, which are loaded then.
+    asked_for_panels: bool,
+    /// The view below the graph.
+    lower_view: Option<LowerView>,
+    /// Whether the panels and, on small windows, the playback controls are shown beside a story.
+    details: bool,
+    /// What is shown instead of the lab, with the run in it.
+    place: Option<ConceptsPage>,
+    /// The place from which the run was opened.
+    came_from: Option<ConceptsPage>,
+    /// Whether the words of the page can be explained.
+    glossary: bool,
+    /// The panel that is open where there is space for one at a time.
+    open_tab: Option<Tab>,
+    theme: Theme,
+    shortcuts: bool,
+    banner: Option<String>,
+    /// Another scenario that is being loaded, or could not be.
+    opening: OpeningStatus,
+    overlay_status: ChunkStatus,
+    escape_count: u32,
+    playback_refs: PlaybackRefs,
+    frame_loop: FrameLoop,
+    frame: Option<AnimationFrame>,
+    address_bar: AddressBar,
+    host_page: Option<HostPage>,
+    /// The notice of the session that was shown last: limits reached, differences to the link.
+    last_notice: Option<String>,
+    /// Whether the run waits for a click on the start button.
+    waits_for_click: bool,
+    visible: bool,
+    _visibility: Option<ViewportObserver>,
+    _listeners: Vec<EventListener>,
+}
+
+/// What happens to the page.
+pub(crate) enum Msg {
+    /// The user does something.
+    UserAction(UserAction),
+    /// The browser is about to draw a frame, at this time in milliseconds.
+    Frame(f64),
+    /// It is time to update the address.
+    AddressDue,
+    /// The page scrolls into view, or out of it.
+    Visibility(bool),
+    /// The embedding page has sent a message.
+    HostMessage(ReceivedRequest),
+    /// The glossary has been fetched.
+    GlossaryLoaded,
+    /// Dialogs are being loaded, or could not be, or neither.
+    OverlayStatus(ChunkStatus),
+    /// A part of the program has been loaded.
+    PartLoaded,
+}
+
+impl Component for RunPage {
+    type Message = Msg;
+    type Properties = RunPageProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let RunPageProps { lab, view_options, banner, place, opening, .. } = ctx.props();
+        let link = ctx.link();
+        let mut address_bar =
+            AddressBar::new(view_options.embed, link.callback(|()| Msg::AddressDue));
+        if ctx.props().keeps_address {
+            address_bar.leave_alone();
+        }
+        Self {
+            lab: lab.clone(),
+            send: link.callback(Msg::UserAction),
+            view_version: lab.view_version(0),
+            selection: None,
+            tool: None,
+            dialog: OpenDialog::default(),
+            explained_event: None,
+            details: view_options.details,
+            asked_for_panels: false,
+            lower_view: None,
+            place: place.clone(),
+            came_from: None,
+            glossary: place.is_some(),
+            open_tab: None,
+            theme: Theme::initial(view_options),
+            shortcuts: shortcuts_enabled(),
+            banner: banner.clone(),
+            opening: opening.clone(),
+            overlay_status: ChunkStatus::default(),
+            escape_count: 0,
+            playback_refs: PlaybackRefs::default(),
+            frame_loop: FrameLoop::default(),
+            frame: None,
+            address_bar,
+            host_page: HostPage::connect(link.callback(Msg::HostMessage)),
+            last_notice: lab.read(|session| session.notice().map(str::to_owned)),
+            waits_for_click: view_options.start_on_click,
+            visible: true,
+            _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
+            _listeners: Vec::from(listen(link.callback(Msg::UserAction))),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Frame(now) => return self.on_frame(ctx, now),
+            Msg::AddressDue => return self.update_address(),
+            Msg::Visibility(visible) => {
+                self.visible = visible;
+                self.frame_loop.forget_last_frame();
+                self.request_frame(ctx);
+                return false;
+            }
+            Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
+                self.warn(words::plain("page-only-shows"));
+            }
+            Msg::GlossaryLoaded => self.glossary = true,
+            Msg::OverlayStatus(status) => self.show_chunk_status(status),
+            Msg::PartLoaded => self.part_loaded(),
+            Msg::UserAction(action) => {
+                self.load_part_for(ctx, &action);
+                self.act(action, &ctx.props().view_options);
+            }
+            Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
+        }
+        early_keys::follow(self.dialog.get(), dialogs::loaded().is_some());
+        self.lab.with_painter(|painter| painter.select(self.selection));
+        self.view_version = self.lab.view_version(self.view_version.epoch);
+        self.update_notice();
+        self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
+        self.request_frame(ctx);
+        self.address_bar.schedule_update();
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let view_options = &self.options_of_run(&ctx.props().view_options);
+        let send = &self.send;
+        let (lab, view_version, selection) = (&self.lab, self.view_version, self.selection);
+        let playing = lab.read(Session::playing);
+        let has_story = lab.has_story();
+        let titles = lab.read(|it| [protocol_title(it.protocol()), it.title().to_owned()]);
+        let editable = view_options.editable && view_options.controls == ShownControls::Full;
+        let run = html! {
+            <div class={page_class(view_options, self.details, has_story)} ondrop={drop_file(send)}
+                ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
+                <Header {titles} concept={self.concept_link()} theme={self.theme}
+                    send={send.clone()} />
+                <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
+                    glossary={self.glossary} send={send.clone()} />
+                <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
+                    reduced_motion={view_options.reduced_motion} is_main={self.place.is_none()}
+                    {editable} escape_count={self.escape_count} send={send.clone()} />
+                { self.view_below_graph(playing) }
+                { self.view_sentence(send) }
+                { start_button(send, !self.waits_for_click) }
+                <PlaybackControls lab={lab.clone()} {view_version} {playing} {editable}
+                    playback_refs={self.playback_refs.clone()} send={send.clone()} />
+                { self.view_panels(view_options.panels, editable) }
+                <LiveRegion announcement={self.announcement(playing)} />
+                <div class="overlays">{ self.view_overlays(ctx, editable) }</div>
+            </div>
+        };
+        self.view_place(run)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        if self.shows_panels() && !self.asked_for_panels {
+            self.asked_for_panels = true;
+            self.load_part_for(ctx, &UserAction::ShowDetails(self.details));
+        }
+        if first {
+            self.open_view_of_story();
+            handover::carry_out(&self.send);
+        }
+        if first && ctx.props().view_options.has_story() && !self.glossary {
+            fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        early_keys::follow(self.dialog.get(), true);
+    }
+}
+
+/// The classes of the page, from which the style sheets know what to show.
+pub(crate) fn page_class(view_options: &ViewOptions, details: bool, has_story: bool) -> String {
+    let details = match (has_story, details) {
+        (true, true) => " with-story with-details",
+        (true, false) => " with-story",
+        (false, _) => " with-details",
+    };
+    [&view_options.class(), details].concat()
+}
+
+impl RunPage {
+    fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
+        match action {
+            UserAction::Do(command) => self.command(command),
+            UserAction::DoAll(inputs) => self.command(Command::InterveneAll(inputs)),
+            UserAction::PlayOrPause => {
+                let playing = self.lab.read(Session::playing);
+                // Also when it is paused: this cancels a seek that is still in progress.
+                self.command(Command::Pause);
+                if !playing {
+                    let through = self.waits_for_click && view_options.plays_without_reader();
+                    self.explained_event = None;
+                    self.go_on(Command::Play, through);
+                }
+            }
+            UserAction::ChangeSpeed(by) => {
+                let tempo = self.lab.read(Session::tempo);
+                self.command(Command::Tempo(playback_controls::next_tempo(tempo, by)));
+            }
+            UserAction::Select(selection) => self.select(selection),
+            UserAction::ClickNode(node) => self.click_node(node),
+            UserAction::PickTool(tool) => self.tool = tool,
+            UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
+            UserAction::Escape => self.escape(),
+            UserAction::Explain(event) => self.explained_event = event,
+            UserAction::ExplainCurrent => self.explained_event = self.event_to_explain(),
+            UserAction::OpenTab(tab) => {
+                self.details |= tab.is_some_and(Tab::is_settings);
+                self.open_tab = tab;
+            }
+            UserAction::PlayInstead(scenario) => self.play_instead(*scenario, view_options),
+            UserAction::ShowOtherRun => self.show_other_run(),
+            UserAction::ShowDetails(shown) => self.details = shown,
+            UserAction::ShowView(view) => {
+                self.lower_view = view;
+                // On a narrow window the open panel would cover it.
+                self.open_tab = None;
+            }
+            UserAction::OpenLab => self.open_lab(),
+            UserAction::Request(request) => self.request(request),
+            UserAction::Open(request, scenario) => self.arrive(&request, *scenario, view_options),
+            UserAction::ShowOpening(status) => self.show_opening(status),
+            UserAction::Save => self.save(),
+            UserAction::FullScreen => fill_screen(),
+            UserAction::NextTheme => self.theme = self.theme.switch_to_next(),
+            UserAction::Shortcuts(enabled) => {
+                self.shortcuts = enabled;
+                set_shortcuts_enabled(enabled);
+            }
+            UserAction::Banner(Some(text)) => self.warn(text),
+            UserAction::Banner(None) => self.banner = None,
+            UserAction::FocusActions => focus_actions(),
+            UserAction::Redraw => {}
+        }
+    }
+
+    /// Shows an error or a warning. It closes the open dialog, which would cover the banner.
+    fn warn(&mut self, text: String) {
+        self.banner = Some(text);
+        self.show_dialog(None);
+    }
+
+    fn command(&mut self, command: Command) {
+        if command == Command::ReturnToStory && self.lab.shows_changed_run() {
+            return self.show_other_run();
+        }
+        // The answer to *Why?* was about another moment.
+        self.explained_event.take_if(|_| matches!(command, Command::Play | Command::SeekTime(_)));
+        let intervenes = matches!(command, Command::Intervene(_) | Command::InterveneAll(_));
+        if let Err(reason) = self.lab.apply(command) {
+            self.warn(reason);
+        } else if intervenes && self.lab.read(Session::sets_exercise) {
+            // The reader wants to see what comes of it.
+            self.command(Command::Play);
+        }
+    }
+
+    fn show_dialog(&mut self, dialog: Option<Dialog>) {
+        let playing = self.lab.read(Session::playing_command);
+        if let Some(command) = self.dialog.set(dialog, playing) {
+            self.go_on(command, self.lab.read(Session::plays_through));
+        }
+    }
+
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    fn go_on(&mut self, command: Command, through: bool) {
+        if let Err(reason) = self.lab.go_on(command, through) {
+            self.warn(reason);
+        }
+    }
+
+    /// The text for screen readers: milestones while playing, every event while stepping.
+    fn announcement(&self, playing: bool) -> Option<Announcement> {
+        let row = self.lab.read(Session::sentence)?;
+        // Events of different runs can have the same number.
+        let number = u64::from(self.view_version.epoch) << 32 | u64::from(row.event);
+        (!playing || row.mark.is_some()).then_some(Announcement { number, text: row.text })
+    }
+
+    fn request_frame(&mut self, ctx: &Context<Self>) {
+        if self.frame.is_none() && self.visible {
+            let on_frame = ctx.link().callback(Msg::Frame);
+            self.frame = Some(request_animation_frame(move |now| on_frame.emit(now)));
+        }
+    }
+
+    fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
+        self.frame = None;
+        let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
+        let FrameOutcome { mut redraw_panels, mut needs_frame } = self.frame_loop.run_frame(
+            &self.lab,
+            &self.playback_refs,
+            self.view_version,
+            ctx.props().view_options.reduced_motion,
+            now,
+        );
+        if self.pause_or_loop_at_end(played_from, ctx.props()) {
+            (redraw_panels, needs_frame) = (true, true);
+        }
+        redraw_panels |= self.update_notice();
+        if let Some(host_page) = &mut self.host_page {
+            needs_frame |= host_page.report_progress(&self.lab, self.view_version.epoch, now);
+        }
+        if needs_frame {
+            self.request_frame(ctx);
+        } else {
+            self.frame_loop.forget_last_frame();
+        }
+        if redraw_panels {
+            self.view_version = self.lab.view_version(self.view_version.epoch);
+            self.address_bar.schedule_update();
+            self.deselect_arrived_message();
+        }
+        redraw_panels
+    }
+}

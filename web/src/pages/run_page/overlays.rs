@@ -1,0 +1,93 @@
+//! The sentence bar under the diagram, and what is shown on top of the page.
+
+use super::{Msg, RunPage};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::Session;
+use crate::base::words;
+use crate::concepts::ConceptsPage;
+use crate::dialog::dialogs;
+use crate::dialog::run_overlays::OverlayProps;
+use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};
+use crate::widgets::shared_widgets::banner;
+use yew::prelude::*;
+
+/// What the user sees while a part of the program is not loaded yet.
+#[derive(Default)]
+pub(crate) enum ChunkStatus {
+    /// Nothing.
+    #[default]
+    Hidden,
+    /// That they are being loaded.
+    Slow,
+    /// That they could not be loaded, and a button that tries this again.
+    Failed(UserAction),
+}
+
+impl RunPage {
+    /// The latest event.
+    pub(super) fn view_sentence(&self, send: &Callback<UserAction>) -> Html {
+        let sentence = self.lab.read(Session::sentence);
+        // What a user or a client does has no cause.
+        let event = sentence.as_ref().filter(|row| row.cause.is_some()).map(|row| row.event);
+        let text = sentence.map(|row| row.text).unwrap_or_default();
+        let onclick = send.reform(move |_: MouseEvent| UserAction::Explain(event));
+        html! {
+            <section class="sentence-bar" aria-label={words::plain("page-sentence")}>
+                <p class="sentence">{ text }</p>
+                <button type="button" class="explain-button" hidden={event.is_none()} {onclick}>
+                    { words::plain("page-why") }
+                </button>
+            </section>
+        }
+    }
+
+    /// The event of which *Why?* asks: the last one of the selection, or else the latest one.
+    pub(super) fn event_to_explain(&self) -> Option<u32> {
+        self.lab.read(|session| match self.selection {
+            Some(Selection::Node(node)) => session.node_panel(node)?.last_event,
+            Some(Selection::Message(name)) => session.message_panel(&name)?.sent_by,
+            Some(Selection::Link(..)) | None => Some(session.sentence()?.event),
+        })
+    }
+
+    /// The chain of causes, the banner and the open dialog.
+    pub(super) fn view_overlays(&self, ctx: &Context<Self>, editable: bool) -> Html {
+        let send = &self.send;
+        let page = OverlayProps {
+            lab: &self.lab,
+            view_version: self.view_version,
+            shows_run: self.place != Some(ConceptsPage::Map),
+            editable,
+            shortcuts: self.shortcuts,
+            send,
+        };
+        // Nothing is open before they are loaded.
+        let overlays = dialogs::loaded();
+        let causes =
+            overlays.zip(self.explained_event).map(|(it, event)| (it.causes)(event, &page));
+        let dialog = overlays.zip(self.dialog.get()).map(|(it, dialog)| (it.dialog)(dialog, &page));
+        html! {
+            <>
+                <div class="cause-chain-place">{ causes.unwrap_or_default() }</div>
+                { banner(send, self.banner.as_deref()) }
+                { self.opening.view(send) }
+                { self.view_overlay_status(ctx) }
+                <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
+            </>
+        }
+    }
+
+    fn view_overlay_status(&self, ctx: &Context<Self>) -> Html {
+        match &self.overlay_status {
+            ChunkStatus::Hidden => Html::default(),
+            ChunkStatus::Slow => loading_banner(words::plain("page-loading-part")),
+            ChunkStatus::Failed(action) => {
+                let action = action.clone();
+                let try_again = self.send.reform(move |_| action.clone());
+                let close = ctx.link().callback(|_| Msg::OverlayStatus(ChunkStatus::Hidden));
+                let fragment = self.lab.read(Session::fragment);
+                not_loaded_banner(words::plain("page-part"), fragment, try_again, close)
+            }
+        }
+    }
+}

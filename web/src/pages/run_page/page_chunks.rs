@@ -1,0 +1,140 @@
+//! The parts of the program that are loaded when the user first needs them.
+
+use super::{Msg, RunPage, overlays::ChunkStatus};
+use crate::actions::user_actions::UserAction;
+use crate::base::view_options::VisiblePanels;
+use crate::dialog::dialogs;
+use crate::opening::scenario_loading::SLOW_MS;
+use crate::panel::settings::settings;
+use crate::panel::side_panels::{self, SidePanelsChunk, panels};
+use crate::views::lower_view::{LowerViewProps, lower_view};
+use gloo::timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// A part of the program.
+#[derive(Clone, Copy)]
+enum PageChunk {
+    Dialogs,
+    Panels,
+    Settings,
+    LowerView,
+}
+
+impl PageChunk {
+    /// The part that an action needs.
+    fn needed_for(action: &UserAction) -> Option<Self> {
+        match action {
+            UserAction::ShowDetails(_) => Some(Self::Panels),
+            UserAction::ShowView(Some(_)) => Some(Self::LowerView),
+            action if action.opens_settings() => Some(Self::Settings),
+            action => action.opens_overlay().then_some(Self::Dialogs),
+        }
+    }
+
+    fn is_loaded(self) -> bool {
+        match self {
+            Self::Dialogs => dialogs::loaded().is_some(),
+            Self::Panels => panels::loaded().is_some(),
+            Self::Settings => settings::loaded().is_some(),
+            Self::LowerView => lower_view::loaded().is_some(),
+        }
+    }
+
+    /// Loads it; `false` if that fails.
+    async fn load(self) -> bool {
+        match self {
+            Self::Dialogs => dialogs::load().await,
+            Self::Panels => panels::load().await,
+            Self::Settings => settings::load().await,
+            Self::LowerView => lower_view::load().await,
+        }
+    }
+}
+
+impl RunPage {
+    /// Loads the part of the program that an action needs, if it is not there yet. The action
+    /// itself takes effect at once, so that later ones keep their order; only showing it waits.
+    pub(super) fn load_part_for(&mut self, ctx: &Context<Self>, action: &UserAction) {
+        let Some(part) = PageChunk::needed_for(action).filter(|part| !part.is_loaded()) else {
+            return;
+        };
+        self.overlay_status = ChunkStatus::Hidden;
+        let (show, action) = (ctx.link().callback(Msg::OverlayStatus), action.clone());
+        let show_slow = show.reform(|()| ChunkStatus::Slow);
+        let timer = Timeout::new(SLOW_MS, move || show_slow.emit(()));
+        let loaded = ctx.link().callback(|()| Msg::PartLoaded);
+        spawn_local(async move {
+            let is_loaded = part.load().await;
+            drop(timer);
+            if is_loaded { loaded.emit(()) } else { show.emit(ChunkStatus::Failed(action)) }
+        });
+    }
+
+    /// Shows how loading goes, and closes what could not be loaded.
+    pub(super) fn show_chunk_status(&mut self, status: ChunkStatus) {
+        if let ChunkStatus::Failed(action) = &status {
+            match PageChunk::needed_for(action) {
+                Some(PageChunk::Dialogs) => {
+                    self.explained_event = None;
+                    self.show_dialog(None);
+                }
+                Some(PageChunk::Settings) => {
+                    self.open_tab.take_if(|tab| tab.is_settings());
+                }
+                Some(PageChunk::LowerView) => self.lower_view = None,
+                Some(PageChunk::Panels) | None => {}
+            }
+        }
+        self.overlay_status = status;
+    }
+
+    /// A part has arrived. That another one could not be loaded is still said.
+    pub(super) fn part_loaded(&mut self) {
+        if matches!(self.overlay_status, ChunkStatus::Slow) {
+            self.overlay_status = ChunkStatus::Hidden;
+        }
+    }
+
+    /// Whether there are panels beside the diagram. A story is read without them.
+    pub(super) fn shows_panels(&self) -> bool {
+        self.details || !self.lab.has_story()
+    }
+
+    /// The panels. Always one child, so that the others stay what they are.
+    pub(super) fn view_panels(&self, visible: VisiblePanels, editable: bool) -> Html {
+        if !self.shows_panels() || !visible.has_column() {
+            return Html::default();
+        }
+        let has_settings = PageChunk::Settings.is_loaded();
+        let view = |part: &SidePanelsChunk| {
+            (part.view)(side_panels::Props {
+                lab: self.lab.clone(),
+                view_version: self.view_version,
+                selection: self.selection,
+                open_tab: self.open_tab.filter(|tab| !tab.is_settings() || has_settings),
+                editable,
+                lower_view: self.lower_view,
+                send: self.send.clone(),
+            })
+        };
+        // Until they are loaded, their place is kept free.
+        let place = || html! { <><div class="right-column"></div><div class="tabs"></div></> };
+        panels::loaded().map_or_else(place, view)
+    }
+
+    /// The second view of the run, if the user wants to see one.
+    pub(super) fn view_below_graph(&self, playing: bool) -> Html {
+        let Some((part, view)) = lower_view::loaded().zip(self.lower_view) else {
+            return Html::default();
+        };
+        let props = LowerViewProps {
+            lab: self.lab.clone(),
+            view_version: self.view_version,
+            playing,
+            selection: self.selection,
+            send: self.send.clone(),
+        };
+        (part.view)(view, props)
+    }
+}

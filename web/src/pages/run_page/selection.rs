@@ -1,0 +1,45 @@
+//! What a click selects, and what Escape closes.
+
+use super::RunPage;
+use crate::actions::user_actions::{Selection, Tool};
+use crate::base::lab::{Command, Condition, Input, NodeId};
+
+impl RunPage {
+    pub(super) fn select(&mut self, selection: Option<Selection>) {
+        self.selection = selection;
+        if selection.is_none() {
+            self.open_tab = None;
+        }
+        // The user could not press a button beside a message that keeps moving.
+        if matches!(selection, Some(Selection::Message(_))) {
+            self.command(Command::Pause);
+        }
+    }
+
+    pub(super) fn click_node(&mut self, node: NodeId) {
+        let condition = self
+            .lab
+            .read(|session| session.scene().nodes.get(node.index()).map(|node| node.condition));
+        let input = match self.tool {
+            Some(Tool::Crash) if condition == Some(Condition::Down) => Input::Restart { node },
+            Some(Tool::Crash) => Input::Crash { node },
+            Some(Tool::Request) => Input::request(node, None),
+            Some(Tool::Cut) | None => {
+                let clicked = Some(Selection::Node(node));
+                return self.select(if self.selection == clicked { None } else { clicked });
+            }
+        };
+        self.command(Command::Intervene(input));
+    }
+
+    /// Closes one thing: the active tool, the chain of causes, the open panel or the selection.
+    pub(super) fn escape(&mut self) {
+        self.escape_count += 1;
+        let closed = self.tool.take().is_some()
+            || self.explained_event.take().is_some()
+            || self.open_tab.take().is_some();
+        if !closed {
+            self.selection = None;
+        }
+    }
+}

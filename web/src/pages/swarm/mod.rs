@@ -1,0 +1,348 @@
+//! The page of a swarm of up to a million nodes: one cell for each node, a chart of how many nodes
+//! are in each role, and the counts. It knows no protocol.
+//!
+//! Swarms have a page of their own because they record no single events: there is no inspector, no
+//! link and no cause to show. This page is a chunk of the program, loaded for the first swarm.
+
+mod chart;
+mod chunk;
+mod counts_panel;
+mod frame_loop;
+mod host_page;
+mod painter;
+mod playback_controls;
+mod open_scenario;
+mod share_dialog;
+mod view;
+
+use crate::actions::handover;
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::base::lab::{Command, Scenario, Time};
+use crate::base::words;
+use crate::browser::address_bar::AddressBar;
+use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
+use crate::browser::full_screen::fill_screen;
+use crate::browser::mount_page;
+use crate::browser::page_url::ViewOptions;
+use crate::browser::theme::Theme;
+use crate::browser::viewport_observer::ViewportObserver;
+use crate::dialog::OpenDialog;
+use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::opening::scenario_loading::OpeningStatus;
+use crate::pages::open_from_address::{first_commands, join_sentences};
+use crate::pages::run_page::concepts_around_run::fetch_glossary;
+use crate::pages::run_page::listen::listen;
+use faultline_lab::Error;
+use faultline_lab::settings::{Setting, SettingRow};
+use faultline_lab::swarm::SwarmSession;
+use gloo::events::EventListener;
+use gloo::render::AnimationFrame;
+use painter::CellPainter;
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Once;
+use yew::prelude::*;
+
+/// The speeds on offer, in slices per second.
+const SPEEDS: [f64; 6] = [0.5, 1.0, 3.0, 10.0, 30.0, 100.0];
+
+/// What the page starts with.
+#[derive(Properties)]
+pub(crate) struct SwarmPageProps {
+    /// Taken out when the page is created: a session cannot be cloned.
+    swarm: Rc<RefCell<Option<SwarmSession>>>,
+    view_options: ViewOptions,
+    banner: Option<String>,
+}
+
+impl PartialEq for SwarmPageProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.swarm, &other.swarm)
+    }
+}
+
+/// The state of the page and the session of the swarm.
+pub(crate) struct SwarmPage {
+    swarm: SwarmSession,
+    painter: CellPainter,
+    /// Rises with every scenario that is opened.
+    epoch: u32,
+    /// The revision of the session that was drawn last.
+    drawn_revision: u64,
+    send: Callback<UserAction>,
+    theme: Theme,
+    shortcuts: bool,
+    open_tab: Option<Tab>,
+    /// Whether the counts and, on small windows, the playback controls are shown beside a story.
+    details: bool,
+    /// Whether the words of the story can be explained.
+    glossary: bool,
+    dialog: OpenDialog,
+    banner: Option<String>,
+    /// Called with a setting and the value that the user wants.
+    change_setting: Callback<(SettingRow, u64)>,
+    /// The setting whose value was refused, and why.
+    refused: Option<(Setting, String)>,
+    /// Another scenario that is being loaded, or could not be.
+    opening: OpeningStatus,
+    last_frame_ms: Option<f64>,
+    frame: Option<AnimationFrame>,
+    address_bar: AddressBar,
+    host_page: Option<HostPage>,
+    /// Whether the run waits for a click on the start button.
+    waits_for_click: bool,
+    visible: bool,
+    _visibility: Option<ViewportObserver>,
+    _listeners: Vec<EventListener>,
+}
+
+/// What happens to the page.
+pub(crate) enum Msg {
+    /// The user does something.
+    UserAction(UserAction),
+    /// The browser is about to draw a frame, at this time in milliseconds.
+    Frame(f64),
+    /// It is time to update the address.
+    AddressDue,
+    /// The page scrolls into view, or out of it.
+    Visibility(bool),
+    /// The window has another size, or the system another theme.
+    StyleChanged,
+    /// The embedding page has sent a message.
+    HostMessage(ReceivedRequest),
+    /// The glossary has been fetched.
+    GlossaryLoaded,
+    /// The user gives a setting another value.
+    ChangeSetting(SettingRow, u64),
+}
+
+/// Puts the page of a swarm in the place of the current one.
+///
+/// # Errors
+/// Why the swarm does not open. Then nothing changes.
+pub(crate) async fn show(
+    scenario: Scenario,
+    view_options: ViewOptions,
+    banner: Option<String>,
+) -> Result<(), String> {
+    let shown = chunk::render(Box::new(PageStart { scenario, view_options, banner })).await;
+    shown.expect("a scenario is opened after what it needs is loaded")
+}
+
+/// Loads the chunk with this page; `false` if that fails.
+pub(crate) async fn load() -> bool {
+    chunk::load().await.is_ok()
+}
+
+/// What the page is made of.
+struct PageStart {
+    scenario: Scenario,
+    view_options: ViewOptions,
+    banner: Option<String>,
+}
+
+fn render(start: PageStart) -> Result<(), String> {
+    let PageStart { scenario, view_options, banner } = start;
+    let difference = scenario.difference_to_saved_run().unwrap_or_default();
+    let banner = join_sentences([banner, difference]);
+    let mut swarm = open_swarm(scenario, &view_options)?;
+    let plays = swarm.opening_command().filter(|_| view_options.at_ms.is_none());
+    let through = view_options.plays_without_reader();
+    for command in first_commands(&view_options, through.then_some(Command::Play).or(plays)) {
+        go_on(&mut swarm, command, through).map_err(|error| error.to_string())?;
+    }
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| {
+        // Without them the page is ugly, and still says everything.
+        let _ = mount_page::add_styles(include_str!("styles.css"));
+    });
+    crate::dialog::add_texts();
+    crate::panel::settings::add_styles_and_texts();
+    let swarm = Rc::new(RefCell::new(Some(swarm)));
+    mount_page::replace::<SwarmPage>(SwarmPageProps { swarm, view_options, banner });
+    Ok(())
+}
+
+/// Opens a swarm. A page that does not show stories is not stopped by them.
+fn open_swarm(scenario: Scenario, view_options: &ViewOptions) -> Result<SwarmSession, String> {
+    let mut swarm = SwarmSession::open(scenario).map_err(|error| error.to_string())?;
+    if view_options.has_story() {
+        swarm.tell_story();
+    }
+    Ok(swarm)
+}
+
+/// Sends a command. If it lets the swarm play, the story plays `through` or waits for its reader.
+fn go_on(swarm: &mut SwarmSession, command: Command, through: bool) -> Result<(), Error> {
+    if through && command == Command::Play { swarm.play_through() } else { swarm.apply(command) }
+}
+
+/// The moment at which the page opens the swarm.
+fn start_time(view_options: &ViewOptions) -> Time {
+    Time(view_options.at_ms.unwrap_or(0).saturating_mul(1_000))
+}
+
+impl Component for SwarmPage {
+    type Message = Msg;
+    type Properties = SwarmPageProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let SwarmPageProps { swarm, view_options, banner } = ctx.props();
+        let link = ctx.link();
+        let send = link.callback(Msg::UserAction);
+        let host_page = HostPage::connect(link.callback(Msg::HostMessage));
+        let mut listeners = Vec::from(listen(send.clone()));
+        listeners.extend(frame_loop::watch_style_changes(&link.callback(|()| Msg::StyleChanged)));
+        Self {
+            swarm: swarm.borrow_mut().take().expect("Yew creates this component only once"),
+            painter: CellPainter::default(),
+            epoch: 0,
+            drawn_revision: 0,
+            send,
+            theme: Theme::initial(view_options),
+            shortcuts: shortcuts_enabled(),
+            open_tab: None,
+            details: view_options.details,
+            glossary: false,
+            dialog: OpenDialog::default(),
+            banner: banner.clone(),
+            change_setting: link.callback(|(row, value)| Msg::ChangeSetting(row, value)),
+            refused: None,
+            opening: OpeningStatus::Hidden,
+            last_frame_ms: None,
+            frame: None,
+            address_bar: AddressBar::new(view_options.embed, link.callback(|()| Msg::AddressDue)),
+            host_page,
+            waits_for_click: view_options.start_on_click,
+            visible: true,
+            _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
+            _listeners: listeners,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Frame(now) => return self.on_frame(ctx, now),
+            Msg::AddressDue => return self.update_address(),
+            Msg::Visibility(visible) => {
+                self.visible = visible;
+                self.last_frame_ms = None;
+            }
+            Msg::GlossaryLoaded => self.glossary = true,
+            Msg::ChangeSetting(row, value) => {
+                self.change_setting(&row, value, &ctx.props().view_options);
+            }
+            Msg::StyleChanged => self.painter.invalidate(),
+            Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
+                self.warn(words::plain("page-only-shows"));
+            }
+            Msg::UserAction(action) => self.act(action, &ctx.props().view_options),
+            Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
+        }
+        self.waits_for_click = self.waits_for_click && !self.swarm.playing();
+        self.request_frame(ctx);
+        self.address_bar.schedule_update();
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        self.view_page(&ctx.props().view_options)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        self.painter.paint(&self.swarm);
+        if first {
+            self.request_frame(ctx);
+            handover::carry_out(&self.send);
+            if self.swarm.has_story() {
+                fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
+            }
+        }
+    }
+}
+
+impl SwarmPage {
+    fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
+        match action {
+            UserAction::Do(command) => self.command(command),
+            UserAction::PlayOrPause => {
+                let command = if self.swarm.playing() { Command::Pause } else { Command::Play };
+                self.go_on(command, self.waits_for_click && view_options.plays_without_reader());
+            }
+            UserAction::ChangeSpeed(by) => {
+                let speed = self.swarm.speed();
+                let index = SPEEDS.iter().position(|it| *it >= speed * 0.99).unwrap_or(2);
+                let next = index.saturating_add_signed(by as isize).min(SPEEDS.len() - 1);
+                self.command(Command::Tempo(self.swarm.tempo(SPEEDS[next])));
+            }
+            UserAction::Escape => self.open_tab = None,
+            UserAction::OpenTab(tab) => self.open_tab = tab,
+            UserAction::ShowDetails(shown) => self.details = shown,
+            UserAction::Request(request) => {
+                self.opening = OpeningStatus::Hidden;
+                self.show_dialog(None);
+                request.open(self.send.clone());
+            }
+            UserAction::Open(request, scenario) => {
+                let stays = (*scenario).as_ref().is_ok_and(Scenario::is_swarm);
+                if scenario.is_ok() {
+                    handover::keep(self.dialog.get(), None, &request);
+                }
+                self.open(&request, *scenario, view_options);
+                if stays {
+                    handover::carry_out(&self.send);
+                }
+            }
+            UserAction::ShowOpening(status) => self.show_opening(status),
+            UserAction::Save => self.save(),
+            UserAction::FullScreen => fill_screen(),
+            UserAction::NextTheme => {
+                self.theme = self.theme.switch_to_next();
+                self.painter.invalidate();
+            }
+            UserAction::Shortcuts(enabled) => {
+                self.shortcuts = enabled;
+                set_shortcuts_enabled(enabled);
+            }
+            UserAction::Banner(Some(text)) => self.warn(text),
+            UserAction::Banner(None) => self.banner = None,
+            // These need single nodes, messages or events.
+            UserAction::ShowDialog(Some(Dialog::Partition))
+            | UserAction::DoAll(_)
+            | UserAction::Select(_)
+            | UserAction::ClickNode(_)
+            | UserAction::PickTool(_)
+            | UserAction::Explain(_)
+            | UserAction::ExplainCurrent
+            | UserAction::OpenLab
+            | UserAction::ShowView(_)
+            | UserAction::ShowOtherRun
+            | UserAction::PlayInstead(_)
+            | UserAction::FocusActions
+            | UserAction::Redraw => {}
+            UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
+        }
+    }
+
+    /// Shows an error or a warning. It closes the open dialog, which would cover the banner.
+    fn warn(&mut self, text: String) {
+        self.banner = Some(text);
+        self.show_dialog(None);
+    }
+
+    fn command(&mut self, command: Command) {
+        self.go_on(command, false);
+    }
+
+    fn go_on(&mut self, command: Command, through: bool) {
+        if let Err(reason) = go_on(&mut self.swarm, command, through) {
+            self.warn(reason.to_string());
+        }
+    }
+
+    fn show_dialog(&mut self, dialog: Option<Dialog>) {
+        if let Some(command) = self.dialog.set(dialog, self.swarm.playing_command()) {
+            self.go_on(command, self.swarm.plays_through());
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! The playback controls of a swarm: they step by slices of time.
+
+use super::{SPEEDS, SwarmPage, chart};
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Time};
+use crate::base::words::{self, TextArgument};
+use crate::widgets::icons::Icon;
+use crate::widgets::playback_controls::{play_button, round_button, selected_index, undo_and_redo};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+impl SwarmPage {
+    pub(super) fn view_playback_controls(&self, editable: bool) -> Html {
+        let button = |sign, name, class, command| {
+            round_button(&self.send, sign, name, class, Some(UserAction::Do(command)))
+        };
+        let undo = [self.swarm.can_undo(), self.swarm.can_redo()];
+        html! {
+            <footer class="playback-controls" aria-label={words::plain("page-transport")}>
+                <div class="steps" role="group" aria-label={words::plain("page-transport")}>
+                    { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
+                    { button(Icon::StepBack, "page-swarm-step-back", "", Command::StepBack) }
+                    { play_button(&self.send, self.swarm.playing()) }
+                    { button(Icon::StepForward, "page-swarm-step-on", "", Command::StepForward) }
+                    { button(Icon::End, "page-end", "to-either-end", Command::End) }
+                </div>
+                <div class="clock-area">
+                    <span class="clock">{ self.swarm.clock_text() }</span>
+                    <label class="tempo">
+                        <span class="visually-hidden">{ words::plain("page-tempo") }</span>
+                        { self.view_speeds() }
+                    </label>
+                </div>
+                { self.view_slider() }
+                <div class="undo-and-branches" hidden={!editable}>
+                    { undo_and_redo(&self.send, undo) }
+                </div>
+            </footer>
+        }
+    }
+
+    fn view_speeds(&self) -> Html {
+        let tempos = SPEEDS.map(|speed| self.swarm.tempo(speed));
+        let send = self.send.clone();
+        let onchange = Callback::from(move |event: Event| {
+            if let Some(tempo) = selected_index(&event).and_then(|index| tempos.get(index)) {
+                send.emit(UserAction::Do(Command::Tempo(*tempo)));
+            }
+        });
+        let current = self.swarm.speed();
+        let options = SPEEDS.iter().enumerate().map(|(index, speed)| {
+            let name = words::say(
+                "page-swarm-speed",
+                &[("number", TextArgument::from(speed_text(*speed)))],
+            );
+            let selected = (speed / current - 1.0).abs() < 0.01;
+            html! { <option value={index.to_string()} {selected}>{ name }</option> }
+        });
+        html! { <select {onchange}>{ for options }</select> }
+    }
+
+    /// A slider over the slices that have been played.
+    fn view_slider(&self) -> Html {
+        let send = self.send.clone();
+        let (horizon, end) = (chart::horizon(&self.swarm), self.swarm.end());
+        let first_slice = self.swarm.time_of(0);
+        let slice_us = self.swarm.time_of(1).since(first_slice).0;
+        let oninput = Callback::from(move |event: InputEvent| {
+            let slider = event.target().and_then(|target| target.dyn_into().ok());
+            let slice = slider.and_then(|it: HtmlInputElement| it.value().parse::<u64>().ok());
+            if let Some(slice) = slice {
+                let time = Time(first_slice.0 + slice.min(end.into()) * slice_us);
+                send.emit(UserAction::Do(Command::SeekTime(time)));
+            }
+        });
+        // The slider handles its own keys.
+        let onkeydown = Callback::from(|event: KeyboardEvent| event.stop_propagation());
+        html! {
+            <div class="timeline">
+                <input type="range" min="0" max={horizon.to_string()} step="1" {oninput} {onkeydown}
+                    value={self.swarm.slice().to_string()} aria-valuetext={self.swarm.clock_text()}
+                    aria-label={words::plain("page-timeline")} />
+            </div>
+        }
+    }
+}
+
+/// A speed on offer, such as `0.5` or `30`.
+fn speed_text(speed: f64) -> String {
+    let tenths = (speed * 10.0).round() as u32;
+    match tenths % 10 {
+        0 => (tenths / 10).to_string(),
+        part => format!("{}.{part}", tenths / 10),
+    }
+}

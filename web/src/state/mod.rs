@@ -1,0 +1,4 @@
+//! What the parts of the page share: the open run with its diagram, and the drafts of stories.
+//! It never knows a component that shows them.
+
+pub(crate) mod story_drafts;

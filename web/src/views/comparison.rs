@@ -1,0 +1,379 @@
+//! Another run below the one on the stage, at the same time: the run as it was before a setting
+//! changed, another branch, or the same under another protocol. It shows where they part, and what
+//! each of them cost.
+
+use super::lower_view::LowerViewProps;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{CellState, Command, LabHandle, Scenario, Session, load_protocol};
+use crate::base::words;
+use crate::diagram::painter::Painter;
+use crate::diagram::ring_layout::StageArea;
+use crate::widgets::shared_widgets::close_button;
+use faultline_lab::{Cost, Span, UnlikeEntry};
+use gloo::render::{AnimationFrame, request_animation_frame};
+use std::cell::Cell;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlSelectElement};
+use yew::prelude::*;
+
+/// The height of the line above the diagram, in pixels.
+const HEAD: f32 = 30.0;
+
+/// The space for the table, and the width of the view above which there is some, in pixels.
+const TABLE_WIDTH: f32 = 376.0;
+const TABLE_BESIDE_MIN: f32 = 600.0;
+
+thread_local! {
+    /// The protocol that was chosen last: the view may be closed in between.
+    static CHOSEN: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// The view.
+pub(super) struct ComparisonView {
+    /// The protocol of the other run, if the user has chosen one.
+    protocol: Option<&'static str>,
+    /// The other run with its own diagram; none if there is nothing to compare with.
+    other: Option<LabHandle>,
+    /// Counts the other runs: each has a new diagram.
+    opened: u32,
+    /// The branch of the run on the stage, and how many interventions it had, when the other run
+    /// was opened.
+    opened_for: (Option<u32>, usize),
+    /// What there is to say about the choice: what was left out, or why it is impossible.
+    remark: String,
+    svg: NodeRef,
+    frame: Option<AnimationFrame>,
+}
+
+pub(super) enum Msg {
+    Frame(f64),
+    /// The user has chosen a protocol, or none: then it is the same one.
+    Choose(Option<&'static str>),
+    /// Whether this protocol could be loaded.
+    Loaded(&'static str, bool),
+}
+
+impl Component for ComparisonView {
+    type Message = Msg;
+    type Properties = LowerViewProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let known = ctx.props().lab.read(Session::protocols_for_same_problem);
+        let chosen = CHOSEN.get().filter(|chosen| known.iter().any(|(id, _)| id == chosen));
+        if chosen.is_some() {
+            ctx.link().send_message(Msg::Choose(chosen));
+        }
+        Self {
+            protocol: None,
+            other: other_run(&ctx.props().lab),
+            opened: 0,
+            opened_for: ctx.props().lab.read(branch_and_interventions),
+            remark: String::new(),
+            svg: NodeRef::default(),
+            frame: None,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Frame(now) => return self.draw_frame(ctx, now),
+            Msg::Choose(Some(protocol)) => {
+                CHOSEN.set(Some(protocol));
+                self.protocol = Some(protocol);
+                self.other = None;
+                self.remark = words::plain("page-compare-loading");
+                let load = async move { Msg::Loaded(protocol, load_protocol(protocol).await) };
+                ctx.link().send_future(load);
+            }
+            Msg::Choose(None) => {
+                CHOSEN.set(None);
+                self.protocol = None;
+                self.open_other(ctx);
+            }
+            // The user may have chosen another one meanwhile.
+            Msg::Loaded(protocol, _) if self.protocol != Some(protocol) => return false,
+            Msg::Loaded(_, true) => self.open_other(ctx),
+            Msg::Loaded(_, false) => self.remark = words::plain("page-compare-not-loaded"),
+        }
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &Self::Properties) -> bool {
+        let props = ctx.props();
+        let opened_for = props.lab.read(branch_and_interventions);
+        // Another scenario, or other settings, have another run to compare with; and what is done
+        // to one run is done to the other.
+        if opened_for != self.opened_for || before.view_version.epoch != props.view_version.epoch {
+            self.opened_for = opened_for;
+            let known = props.lab.read(Session::protocols_for_same_problem);
+            self.protocol = self.protocol.filter(|chosen| known.iter().any(|(id, _)| id == chosen));
+            self.open_other(ctx);
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let Some(other) = &self.other else { return };
+        let mut is_new = false;
+        if other.with_painter(|_| ()).is_none()
+            && let Some(svg) = self.svg.cast::<Element>()
+        {
+            other.set_painter(Some(Painter::new(&svg, true)));
+            is_new = true;
+        }
+        let is_behind = ctx
+            .props()
+            .lab
+            .read(|one| other.read(|other| other.pending() || follow(other, one).is_some()));
+        if is_new || is_behind || ctx.props().playing {
+            self.request_frame(ctx);
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        let picture = self.other.as_ref().map(|other| {
+            let costs = [&props.lab, other].map(|lab| lab.read(Session::cost));
+            html! {
+                <>
+                    <svg key={self.opened} ref={self.svg.clone()} class="picture"
+                        aria-hidden="true"></svg>
+                    { view_costs(costs) }
+                </>
+            }
+        });
+        html! {
+            <section class="lower-view comparison" aria-label={words::plain("page-compare")}>
+                { for picture }
+                <div class="compared-run">
+                    { self.view_choice(ctx) }
+                    { self.view_difference(props) }
+                </div>
+                { close(props) }
+            </section>
+        }
+    }
+}
+
+impl ComparisonView {
+    /// Opens the run to compare with.
+    fn open_other(&mut self, ctx: &Context<Self>) {
+        let lab = &ctx.props().lab;
+        self.opened += 1;
+        self.remark.clear();
+        let Some(protocol) = self.protocol else {
+            self.other = other_run(lab);
+            return;
+        };
+        let under = lab.read(|session| session.under_other_protocol(protocol));
+        let opened = under.and_then(|under| {
+            let nodes = [("nodes", under.nodes.into())];
+            let mut remark = vec![words::say("page-compare-alike", &nodes)];
+            if under.left_out > 0 {
+                let count = [("count", under.left_out.into())];
+                remark.push(words::say("page-compare-left-out", &count));
+            }
+            if under.follows_leader {
+                remark.push(words::plain("page-compare-leader"));
+            }
+            Ok((Session::open(under.scenario)?, remark.join(" ")))
+        });
+        match opened {
+            Ok((session, remark)) => {
+                self.other = Some(LabHandle::new(session));
+                self.remark = remark;
+            }
+            Err(reason) => {
+                self.other = None;
+                self.remark = reason.to_string();
+            }
+        }
+    }
+
+    /// Goes to the time of the run on the stage, and draws.
+    fn draw_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
+        self.frame = None;
+        let Some(other) = &self.other else { return false };
+        let command = ctx.props().lab.read(|one| other.read(|other| follow(other, one)));
+        if let Some(command) = command {
+            // A time that can be shown on the stage can be shown here.
+            let _ = other.apply(command);
+        }
+        other.advance(0.0);
+        self.resize(other);
+        let moves = other.draw(now) || other.read(Session::pending);
+        if moves || ctx.props().playing {
+            self.request_frame(ctx);
+        }
+        // The numbers below follow with the panels of the page.
+        !moves && !ctx.props().playing
+    }
+
+    /// What the other run is: another one of the same protocol, or the same under another protocol.
+    fn view_choice(&self, ctx: &Context<Self>) -> Html {
+        let lab = &ctx.props().lab;
+        let protocols = lab.read(Session::protocols_for_same_problem);
+        let same = match &self.other {
+            Some(other) if self.protocol.is_none() => {
+                let settings = lab.read(|one| other.read(|other| other.settings_unlike(one)));
+                settings.map_or_else(
+                    || words::plain("page-compare-other"),
+                    |it| words::say("page-compare-other-with", &[("settings", it.into())]),
+                )
+            }
+            _ => words::plain("page-compare-same-protocol"),
+        };
+        if protocols.is_empty() {
+            return html! { <b>{ same }</b> };
+        }
+        let ids: Vec<&'static str> = protocols.iter().map(|(id, _)| *id).collect();
+        let onchange = ctx.link().batch_callback(move |event: Event| {
+            let chosen: HtmlSelectElement = event.target()?.dyn_into().ok()?;
+            Some(Msg::Choose(ids.iter().copied().find(|id| *id == chosen.value())))
+        });
+        let option = |(id, title): (&'static str, String)| {
+            let text = words::say("page-compare-under", &[("protocol", title.into())]);
+            html! { <option value={id} selected={self.protocol == Some(id)}>{ text }</option> }
+        };
+        html! {
+            <select aria-label={words::plain("page-compare-with")} {onchange}>
+                <option value="" selected={self.protocol.is_none()}>{ same }</option>
+                { for protocols.into_iter().map(option) }
+            </select>
+        }
+    }
+
+    /// When the runs part, as a button that leads there; under another protocol they do so from the
+    /// start.
+    fn view_difference(&self, props: &LowerViewProps) -> Html {
+        let remark = |text: &str| html! { <p class="secondary-text" role="status">{ text }</p> };
+        let other = match &self.other {
+            Some(other) if self.protocol.is_none() => other,
+            None if self.protocol.is_none() => {
+                return remark(&words::plain("page-compare-nothing"));
+            }
+            _ => return remark(&self.remark),
+        };
+        let Some(time) = props.lab.read(|one| other.read(|other| one.parts_from(other))) else {
+            return remark(&words::plain("page-compare-same"));
+        };
+        let onclick =
+            props.send.reform(move |_: MouseEvent| UserAction::Do(Command::SeekTime(time)));
+        let text = words::say("page-compare-parts", &[("time", words::clock(time).into())]);
+        let entry = props.lab.read(|one| other.read(|other| one.entry_unlike(other)));
+        let entry = entry.map(|entry| remark(&say_entry(&entry)));
+        html! {
+            <>
+                <button type="button" class="text-button" {onclick}>{ text }</button>
+                { for entry }
+            </>
+        }
+    }
+
+    fn request_frame(&mut self, ctx: &Context<Self>) {
+        if self.frame.is_none() {
+            let on_frame = ctx.link().callback(Msg::Frame);
+            self.frame = Some(request_animation_frame(move |now| on_frame.emit(now)));
+        }
+    }
+
+    fn resize(&self, other: &LabHandle) {
+        let Some(svg) = self.svg.cast::<Element>() else { return };
+        let (width, height) = (svg.client_width() as f32, svg.client_height() as f32);
+        // The table stands beside the diagram; on narrow windows it is hidden.
+        let left = if width < TABLE_BESIDE_MIN { 0.0 } else { TABLE_WIDTH };
+        let area = StageArea { width, height, left, top: HEAD, bottom: 0.0 };
+        other.with_painter(|painter| painter.resize(area));
+    }
+}
+
+/// What the other run has to do to be in step with the one on the stage.
+fn follow(other: &Session, one: &Session) -> Option<Command> {
+    let time = one.moment().time;
+    if other.pending() {
+        return None;
+    }
+    if other.end().time < time {
+        // A run that is as long as a run may be stays at its end.
+        return (!other.ended()).then_some(Command::RunTo(time));
+    }
+    let moment = other.moment_in_step_with(one);
+    (other.moment() != moment).then_some(Command::Seek(moment))
+}
+
+fn branch_and_interventions(session: &Session) -> (Option<u32>, usize) {
+    let current = session.branches().into_iter().find(|branch| branch.current);
+    (current.map(|branch| branch.id), session.intervention_count())
+}
+
+/// The run to compare with, from its beginning.
+fn other_run(lab: &LabHandle) -> Option<LabHandle> {
+    let scenario = lab
+        .read(Session::without_broken_rules)
+        .or_else(|| {
+            let earlier = lab.earlier_scenario()?;
+            Some(lab.read(|session| session.with_settings_of(earlier)))
+        })
+        .or_else(|| lab.read(Session::other_branch))?;
+    let scenario = Scenario { steps: Vec::new(), moment: None, open_us: None, ..scenario };
+    Session::open(scenario).ok().map(LabHandle::new)
+}
+
+/// An entry that is not the same in both runs.
+fn say_entry(entry: &UnlikeEntry) -> String {
+    let [here, there] = entry.cells;
+    let word = match here.text == there.text {
+        false => "page-compare-entry",
+        true if here.state == CellState::Settled => "page-compare-entry-final",
+        true => "page-compare-entry-tentative",
+    };
+    let arguments = [
+        ("node", entry.node.to_string().into()),
+        ("index", entry.index.into()),
+        ("here", here.text.as_str().into()),
+        ("there", there.text.as_str().into()),
+    ];
+    words::say(word, &arguments)
+}
+
+fn close(props: &LowerViewProps) -> Html {
+    let close = props.send.reform(|_| UserAction::ShowView(None));
+    html! { <div class="zoom">{ close_button(close) }</div> }
+}
+
+/// What both runs cost up to now.
+fn view_costs([this, other]: [Cost; 2]) -> Html {
+    let row = |word: &str, cost: fn(&Cost) -> Option<String>| {
+        let cell = |it: &Cost| cost(it).unwrap_or_else(|| "–".to_owned());
+        html! {
+            <tr>
+                <th scope="row">{ words::plain(word) }</th>
+                <td>{ cell(&this) }</td>
+                <td>{ cell(&other) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <table>
+            <thead>
+                <tr>
+                    <td></td>
+                    <th scope="col">{ words::plain("page-compare-this") }</th>
+                    <th scope="col">{ words::plain("page-compare-below") }</th>
+                </tr>
+            </thead>
+            <tbody>
+                { row("page-compare-messages", |cost| Some(cost.messages.to_string())) }
+                { row("page-compare-lost", |cost| Some(cost.lost.to_string())) }
+                { row("page-compare-answered", |cost| Some(cost.answered.to_string())) }
+                { row("page-compare-median", |cost| cost.median_wait.map(millis)) }
+                { row("page-compare-outage", |cost| cost.longest_outage.map(millis)) }
+                { row("page-compare-violations", |cost| Some(cost.violations.to_string())) }
+            </tbody>
+        </table>
+    }
+}
+
+fn millis(span: Span) -> String {
+    format!("{} ms", span.0.div_ceil(1_000))
+}

@@ -1,0 +1,132 @@
+//! What happens in every frame: virtual time advances and the diagram is drawn. The panels follow
+//! less often.
+
+use crate::base::lab::{LabHandle, ViewVersion};
+use crate::base::words;
+use crate::widgets::playback_controls::PlaybackRefs;
+use crate::widgets::timeline;
+use core::sync::atomic::{AtomicBool, Ordering};
+use web_sys::Element;
+
+/// While playing, the panels are redrawn at most this often, in milliseconds.
+const PANEL_INTERVAL_MS: f64 = 120.0;
+/// No frame counts for more than this, so that the run does not jump after the tab was hidden.
+const FRAME_MS_MAX: f64 = 100.0;
+/// With reduced motion, playing shows each step for this long, in milliseconds.
+const REDUCED_MOTION_STEP_MS: f64 = 900.0;
+
+/// What the page has to do after a frame.
+pub(crate) struct FrameOutcome {
+    /// Whether the panels have to be redrawn.
+    pub(crate) redraw_panels: bool,
+    /// Whether another frame is needed.
+    pub(crate) needs_frame: bool,
+}
+
+/// What is remembered from one frame to the next. Times are in milliseconds.
+#[derive(Default)]
+pub(crate) struct FrameLoop {
+    last_frame_ms: Option<f64>,
+    panels_redrawn_at: f64,
+    stepped_at: f64,
+    clock_text: String,
+    speed_text: String,
+}
+
+/// The browser's clock, in milliseconds since the page was opened.
+pub(crate) fn now_ms() -> f64 {
+    gloo::utils::window().performance().map_or(0.0, |clock| clock.now())
+}
+
+/// The time since the last frame, in milliseconds; zero for the first frame after a rest.
+pub(crate) fn elapsed_ms(last_frame_ms: Option<f64>, now: f64) -> f64 {
+    last_frame_ms.map_or(0.0, |last| (now - last).clamp(0.0, FRAME_MS_MAX))
+}
+
+impl FrameLoop {
+    /// Makes the next frame the first one after a rest: no time passes in it.
+    pub(crate) fn forget_last_frame(&mut self) {
+        self.last_frame_ms = None;
+    }
+
+    /// Advances the run, draws the diagram and updates the clock.
+    pub(crate) fn run_frame(
+        &mut self,
+        lab: &LabHandle,
+        playback_refs: &PlaybackRefs,
+        view_version: ViewVersion,
+        reduced_motion: bool,
+        now: f64,
+    ) -> FrameOutcome {
+        let elapsed = elapsed_ms(self.last_frame_ms, now);
+        self.last_frame_ms = Some(now);
+        // A long seek is finished first: a step would cancel it.
+        if reduced_motion && lab.read(|session| session.playing() && !session.pending()) {
+            self.step_without_motion(lab, now);
+        } else {
+            lab.advance(elapsed);
+        }
+        let moving = lab.draw(now);
+        mark_first_message(lab);
+        self.update_readouts(lab, playback_refs);
+        let changed = lab.view_version(view_version.epoch) != view_version;
+        let (playing, pending) = lab.read(|session| (session.playing(), session.pending()));
+        let redraw_panels =
+            changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
+        if redraw_panels {
+            self.panels_redrawn_at = now;
+        }
+        FrameOutcome {
+            redraw_panels,
+            needs_frame: playing || pending || moving || (changed && !redraw_panels),
+        }
+    }
+
+    /// Shows one step after another instead of continuous motion.
+    fn step_without_motion(&mut self, lab: &LabHandle, now: f64) {
+        if now - self.stepped_at < REDUCED_MOTION_STEP_MS {
+            return;
+        }
+        self.stepped_at = now;
+        lab.change(|session| session.tick_in_steps(REDUCED_MOTION_STEP_MS));
+    }
+
+    fn update_readouts(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {
+        let (time, horizon, speed) = lab.read(|session| {
+            let speed = if session.playing() { session.virtual_speed() } else { 0.0 };
+            (session.moment().time, timeline::horizon(session), speed)
+        });
+        if let Some(playhead) = playback_refs.playhead.cast::<Element>() {
+            crate::diagram::draw::set(&playhead, "x", &timeline::percent(time, horizon));
+        }
+        if let Some(played) = playback_refs.played.cast::<Element>() {
+            crate::diagram::draw::set(&played, "x2", &timeline::percent(time, horizon));
+        }
+        set_text_if_changed(&playback_refs.clock, &mut self.clock_text, words::clock(time));
+        set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));
+    }
+}
+
+/// Sets a performance mark when the first message is moving. The benchmarks read it.
+pub(crate) fn mark_first_message(lab: &LabHandle) {
+    static MARKED: AtomicBool = AtomicBool::new(false);
+    let moving = !MARKED.load(Ordering::Relaxed)
+        && lab.read(|session| session.playing() && !session.scene().messages.is_empty());
+    if moving {
+        MARKED.store(true, Ordering::Relaxed);
+        if let Some(performance) = gloo::utils::window().performance() {
+            // Without the mark only a measurement is lost.
+            let _ = performance.mark("faultline-first-message");
+        }
+    }
+}
+
+/// Sets the text of an element unless `current` says that it has that text already.
+fn set_text_if_changed(element: &yew::NodeRef, current: &mut String, text: String) {
+    if *current != text
+        && let Some(element) = element.cast::<Element>()
+    {
+        element.set_text_content(Some(&text));
+        *current = text;
+    }
+}

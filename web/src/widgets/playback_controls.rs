@@ -1,0 +1,208 @@
+//! The playback controls: play, step, speed, clock, timeline, branches and undo.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, LabHandle, Session, Tempo, ViewVersion};
+use crate::base::words::{self, TextArgument};
+use crate::widgets::icons::{Icon, icon};
+use crate::widgets::timeline::Timeline;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The speeds on offer, slowest first, with their texts or the ids of these.
+pub(crate) const TEMPOS: [(Tempo, &str); 10] = [
+    (Tempo::Fixed(0.001), "1/1000×"),
+    (Tempo::Fixed(0.005), "1/200×"),
+    (Tempo::Fixed(0.02), "1/50×"),
+    (Tempo::Fixed(0.05), "1/20×"),
+    (Tempo::Fixed(0.2), "1/5×"),
+    (Tempo::Fixed(1.0), "1×"),
+    (Tempo::Scaled(0.33), "page-tempo-slow"),
+    (Tempo::Adaptive, "page-tempo-adaptive"),
+    (Tempo::Scaled(2.0), "page-tempo-quick"),
+    (Tempo::Scaled(4.0), "page-tempo-quicker"),
+];
+
+/// The next speed on offer, faster (1) or slower (-1). The current one may be none of these,
+/// because links and embedding pages can set any speed.
+pub(crate) fn next_tempo(now: Tempo, by: i32) -> Tempo {
+    let speed = if let Tempo::Fixed(speed) = now { speed } else { 0.0 };
+    let slower = |(tempo, _): &&(Tempo, &str)| matches!(tempo, Tempo::Fixed(it) if *it < speed);
+    let place = match TEMPOS.iter().position(|(tempo, _)| *tempo == now) {
+        Some(place) => place.saturating_add_signed(by as isize),
+        None => TEMPOS.iter().filter(slower).count().saturating_sub(usize::from(by < 0)),
+    };
+    TEMPOS[place.min(TEMPOS.len() - 1)].0
+}
+
+/// The elements that change in every frame. The frame loop updates them directly.
+#[derive(Clone, PartialEq, Default)]
+pub(crate) struct PlaybackRefs {
+    /// The clock.
+    pub(crate) clock: NodeRef,
+    /// The current speed of virtual time.
+    pub(crate) speed: NodeRef,
+    /// The playhead on the timeline.
+    pub(crate) playhead: NodeRef,
+    /// The part of the timeline before the playhead.
+    pub(crate) played: NodeRef,
+}
+
+/// What the playback controls are given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lab: LabHandle,
+    pub(crate) view_version: ViewVersion,
+    pub(crate) playing: bool,
+    pub(crate) editable: bool,
+    pub(crate) playback_refs: PlaybackRefs,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The bar at the bottom of the page.
+#[component]
+pub(crate) fn PlaybackControls(props: &Props) -> Html {
+    let button = |sign, name, class, command| {
+        round_button(&props.send, sign, name, class, Some(UserAction::Do(command)))
+    };
+    let undo = props.lab.read(|session| [session.can_undo(), session.can_redo()]);
+    html! {
+        <footer class="playback-controls" aria-label={words::plain("page-transport")}>
+            <div class="steps" role="group" aria-label={words::plain("page-transport")}>
+                { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
+                { button(Icon::PreviousMark, "page-previous-mark", "to-milestone",
+                    Command::PreviousMark) }
+                { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }
+                { play_button(&props.send, props.playing) }
+                { button(Icon::StepForward, "page-step-on", "", Command::StepForward) }
+                { button(Icon::NextMark, "page-next-mark", "to-milestone", Command::NextMark) }
+                { button(Icon::End, "page-end", "to-either-end", Command::End) }
+            </div>
+            <div class="clock-area">
+                <span class="clock" ref={props.playback_refs.clock.clone()}></span>
+                <label class="tempo">
+                    <span class="visually-hidden">{ words::plain("page-tempo") }</span>
+                    { tempo(props) }
+                    <span class="speed" ref={props.playback_refs.speed.clone()}></span>
+                </label>
+            </div>
+            <Timeline lab={props.lab.clone()} view_version={props.view_version}
+                playback_refs={props.playback_refs.clone()} send={props.send.clone()} />
+            <div class="undo-and-branches" hidden={!props.editable}>
+                { branches(props) }
+                { undo_and_redo(&props.send, undo) }
+            </div>
+        </footer>
+    }
+}
+
+/// The button that plays a paused run and pauses a playing one.
+pub(crate) fn play_button(send: &Callback<UserAction>, playing: bool) -> Html {
+    let (sign, name) =
+        if playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+    round_button(send, sign, name, "play", Some(UserAction::PlayOrPause))
+}
+
+/// A round button with an icon. Its name is the tooltip and the text for screen readers. It is
+/// disabled if there is no `action`.
+pub(crate) fn round_button(
+    send: &Callback<UserAction>,
+    sign: Icon,
+    name: &str,
+    class: &'static str,
+    action: Option<UserAction>,
+) -> Html {
+    let name = words::plain(name);
+    let disabled = action.is_none();
+    let send = send.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some(action) = &action {
+            send.emit(action.clone());
+        }
+    });
+    html! {
+        <button type="button" class={classes!("round-button", class)} title={name.clone()}
+            aria-label={name} {disabled} {onclick}>{ icon(sign) }</button>
+    }
+}
+
+/// The undo and redo buttons; the flags say whether there is something to undo and to redo.
+pub(crate) fn undo_and_redo(send: &Callback<UserAction>, [undo, redo]: [bool; 2]) -> Html {
+    let button = |enabled: bool, sign, name, command| {
+        round_button(send, sign, name, "small", enabled.then_some(UserAction::Do(command)))
+    };
+    html! {
+        <>
+            { button(undo, Icon::Undo, "page-undo", Command::Undo) }
+            { button(redo, Icon::Redo, "page-redo", Command::Redo) }
+        </>
+    }
+}
+
+fn tempo(props: &Props) -> Html {
+    let now = props.lab.read(Session::tempo);
+    let send = props.send.clone();
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(index) = selected_index(&event)
+            && let Some((tempo, _)) = TEMPOS.get(index)
+        {
+            send.emit(UserAction::Do(Command::Tempo(*tempo)));
+        }
+    });
+    let options = TEMPOS.iter().enumerate().map(|(index, (tempo, name))| {
+        let name = if name.ends_with('×') { (*name).to_owned() } else { words::plain(name) };
+        html! { <option value={index.to_string()} selected={*tempo == now}>{ name }</option> }
+    });
+    // The current speed is shown even if it is not on offer.
+    let other = TEMPOS.iter().all(|(tempo, _)| *tempo != now).then(|| {
+        let Tempo::Fixed(speed) = now else { return html! {} };
+        html! { <option value="" selected=true>{ words::speed(speed) }</option> }
+    });
+    html! { <select {onchange}>{ for options }{ for other }</select> }
+}
+
+/// The selection of a branch, hidden as long as there is only one.
+fn branches(props: &Props) -> Html {
+    let rows = props.lab.read(Session::branches);
+    let send = props.send.clone();
+    let ids: Vec<u32> = rows.iter().map(|row| row.id).collect();
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(id) = selected_index(&event).and_then(|index| ids.get(index)) {
+            send.emit(UserAction::Do(Command::Branch(*id)));
+        }
+    });
+    let options = rows.iter().enumerate().map(|(index, row)| {
+        let mut text =
+            words::say("page-branch", &[("number", TextArgument::from(index as u64 + 1))]);
+        if let Some(name) = props.lab.read(|session| session.branch_name(row.id)) {
+            text = [&text, ": ", &name].concat();
+        }
+        html! { <option value={index.to_string()} selected={row.current}>{ text }</option> }
+    });
+    html! {
+        <select class="branches" hidden={rows.len() < 2} {onchange}
+            aria-label={words::plain("page-branches")}>{ for options }</select>
+    }
+}
+
+/// The number in the value of the selected option.
+pub(crate) fn selected_index(event: &Event) -> Option<usize> {
+    let select: HtmlSelectElement = event.target()?.dyn_into().ok()?;
+    select.value().parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn from_any_speed_there_is_a_faster_and_a_slower_one() {
+        assert_eq!(next_tempo(Tempo::Fixed(0.02), 1), Tempo::Fixed(0.05));
+        assert_eq!(next_tempo(Tempo::Fixed(0.03), 1), Tempo::Fixed(0.05));
+        assert_eq!(next_tempo(Tempo::Fixed(0.03), -1), Tempo::Fixed(0.02));
+        assert_eq!(next_tempo(Tempo::Fixed(50.0), -1), Tempo::Fixed(1.0));
+        assert_eq!(next_tempo(Tempo::Fixed(0.000_1), -1), Tempo::Fixed(0.001));
+        assert_eq!(next_tempo(Tempo::Adaptive, 1), Tempo::Scaled(2.0));
+        assert_eq!(next_tempo(Tempo::Scaled(4.0), 1), Tempo::Scaled(4.0));
+    }
+}

@@ -1,0 +1,62 @@
+//! Parts that the page of a run and the page of a swarm have in common.
+
+use crate::actions::user_actions::{Tab, UserAction};
+use crate::base::words;
+use crate::widgets::icons::{Icon, icon};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The button that starts a run opened with `start=click`.
+pub(crate) fn start_button(send: &Callback<UserAction>, hidden: bool) -> Html {
+    html! {
+        <button type="button" class="click-to-start primary-button" {hidden}
+            onclick={send.reform(|_: MouseEvent| UserAction::PlayOrPause)}>
+            { icon(Icon::Play) }{ words::plain("page-start-here") }
+        </button>
+    }
+}
+
+/// A message to the user, with a button that closes it.
+pub(crate) fn banner(send: &Callback<UserAction>, text: Option<&str>) -> Html {
+    html! {
+        <div class="banner" role="alert" hidden={text.is_none()}>
+            <p>{ text.unwrap_or_default() }</p>
+            { close_button(send.reform(|_: MouseEvent| UserAction::Banner(None))) }
+        </div>
+    }
+}
+
+/// The cross in the corner of a dialog, a panel or the banner.
+pub(crate) fn close_button(onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class="icon-button" {onclick} aria-label={words::plain("page-close")}>
+            { icon(Icon::Close) }
+        </button>
+    }
+}
+
+/// The button that opens a panel, or closes it, where there is space for one panel at a time.
+pub(crate) fn tab_button(
+    send: &Callback<UserAction>,
+    tab: Tab,
+    open_tab: Option<Tab>,
+    class: Classes,
+    name: &str,
+) -> Html {
+    let open = open_tab == Some(tab);
+    let onclick = send.reform(move |_: MouseEvent| UserAction::OpenTab((!open).then_some(tab)));
+    html! {
+        <button type="button" {class} {onclick} aria-expanded={open.to_string()}>{ name }</button>
+    }
+}
+
+/// Scrolls the story so that this part of it can be seen, as far as it fits.
+pub(crate) fn scroll_story_to(part: Option<Element>) {
+    let Some(part) = part else { return };
+    let Ok(Some(list)) = part.closest(".story-steps") else { return };
+    let (seen, wanted) = (list.get_bounding_client_rect(), part.get_bounding_client_rect());
+    let below = (wanted.bottom() - seen.bottom()).min(wanted.top() - seen.top());
+    if below > 0.0 {
+        list.set_scroll_top(list.scroll_top() + below as i32 + 8);
+    }
+}

@@ -1,0 +1,211 @@
+//! The timeline: a slider with lanes for the branches and marks for the milestones.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, LabHandle, MarkLevel, Session, StoryView, Time, ViewVersion};
+use crate::base::words;
+use crate::diagram::pointer_place::share_of_width;
+use crate::panel::milestone_class;
+use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
+use crate::widgets::playback_controls::PlaybackRefs;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The distance between two lanes, and the position of the first one, in pixels.
+const LANE_SPACING: u32 = 16;
+const FIRST_LANE_Y: u32 = 18;
+/// This many lanes have a position of their own. All others share the last one.
+const LANES_MAX: usize = 3;
+/// The outline of the round marks.
+const DISC_PATH: &str = "M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0";
+/// A click this near to a mark, in pixels, goes to its moment.
+const MARK_REACH: f64 = 8.0;
+/// How far an arrow key moves the playhead, as a share of the timeline.
+const ARROW_KEY_SHARE: f64 = 0.02;
+
+/// What the timeline is given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lab: LabHandle,
+    pub(crate) view_version: ViewVersion,
+    pub(crate) playback_refs: PlaybackRefs,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The time at the right end, in microseconds. With a story it is the story's end. Otherwise it is
+/// beyond the recorded part of the run, so that the playhead is seen to move.
+pub(crate) fn horizon(session: &Session) -> u64 {
+    let newest = session.branches().iter().map(|row| row.end.time.0).max().unwrap_or(0);
+    if let Some(end) = session.story_end().filter(|end| end.0 >= newest) {
+        return end.0;
+    }
+    let wanted = newest.max(session.moment().time.0) as f64 * 1.04;
+    let mut horizon = 500_000.0;
+    while horizon < wanted {
+        horizon *= 1.4;
+    }
+    horizon as u64
+}
+
+/// The position of a moment on the timeline, in percent.
+pub(crate) fn percent(time: Time, horizon: u64) -> String {
+    let hundredths = time.0.saturating_mul(10_000) / horizon.max(1);
+    format!("{}.{:02}%", hundredths / 100, hundredths % 100)
+}
+
+/// The timeline.
+#[component]
+pub(crate) fn Timeline(props: &Props) -> Html {
+    let track = use_node_ref();
+    let dragging = use_mut_ref(|| false);
+    let (lanes, horizon, now, end, steps) = props.lab.read(|session| {
+        (
+            branch_lanes(&session.branches()),
+            horizon(session),
+            session.moment().time,
+            session.end().time,
+            session.story_end().and_then(|_| session.story()),
+        )
+    });
+    let marked: Vec<Time> = lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.1).collect();
+    let seek = {
+        let (track, send) = (track.clone(), props.send.clone());
+        move |event: &PointerEvent, reach: f64| {
+            let Some(track) = track.cast::<Element>() else { return };
+            let time = (share_of_width(event, &track) * horizon as f64) as u64;
+            let reach = reach * horizon as f64 / f64::from(track.client_width().max(1));
+            let near = marked.iter().min_by_key(|mark| mark.0.abs_diff(time));
+            let near = near.filter(|mark| mark.0.abs_diff(time) < reach as u64);
+            let time = near.copied().unwrap_or(Time(time));
+            send.emit(UserAction::Do(Command::SeekTime(time)));
+        }
+    };
+    let onpointerdown = {
+        let (dragging, seek, track) = (dragging.clone(), seek.clone(), track.clone());
+        Callback::from(move |event: PointerEvent| {
+            if event.button() != 0 {
+                return;
+            }
+            *dragging.borrow_mut() = true;
+            if let Some(track) = track.cast::<Element>() {
+                // Fails only if the pointer is already gone.
+                let _ = track.set_pointer_capture(event.pointer_id());
+            }
+            seek(&event, MARK_REACH);
+        })
+    };
+    let onpointermove = {
+        let dragging = dragging.clone();
+        Callback::from(move |event: PointerEvent| {
+            if *dragging.borrow() {
+                seek(&event, 0.0);
+            }
+        })
+    };
+    let stop = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+    let all_lanes = lanes.iter().enumerate().map(|(index, lane)| {
+        // There is space behind a line that ends early, and that shares its place with no other.
+        let has_space = lane.end.0 < horizon / 3 * 2 && lanes.len() <= LANES_MAX;
+        let name = || props.lab.read(|session| session.branch_name(lane.branch));
+        draw_lane(index, lane, horizon, has_space.then(name).flatten())
+    });
+    let all_marks = lanes.iter().enumerate().map(|(index, it)| draw_marks(index, it, horizon));
+    let onkeydown = on_key(props, horizon);
+    let ms = |time: Time| (time.0 / 1_000).to_string();
+    html! {
+        <div class="timeline" role="slider" tabindex="0"
+            aria-label={words::plain("page-timeline")} aria-valuemin="0"
+            aria-valuemax={ms(end)} aria-valuenow={ms(now)}
+            aria-valuetext={words::clock(now)} {onkeydown} {onpointerdown} {onpointermove}
+            onpointerup={stop.clone()} onpointercancel={stop}>
+            <svg ref={track} aria-hidden="true" focusable="false">
+                <line class="timeline-track" x1="0" x2="100%" y1={FIRST_LANE_Y.to_string()}
+                    y2={FIRST_LANE_Y.to_string()} />
+                { for all_lanes }
+                <line class="played" ref={props.playback_refs.played.clone()} x1="0" x2="0"
+                    y1={FIRST_LANE_Y.to_string()} y2={FIRST_LANE_Y.to_string()} />
+                { for all_marks }
+                { for steps.iter().map(|story| draw_steps(story, horizon)) }
+                <svg class="playhead" ref={props.playback_refs.playhead.clone()} y="0"
+                    overflow="visible">
+                    <rect x="-2.5" y="2" width="5" height="32" rx="2.5" />
+                </svg>
+            </svg>
+        </div>
+    }
+}
+
+/// Arrow keys move the playhead, Home and End jump to the start and to the latest moment.
+fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
+    let (send, lab) = (props.send.clone(), props.lab.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        let now = lab.read(|session| session.moment().time.0) as f64;
+        let step = horizon as f64 * ARROW_KEY_SHARE;
+        let command = match event.key().as_str() {
+            "ArrowRight" | "ArrowUp" => Command::SeekTime(Time((now + step) as u64)),
+            "ArrowLeft" | "ArrowDown" => Command::SeekTime(Time((now - step).max(0.0) as u64)),
+            "Home" => Command::Start,
+            "End" => Command::End,
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        send.emit(UserAction::Do(command));
+    })
+}
+
+fn lane_y(lane: usize) -> u32 {
+    FIRST_LANE_Y + LANE_SPACING * lane.min(LANES_MAX - 1) as u32
+}
+
+/// The line of a branch, with its name behind it.
+fn draw_lane(index: usize, lane: &BranchLane, horizon: u64, name: Option<String>) -> Html {
+    let y = lane_y(index);
+    let class = if index == 0 { "branch-lane current" } else { "branch-lane" };
+    let line = html! {
+        <line {class} x1={percent(lane.start, horizon)} x2={percent(lane.end, horizon)}
+            y1={y.to_string()} y2={y.to_string()} />
+    };
+    let Some(from) = lane.from.map(lane_y) else { return line };
+    let left = Time(horizon.saturating_sub(lane.end.0));
+    let bend = format!("M-12 {from}C-3 {from} -9 {y} 1 {y}");
+    html! {
+        <>
+            <svg x={percent(lane.start, horizon)} overflow="visible"><path {class} d={bend} /></svg>
+            { line }
+            // What does not fit is cut off.
+            <svg x={percent(lane.end, horizon)} width={percent(left, horizon)}>
+                <text class="lane-name" x="8" y={(y + 4).to_string()}>{ name }</text>
+            </svg>
+        </>
+    }
+}
+
+/// A ring for each step of the story, filled when it was read.
+fn draw_steps(story: &StoryView, horizon: u64) -> Html {
+    let told = story.steps.len();
+    let ring = |(place, time): (usize, &Time)| {
+        let class = if place < told { "step-ring told" } else { "step-ring" };
+        html! {
+            <circle {class} cx={percent(*time, horizon)} cy={FIRST_LANE_Y.to_string()} r="5" />
+        }
+    };
+    html! { <>{ for story.moments.iter().enumerate().map(ring) }</> }
+}
+
+fn draw_marks(index: usize, lane: &BranchLane, horizon: u64) -> Html {
+    let y = lane_y(index);
+    let marks = lane.marks.iter().map(|(kind, time)| {
+        let at = percent(*time, horizon);
+        let shape = match kind {
+            MarkLevel::Disturbance | MarkLevel::Decision => DISC_PATH,
+            MarkLevel::Leadership => "M-7-4L-9-15L-4-9L0-17L4-9L9-15L7-4Z",
+            MarkLevel::Intervention => "M0-7L6 0L0 7L-6 0Z",
+            MarkLevel::Broken => "M-5-5L5 5M5-5L-5 5",
+        };
+        let class = classes!("timeline-mark", milestone_class(*kind));
+        html! {
+            <svg x={at} y={y.to_string()} overflow="visible"><path {class} d={shape} /></svg>
+        }
+    });
+    html! { <>{ for marks }</> }
+}
