@@ -16,6 +16,8 @@ mod protocols;
 mod swarm;
 #[cfg(test)]
 mod hostile_input;
+#[cfg(test)]
+mod manual;
 
 pub use nightly::{extreme_runs, nightly_runs};
 pub use support::{chaos_scenarios, run_outcome};

@@ -1,0 +1,3 @@
+//! The manual is true: what it generates is current, and its examples run.
+
+mod protocol_reference;

@@ -1,0 +1,46 @@
+//! The first page of the reference: all protocols, and what they have in common.
+
+use super::markdown::{Markdown, code};
+use faultline_lab::listing;
+use faultline_lab::metrics::{MetricDescription, metrics};
+
+const INTRODUCTION: &str = "Each page says what a protocol implements and leaves out, and has the \
+    ids that [scenarios](../scenarios.md) and [the terminal](../terminal.md) need. \
+    `faultline list --json` gives knobs, metrics, properties and scenarios to programs.";
+
+const CONVENTIONS: [&str; 6] = [
+    "A **knob** is set under `[config]` in a scenario, or with `--set`. Some break a rule on \
+     purpose, to show what the rule is for: the table names the property that is then violated.",
+    "A **request** is the value of `request` in an input with `do = \"request\"`.",
+    "**Roles**, **fields** and **properties** are what expectations and the questions of stories \
+     ask about. A crash loses a field in memory, and keeps one on disk.",
+    "Every property is checked after every event.",
+    "The **version** rises when a correction changes runs: see [what stays \
+     compatible](../compatibility.md).",
+    "A section number without a name, such as §3, refers to the first source.",
+];
+
+pub(super) fn page() -> String {
+    let mut page = Markdown::new("Protocols");
+    page.paragraph(INTRODUCTION);
+    let rows = listing().into_iter().map(|protocol| {
+        [format!("[{}]({}.md)", protocol.title, protocol.id), code(protocol.id), protocol.about]
+    });
+    page.table(["protocol", "id", "what it does"], rows);
+    page.heading("How to read a page");
+    page.list(CONVENTIONS);
+    page.heading("Metrics of every protocol");
+    page.paragraph("`faultline sweep --metrics` takes these, and those on the protocol's page.");
+    metric_table(&mut page, &common_metrics());
+    page.finish()
+}
+
+/// The metrics that no protocol has to name.
+pub(super) fn common_metrics() -> Vec<MetricDescription> {
+    metrics("")
+}
+
+pub(super) fn metric_table(page: &mut Markdown, metrics: &[MetricDescription]) {
+    let rows = metrics.iter().map(|it| [code(it.id), it.unit.to_owned(), it.says.clone()]);
+    page.table(["metric", "unit", "what it measures"], rows);
+}
