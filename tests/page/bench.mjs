@@ -1,6 +1,6 @@
 // Measures how fast the page loads and runs. Prints one JSON object per line.
 
-import { brotliCompressSync, constants } from "node:zlib";
+import { firstLoad, total } from "./first-load.mjs";
 import { launch, servePage, openMonitoredPage } from "./harness.mjs";
 
 const RUNS = 11;
@@ -16,14 +16,6 @@ function summary(numbers) {
   const order = sorted(numbers);
   const at = (part) => round(order[Math.min(order.length - 1, Math.floor(part * order.length))]);
   return { median: at(0.5), min: at(0), max: at(1), p95: at(0.95), runs: order.length };
-}
-
-function brotli(body) {
-  const params = {
-    [constants.BROTLI_PARAM_QUALITY]: 11,
-    [constants.BROTLI_PARAM_SIZE_HINT]: body.length,
-  };
-  return brotliCompressSync(body, { params }).length;
 }
 
 /** Runs in the page before its own scripts: records the first frame in which a message moves. */
@@ -68,18 +60,13 @@ async function coldStart(browser, site, t) {
 
 /** How much a first visit transfers, compressed with brotli. */
 async function transferred(browser, site, t) {
-  const { page, close } = await openMonitoredPage(t, browser, [site]);
-  const bodies = [];
-  page.on("response", (response) => bodies.push(response.body()));
-  await page.goto(site, { waitUntil: "networkidle" });
-  const all = await Promise.all(bodies);
+  const files = await firstLoad(t, browser, site);
   print({
     measure: "page.transferred_bytes",
-    requests: all.length,
-    raw: all.reduce((sum, body) => sum + body.length, 0),
-    brotli: all.reduce((sum, body) => sum + brotli(body), 0),
+    requests: files.length,
+    raw: total(files, "raw"),
+    brotli: total(files, "brotli"),
   });
-  await close();
 }
 
 /** Returns a function for the time that the main thread has worked so far, in milliseconds. */

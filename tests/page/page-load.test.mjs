@@ -2,9 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { firstLoad, total } from "./first-load.mjs";
 import { axeViolations, launch, servePage, openMonitoredPage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { controlClock } from "./timing.mjs";
+
+/** What a first visit may fetch, in bytes, compressed with brotli. */
+const FIRST_LOAD_MAX = 440_000;
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -33,6 +37,15 @@ test("the page opens with a running cluster, without errors and without requests
     await user.waitUntilAfter(first);
     assert.deepEqual(user.pageErrors, []);
   });
+
+test("the first load is within its limit", async (t) => {
+  const files = await firstLoad(t, browser, await servePage(t));
+  assert.ok(files.some(({ path }) => path.endsWith(".wasm")), "the program is counted");
+  const table = files.map(({ path, brotli }) => `${brotli} /${path}`).join("\n");
+  const bytes = total(files, "brotli");
+  t.diagnostic(`first load: ${bytes} of ${FIRST_LOAD_MAX} bytes`);
+  assert.ok(bytes <= FIRST_LOAD_MAX, `${bytes} bytes, at most ${FIRST_LOAD_MAX}:\n${table}`);
+});
 
 /** Runs in the page before its own scripts: records where the first drawing is. */
 function recordFirstDrawing() {
