@@ -21,6 +21,7 @@ mod verdict;
 mod visibility;
 mod step_budget;
 mod local_violation;
+mod narrowed;
 mod search;
 mod timeline;
 mod lookahead;

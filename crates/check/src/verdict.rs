@@ -7,6 +7,7 @@
 
 use crate::history::{History, KeyHistory};
 use crate::local_violation::local_violation;
+use crate::narrowed::has_narrow_order;
 use crate::operation::PrefixOperation;
 use crate::search::{SearchOutcome, search};
 use crate::step_budget::StepBudget;
@@ -168,9 +169,7 @@ fn responses_between(part: &KeyHistory, low: u32, high: u32) -> Vec<u32> {
 /// a line, the prefix that ends there is wrong.
 fn search_prefix(part: &mut KeyHistory, lines: u32, steps: &mut StepBudget<'_>) -> SearchOutcome {
     let mut search_first = |lines: u32, steps: &mut StepBudget<'_>| {
-        let known: Vec<PrefixOperation> =
-            part.operations.iter().filter_map(|operation| operation.known_after(lines)).collect();
-        search(&Timeline::new(&known), &mut part.values, part.initial, steps)
+        search(&Timeline::new(&known_after(part, lines)), &mut part.values, part.initial, steps)
     };
     // What the search leaves is for the searches after it.
     let outcome = steps.within(steps.left() - steps.left() / 8, |steps| search_first(lines, steps));
@@ -185,8 +184,18 @@ fn search_prefix(part: &mut KeyHistory, lines: u32, steps: &mut StepBudget<'_>) 
         SearchOutcome::OutOfSteps | SearchOutcome::TooLarge => {
             let share = steps.left() / 2;
             let found = steps.within(share, |steps| local_violation(part, lines, steps));
-            found.map_or(outcome, |line| SearchOutcome::Stuck { line })
+            if let Some(line) = found {
+                return SearchOutcome::Stuck { line };
+            }
+            let known = known_after(part, lines);
+            let has_order = has_narrow_order(&known, &mut part.values, part.initial, steps);
+            if has_order { SearchOutcome::Order } else { outcome }
         }
         SearchOutcome::Order | SearchOutcome::NoOrder { .. } => outcome,
     }
+}
+
+/// The operations as the first `lines` lines tell them.
+fn known_after(part: &KeyHistory, lines: u32) -> Vec<PrefixOperation> {
+    part.operations.iter().filter_map(|operation| operation.known_after(lines)).collect()
 }
