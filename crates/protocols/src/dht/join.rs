@@ -70,10 +70,9 @@ pub(super) fn try_next_contact(node: &mut Node, cx: &mut impl Cx<Dht>) {
 
 /// There is a ring, or a lower node that will start one. So a node that joins starts none for now.
 pub(super) fn defer_own_ring(node: &mut Node, cx: &impl Cx<Dht>) {
-    if let Stage::Joining(tries) = &mut node.stage
-        && cx.me() != FIRST
-    {
-        *tries %= cx.config().nodes - 1;
+    if let Stage::Joining(tries) = &mut node.stage {
+        // The first node has only one round, and needs all of it to ask that ring again.
+        *tries = if cx.me() == FIRST { 0 } else { *tries % (cx.config().nodes - 1) };
     }
 }
 
