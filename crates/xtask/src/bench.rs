@@ -3,7 +3,7 @@
 //! Each benchmark is a program that prints such lines itself; this file only builds and starts it,
 //! so that a new measurement touches one place.
 
-use crate::{browser, build, paths, setup, shell, sizes};
+use crate::{browser, build, paths, setup, shell, sizes, test, wasm_opt};
 use anyhow::{Result, bail};
 use serde_json::json;
 use std::fs;
@@ -103,19 +103,12 @@ pub(crate) fn native_logs() -> Result<PathBuf> {
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
-    let mut cargo = shell::command("cargo");
-    cargo.args([
-        "run",
-        "--quiet",
-        "--profile",
-        "test",
-        "--package",
-        BENCH_PACKAGE,
-        "--bin",
-        "write_native_logs",
-        "--",
-    ]);
-    run_or_fail("writing the native logs", cargo.arg(&folder))?;
+    // An example, because only for those cargo chooses the same features as for the tests.
+    let name = "write_native_logs";
+    let mut cargo = test::cargo_as_for_tests("build");
+    run_or_fail("building the native logs", cargo.args(["--quiet", "--example", name]))?;
+    let program = paths::target().join("debug/examples").join(name);
+    run_or_fail("writing the native logs", std::process::Command::new(program).arg(&folder))?;
     Ok(folder)
 }
 
@@ -133,8 +126,7 @@ pub(crate) fn module() -> Result<PathBuf> {
     let name = BENCH_PACKAGE.replace('-', "_");
     let folder = paths::target().join("modules").join(&name);
     let wasm = build::bind(&compiled, &folder, &name)?.program;
-    eprintln!("Optimising the WebAssembly");
-    build::optimise(&wasm, false)?;
+    wasm_opt::optimise([&wasm], false)?;
     Ok(built.insert(folder).clone())
 }
 
@@ -167,7 +159,15 @@ mod tests {
 
     #[test]
     fn what_a_measurement_sets_up_is_not_told_among_the_measurements() {
-        for file in ["build", "browser", "build_fingerprint", "setup", "shell", "stderr_summary"] {
+        for file in [
+            "build",
+            "browser",
+            "build_fingerprint",
+            "setup",
+            "shell",
+            "stderr_summary",
+            "wasm_opt",
+        ] {
             let path = paths::in_repo(&format!("crates/xtask/src/{file}.rs"));
             let text = fs::read_to_string(path).expect("it is there");
             let prints = |line: &&str| line.trim_start().starts_with("println!");

@@ -2,28 +2,21 @@
 //! wasm-opt, terser, and the files around them.
 
 use crate::page_files::WasmProgramFiles;
-use crate::{build_fingerprint, chunk_loader, minify_wasm, page_files, paths, setup, shell, sizes};
-use anyhow::{Context, Result, ensure};
+use crate::{
+    build_fingerprint, chunk_loader, minify_wasm, page_files, paths, setup, shell, sizes, wasm_opt,
+};
+use anyhow::{Result, ensure};
 use std::ffi::OsStr;
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 use std::time::Instant;
-
-/// What Chromium, Firefox and Safari all have. `--all-features` writes types that they refuse.
-const WASM_FEATURES: [&str; 6] = [
-    "--enable-bulk-memory",
-    "--enable-nontrapping-float-to-int",
-    "--enable-sign-ext",
-    "--enable-mutable-globals",
-    "--enable-reference-types",
-    "--enable-multivalue",
-];
 
 /// A fingerprint of what the page was built from, beside the page. Another checkout may share the
 /// folder in which cargo builds, or a file of the page may have been changed by hand: then the page
 /// is built again.
 const FINGERPRINT: &str = ".built-from";
+
+/// Our wasm-bindgen. It is not optimised: compiling it takes longer than all that it does.
+pub(crate) const BINDGEN: &str = "faultline-bindgen";
 
 /// The crate of the page.
 const PAGE: &str = "faultline-web";
@@ -62,14 +55,10 @@ pub(crate) fn ensure_built(debug_names: bool) -> Result<()> {
     build_fingerprint::write(&mark, fingerprint_of_sources(debug_names)?)
 }
 
-/// What is compiled for the build of the page is there for the tests, too.
-const PROFILE_OF_TOOLS: &str = "test";
-
 /// Writes the files with the texts about concepts, as the hook in `Trunk.toml` does.
 fn write_concepts() -> Result<()> {
     let mut cargo = shell::command("cargo");
-    cargo.args(["run", "--quiet", "--profile", PROFILE_OF_TOOLS]);
-    cargo.args(["--package", "faultline-concepts", "--features", "files", "--"]);
+    cargo.args(["run", "--quiet", "--package", "faultline-concepts", "--features", "files", "--"]);
     shell::run_quietly(cargo.arg(paths::dist()), "faultline-concepts")
 }
 
@@ -94,6 +83,7 @@ fn sources() -> Result<Vec<PathBuf>> {
     // How the page is built is part of what it is built from.
     let builders = ["build.rs", "chunk_loader.rs", "page_files.rs", "minify_wasm.rs"];
     files.extend(builders.map(|file| paths::in_repo("crates/xtask/src").join(file)));
+    files.push(wasm_opt::script());
     Ok(files)
 }
 
@@ -113,30 +103,11 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
     let mut files = WasmProgramFiles::of(&folder, "page");
     files.chunks = chunk_loader::in_folder(&folder)?;
     chunk_loader::add_loader(&folder, &files)?;
-    optimise_all(&files, debug_names)?;
+    wasm_opt::optimise(std::iter::once(&files.program).chain(&files.chunks), debug_names)?;
     if !debug_names {
         minify_wasm::minify_pair(&files.program, &files.script)?;
     }
     Ok(files)
-}
-
-/// Runs `wasm-opt` on the program and its chunks, as many at a time as there are cores.
-fn optimise_all(files: &WasmProgramFiles, debug_names: bool) -> Result<()> {
-    eprintln!("Optimising the WebAssembly");
-    // The largest first: it takes as long as all others together.
-    let waiting = Mutex::new(std::iter::once(&files.program).chain(&files.chunks));
-    let next = || waiting.lock().expect("no worker panics").next();
-    let work = || -> Result<()> {
-        while let Some(file) = next() {
-            optimise(file, debug_names)?;
-        }
-        Ok(())
-    };
-    std::thread::scope(|scope| {
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        workers.into_iter().try_for_each(|worker| worker.join().expect("it does not panic"))
-    })
 }
 
 /// Compiles one of our packages to WebAssembly, as the page is; gives the file.
@@ -167,25 +138,9 @@ pub(crate) fn bind(compiled: &Path, folder: &Path, name: &str) -> Result<WasmPro
 fn run_bindgen(arguments: &[&OsStr]) -> Result<()> {
     let mut cargo = shell::command("cargo");
     let command = if arguments.is_empty() { "build" } else { "run" };
-    cargo.args([command, "--profile", PROFILE_OF_TOOLS, "--package", "faultline-bindgen"]);
+    cargo.args([command, "--package", BINDGEN]);
     if !arguments.is_empty() {
         cargo.args(["--quiet", "--"]).args(arguments);
     }
     shell::run_quietly(&mut cargo, "wasm-bindgen")
-}
-
-/// Runs `wasm-opt` on a file, in its place.
-pub(crate) fn optimise(wasm: &Path, debug_names: bool) -> Result<()> {
-    let output = wasm.with_extension("smaller");
-    let mut node = shell::command("node");
-    node.arg(paths::page_tests().join("node_modules/binaryen/bin/wasm-opt"))
-        // The stack ends at address 0, so that nothing else is there: addresses can be combined.
-        .args(["--low-memory-unused", "--generate-global-effects", "-Oz"])
-        .args(WASM_FEATURES)
-        .args(debug_names.then_some("-g"))
-        .arg(wasm)
-        .arg("-o")
-        .arg(&output);
-    shell::run_quietly(&mut node, "wasm-opt")?;
-    fs::rename(&output, wasm).with_context(|| output.display().to_string())
 }

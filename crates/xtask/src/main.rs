@@ -29,6 +29,7 @@ mod sizes;
 mod build_fingerprint;
 mod test;
 mod tidy;
+mod wasm_opt;
 
 use anyhow::{Result, bail};
 use std::process::ExitCode;

@@ -1,7 +1,7 @@
 //! Checks that adding a protocol takes one folder and one entry: in a copy of the checkout, a copy
 //! of the smallest protocol must build, and its scenarios must produce the logs of the original.
 
-use crate::test::TestCounts;
+use crate::test::{self, TestCounts};
 use crate::{build_fingerprint, new_protocol, paths, shell};
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
@@ -87,11 +87,19 @@ fn sync_folder(copy: &Path, files: &BTreeMap<PathBuf, Vec<u8>>) -> Result<()> {
 /// here. It is built as a part of the whole workspace, for which the tests have compiled all
 /// dependencies.
 fn build(copy: &Path) -> Result<()> {
-    let mut cargo = shell::command("cargo");
+    let mut cargo = test::cargo_as_for_tests("build");
     cargo
         .current_dir(copy)
-        .args(["build", "--quiet", "--locked", "--profile", "test"])
-        .args(["--workspace", "--bin", "faultline", "--features", "faultline-lab/selection"])
+        .args([
+            "--quiet",
+            "--locked",
+            "--bin",
+            "faultline",
+            "--features",
+            "faultline-lab/selection",
+        ])
+        // With an example, even this small one, cargo chooses features as it does for the tests.
+        .args(["--example", "benchmark"])
         .args(REBUILT.map(|it| format!("--config=profile.test.package.faultline-{it}.opt-level=0")))
         .env(faultline_catalogue::SELECTION_VARIABLE, COPY_NAME)
         .env("CARGO_TARGET_DIR", paths::target());

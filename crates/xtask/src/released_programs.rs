@@ -3,7 +3,7 @@
 //! They are in `tests/release/*/programs/`, outside the workspace. `rustc` compiles them against
 //! the libraries that the unit tests have built: a package of their own would build all anew.
 
-use crate::test::TestCounts;
+use crate::test::{self, TestCounts};
 use crate::{paths, shell};
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -67,8 +67,8 @@ fn rustc(libraries: &BTreeMap<String, PathBuf>) -> Command {
 
 /// The files of our libraries and of [`FOREIGN_CRATES`], by their names.
 fn libraries() -> Result<BTreeMap<String, PathBuf>> {
-    let mut cargo = shell::command("cargo");
-    cargo.args(["test", "--quiet", "--workspace", "--no-run", "--message-format=json"]);
+    let mut cargo = test::cargo_as_for_tests("test");
+    cargo.args(["--quiet", "--no-run", "--message-format=json"]);
     let built: Vec<_> = shell::stdout_of(&mut cargo)?.lines().filter_map(library).collect();
     // Build scripts have a `serde` of their own. A library names the files that it was built with.
     let mut used = String::new();

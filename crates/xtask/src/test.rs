@@ -165,10 +165,24 @@ fn lint() -> Result<TestCounts> {
     Ok(count)
 }
 
-fn unit(filters: &[String]) -> Result<TestCounts> {
+/// A command of cargo for the packages and the profile of the unit tests. With other packages cargo
+/// would choose other features of the dependencies, and compile everything again.
+pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
     let mut cargo = shell::command("cargo");
-    cargo.args(["test", "--workspace", "--no-fail-fast", "--"]).args(filters);
-    run_and_count(&mut cargo, parse_cargo_summary)
+    cargo.args([command, "--profile", "test", "--workspace", "--exclude", build::BINDGEN]);
+    cargo
+}
+
+fn unit(filters: &[String]) -> Result<TestCounts> {
+    // Tested as the page's build compiles it, so that its dependencies are compiled once.
+    let mut bindgen = shell::command("cargo");
+    bindgen.args(["test", "--profile", "dev", "--package", build::BINDGEN]);
+    let mut count = TestCounts::default();
+    for mut cargo in [cargo_as_for_tests("test"), bindgen] {
+        cargo.args(["--no-fail-fast", "--"]).args(filters);
+        count.add(run_and_count(&mut cargo, parse_cargo_summary)?);
+    }
+    Ok(count)
 }
 
 /// `kernel` and `protocols` separately: the features of another crate could enable the standard
@@ -177,7 +191,7 @@ fn no_std_build() -> Result<TestCounts> {
     let mut count = TestCounts::default();
     for package in ["faultline-kernel", "faultline-protocols"] {
         count.add(run_check(shell::command("cargo").args([
-            "build",
+            "check",
             "--quiet",
             "--package",
             package,
