@@ -58,8 +58,8 @@ const RULES: &[Rule] = &[
     ("a function has at most seventy lines", |workspace| {
         function_length::too_long(workspace.maintained())
     }),
-    ("a decision has under forty lines", |workspace| {
-        line_lengths_and_machine_paths::long_decisions(&workspace.sources)
+    ("the README has under nine hundred words", |workspace| {
+        line_lengths_and_machine_paths::long_readme(&workspace.sources)
     }),
     ("words of the field are used", |workspace| wording::avoided_words(workspace.maintained())),
     ("nothing names a folder of one machine", |workspace| {
@@ -77,8 +77,11 @@ const RULES: &[Rule] = &[
     ("architecture.md names every crate and no other", |workspace| {
         crates::crate_list_errors(&workspace.sources)
     }),
-    ("README.md and architecture.md name no missing file", |workspace| {
-        named_files::missing_files(&workspace.sources)
+    ("no document names a missing file", |workspace| {
+        named_files::missing_files(workspace.maintained(), &workspace.sources)
+    }),
+    ("the links between documents lead somewhere", |workspace| {
+        named_files::broken_links(workspace.maintained(), |path| paths::in_repo(path).exists())
     }),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),
     ("every dependency is explained", |workspace| {

@@ -135,7 +135,6 @@ fn documented_crates(map: &str) -> BTreeSet<&str> {
         .skip(1)
         .take_while(|line| line.starts_with("  "))
         .filter_map(|line| line.split_whitespace().next()?.strip_suffix('/'))
-        .filter(|name| *name != "decisions")
         .collect()
 }
 
@@ -230,7 +229,7 @@ mod tests {
 
     #[test]
     fn the_drawing_lists_crates_by_folder() {
-        let map = "crates/\n  decisions/   why\n  kernel/      words\n  sim/\nweb/  page\n";
+        let map = "crates/\n  kernel/      words\n  sim/\nweb/  page\n";
         assert_eq!(documented_crates(map).into_iter().collect::<Vec<_>>(), ["kernel", "sim"]);
     }
 }

@@ -7,7 +7,8 @@ const CODE_EXTENSIONS: [&str; 4] = [".rs", ".mjs", ".js", ".css"];
 const COLUMNS_MAX: usize = 100;
 /// A longer file often has two subjects.
 const LINES_MAX: usize = 400;
-const DECISION_LINES_MAX: usize = 39;
+/// The README is a first screen; the rest belongs into `docs/`.
+const README_WORDS_MAX: usize = 899;
 
 pub(super) fn long_lines(sources: &[RepoFile]) -> Vec<String> {
     let mut violations = Vec::new();
@@ -26,13 +27,14 @@ pub(super) fn long_files(sources: &[RepoFile]) -> Vec<String> {
     too_long(sources, LINES_MAX, |source| source.ends_with_one_of(&CODE_EXTENSIONS))
 }
 
-pub(super) fn long_decisions(sources: &[RepoFile]) -> Vec<String> {
-    too_long(sources, DECISION_LINES_MAX, |source| {
-        source
-            .path
-            .strip_prefix("crates/decisions/")
-            .is_some_and(|name| name.starts_with(|first: char| first.is_ascii_digit()))
-    })
+/// Words are counted as `wc -w` counts them.
+pub(super) fn long_readme(sources: &[RepoFile]) -> Vec<String> {
+    let readme = sources.iter().filter(|source| source.path == "README.md");
+    let words = readme.map(|source| source.text.split_whitespace().count());
+    words
+        .filter(|words| *words > README_WORDS_MAX)
+        .map(|it| format!("README.md: {it} words"))
+        .collect()
 }
 
 fn too_long(sources: &[RepoFile], lines_max: usize, rule: fn(&RepoFile) -> bool) -> Vec<String> {
@@ -122,6 +124,13 @@ pub(super) fn foreign_hosts(sources: &[RepoFile]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_readme_of_nine_hundred_words_is_too_long() {
+        let readme = |words| [RepoFile { path: "README.md".into(), text: "word ".repeat(words) }];
+        assert!(long_readme(&readme(899)).is_empty());
+        assert_eq!(long_readme(&readme(900)), ["README.md: 900 words"]);
+    }
 
     #[test]
     fn a_folder_is_named_only_by_its_whole_name() {
