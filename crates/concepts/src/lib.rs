@@ -2,6 +2,10 @@
 //!
 //! The page fetches the map once, and the text of a concept when a reader opens it. Both are JSON
 //! files, which the program of this crate writes from `texts/`.
+//!
+//! They are not part of the program, whose name in every cache would change with each word. A
+//! concept has no HTML page of its own either: the run on its page is that of the lab, and keeps
+//! its moment when the reader opens the lab.
 
 #[cfg(feature = "files")]
 pub mod compile_concepts;

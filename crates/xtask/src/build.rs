@@ -1,5 +1,8 @@
 //! Building the page into `dist/`: cargo, wasm-bindgen, which also splits the program into chunks,
 //! wasm-opt, terser, and the files around them.
+//!
+//! Trunk would do the same, but compiling it and wasm-bindgen's command line takes longer than
+//! building the page.
 
 use crate::page_files::WasmProgramFiles;
 use crate::{

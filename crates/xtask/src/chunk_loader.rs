@@ -1,4 +1,12 @@
 //! The chunks of the page's program: their files, and the script that loads them.
+//!
+//! A chunk shares memory and function table with the program, and its name has a hash of its
+//! content, so that it never meets another program. Only `cargo xtask build` asks for chunks:
+//! without the feature `chunks` the same sources are one program, and nothing depends on the
+//! splitter.
+//!
+//! Each protocol is a chunk of its own, so that a reader loads only what is opened. What writes
+//! links is none, because the address has to follow the first change of a run.
 
 use crate::page_files::WasmProgramFiles;
 use crate::paths;

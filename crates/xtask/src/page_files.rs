@@ -1,7 +1,7 @@
 //! The files of the page around its programs: `index.html`, styles, icon and the starting script.
 //!
 //! `index.html` marks what belongs to it with `data-trunk`, and `Trunk.toml` says how the page
-//! finds its program. Trunk reads the same two files, so `trunk serve` works as well (decision 19).
+//! finds its program. Trunk reads the same two files, so `trunk serve` works as well.
 
 use crate::{build_fingerprint, chunk_loader, paths};
 use anyhow::{Context, Result, bail, ensure};

@@ -1,5 +1,7 @@
 //! The map of all concepts: a band for each family, in which concepts stand to the right of what
 //! they need.
+//!
+//! No library lays it out: columns by what to know first keep their places when a concept is added.
 
 use super::fetch;
 use super::link;

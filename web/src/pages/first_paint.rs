@@ -2,6 +2,9 @@
 //!
 //! `index.html` contains an empty shell with the layout of the page. The diagram is drawn into the
 //! shell at once; building all buttons and lists takes as long as several frames and comes later.
+//!
+//! So the dimensions stand twice, in the shell and in the page; `tests/page/page-load.test.mjs`
+//! compares them.
 
 use crate::base::lab::Session;
 use crate::browser::mount_page;

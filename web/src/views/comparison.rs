@@ -1,6 +1,10 @@
 //! Another run below the one on the stage, at the same time: the run as it was before a setting
 //! changed, another branch, or the same under another protocol. It shows where they part, and what
 //! each of them cost.
+//!
+//! The other run is a session of its own, simulated from its start, which follows the time of the
+//! first in every frame. With two positions in one session, every command and every view would have
+//! to say which of them it means.
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;

@@ -1,5 +1,7 @@
 //! The same run under another protocol that solves the same problem: as many nodes as it allows,
 //! the same network, the same clients and the same faults.
+//!
+//! The logs of two protocols have no first difference that means anything: only costs are compared.
 
 use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
 use crate::catalogue::protocol_catalogue;

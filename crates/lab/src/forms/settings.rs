@@ -1,5 +1,8 @@
 //! The settings of a run, each with its name and its bounds, as a form shows them. A change gives
 //! another scenario: the same one, played from its start with the new value.
+//!
+//! It cannot be a branch, which shares the past of its parent; nor can it apply from the present
+//! on, because a protocol reads its knobs when it starts.
 
 mod interventions;
 mod network;

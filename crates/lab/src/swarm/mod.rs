@@ -7,6 +7,11 @@
 //!
 //! Only the protocols that the build script names are compiled for swarms. In the page all of this
 //! is in a chunk, which is loaded when a swarm is first opened.
+//!
+//! Positions are slices. A snapshot of the engine would be ten times as large as the roles, so a
+//! slice whose roles were dropped is computed again from the start. An intervention acts one
+//! microsecond after the slice that is shown, and in the past it discards the later slices: there
+//! are no branches, and what was there before is one undo away.
 
 mod seek;
 mod run;

@@ -1,4 +1,8 @@
 //! Random runs: random knobs, random faults, and clients that make every kind of request.
+//!
+//! A rare bug needs many events of one kind, so a run is one-sided on purpose: it has one mix of
+//! faults, and one *mood* for all its clients, by which the protocol prefers some kinds of
+//! requests.
 
 use super::random_run_hooks::{RandomRunHooks, random_request};
 use super::{
