@@ -44,3 +44,18 @@ fn writes_that_are_answered_late_take_few_steps() {
         assert_eq!(check(&stalled(model), 20_000).verdict, Verdict::Linearizable, "{model:?}");
     }
 }
+
+/// The file is one key of a run of Raft with two servers, one of which is down for five seconds:
+/// process, type, function and value of each line. Up to 148 operations are open at once.
+#[test]
+fn a_backlog_that_is_worked_off_in_order_is_decided() {
+    let lines: Vec<[Value; 4]> =
+        serde_json::from_str(include_str!("histories/backlog.json")).expect("it is JSON");
+    let mut history = History::new(Model::KeyValue);
+    for [process, kind, function, value] in lines {
+        let line =
+            json!({ "process": process, "type": kind, "f": function, "key": "y", "value": value });
+        history.push(serde_json::from_value(line).expect("it is a line")).expect("it is in order");
+    }
+    assert_eq!(check(&history, 1_000_000).verdict, Verdict::Linearizable);
+}
