@@ -9,8 +9,8 @@ mod nodes;
 mod page;
 mod requests;
 
+use faultline_catalogue::Catalogue;
 use faultline_kernel::Protocol;
-use faultline_lab::listing;
 use std::path::PathBuf;
 use std::{env, fs};
 
@@ -18,6 +18,10 @@ const INDEX: &str = "README.md";
 
 fn in_repo(path: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
+}
+
+fn catalogue() -> Catalogue {
+    Catalogue::read(&in_repo("crates/protocols")).expect("the build has read it")
 }
 
 /// Compares a page with what it should be, or rewrites it.
@@ -45,12 +49,14 @@ fn the_page_of_every_protocol_is_current() {
 
 #[test]
 fn the_list_of_protocols_is_current() {
-    assert_current(INDEX, &index::page());
+    let before = fs::read_to_string(in_repo("docs/protocols").join(INDEX)).unwrap_or_default();
+    assert_current(INDEX, &index::page(&catalogue(), &before));
 }
 
 #[test]
 fn every_page_belongs_to_a_protocol() {
-    let pages: Vec<String> = listing().iter().map(|it| format!("{}.md", it.id)).collect();
+    let pages: Vec<String> =
+        catalogue().entries().iter().map(|it| format!("{}.md", it.id)).collect();
     for entry in fs::read_dir(in_repo("docs/protocols")).expect("the folder is there") {
         let name = entry.expect("it can be read").file_name().to_string_lossy().into_owned();
         assert!(name == INDEX || pages.contains(&name), "docs/protocols/{name} has no protocol");
