@@ -154,7 +154,7 @@ mod tests {
         for bad in ["async", "self", "type", "gen", "alloc", "core", "test"] {
             assert!(plan_files(paths::root(), bad).is_err(), "{bad}");
         }
-        // Types of the copy, of the prelude, of the kernel; the shared folder; an existing protocol.
+        // Types of the copy, of the prelude, of the kernel; a folder that exists.
         for bad in ["node", "message", "option", "some", "cx", "protocol", "shared", "raft"] {
             assert!(plan_files(paths::root(), bad).is_err(), "{bad}");
         }
