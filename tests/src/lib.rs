@@ -1,6 +1,10 @@
 //! Tests of the whole workspace. Each module says which property it tests.
 //!
 //! `cargo xtask nightly` uses a part of them: the same runs under more seeds.
+//! `cargo xtask test --protocol NAME` has the feature `selection`, and no other protocol: tests
+//! that name one, or count over all, are left out of it.
+
+#![cfg_attr(feature = "selection", allow(unused, reason = "it serves tests that are left out"))]
 
 // A group imports only `support` and `parallel`: see “Layers” in `docs/architecture.md`.
 mod parallel;
@@ -10,13 +14,13 @@ mod nightly;
 mod library;
 #[cfg(test)]
 mod engine;
-#[cfg(test)]
+#[cfg(all(test, not(feature = "selection")))]
 mod protocols;
-#[cfg(test)]
+#[cfg(all(test, not(feature = "selection")))]
 mod swarm;
-#[cfg(test)]
+#[cfg(all(test, not(feature = "selection")))]
 mod hostile_input;
-#[cfg(test)]
+#[cfg(all(test, not(feature = "selection")))]
 mod manual;
 
 pub use nightly::{extreme_runs, nightly_runs};

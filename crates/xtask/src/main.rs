@@ -20,6 +20,7 @@ mod new_protocol_check;
 mod page_files;
 mod paths;
 mod new_protocol;
+mod protocol_test;
 mod script_lint;
 mod serve;
 mod setup;
@@ -40,6 +41,9 @@ cargo xtask <command>
   serve [--port N]       build the page if needed and serve it on this machine
   build [--debug-names]  build the page into dist/
   test [filter…]         run every check, or the stages or tests that a filter names
+  test --protocol NAME [filter…]
+                         the tests of one protocol, or of several (raft,paxos), in a quick build
+                         without the others; with FAULTLINE_UPDATE=1 it rewrites their goldens
   bench [name…]          run benchmarks; one JSON object per line
   fuzz [target…] [N]     fuzz every parser, or these, each for N seconds
   reproduce [N] [protocol…]
@@ -79,6 +83,9 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         "setup" => setup::install_all()?,
         "build" => build::run(flag(rest, "--debug-names")?)?,
         "serve" => serve::run(port(rest)?)?,
+        "test" if rest.iter().any(|word| word == protocol_test::OPTION) => {
+            return protocol_test::run(rest);
+        }
         "test" => return test::run(rest),
         "tidy" => return tidy::run(),
         "lint-scripts" => return script_lint::run(),

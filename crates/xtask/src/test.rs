@@ -242,7 +242,10 @@ fn node_tests(folder: &str, filters: &[String]) -> Result<Command> {
 
 /// Runs a command, prints its output, and adds up the counts that `parse` finds in its lines.
 /// A command that fails without naming a failed test counts as one failure.
-fn run_and_count(command: &mut Command, read: fn(&str) -> TestCounts) -> Result<TestCounts> {
+pub(crate) fn run_and_count(
+    command: &mut Command,
+    read: fn(&str) -> TestCounts,
+) -> Result<TestCounts> {
     let mut child = shell::spawn(command.stdout(Stdio::piped()))?;
     let output = child.stdout.take().context("the pipe was asked for")?;
     let mut count = TestCounts::default();
@@ -258,7 +261,7 @@ fn run_and_count(command: &mut Command, read: fn(&str) -> TestCounts) -> Result<
 }
 
 /// `test result: ok. 5 passed; 0 failed; 1 ignored; …`
-fn parse_cargo_summary(line: &str) -> TestCounts {
+pub(crate) fn parse_cargo_summary(line: &str) -> TestCounts {
     let Some((_, numbers)) = line.trim_start().split_once("test result: ") else {
         return TestCounts::default();
     };

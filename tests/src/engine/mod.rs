@@ -1,11 +1,15 @@
 //! What the simulator and a session promise, whichever protocol runs in them.
 //! It never asks whether a protocol is right.
 
+#[cfg(not(feature = "selection"))]
 mod client_failover;
 mod crash_keeps_only_disk;
+#[cfg(not(feature = "selection"))]
 mod network_parts;
 pub(crate) mod random_sessions;
+#[cfg(not(feature = "selection"))]
 mod regressions;
 mod replay_determinism;
+#[cfg(not(feature = "selection"))]
 mod rng_isolation;
 mod seek_in_long_runs;

@@ -82,6 +82,7 @@ fn every_case_has_its_right_outcome() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn all_folders_of_cases_are_named_after_protocols() {
     let folders = entries(&folder());
     assert!(!folders.is_empty());
@@ -91,6 +92,7 @@ fn all_folders_of_cases_are_named_after_protocols() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_wrong_outcome_is_noticed() {
     let scenario = faultline_lab::link::decode("p=echo").expect("the protocol is there");
     let count = |demands| faults(&scenario, &demands).len();

@@ -1,7 +1,8 @@
 //! Every scenario of the library, played, must be what it was: goldens beside each scenario.
 //!
-//! `FAULTLINE_UPDATE=1 cargo test -p faultline-tests` writes them anew; read the diff and commit
-//! what you understand.
+//! `FAULTLINE_UPDATE=1 cargo xtask test --protocol NAME` writes those of one protocol anew, and
+//! `FAULTLINE_UPDATE=1 cargo test -p faultline-tests` all; read the diff and commit what you
+//! understand.
 
 use faultline_lab::swarm::SwarmRun;
 use faultline_lab::{HeadlessRun, Scenario, Time, library, library_scenario, protocols};
@@ -98,5 +99,7 @@ fn every_golden_belongs_to_a_scenario() {
             }
         }
     }
-    assert_eq!(found, known.len(), "a scenario has no golden");
+    // The other tests may not have written the first golden of a new scenario yet.
+    let update = env::var_os("FAULTLINE_UPDATE").is_some();
+    assert!(update || found == known.len(), "a scenario has no golden");
 }

@@ -93,6 +93,7 @@ fn knobs_that_contradict_each_other_are_all_named() {
             }));
         }
     }
+    #[cfg(not(feature = "selection"))]
     assert!(contradictions.len() > 10, "{contradictions:?}");
 }
 
@@ -215,6 +216,7 @@ fn no_two_metrics_of_a_protocol_have_the_same_name() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn supervisors_that_give_up_are_counted_apart_from_clients_that_do() {
     let scenario =
         faultline_lab::library_scenario("supervision", "up-the-tree").expect("it exists");

@@ -21,6 +21,7 @@ fn stories() -> impl Iterator<Item = (LibraryRow, Scenario)> {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_pages_of_concepts_name_scenarios_of_the_library() {
     let faultline_concepts::compile_concepts::Concepts { map, texts } =
         faultline_concepts::compile_concepts::read().expect("all files are right");

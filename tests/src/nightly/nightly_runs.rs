@@ -222,7 +222,7 @@ impl fmt::Display for TableLine<'_> {
     }
 }
 
-#[cfg(test)]
+#[cfg(all(test, not(feature = "selection")))]
 mod tests {
     use super::*;
 
