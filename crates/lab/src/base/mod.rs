@@ -6,6 +6,7 @@ pub mod export_text;
 pub(crate) mod panels_and_rows;
 pub(crate) mod read_json;
 pub(crate) mod scene;
+pub(crate) mod sort;
 pub(crate) mod text_encoding;
 pub(crate) mod typography;
 pub(crate) mod unknown_names;

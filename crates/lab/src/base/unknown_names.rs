@@ -1,5 +1,7 @@
 //! Unknown names: an error lists the names that exist, the nearest first.
 
+use crate::base::sort::sorted_by_key;
+
 /// How many characters a list of names has at most.
 const LIST_CHARS_MAX: usize = 300;
 
@@ -9,14 +11,12 @@ const LIST_CHARS_MAX: usize = 300;
 pub fn nearest_first<T: AsRef<str>>(wanted: &str, known: &[T]) -> String {
     // A long text is near to no name, and comparing it would take long.
     let wanted: String = wanted.chars().take(40).collect();
-    // Inserted in their places: a general sort would add kilobytes to the page.
-    let mut names: Vec<((bool, usize), &str)> = Vec::new();
-    for name in known.iter().map(AsRef::as_ref) {
-        let key = (!name.starts_with(&wanted), distance(&wanted, name));
-        names.insert(names.partition_point(|(other, _)| *other <= key), (key, name));
-    }
+    let names: Vec<&str> = known.iter().map(AsRef::as_ref).collect();
+    let names = sorted_by_key(&names, |name| {
+        [u64::from(!name.starts_with(&wanted)), distance(&wanted, name) as u64, 0]
+    });
     let mut list = String::new();
-    for (place, (_, name)) in names.iter().enumerate() {
+    for (place, name) in names.iter().enumerate() {
         if list.len() + name.len() > LIST_CHARS_MAX {
             return format!("{list} and {} more", names.len() - place);
         }

@@ -19,6 +19,7 @@ pub(crate) mod swarm_validation;
 use crate::Error;
 use crate::base::read_json::{parse, read};
 use crate::base::scene::Moment;
+use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
 #[doc(hidden)]
 pub use crate::former_names::in_scenario::*;
@@ -188,18 +189,10 @@ fn counts_events(counting: &Counting) -> bool {
 }
 
 /// Puts interventions in the order of their times; those of one time keep their order.
-///
-/// They nearly always are in order, and a general sort would add kilobytes to the page.
 fn sort_by_time(inputs: &mut Vec<ScheduledInput<Value>>) {
-    if inputs.is_sorted_by_key(|input| input.at) {
-        return;
+    if !inputs.is_sorted_by_key(|input| input.at) {
+        *inputs = sorted_by_key(inputs, |input| [input.at.0, 0, 0]);
     }
-    let mut order: Vec<usize> = Vec::new();
-    for (place, input) in inputs.iter().enumerate() {
-        let before = order.partition_point(|other| inputs[*other].at <= input.at);
-        order.insert(before, place);
-    }
-    *inputs = order.into_iter().map(|place| inputs[place].clone()).collect();
 }
 
 impl Default for Network {

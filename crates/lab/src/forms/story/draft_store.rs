@@ -271,12 +271,9 @@ impl<S: DraftStorage> DraftStore<S> {
             let entry = self.storage.read(&id).and_then(|text| Entry::read(&text));
             row(id, entry, true)
         });
-        let mut rows: Vec<DraftRow> = Vec::new();
-        for next in
-            unsaved().map(|it| row(it.id.clone(), Some(it.entry.clone()), false)).chain(saved)
-        {
-            rows.insert(rows.partition_point(|row| row.changed_ms >= next.changed_ms), next);
-        }
+        let unsaved = unsaved().map(|it| row(it.id.clone(), Some(it.entry.clone()), false));
+        let mut rows: Vec<DraftRow> = unsaved.chain(saved).collect();
+        rows.sort_by_key(|row| std::cmp::Reverse(row.changed_ms));
         rows
     }
 }
