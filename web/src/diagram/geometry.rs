@@ -1,6 +1,5 @@
 //! Points and line segments, in pixels of the diagram.
 
-use core::f32::consts::TAU;
 use core::ops::{Add, Mul, Sub};
 
 /// A point or a vector in pixels. `y` grows downwards.
@@ -17,18 +16,9 @@ impl Point {
     }
 
     /// The unit vector at this angle in radians, clockwise from the right.
-    ///
-    /// Precise to much less than a pixel. The exact functions of the standard library would add two
-    /// kilobytes to the program that each visitor loads.
     pub(crate) fn from_angle(angle: f32) -> Self {
-        // A quarter of the angle without full turns: at most an eighth of a turn.
-        let part = (angle - (angle / TAU).round_ties_even() * TAU) / 4.0;
-        let square = part * part;
-        let sine = part * (1.0 - square / 6.0 * (1.0 - square / 20.0 * (1.0 - square / 42.0)));
-        let ends = 1.0 - square / 30.0 * (1.0 - square / 56.0);
-        let cosine = 1.0 - square / 2.0 * (1.0 - square / 12.0 * ends);
-        let twice = |it: Self| Self::new(it.x * it.x - it.y * it.y, 2.0 * it.x * it.y);
-        twice(twice(Self::new(cosine, sine)))
+        let (sine, cosine) = libm::sincosf(angle);
+        Self::new(cosine, sine)
     }
 
     /// The length of the vector.

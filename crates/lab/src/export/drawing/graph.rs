@@ -41,7 +41,7 @@ fn node_position(number: usize, count: usize) -> Point {
     #[expect(clippy::cast_precision_loss, reason = "at most a few hundred nodes")]
     let share = number as f32 / count.max(1) as f32;
     let angle = share * std::f32::consts::TAU - std::f32::consts::FRAC_PI_2;
-    (CENTRE.0 + RING.0 * angle.cos(), CENTRE.1 + RING.1 * angle.sin())
+    (CENTRE.0 + RING.0 * libm::cosf(angle), CENTRE.1 + RING.1 * libm::sinf(angle))
 }
 
 fn radius(count: usize) -> f32 {
@@ -92,7 +92,7 @@ fn links(svg: &mut Svg, subject: &DrawingInput<'_>, places: &[Point]) {
 pub(super) fn arrow(svg: &mut Svg, from: Point, to: Point, paint: Paint<'_>) {
     svg.line(from, to, paint);
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = dx.hypot(dy).max(0.1);
+    let length = libm::hypotf(dx, dy).max(0.1);
     let (dx, dy) = (dx / length, dy / length);
     let back = (to.0 - dx * 8.0, to.1 - dy * 8.0);
     let points =
@@ -126,7 +126,7 @@ fn draw_message(svg: &mut Svg, message: &SceneMessage, nth: u8, places: &[Point]
     let ends = (places.get(message.name.from.index()), places.get(message.name.to.index()));
     let (Some(from), Some(to)) = ends else { return };
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = dx.hypot(dy);
+    let length = libm::hypotf(dx, dy);
     if length < 1.0 {
         return;
     }

@@ -88,7 +88,7 @@ fn outline(svg: &mut Svg, node: &SceneNode, place: Point, radius: f32) {
 fn corners((x, y): Point, count: u8, radius: f32) -> Vec<Point> {
     let turn = std::f32::consts::TAU / f32::from(count);
     let angles = (0..count).map(|corner| turn * f32::from(corner));
-    angles.map(|angle| (x + radius * angle.cos(), y + radius * angle.sin())).collect()
+    angles.map(|angle| (x + radius * libm::cosf(angle), y + radius * libm::sinf(angle))).collect()
 }
 
 /// The role of a node that runs, or why it does not.
@@ -112,7 +112,7 @@ fn arc(svg: &mut Svg, (x, y): Point, radius: f32, left: f32) {
     svg.circle((x, y), radius, Paint::line(LINE, 3.0));
     let left = left.clamp(0.0, 0.999);
     let angle = (1.0 - left) * std::f32::consts::TAU - std::f32::consts::FRAC_PI_2;
-    let (begin_x, begin_y) = (x + radius * angle.cos(), y + radius * angle.sin());
+    let (begin_x, begin_y) = (x + radius * libm::cosf(angle), y + radius * libm::sinf(angle));
     let large = u8::from(left > 0.5);
     let end_y = y - radius;
     let colour = if left < 0.25 { WARN } else { EDGE };
