@@ -57,11 +57,7 @@ pub(crate) fn speed(ratio: f64) -> String {
         return String::new();
     }
     if ratio >= 0.95 {
-        let tenths = (ratio * 10.0).round() as u64;
-        return match (tenths / 10, tenths % 10) {
-            (whole, 0) => format!("{whole}×"),
-            (whole, part) => format!("{whole}.{part}×"),
-        };
+        return format!("{}×", (ratio * 10.0).round() / 10.0);
     }
     let share = 1.0 / ratio;
     // Two digits, because the number changes all the time while the speed is automatic.

@@ -137,8 +137,7 @@ fn view_operation(
 
 /// A share of the width for an attribute, in whole hundredths of a percent.
 fn percent(share: f64) -> String {
-    let hundredths = (share * 100.0) as u32;
-    format!("{}.{:02}%", hundredths / 100, hundredths % 100)
+    format!("{:.2}%", share.max(0.0))
 }
 
 /// From times to shares of the width.

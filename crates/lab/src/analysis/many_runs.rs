@@ -162,10 +162,7 @@ pub fn rounded(value: f64) -> String {
     match thousandths {
         100_000.. => ((thousandths + 500) / 1_000).to_string(),
         1_000.. => decimal(thousandths, 1_000),
-        _ => {
-            let text = format!("0.{thousandths:03}");
-            text.trim_end_matches('0').trim_end_matches('.').to_owned()
-        }
+        _ => (thousandths as f64 / 1e3).to_string(),
     }
 }
 

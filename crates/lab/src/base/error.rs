@@ -131,7 +131,7 @@ pub(crate) fn describe(found: Unexpected<'_>) -> String {
         Unexpected::Str(text) => format!("the text “{}”", quoted(text)),
         Unexpected::Unsigned(number) => number.to_string(),
         Unexpected::Signed(number) => number.to_string(),
-        // The standard library's code for this has 15 kB, and the page has no other use for it.
+        // As JSON writes it: `2.0` is not `2`, and `1e300` is short.
         Unexpected::Float(number) => {
             Number::from_f64(number).map_or_else(|| "no number".to_owned(), |it| it.to_string())
         }

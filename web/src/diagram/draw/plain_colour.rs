@@ -15,16 +15,12 @@ pub(super) fn plain_colour(computed: &str) -> Option<(String, f64)> {
     let mut colour = String::from("#");
     for _ in 0..3 {
         let channel = (numbers.next()? * scale).round() as u8;
-        let digits = [channel / 16, channel % 16];
-        colour.extend(digits.into_iter().filter_map(|digit| char::from_digit(digit.into(), 16)));
+        colour.push_str(&format!("{channel:02x}"));
     }
     Some((colour, numbers.next().unwrap_or(1.0)))
 }
 
 /// An opacity with three decimal places.
 pub(super) fn opacity_text(opacity: f64) -> String {
-    match (opacity * 1_000.0).round() as u32 {
-        1_000.. => "1".to_owned(),
-        thousandths => ["0.", &(1_000 + thousandths).to_string()[1..]].concat(),
-    }
+    if opacity >= 1.0 { "1".to_owned() } else { format!("{:.3}", opacity.max(0.0)) }
 }

@@ -75,19 +75,11 @@ pub(crate) fn path(points: &[Point], closed: bool) -> String {
     text
 }
 
-/// Writes a number with one decimal place. That is precise enough, and the code that formats
-/// floating-point numbers is large.
+/// Writes a number with at most one decimal place, which is precise enough.
 pub(crate) fn write_number(text: &mut String, value: f32) {
+    // As a whole number it is finite, and has no negative zero.
     let tenths = (value * 10.0).round() as i32;
-    if tenths < 0 {
-        text.push('-');
-    }
-    let tenths = tenths.unsigned_abs();
-    text.push_str(&(tenths / 10).to_string());
-    if !tenths.is_multiple_of(10) {
-        text.push('.');
-        text.push_str(&(tenths % 10).to_string());
-    }
+    text.push_str(&(f64::from(tenths) / 10.0).to_string());
 }
 
 /// Adds a class or removes it.
@@ -118,5 +110,6 @@ mod tests {
         assert_eq!(text(-0.26), "-0.3");
         assert_eq!(text(12.0), "12");
         assert_eq!(text(2.64), "2.6");
+        assert_eq!([-0.04, f32::NAN].map(text), ["0", "0"]);
     }
 }

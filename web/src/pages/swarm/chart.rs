@@ -31,10 +31,10 @@ pub(super) fn view(swarm: &SwarmSession) -> Html {
         html! { <path {class} d={path_data(swarm, role, horizon)} {hidden} /> }
     });
     let interventions = swarm.input_slices().take_while(|slice| *slice <= horizon).map(|slice| {
-        let x = decimal(x_of(slice, horizon));
+        let x = format!("{:.2}", x_of(slice, horizon));
         html! { <line class="intervention-line" x1={x.clone()} x2={x} y1="0" y2="100" /> }
     });
-    let current = decimal(x_of(swarm.slice(), horizon));
+    let current = format!("{:.2}", x_of(swarm.slice(), horizon));
     html! {
         <svg class="curve" viewBox="0 -2 1000 104" preserveAspectRatio="none" role="img"
             aria-label={words::plain("page-swarm-curve")} focusable="false">
@@ -66,13 +66,7 @@ fn path_data(swarm: &SwarmSession, role: usize, horizon: u32) -> String {
         }
         let letter = if path.is_empty() { "M" } else { "L" };
         let y = HEIGHT - f64::from(count) / nodes * HEIGHT;
-        path.push_str(&[letter, &decimal(x_of(slice, horizon)), " ", &decimal(y)].concat());
+        path.push_str(&format!("{letter}{:.2} {y:.2}", x_of(slice, horizon)));
     }
     path
-}
-
-/// A coordinate with two decimals. The standard library's code for this has 15 kB.
-fn decimal(coordinate: f64) -> String {
-    let hundredths = (coordinate * 100.0).round() as u32;
-    format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }

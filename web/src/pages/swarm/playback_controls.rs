@@ -52,7 +52,7 @@ impl SwarmPage {
         let options = SPEEDS.iter().enumerate().map(|(index, speed)| {
             let name = words::say(
                 "page-swarm-speed",
-                &[("number", TextArgument::from(speed_text(*speed)))],
+                &[("number", TextArgument::from(speed.to_string()))],
             );
             let selected = (speed / current - 1.0).abs() < 0.01;
             html! { <option value={index.to_string()} {selected}>{ name }</option> }
@@ -83,14 +83,5 @@ impl SwarmPage {
                     aria-label={words::plain("page-timeline")} />
             </div>
         }
-    }
-}
-
-/// A speed on offer, such as `0.5` or `30`.
-fn speed_text(speed: f64) -> String {
-    let tenths = (speed * 10.0).round() as u32;
-    match tenths % 10 {
-        0 => (tenths / 10).to_string(),
-        part => format!("{}.{part}", tenths / 10),
     }
 }
