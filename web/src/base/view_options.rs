@@ -248,24 +248,10 @@ pub(crate) fn excerpt(value: &str) -> String {
 /// A speed as it is written in links, such as `0.02` or `1/50`.
 fn parse_speed(text: &str) -> Option<f64> {
     let value = match text.split_once('/') {
-        Some((top, bottom)) => parse_decimal(top)? / parse_decimal(bottom)?,
-        None => parse_decimal(text)?,
+        Some((top, bottom)) => top.parse::<f64>().ok()? / bottom.parse::<f64>().ok()?,
+        None => text.parse().ok()?,
     };
     (0.000_1..=100.0).contains(&value).then_some(value)
-}
-
-/// A decimal number. The parser of the standard library needs a table of ten kilobytes that does
-/// not compress, in the program that each visitor loads.
-fn parse_decimal(text: &str) -> Option<f64> {
-    /// Further decimal places make no difference to a speed.
-    const DIGITS_MAX: usize = 9;
-    let (whole, part) = text.split_once('.').unwrap_or((text, ""));
-    let only_digits = [whole, part].iter().all(|text| text.bytes().all(|it| it.is_ascii_digit()));
-    let part = only_digits.then(|| part.get(..DIGITS_MAX).unwrap_or(part))?;
-    let parsed = |text: &str| if text.is_empty() { Some(0) } else { text.parse::<u32>().ok() };
-    let scale = (0..part.len()).fold(1.0, |scale, _| scale * 10.0);
-    let value = f64::from(parsed(whole)?) + f64::from(parsed(part)?) / scale;
-    (whole.len() + part.len() > 0).then_some(value)
 }
 
 #[cfg(test)]
@@ -289,7 +275,7 @@ mod tests {
         assert_eq!(parse_speed(".25/2."), Some(0.125));
         assert_eq!(
             (parse_speed("0.30000000000000004"), parse_speed("50.00000000")),
-            (Some(0.3), Some(50.0))
+            (Some(0.1 + 0.2), Some(50.0))
         );
         assert_eq!((parse_speed("0.0001"), parse_speed("100.000")), (Some(0.000_1), Some(100.0)));
         for bad in ["", "0", "-1", "1/0", "0/0", ".", "1.+5", "101", "NaN", "inf", "fast"] {
