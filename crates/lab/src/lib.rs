@@ -30,14 +30,12 @@ pub use search::chaos;
 pub use search::violation_search;
 pub use sources::link;
 
-/// An input whose request, if it has one, is still JSON.
-pub type Input = faultline_sim::Input<serde_json::Value>;
-
 pub use analysis::client_history::ClientLine;
 pub use analysis::client_operations::{ClientOperation, Linearizability, OperationResult};
 pub use analysis::comparison::{Cost, UnlikeEntry};
 pub use analysis::other_protocol::UnderOtherProtocol;
 pub use base::error::{Error, PathStep};
+pub use base::json_values::Input;
 pub use base::panels_and_rows::{
     Action, BranchRow, EventRow, FieldRow, LibraryRow, MarkLevel, MessagePanel, NodePanel,
     PropertyRow, TimelineMark, Violation,

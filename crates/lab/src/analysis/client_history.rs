@@ -1,9 +1,9 @@
 //! What the clients of a run saw, as a history for the linearizability checker.
 
+use crate::base::json_values::value_to_json;
 use crate::check::{
     History, HistoryError, HistoryLine, LineKind, Model, OpFunction, Verdict, check,
 };
-use crate::export::json_export::value_to_json;
 use crate::run::scenario_run::ScenarioRun;
 use crate::{BrokenProperty, Error, HeadlessRun};
 use faultline_kernel::{EarlierOperation, OpKind, Operation, Outcome, RequestId, Time, Value};

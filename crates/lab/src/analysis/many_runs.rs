@@ -3,7 +3,6 @@
 use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
 use crate::analysis::metrics::{MeasuredRun, metrics};
 use crate::catalogue::words::{decimal, word};
-use crate::forms::settings::{Setting, SettingRow, SettingScope, SettingUnit};
 use crate::run::causes::is_fault;
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -122,31 +121,6 @@ impl Session {
         let last = inputs.last().map_or(Time::ZERO, |last| last.at + Span::millis(1_000));
         let end = self.scenario.default_end().max(self.moment().time).max(last);
         Span(end.0.div_ceil(1_000_000) * 1_000_000).min(LENGTH_MAX)
-    }
-
-    /// All settings but the seed, with their values as they are read.
-    pub(crate) fn settings_as_text(&self) -> Vec<(String, String)> {
-        let knobs = self.knob_settings().into_iter().flatten();
-        let rows = knobs.chain(self.network_settings(SettingScope::All));
-        let rows = rows.chain(self.other_settings());
-        let rows = rows.filter(|row| row.setting != Setting::Seed);
-        let interventions = self.branch_run().play.inputs().len().to_string();
-        let mut all: Vec<_> = rows.map(|row| (row.name.clone(), value_as_text(&row))).collect();
-        for (part, part_name) in self.network_parts() {
-            let own = self.network_settings(part).into_iter().filter(|it| it.value != it.default);
-            all.extend(own.map(|it| (format!("{part_name}: {}", it.name), value_as_text(&it))));
-        }
-        all.push((word(&["setting", "interventions"]), interventions));
-        all
-    }
-}
-
-fn value_as_text(row: &SettingRow) -> String {
-    match row.unit {
-        SettingUnit::Count => row.value.to_string(),
-        SettingUnit::Millis => format!("{} ms", row.value),
-        SettingUnit::Percent => format!("{} %", row.value),
-        SettingUnit::Switch => word(&["setting", if row.value == 0 { "off" } else { "on" }]),
     }
 }
 

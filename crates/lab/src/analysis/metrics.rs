@@ -10,14 +10,14 @@ mod over_time;
 mod run_key;
 mod service;
 
-#[doc(hidden)]
-pub use crate::former_names::in_metrics::*;
-pub use metric_descriptions::{MetricDescription, metrics};
+pub use crate::base::metric_description::MetricDescription;
+pub use metric_descriptions::metrics;
 pub use over_time::MetricOverTime;
 pub use run_key::run_key;
 
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
+use crate::run::scenario_run::too_long;
 use crate::scenario::Scenario;
 use crate::{Error, HeadlessRun, Input};
 use faultline_kernel::{MetricDefinition, NodeId, Span, Time, Value};
@@ -26,6 +26,10 @@ use leaderless_time::LeaderlessTime;
 use service::Service;
 pub(crate) use service::service;
 use std::collections::BTreeMap;
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{MetricDescription as MetricListing, run_key as key};
 
 /// What is counted for every protocol: its name, its unit, and what it is.
 const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [
@@ -170,10 +174,6 @@ impl MeasuredRun {
         };
         self.wanted.iter().map(|(id, measure)| (id.clone(), value(*measure))).collect()
     }
-}
-
-pub(crate) fn too_long() -> Error {
-    Error::new("the run has reached its maximum length")
 }
 
 /// A run in which something is counted.

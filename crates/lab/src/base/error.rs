@@ -1,7 +1,7 @@
 //! Errors of input from outside: what is wrong, and at which key.
 
+use crate::base::truncate::truncate_middle;
 use crate::base::unknown_names::nearest_first;
-use crate::catalogue::words::truncate_middle;
 use serde::de::{Expected, Unexpected};
 use serde_json::Number;
 use std::fmt;

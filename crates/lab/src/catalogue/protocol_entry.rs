@@ -4,17 +4,12 @@
 
 use crate::base::error::NO_FORM_FITS;
 use crate::base::read_json::read;
-use crate::base::unknown_names::nearest_first;
-use crate::run::scenario_run::ScenarioRun;
-use crate::scenario::Branch;
-use crate::scenario::input_validation::check_bounds;
-use crate::scenario::stored_positions::first_late_note;
-use crate::{Error, Input, Scenario};
+use crate::{Error, Input};
 use faultline_kernel::{
-    EarlierOperation, Knob, Metric, NodeId, OpKind, Operation, Protocol, ProtocolConfig,
-    ProtocolInfo, ProtocolRequest, RequestView,
+    EarlierOperation, Knob, Metric, OpKind, Operation, Protocol, ProtocolConfig, ProtocolInfo,
+    ProtocolRequest, RequestView,
 };
-use faultline_sim::{ErasedValue, Recipe, Run, ScheduledInput, SimConfig, World};
+use faultline_sim::{ErasedValue, Recipe, ScheduledInput, SimConfig, World};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::rc::Rc;
@@ -26,14 +21,14 @@ pub(crate) struct ProtocolEntry {
     /// The names of the values of knobs that choose.
     pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
     /// Knobs that older versions had.
-    retired_knobs: &'static [&'static str],
+    pub(crate) retired_knobs: &'static [&'static str],
     pub(crate) metrics: &'static [Metric],
     /// How many nodes there are with these knobs, or how the knobs contradict each other.
-    members: fn(&[u64]) -> Result<usize, &'static str>,
+    pub(crate) members: fn(&[u64]) -> Result<usize, &'static str>,
     /// Makes a world with these knobs, and says what its disks hold of shared data. A node without
     /// a disk here gets an empty one.
-    world: MakeWorld,
-    decode_disk: fn(&Value) -> Result<ErasedValue, Error>,
+    pub(crate) world: MakeWorld,
+    pub(crate) decode_disk: fn(&Value) -> Result<ErasedValue, Error>,
     decode_request: fn(&Value) -> Result<ErasedValue, Error>,
     encode_request: fn(&ErasedValue) -> Value,
     request_view: fn(&ErasedValue) -> RequestView,
@@ -77,61 +72,6 @@ impl ProtocolEntry {
             },
             sample_reads: sample_reads::<P>,
         }
-    }
-
-    /// Checks what only the protocol can read: disks and requests.
-    pub(crate) fn check(&self, scenario: &Scenario, members: usize) -> Result<(), Error> {
-        self.decode_disks(scenario, members)?;
-        self.decode_inputs(&scenario.inputs, members).map_err(|error| error.within("inputs"))?;
-        for (place, Branch { inputs, .. }) in scenario.branches.iter().enumerate() {
-            let decoded = self.decode_inputs(inputs, members);
-            decoded.map_err(|error| error.within("inputs").within(place).within("branches"))?;
-        }
-        Ok(())
-    }
-
-    /// How many nodes there are.
-    pub(crate) fn members(&self, scenario: &Scenario) -> Result<usize, Error> {
-        let values = self.values(scenario)?;
-        (self.members)(&values).map_err(invalid_config)
-    }
-
-    /// A run in which nothing has happened yet.
-    pub(crate) fn open(
-        &'static self,
-        scenario: &Scenario,
-        check_properties: bool,
-    ) -> Result<ScenarioRun, Error> {
-        if scenario.is_swarm() {
-            return Err(Error::new("this is a swarm, which has counts and no events"));
-        }
-        let values = self.values(scenario)?;
-        let members = (self.members)(&values).map_err(invalid_config)?;
-        let mut disks = vec![None; members];
-        let mut given_disks = Vec::new();
-        for (node, disk) in self.decode_disks(scenario, members)? {
-            disks[node.index()] = Some(disk);
-            given_disks.push(node);
-        }
-        let setup = SimConfig {
-            seed: scenario.seed,
-            rng_version: scenario.rng_version(),
-            network: scenario.network.config(),
-            overrides: scenario.network.overrides()?,
-            clock_rates: scenario.network.clock_rates(),
-            workload: scenario.workload,
-            check_properties,
-        };
-        let inputs = self.decode_inputs(&scenario.inputs, members);
-        let inputs = inputs.map_err(|error| error.within("inputs"))?;
-        let (world, earlier) = (self.world)(setup, &values, &disks).map_err(invalid_config)?;
-        let world = world.with_counting(scenario.counting, first_late_note(self.about.id));
-        Ok(ScenarioRun {
-            run: Run::new(world, inputs),
-            protocol: self,
-            given_disks: given_disks.into(),
-            earlier_operations: earlier.into(),
-        })
     }
 
     /// What a request says, as a scenario writes it.
@@ -198,67 +138,9 @@ impl ProtocolEntry {
         written
     }
 
-    /// The disks that a scenario writes.
-    pub(crate) fn decode_disks(
-        &self,
-        scenario: &Scenario,
-        members: usize,
-    ) -> Result<Vec<(NodeId, ErasedValue)>, Error> {
-        let decode = |(name, disk): (&String, &Value)| {
-            let node = NodeId::parse(name).filter(|node| node.index() < members);
-            let node = node.ok_or_else(|| {
-                Error::new(format!("there is no such node; the last one is n{members}"))
-            });
-            let decoded = node.and_then(|node| Ok((node, (self.decode_disk)(disk)?)));
-            decoded.map_err(|error| error.within(&**name).within("disks"))
-        };
-        scenario.disks.iter().map(decode).collect()
-    }
-
     /// Whether the newest version has this knob.
     pub(crate) fn has_knob(&self, id: &str) -> bool {
         self.knobs.iter().any(|knob| knob.id == id)
-    }
-
-    /// The values of all knobs, each within its bounds.
-    pub(crate) fn values(&self, scenario: &Scenario) -> Result<Vec<u64>, Error> {
-        let older = scenario.version < self.about.version;
-        for id in scenario.config.keys() {
-            let ignored = older && self.retired_knobs.contains(&id.as_str());
-            if !self.has_knob(id) && !ignored {
-                return Err(self.unknown_knob(id).within(&**id).within("config"));
-            }
-        }
-        let value = |knob: &Knob| {
-            let value = scenario.config.get(knob.id).copied().unwrap_or(knob.default);
-            let Knob { id, min, max, max_in_swarm, .. } = *knob;
-            let max = if scenario.is_swarm() { max_in_swarm } else { max };
-            if value > max && value <= max_in_swarm {
-                let message = format!(
-                    "{value} is more than {max}, which needs a swarm: set time = \"cycles\" or \
-                     time = \"timed\", and the run keeps counts instead of events"
-                );
-                return Err(Error::new(message).within(id).within("config"));
-            }
-            let checked = check_bounds(id, value, min, max);
-            checked.map(|()| value).map_err(|error| error.within("config"))
-        };
-        self.knobs.iter().map(value).collect()
-    }
-
-    /// The first knob of a protocol is how many nodes it has: a user who calls that by the name
-    /// which another protocol has for it is told the right one first.
-    fn unknown_knob(&self, id: &str) -> Error {
-        let mut known: Vec<&str> = self.knobs.iter().map(|knob| knob.id).collect();
-        let mut sizes =
-            crate::catalogue::protocol_catalogue::protocols().map(|protocol| protocol.knobs[0].id);
-        let names = if sizes.any(|size| size == id) {
-            let size = known.remove(0);
-            format!("{size}, {}", nearest_first(id, &known))
-        } else {
-            nearest_first(id, &known)
-        };
-        Error::new(format!("{} has no such knob; it has {names}", self.about.id))
     }
 }
 
@@ -267,10 +149,6 @@ fn as_toml(request: &Value) -> String {
     let Some(fields) = request.as_object() else { return request.to_string() };
     let fields: Vec<String> = fields.iter().map(|(key, it)| format!("{key} = {it}")).collect();
     format!("{{ {} }}", fields.join(", "))
-}
-
-fn invalid_config(contradiction: &str) -> Error {
-    Error::new(contradiction).within("config")
 }
 
 /// How many nodes there are. For a million equal nodes no list of members is made.

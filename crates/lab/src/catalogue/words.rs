@@ -5,12 +5,15 @@
 //! itself are in a catalogue of their own. A table of messages in the program would be as fast, but
 //! its addresses take as many bytes as the messages.
 
+pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
-#[doc(hidden)]
-pub use crate::former_names::in_words::*;
 use faultline_kernel::{Span, Time, Value};
 use std::cmp::Ordering;
 use std::sync::LazyLock;
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{MessageTable as Table, TextArgument as Arg, truncate_middle as shortened};
 
 /// Ids and patterns of messages, sorted by id.
 pub type MessageTable = Vec<(&'static str, &'static str)>;
@@ -128,22 +131,6 @@ pub fn id(parts: &[&str]) -> Option<&'static str> {
 pub fn ids() -> impl Iterator<Item = &'static str> {
     let of_protocols = protocol_catalogue::entries().iter().filter_map(|entry| entry.bundle());
     WORDS.iter().chain(of_protocols.flat_map(|bundle| bundle.words.iter())).map(|(id, _)| *id)
-}
-
-/// The text, without its middle if it has more than `max` characters.
-#[must_use]
-pub fn truncate_middle(text: String, max: usize) -> String {
-    let count = text.chars().count();
-    if count <= max {
-        return text;
-    }
-    let (head, tail) = (max * 2 / 3, max - max * 2 / 3 - 1);
-    let shown = |(place, letter)| match place {
-        place if place < head || place >= count - tail => Some(letter),
-        place if place == head => Some('…'),
-        _ => None,
-    };
-    text.chars().enumerate().filter_map(shown).collect()
 }
 
 /// A length of time with a unit that suits it.

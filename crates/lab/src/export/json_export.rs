@@ -1,9 +1,9 @@
 //! A run as data for other programs: every event, with the state of its node after it.
 
-use crate::analysis::metrics::too_long;
+use crate::base::json_values::value_to_json;
 use crate::catalogue::protocol_catalogue;
-use crate::former_names::with_former_keys;
 use crate::run::headless_run::HeadlessRun;
+use crate::run::scenario_run::{ScenarioRun, too_long};
 use crate::{Error, Scenario};
 use faultline_kernel::{CellState, NodeId, NodeView, Note, StoredIn, StripCell, Time, Value};
 use faultline_sim::{
@@ -243,7 +243,8 @@ impl Scenario {
     /// What is wrong with the scenario.
     pub fn current_branch(&self) -> Result<Self, Error> {
         self.check()?;
-        let mut play = protocol_catalogue::protocol(&self.protocol)?.open(self, true)?;
+        let protocol = protocol_catalogue::protocol(&self.protocol)?;
+        let mut play = ScenarioRun::open(protocol, self, true)?;
         let mut chain: Vec<&crate::scenario::Branch> = Vec::new();
         let mut id = self.branch;
         while let Some(branch) = self.branches.iter().find(|branch| branch.id == id) {
@@ -291,15 +292,20 @@ fn fields_to_json(
     object
 }
 
-pub(crate) fn value_to_json(value: Value) -> Json {
-    match value {
-        Value::Nothing => Json::Null,
-        Value::Number(number) => number.into(),
-        Value::Node(node) => node.to_string().into(),
-        Value::Span(span) => span.0.into(),
-        Value::Word(word) => word.into(),
-        Value::Label(label) => label.as_str().into(),
+/// Adds to the fields of an exported event the key `word`, which is `number` in `echo`: programs
+/// that were written against commit 2356e37d read it.
+fn with_former_keys(protocol: &str, mut fields: Map<String, Json>) -> Map<String, Json> {
+    let repeat = |object: &mut Map<String, Json>| {
+        let number = object.get("number").cloned();
+        object.extend(number.map(|number| ("word".to_owned(), number)));
+    };
+    if protocol == "echo" {
+        match fields.get_mut("says").and_then(Json::as_object_mut) {
+            Some(says) => repeat(says),
+            None => repeat(&mut fields),
+        }
     }
+    fields
 }
 
 /// An input as scenarios write it, without its time.

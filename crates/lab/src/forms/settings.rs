@@ -4,6 +4,7 @@
 //! It cannot be a branch, which shares the past of its parent; nor can it apply from the present
 //! on, because a protocol reads its knobs when it starts.
 
+mod as_text;
 mod interventions;
 mod network;
 mod planned_inputs;

@@ -1,9 +1,9 @@
 //! Finds the properties that broke in a recording.
 
 use crate::Error;
-use crate::analysis::metrics::too_long;
 use crate::run::event_text::EventFormatter;
 use crate::run::headless_run::HeadlessRun;
+use crate::run::scenario_run::too_long;
 use faultline_kernel::Time;
 use faultline_sim::{EventKind, Progress};
 use std::ops::Range;

@@ -21,7 +21,10 @@ impl HeadlessRun {
     pub fn begin(scenario: &Scenario, check_properties: bool) -> Result<Self, Error> {
         scenario.check()?;
         let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
-        Ok(Self { about: protocol.about, play: protocol.open(scenario, check_properties)? })
+        Ok(Self {
+            about: protocol.about,
+            play: ScenarioRun::open(protocol, scenario, check_properties)?,
+        })
     }
 
     /// Plays a scenario to the end of its golden log, to its own end, or to `default_end`.

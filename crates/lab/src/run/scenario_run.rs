@@ -2,12 +2,15 @@
 
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
-use crate::{Error, Input};
+use crate::scenario::protocol_parts::invalid_config;
+use crate::scenario::stored_positions::first_late_note;
+use crate::{Error, Input, Scenario};
 use faultline_kernel::{
     CellState, EarlierOperation, MessageView, NodeId, NodeView, Span, StripCell, Time,
 };
 use faultline_sim::{
-    Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, TimerView, World,
+    Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, SimConfig,
+    TimerView, World,
 };
 use serde_json::Value;
 use std::rc::Rc;
@@ -35,6 +38,44 @@ pub(crate) struct NodeSnapshot {
 }
 
 impl ScenarioRun {
+    /// A run in which nothing has happened yet.
+    pub(crate) fn open(
+        protocol: &'static ProtocolEntry,
+        scenario: &Scenario,
+        check_properties: bool,
+    ) -> Result<Self, Error> {
+        if scenario.is_swarm() {
+            return Err(Error::new("this is a swarm, which has counts and no events"));
+        }
+        let values = protocol.values(scenario)?;
+        let members = (protocol.members)(&values).map_err(invalid_config)?;
+        let mut disks = vec![None; members];
+        let mut given_disks = Vec::new();
+        for (node, disk) in protocol.decode_disks(scenario, members)? {
+            disks[node.index()] = Some(disk);
+            given_disks.push(node);
+        }
+        let setup = SimConfig {
+            seed: scenario.seed,
+            rng_version: scenario.rng_version(),
+            network: scenario.network.config(),
+            overrides: scenario.network.overrides()?,
+            clock_rates: scenario.network.clock_rates(),
+            workload: scenario.workload,
+            check_properties,
+        };
+        let inputs = protocol.decode_inputs(&scenario.inputs, members);
+        let inputs = inputs.map_err(|error| error.within("inputs"))?;
+        let (world, earlier) = (protocol.world)(setup, &values, &disks).map_err(invalid_config)?;
+        let world = world.with_counting(scenario.counting, first_late_note(protocol.about.id));
+        Ok(Self {
+            run: Run::new(world, inputs),
+            protocol,
+            given_disks: given_disks.into(),
+            earlier_operations: earlier.into(),
+        })
+    }
+
     /// How many nodes there are.
     pub(crate) fn members(&self) -> usize {
         self.run.head().members().len()
@@ -161,6 +202,11 @@ impl ScenarioRun {
     pub(crate) fn network(&self) -> &Network {
         self.run.view().network()
     }
+}
+
+/// The error of a run that cannot be played as far as was asked.
+pub(crate) fn too_long() -> Error {
+    Error::new("the run has reached its maximum length")
 }
 
 /// Whether a message waits at `now` for the user to deliver it. The view is at the last event, so a

@@ -4,12 +4,8 @@
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::words;
-use crate::run::event_text;
-use crate::run::scenario_run::ScenarioRun;
-use crate::run::stored_values;
 use crate::scenario::input_validation::check_time;
-use faultline_kernel::{Field, NodeId, ProtocolInfo, Time};
-use faultline_sim::{Condition, EventKind, World};
+use faultline_kernel::{NodeId, ProtocolInfo, Time};
 use serde::{Deserialize, Serialize};
 
 /// The field of an expectation that stands for the role of a node.
@@ -50,7 +46,7 @@ pub struct Expectation {
 }
 
 /// The kinds of expectation.
-enum Kind<'a> {
+pub(crate) enum Kind<'a> {
     Field { node: NodeId, field: &'a str, value: &'a str },
     Role { role: &'a str, nodes: u32 },
     Property { property: &'a str, holds: bool },
@@ -72,7 +68,8 @@ impl Expectation {
         }
     }
 
-    fn kind(&self) -> Result<Kind<'_>, Error> {
+    /// Which kind it is, by the keys that it has.
+    pub(crate) fn kind(&self) -> Result<Kind<'_>, Error> {
         let Self { at_us: _, node, field, of, value, role, nodes, property, holds } = self;
         match ((node, field, value), (role, nodes), (property, holds)) {
             ((Some(node), Some(field), Some(value)), (None, None), (None, None)) => {
@@ -132,56 +129,6 @@ impl Expectation {
             _ => None,
         }
     }
-
-    /// Why it does not come true in a run, in a sentence; `None` if it does.
-    pub(crate) fn why_unmet(&self, about: &ProtocolInfo, play: &ScenarioRun) -> Option<String> {
-        let log = play.run.log();
-        let events = log.count_until(self.at_us);
-        match self.kind() {
-            Err(error) => Some(error.to_string()),
-            Ok(Kind::Property { property, holds }) => {
-                let broke = log.iter_from(0).take(events as usize).any(|record| {
-                    record.kind() == EventKind::Broken
-                        && about.properties[usize::from(record.subkind())].id == property
-                });
-                let found = if broke { "is broken" } else { "holds" };
-                (broke == holds).then(|| format!("at {} s {property} {found}", self.at_us))
-            }
-            Ok(Kind::Role { role, nodes }) => {
-                let found =
-                    play.run.with_world_at(events, u32::MAX, |it| count_role(about, it, role))?;
-                let at = self.at_us;
-                (found < nodes as usize)
-                    .then(|| format!("at {at} s {found} nodes are {role}, not {nodes}"))
-            }
-            Ok(Kind::Field { node, field, value }) => {
-                let node_view = play.node_view_at(events, node, u32::MAX)?;
-                let role = about.roles[usize::from(node_view.role)].id;
-                let fields = node_view.fields.iter().filter(|found| found.id == field);
-                let fields = fields.filter(|found| self.of.is_none() || found.of == self.of);
-                let is_meant =
-                    |found: &Field| stored_values::means(about, field, value, found.value);
-                let found: Vec<String> = match field {
-                    ROLE if role == value => return None,
-                    ROLE => vec![role.to_owned()],
-                    _ if fields.clone().any(is_meant) => return None,
-                    _ => fields.map(|found| event_text::value(about, found.value)).collect(),
-                };
-                let found = if found.is_empty() { "not there".into() } else { found.join(", ") };
-                Some(format!("at {} s {field} of {node} is {found}, not {value}", self.at_us))
-            }
-        }
-    }
-}
-
-/// How many running nodes have a role.
-pub(crate) fn count_role(about: &ProtocolInfo, world: &World, role: &str) -> usize {
-    let nodes = world.members().iter().map(|member| member.id);
-    let has_role = |node: &NodeId| {
-        world.condition(*node) == Condition::Up
-            && about.roles[usize::from(world.node_view(*node).role)].id == role
-    };
-    nodes.filter(has_role).count()
 }
 
 fn role_ids(about: &ProtocolInfo) -> Vec<&'static str> {

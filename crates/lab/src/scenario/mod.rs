@@ -8,6 +8,7 @@
 //! Such a scenario has nothing that refers to single events: no branches, moments, expectations or
 //! workload, no positions after an event, and no inputs that act on one message.
 
+pub(crate) mod protocol_parts;
 pub(crate) mod expectation;
 pub(crate) mod input_validation;
 mod scenario_validation;
@@ -21,8 +22,6 @@ use crate::base::read_json::{parse, read};
 use crate::base::scene::Moment;
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
-#[doc(hidden)]
-pub use crate::former_names::in_scenario::*;
 pub use crate::scenario::expectation::Expectation;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
@@ -32,6 +31,13 @@ use faultline_sim::{Counting, NetworkConfig, ScheduledInput, Workload};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{
+    BRANCHES_MAX as BRANCHES_MOST, INPUTS_MAX as INPUTS_MOST, JSON_BYTES_MAX as JSON_MOST,
+    TIME_MAX as TIME_MOST, story::Step as Caption,
+};
 
 /// The version of the schema that this program reads and writes; there is no other so far.
 pub const FORMAT: u32 = 1;
@@ -334,6 +340,24 @@ impl Scenario {
     /// The version of the random draws.
     pub(crate) fn rng_version(&self) -> RngVersion {
         RngVersion::from_number(self.rng).unwrap_or_default()
+    }
+
+    /// After a change to settings: removes what is about nodes that do not exist any more, and what
+    /// describes the run as it was.
+    ///
+    /// # Errors
+    /// How the settings contradict each other.
+    pub(crate) fn adapt_to_settings(&mut self) -> Result<(), Error> {
+        let protocol = protocol_catalogue::protocol(&self.protocol)?;
+        let members = protocol.members(self)?;
+        let exists = |node: &NodeId| node.index() < members;
+        self.inputs.retain(|ScheduledInput { input, .. }| {
+            input.nodes().iter().all(exists) && protocol.decode_input(input, members).is_ok()
+        });
+        self.drop_missing_nodes(members);
+        self.remove_descriptions();
+        self.library_id.clear();
+        self.check()
     }
 
     /// Removes the disks and settings of nodes that do not exist any more. The disks go together:

@@ -6,9 +6,7 @@
 
 use crate::base::scene::Moment;
 use crate::catalogue::words;
-use crate::run::scenario_run::ScenarioRun;
-use crate::{Error, HeadlessRun, Scenario};
-use faultline_sim::{Counting, Progress, ScheduledInput};
+use crate::{Error, Scenario};
 use serde_json::{Map, Value};
 
 /// How many kinds of notes each protocol had in release 0.1. Later ones stand after them in the
@@ -37,56 +35,8 @@ pub(crate) fn check_text(digest: u64) -> String {
     format!("{digest:016x}")
 }
 
-impl ScenarioRun {
-    /// The moment that a position of the run's own counting means, or one beyond the last event.
-    pub(crate) fn moment_of(&self, stored: Moment) -> Moment {
-        let events = self.run.log().events_at(self.run.head().counting(), stored.events);
-        Moment { events: events.unwrap_or(self.head_events()), ..stored }
-    }
-
-    /// A moment as it is stored.
-    pub(crate) fn stored(&self, counting: Counting, moment: Moment) -> Moment {
-        Moment { events: self.run.log().position(counting, moment.events), ..moment }
-    }
-
-    /// The inputs with their positions in this counting; `None` if that is not the run's own and
-    /// the run has not reached one of them.
-    pub(crate) fn stored_inputs(&self, counting: Counting) -> Option<Vec<ScheduledInput<Value>>> {
-        let (log, own) = (self.run.log(), self.run.head().counting());
-        let mut inputs = self.inputs();
-        if counting != own {
-            for after in inputs.iter_mut().filter_map(|input| input.after.as_mut()) {
-                *after = log.position(counting, log.events_at(own, *after)?);
-            }
-        }
-        Some(inputs)
-    }
-
-    /// The `check` of the moment after so many events.
-    pub(crate) fn check_text(&self, counting: Counting, events: u32) -> String {
-        check_text(self.run.log().check_value(counting, events))
-    }
-
-    /// Plays on to a stored moment.
-    pub(crate) fn play_to(&mut self, Moment { events, time }: Moment) {
-        while self.run.head().position() < events && self.run.advance(time, 1) == Progress::More {}
-    }
-}
-
 impl Scenario {
-    /// What the user has to know if this may not be the run that was saved: that the protocol has
-    /// another version, that `check` differs, or both. It plays the trunk up to its moment.
-    ///
-    /// # Errors
-    /// What is wrong with the scenario.
-    pub fn difference_to_saved_run(&self) -> Result<Option<String>, Error> {
-        let Some(expected) = &self.check else { return Ok(self.difference(false)) };
-        let mut play = HeadlessRun::begin(self, true)?.play;
-        play.play_to(self.opening_moment());
-        Ok(self.difference(play.check_text(self.counting, play.head_events()) != *expected))
-    }
-
-    /// The same, once it is known whether `check` differs.
+    /// What [`Self::difference_to_saved_run`] says, once it is known whether `check` differs.
     pub(crate) fn difference(&self, check_differs: bool) -> Option<String> {
         let Some(newer) = self.runs_by() else {
             return check_differs.then(|| words::plain("lab-check-differs"));

@@ -17,8 +17,6 @@ mod fault_mix;
 mod random_run_hooks;
 mod random_scenario;
 
-#[doc(hidden)]
-pub use crate::former_names::in_chaos::*;
 pub use extreme_run::{Extreme, ExtremeRun, Finding};
 pub use fault_mix::{
     ALL_FAULTS, EARLY_TIMEOUTS, Fault, FaultMix, GRAY_FAILURES, LONG_PARTITIONS, RAPID_FAULTS,
@@ -26,6 +24,14 @@ pub use fault_mix::{
 pub use linearizability_workload::with_clients;
 pub use random_run_hooks::promises_linearizability;
 pub use random_scenario::{RandomClients, random_scenario};
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{
+    ALL_FAULTS as EVERYTHING, EARLY_TIMEOUTS as CONTESTED, FaultMix as Mix,
+    LONG_PARTITIONS as PARTED, RAPID_FAULTS as RESTLESS, RandomClients as Clients,
+    chaos_with as chaos_of, random_scenario as wild,
+};
 
 /// The same scenario under this seed, with [`ALL_FAULTS`].
 ///

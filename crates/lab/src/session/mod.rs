@@ -1,5 +1,6 @@
 //! A session: an open scenario, and the moment of it that is shown.
 
+mod goals;
 pub(crate) mod command;
 mod interventions;
 mod long_tasks;
@@ -19,6 +20,7 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
 use crate::run::branch_run::BranchRun;
 use crate::run::event_text::EventFormatter;
+use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::TIME_MAX;
 use crate::session::command::{Command, Tempo};
 use crate::session::interventions::UndoableInput;
@@ -78,7 +80,8 @@ impl Session {
         }
         let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
         let story = StoryProgress::new(scenario.steps.clone());
-        let trunk = BranchRun::new(0, 0, Moment::default(), 0, protocol.open(&scenario, true)?);
+        let play = ScenarioRun::open(protocol, &scenario, true)?;
+        let trunk = BranchRun::new(0, 0, Moment::default(), 0, play);
         let mut session = Self {
             tasks: PlaybackTask::open(&scenario),
             difference: scenario.difference(false),

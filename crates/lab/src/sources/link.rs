@@ -13,8 +13,6 @@ pub use clean::{clean, clean_query, is_in};
 
 use crate::base::scene::Moment;
 use crate::catalogue::words;
-#[doc(hidden)]
-pub use crate::former_names::in_link::*;
 use crate::sources::library;
 use crate::{Error, Scenario};
 use base64::Engine;
@@ -23,6 +21,14 @@ use faultline_kernel::Time;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde_json::Value;
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{
+    LENGTH_MAX as MOST, LENGTH_WARNING as WARN, READ_CHARS_MAX as READ_MOST,
+    encode_json as encode_text, library_link as readable, library_link_at as readable_at,
+    unknown_param as strange,
+};
 
 /// Some programs cut links with more characters than this.
 pub const LENGTH_WARNING: usize = 2_000;

@@ -1,9 +1,10 @@
 //! Metrics of a whole run of a swarm, computed from its counts.
 
 use super::{SwarmEntry, SwarmRun};
-use crate::analysis::metrics::{MetricDescription, too_long};
+use crate::base::metric_description::MetricDescription;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
+use crate::run::scenario_run::too_long;
 use crate::{Error, Scenario};
 use faultline_kernel::{SwarmMeasure, Time};
 use faultline_sim::swarm::SliceCounts;

@@ -10,14 +10,16 @@ mod log_table;
 
 use crate::base::export_text::shortened;
 use crate::base::scene::{Moment, Scene};
-#[doc(hidden)]
-pub use crate::former_names::in_drawing::*;
 use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::EventKind;
 use svg::{INK, Point, SOFT, Svg, TextStyle};
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{NODES_MAX as NODES_MOST, PictureKind as View};
 
 /// The kind of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,7 +4,6 @@ use super::{
     FIRST_REQUEST, NetworkSetting, PPM_PER_CENT, Setting, SettingRow, SettingScope, SettingUnit,
     other_row,
 };
-use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::word;
 use crate::scenario::Network;
@@ -124,24 +123,6 @@ impl Scenario {
             let moved = u128::from(*end) * u128::from(value) / u128::from(before.max(1));
             *end = u64::try_from(moved).unwrap_or(u64::MAX).clamp(knob.min, knob.max);
         }
-    }
-
-    /// After a change to settings: removes what is about nodes that do not exist any more, and what
-    /// describes the run as it was.
-    ///
-    /// # Errors
-    /// How the settings contradict each other.
-    pub(crate) fn adapt_to_settings(&mut self) -> Result<(), Error> {
-        let protocol = protocol_catalogue::protocol(&self.protocol)?;
-        let members = protocol.members(self)?;
-        let exists = |node: &NodeId| node.index() < members;
-        self.inputs.retain(|ScheduledInput { input, .. }| {
-            input.nodes().iter().all(exists) && protocol.decode_input(input, members).is_ok()
-        });
-        self.drop_missing_nodes(members);
-        self.remove_descriptions();
-        self.library_id.clear();
-        self.check()
     }
 }
 

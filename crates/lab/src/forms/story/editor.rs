@@ -156,47 +156,6 @@ impl Session {
         say("fact-field", &[("node", node.into()), ("field", name.into()), ("value", value)])
     }
 
-    /// What an exercise can ask for, each with a text.
-    #[must_use]
-    pub fn possible_goals(&self) -> Vec<(String, Goal)> {
-        let about = self.protocol.about;
-        let waiting = Goal { waiting_us: Some(Time(1_000_000)), all_up: true, ..Goal::default() };
-        let mut goals = vec![waiting];
-        for role in about.roles {
-            for nodes in [1, 2] {
-                let role = Some(role.id.to_owned());
-                goals.push(Goal { role, nodes: Some(nodes), ..Goal::default() });
-            }
-        }
-        let broken = |id: &str| Goal { broken: Some(id.to_owned()), ..Goal::default() };
-        goals.extend(about.properties.iter().map(|property| broken(property.id)));
-        goals.into_iter().map(|goal| (self.goal_text(&goal), goal)).collect()
-    }
-
-    /// The goal of an exercise, in words.
-    #[must_use]
-    pub fn goal_text(&self, goal: &Goal) -> String {
-        let about = self.protocol.about;
-        let mut texts = Vec::new();
-        if let Some(property) = &goal.broken {
-            let property = word(&[about.id, "property", property]);
-            texts.push(say("fact-violated", &[("property", property.into())]));
-        }
-        if let Some(role) = &goal.role {
-            let count = goal.nodes.unwrap_or(1) as u64;
-            let role = word(&[about.id, "role", role]);
-            texts.push(say("fact-roles", &[("count", count.into()), ("role", role.into())]));
-        }
-        if let Some(time) = goal.waiting_us {
-            let time = crate::catalogue::words::span(time.since(Time::ZERO));
-            texts.push(say("fact-waits", &[("time", time.into())]));
-        }
-        if goal.all_up {
-            texts.push(word(&["fact-all-up"]));
-        }
-        texts.join("; ")
-    }
-
     /// The run that is shown, with this story. Its steps are put in the order of their times.
     ///
     /// # Errors

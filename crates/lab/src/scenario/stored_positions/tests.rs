@@ -1,6 +1,6 @@
 use super::*;
 use crate::sources::link;
-use crate::{Command, Input, Session, protocols};
+use crate::{Command, Counting, Input, ScheduledInput, Session, protocols};
 use faultline_kernel::{NodeId, Time};
 
 fn opened(scenario: Scenario) -> Session {

@@ -2,12 +2,8 @@
 
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
-use crate::scenario::expectation::count_role;
 use crate::scenario::input_validation::check_time;
-use crate::session::Session;
-use crate::session::scene_clients::RequestState;
 use faultline_kernel::{ProtocolInfo, Time};
-use faultline_sim::Condition;
 use serde::{Deserialize, Serialize};
 
 /// Something that the reader is asked to bring about.
@@ -73,29 +69,5 @@ impl Exercise {
                 _ => Ok(()),
             });
         checked.map_err(|error| error.within("goal"))
-    }
-}
-
-impl Session {
-    /// Whether the goal is reached at this moment.
-    pub(crate) fn reaches(&self, goal: &Goal) -> bool {
-        let about = self.protocol.about;
-        let play = &self.branch_run().play;
-        let world = play.run.view();
-        let has_role = |role: &String| count_role(about, world, role) >= goal.nodes.unwrap_or(1);
-        let is_broken = |property: &String| {
-            self.properties_broken().any(|kind| about.properties[usize::from(kind)].id == property)
-        };
-        let waits = |duration: &Time| {
-            self.clients().iter().any(|client| {
-                let since = self.moment().time.since(client.asked_at);
-                client.state == RequestState::Waiting && since.0 >= duration.0
-            })
-        };
-        goal.broken.as_ref().is_none_or(is_broken)
-            && goal.role.as_ref().is_none_or(has_role)
-            && goal.waiting_us.as_ref().is_none_or(waits)
-            && (!goal.all_up
-                || world.members().iter().all(|it| world.condition(it.id) == Condition::Up))
     }
 }
