@@ -64,7 +64,7 @@ impl Session {
     #[must_use]
     pub fn client_operations(&self, most: usize) -> (Vec<ClientOperation>, Linearizability) {
         let play = &self.branch_run().play;
-        let texts = EventFormatter { about: self.protocol.about, play };
+        let texts = EventFormatter { about: self.about(), play };
         let log = play.run.log();
         let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
         let RunHistory { model, lines, earlier_lines } = history_until(play, self.event_count());

@@ -41,7 +41,7 @@ impl Session {
     /// The cost up to the current moment.
     #[must_use]
     pub fn cost(&self) -> Cost {
-        let about = self.protocol.about;
+        let about = self.about();
         let log = self.branch_run().play.run.log();
         let Moment { events, time } = self.moment();
         let service = service(log, events, about, time);
@@ -72,7 +72,7 @@ impl Session {
         let log = self.branch_run().play.run.log();
         let last = events.checked_sub(1).and_then(|last| log.get(last));
         let is_same_time = last.is_some_and(|record| record.time == time);
-        let moment = match is_same_time && self.protocol.about.id == other.protocol.about.id {
+        let moment = match is_same_time && self.about().id == other.about().id {
             true => Moment { events, time },
             false => Moment { events: log.count_until(time), time },
         };
@@ -127,7 +127,7 @@ impl Session {
     pub fn without_broken_rules(&self) -> Option<Scenario> {
         let mut scenario = self.branch_as_scenario();
         let set = scenario.config.len();
-        for knob in self.protocol.knobs.iter().filter(|knob| knob.breaks.is_some()) {
+        for knob in self.protocol_entry().knobs.iter().filter(|knob| knob.breaks.is_some()) {
             scenario.config.remove(knob.id);
         }
         (scenario.config.len() < set).then_some(scenario)
@@ -169,7 +169,7 @@ impl Session {
     #[must_use]
     pub fn other_branch(&self) -> Option<Scenario> {
         let branches = self.branches();
-        let other = if self.current == 0 { branches.last() } else { branches.first() };
+        let other = if self.shows_trunk() { branches.last() } else { branches.first() };
         let id = other.filter(|branch| !branch.current)?.id;
         Some(Scenario { branch: id, ..self.scenario() })
     }

@@ -45,7 +45,7 @@ impl ManyRuns {
         scenario.remove_descriptions();
         scenario.library_id.clear();
         let play = &session.branch_run().play;
-        let at_leader = faults_at_leader(session.protocol.about, play, &scenario, usize::MAX);
+        let at_leader = faults_at_leader(session.about(), play, &scenario, usize::MAX);
         let mut settings = session.settings_as_text();
         settings.push((word(&["setting", "length"]), format!("{} s", length.0 / 1_000_000)));
         let mut metrics: Vec<String> =
@@ -119,7 +119,7 @@ impl Session {
     pub fn usual_length(&self) -> Span {
         let inputs = self.branch_run().play.inputs();
         let last = inputs.last().map_or(Time::ZERO, |last| last.at + Span::millis(1_000));
-        let end = self.scenario.default_end().max(self.moment().time).max(last);
+        let end = self.opened_scenario().default_end().max(self.moment().time).max(last);
         Span(end.0.div_ceil(1_000_000) * 1_000_000).min(LENGTH_MAX)
     }
 }

@@ -38,7 +38,7 @@ impl Session {
     #[must_use]
     pub fn protocols_for_same_problem(&self) -> Vec<(&'static str, String)> {
         let problems = protocol_catalogue::problems().lines().filter_map(|it| it.split_once('\t'));
-        let own = problems.clone().find(|(id, _)| *id == self.protocol.about.id);
+        let own = problems.clone().find(|(id, _)| *id == self.about().id);
         let same = problems.filter(|it| own.is_some_and(|own| own.1 == it.1 && own.0 != it.0));
         same.map(|(id, _)| (id, protocol_title(id))).collect()
     }
@@ -52,7 +52,7 @@ impl Session {
         let own = self.branch_as_scenario();
         let protocol = protocol_catalogue::protocol(id)?;
         // The samples of protocols differ in how many read.
-        let [own_reads, reads] = [self.protocol, protocol].map(|it| (it.sample_reads)());
+        let [own_reads, reads] = [self.protocol_entry(), protocol].map(|it| (it.sample_reads)());
         let workload = own.workload.map(|load| match own_reads {
             Some(usual) if own_reads != reads => {
                 let usual = u32::try_from(usual * 10_000).unwrap_or_default();
@@ -71,7 +71,7 @@ impl Session {
         }
         let members = protocol.members(&scenario)?;
         let play = &self.branch_run().play;
-        let mut at_leader = faults_at_leader(self.protocol.about, play, &own, LEADER_FAULTS_MAX);
+        let mut at_leader = faults_at_leader(self.about(), play, &own, LEADER_FAULTS_MAX);
         // The place of each intervention among those that are left.
         let mut places = vec![None; own.inputs.len()];
         for (place, ScheduledInput { at, input, .. }) in own.inputs.iter().enumerate() {
@@ -103,7 +103,7 @@ impl Session {
             | Input::Delay { .. } => return None,
             Input::Request { request, timeout, .. } => {
                 if let Some(request) = request
-                    && let Some(operation) = self.protocol.operation_of(request)
+                    && let Some(operation) = self.protocol_entry().operation_of(request)
                 {
                     *request = (other.request_for)(&operation)?;
                 }

@@ -109,7 +109,7 @@ impl Session {
         // Mermaid ends a text at a semicolon or a hash sign.
         let plain_text = |text: &str| plain_line(text).replace([';', '#'], ",");
         let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
-            let about = self.protocol.about;
+            let about = self.about();
             let message =
                 word(&[about.id, "message", about.messages[usize::from(record.subkind())].id]);
             Some([&from.to_string(), sign, &to.to_string(), ": ", &plain_text(&message)].concat())

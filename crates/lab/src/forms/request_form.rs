@@ -33,13 +33,14 @@ impl Session {
     /// All kinds of requests, each with an example.
     #[must_use]
     pub fn request_forms(&self) -> Vec<RequestForm> {
-        let examples = (self.protocol.example_requests)();
+        let examples = (self.protocol_entry().example_requests)();
         examples.into_iter().map(|example| self.request_form(example)).collect()
     }
 
     fn request_form(&self, whole: Value) -> RequestForm {
-        let about = self.protocol.about;
-        let view = self.protocol.view_request(&whole).expect("the protocol writes what it reads");
+        let about = self.about();
+        let view =
+            self.protocol_entry().view_request(&whole).expect("the protocol writes what it reads");
         let name = about.requests[usize::from(view.kind)].id.replace('-', " ");
         let fields = whole.as_object().into_iter().flatten().map(|(key, value)| RequestField {
             key: key.clone(),
@@ -61,9 +62,9 @@ impl Session {
     ) -> Result<(Input, String), Error> {
         let request = form.filled_in();
         let input = Input::request(node, Some(request.clone()));
-        self.protocol.decode_input(&input, self.nodes())?;
-        let view = self.protocol.view_request(&request)?;
-        let about = self.protocol.about;
+        self.protocol_entry().decode_input(&input, self.nodes())?;
+        let view = self.protocol_entry().view_request(&request)?;
+        let about = self.about();
         let kind = &about.requests[usize::from(view.kind)];
         let mut arguments = vec![("client", "c1".into()), ("node", node.to_string().into())];
         let values = kind.args.iter().zip(view.args);

@@ -84,7 +84,7 @@ impl Session {
     /// broken.
     #[must_use]
     pub fn knob_settings(&self) -> [Vec<SettingRow>; 2] {
-        self.scenario.knob_rows(self.protocol)
+        self.opened_scenario().knob_rows(self.protocol_entry())
     }
 
     /// The names of all settings.
@@ -98,28 +98,28 @@ impl Session {
     /// The settings of the network for a part of the cluster.
     #[must_use]
     pub fn network_settings(&self, part: SettingScope) -> Vec<SettingRow> {
-        self.scenario.network_rows(part)
+        self.opened_scenario().network_rows(part)
     }
 
     /// How often clients ask and what, and the seed.
     #[must_use]
     pub fn other_settings(&self) -> Vec<SettingRow> {
         let (row, count) = (other_row, SettingUnit::Count);
-        let every = self.scenario.workload.map_or(0, |workload| workload.every.0 / 1_000);
+        let every = self.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
         let every =
             row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
         let mut rows = vec![every];
-        if let Some(workload) = self.scenario.workload {
+        if let Some(workload) = self.opened_scenario().workload {
             let clients = u64::from(workload.clients);
             let most = u64::from(Workload::CLIENTS_MAX);
             rows.push(row(Setting::Clients, "clients", count, clients, [1, 1, most]));
         }
-        if let Some(usual) = (self.protocol.sample_reads)() {
-            let reads = self.scenario.workload.and_then(|workload| workload.reads_ppm);
+        if let Some(usual) = (self.protocol_entry().sample_reads)() {
+            let reads = self.opened_scenario().workload.and_then(|workload| workload.reads_ppm);
             let reads = reads.map_or(usual, |ppm| u64::from(ppm) / PPM_PER_CENT);
             rows.push(row(Setting::Reads, "reads", SettingUnit::Percent, reads, [0, usual, 100]));
         }
-        rows.push(self.scenario.seed_row());
+        rows.push(self.opened_scenario().seed_row());
         rows
     }
 
@@ -130,7 +130,7 @@ impl Session {
     /// Why this value is impossible, in words for the user.
     pub fn with_setting(&self, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
         let mut scenario = self.scenario_of_branch();
-        scenario.set(self.protocol, row, value)?;
+        scenario.set(self.protocol_entry(), row, value)?;
         Ok(scenario)
     }
 

@@ -1,17 +1,17 @@
 //! A scenario that is played, and what can be read from it: sentences, scenes, causes, tables.
 //! It never knows a user: no commands, no tempo, no undo.
 
-pub(crate) mod expectation_check;
-mod positions;
 pub(crate) mod branch_run;
 pub(crate) mod broken_properties;
 pub(crate) mod causes;
 pub(crate) mod contradicting_entries;
 pub(crate) mod event_text;
+pub(crate) mod expectation_check;
 pub(crate) mod headless_run;
 pub(crate) mod input_sentences;
 pub(crate) mod inspector;
 pub(crate) mod node_table;
+mod positions;
 pub(crate) mod scenario_run;
 pub(crate) mod scene_builder;
 pub(crate) mod stored_values;

@@ -1,4 +1,5 @@
 //! A scenario: everything that determines a run, and the story that explains it.
+//! This folder reads and checks one; it never knows where it came from, and never plays it.
 //!
 //! Its schema is the same everywhere: TOML in the library (compiled to JSON at build time), TOML or
 //! JSON in files, JSON in links.
@@ -8,9 +9,9 @@
 //! Such a scenario has nothing that refers to single events: no branches, moments, expectations or
 //! workload, no positions after an event, and no inputs that act on one message.
 
-pub(crate) mod protocol_parts;
 pub(crate) mod expectation;
 pub(crate) mod input_validation;
+pub(crate) mod protocol_parts;
 mod scenario_validation;
 pub(crate) mod scoped_network;
 pub(crate) mod stored_positions;

@@ -65,7 +65,7 @@ impl ViolationSearch {
         settings.remove_descriptions();
         settings.library_id.clear();
         let mut all_set = settings.clone();
-        for knob in session.protocol.knobs {
+        for knob in session.protocol_entry().knobs {
             all_set.config.entry(knob.id.to_owned()).or_insert(knob.default);
         }
         Self { settings, all_set, tried: 0, second_best: None, found: None }

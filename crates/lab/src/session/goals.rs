@@ -51,7 +51,7 @@ impl Session {
     }
 
     /// Whether the goal is reached at this moment.
-    pub(crate) fn reaches(&self, goal: &Goal) -> bool {
+    pub(super) fn reaches(&self, goal: &Goal) -> bool {
         let about = self.protocol.about;
         let play = &self.branch_run().play;
         let world = play.run.view();

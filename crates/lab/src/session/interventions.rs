@@ -27,7 +27,7 @@ pub(crate) struct UndoableInput {
 impl Session {
     /// Replays about `budget` events of what a command needs that changes the past. Returns whether
     /// the command can run now without a replay.
-    pub(crate) fn prepare(&mut self, command: &Command, budget: u32) -> bool {
+    pub(super) fn prepare(&mut self, command: &Command, budget: u32) -> bool {
         let (branch, moment) = match command {
             Command::Intervene(_) | Command::InterveneAll(_) => {
                 let newest =
@@ -61,7 +61,7 @@ impl Session {
 
     /// Applies inputs at this moment. At the end of a branch they extend it; before its end they
     /// open a new branch, and nothing is lost. If one of them is impossible, none is applied.
-    pub(crate) fn act(&mut self, inputs: &[Input]) -> Result<(), Error> {
+    pub(super) fn act(&mut self, inputs: &[Input]) -> Result<(), Error> {
         let (about, nodes) = (self.protocol.about, self.nodes());
         inputs.iter().try_for_each(|input| check_input(input, about, nodes))?;
         for (place, input) in inputs.iter().enumerate() {
@@ -152,7 +152,7 @@ impl Session {
     }
 
     /// Removes the inputs that were applied together last, and the branch if they opened one.
-    pub(crate) fn undo(&mut self) -> Result<(), Error> {
+    pub(super) fn undo(&mut self) -> Result<(), Error> {
         let Some(first) = self.last_undo_group() else {
             return Ok(());
         };
@@ -181,7 +181,7 @@ impl Session {
     }
 
     /// Applies the inputs that were undone last once more.
-    pub(crate) fn redo(&mut self) -> Result<(), Error> {
+    pub(super) fn redo(&mut self) -> Result<(), Error> {
         self.redo_once()?;
         while self.redo_stack.last().is_some_and(|act| act.grouped) {
             self.redo_once()?;
@@ -246,7 +246,7 @@ impl Session {
         Ok(())
     }
 
-    pub(crate) fn branch_index(&self, id: u32) -> Option<usize> {
+    pub(super) fn branch_index(&self, id: u32) -> Option<usize> {
         self.branch_runs.iter().position(|branch_run| branch_run.id == id)
     }
 }

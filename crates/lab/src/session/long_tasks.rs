@@ -178,7 +178,7 @@ impl Session {
     }
 
     /// Goes to a time. What was not played yet is played first, in slices.
-    pub(crate) fn run_to(&mut self, time: Time) {
+    pub(super) fn run_to(&mut self, time: Time) {
         self.skip_story_until(time);
         let (id, far) = (self.branch_run().id, Moment { events: u32::MAX, time });
         let beyond = self.end().time < time.min(self.time_limit());
@@ -192,7 +192,7 @@ impl Session {
     /// Whether a scenario that is being opened has inputs of the user that were not repeated yet.
     /// None of them may be lost. The inputs that its file plans are not affected by a new one
     /// before them.
-    pub(crate) fn is_replaying_acts(&self) -> bool {
+    pub(super) fn is_replaying_acts(&self) -> bool {
         let has_more = |id: u32| {
             self.branch_index(id).is_some_and(|place| {
                 let run = &self.branch_runs[place].play.run;
@@ -209,7 +209,7 @@ impl Session {
 
     /// Ends a search or the way to another moment. The replay of the view and waiting commands go
     /// on.
-    pub(crate) fn cancel_navigation(&mut self) {
+    pub(super) fn cancel_navigation(&mut self) {
         self.tasks.retain(|task| matches!(task, PlaybackTask::SeekView | PlaybackTask::Execute(_)));
         self.opening = false;
     }
@@ -268,7 +268,7 @@ impl Session {
         }
     }
 
-    pub(crate) fn next_mark(&mut self) {
+    pub(super) fn next_mark(&mut self) {
         self.playing = false;
         let events = self.cursor.events;
         let marks = self.branch_run().marks();

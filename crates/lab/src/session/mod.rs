@@ -1,7 +1,8 @@
-//! A session: an open scenario, and the moment of it that is shown.
+//! A session: an open scenario, the moment of it that is shown, and the commands that change them.
+//! Only this folder changes a session; later ones read it. It never knows a form or a metric.
 
-mod goals;
 pub(crate) mod command;
+mod goals;
 mod interventions;
 mod long_tasks;
 mod navigation;
@@ -29,7 +30,7 @@ use crate::session::playback_clock::PlaybackClock;
 use crate::session::story::progress::StoryProgress;
 use crate::sources::library;
 use crate::{Error, OpenView, Scenario};
-use faultline_kernel::Time;
+use faultline_kernel::{ProtocolInfo, Time};
 use faultline_sim::Progress;
 use std::collections::VecDeque;
 
@@ -44,28 +45,28 @@ const EVENTS_MAX: u32 = 10_000_000;
 
 /// An open scenario.
 pub struct Session {
-    pub(crate) scenario: Scenario,
-    pub(crate) protocol: &'static ProtocolEntry,
-    pub(crate) branch_runs: Vec<BranchRun>,
+    scenario: Scenario,
+    protocol: &'static ProtocolEntry,
+    branch_runs: Vec<BranchRun>,
     /// The index of the shown branch in `branch_runs`.
-    pub(crate) current: usize,
-    pub(crate) cursor: Moment,
-    pub(crate) tasks: VecDeque<PlaybackTask>,
-    pub(crate) undo_stack: Vec<UndoableInput>,
-    pub(crate) redo_stack: Vec<UndoableInput>,
-    pub(crate) revision: u64,
-    pub(crate) playing: bool,
-    pub(crate) opening: bool,
-    pub(crate) notice: Option<String>,
+    current: usize,
+    cursor: Moment,
+    tasks: VecDeque<PlaybackTask>,
+    undo_stack: Vec<UndoableInput>,
+    redo_stack: Vec<UndoableInput>,
+    revision: u64,
+    playing: bool,
+    opening: bool,
+    notice: Option<String>,
     /// Why this may not be the run that was saved. It stays until the reader acts, or another
     /// notice has taken its place.
-    pub(crate) difference: Option<String>,
+    difference: Option<String>,
     /// How many events all branches may have together.
     event_capacity: u32,
     playback_clock: PlaybackClock,
     /// The fraction of a virtual microsecond that has passed but does not count yet.
     carry: f64,
-    pub(crate) story: StoryProgress,
+    story: StoryProgress,
 }
 
 impl Session {
@@ -153,7 +154,7 @@ impl Session {
         }
     }
 
-    pub(crate) fn execute(&mut self, command: Command) -> Result<(), Error> {
+    fn execute(&mut self, command: Command) -> Result<(), Error> {
         if !self.prepare(&command, TICK_EVENTS) {
             self.tasks.push_back(PlaybackTask::Execute(command));
             return Ok(());
@@ -291,25 +292,44 @@ impl Session {
         self.branch_runs.iter().map(|branch_run| branch_run.play.run.heap_bytes()).sum()
     }
 
+    /// The scenario as it was opened; [`Session::scenario`] has what was done since.
+    pub(crate) fn opened_scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    pub(crate) fn protocol_entry(&self) -> &'static ProtocolEntry {
+        self.protocol
+    }
+
+    /// The tables of the protocol.
+    pub(crate) fn about(&self) -> &'static ProtocolInfo {
+        self.protocol.about
+    }
+
+    /// Whether the branch that is shown is the one without a parent.
+    pub(crate) fn shows_trunk(&self) -> bool {
+        self.current == 0
+    }
+
     pub(crate) fn branch_run(&self) -> &BranchRun {
         &self.branch_runs[self.current]
     }
 
-    pub(crate) fn branch_run_mut(&mut self) -> &mut BranchRun {
+    fn branch_run_mut(&mut self) -> &mut BranchRun {
         &mut self.branch_runs[self.current]
     }
 
-    pub(crate) fn event_formatter(&self) -> EventFormatter<'_> {
+    fn event_formatter(&self) -> EventFormatter<'_> {
         EventFormatter { about: self.protocol.about, play: &self.branch_run().play }
     }
 
     /// The moment after all events of the branch up to a time.
-    pub(crate) fn moment_at(&self, time: Time) -> Moment {
+    fn moment_at(&self, time: Time) -> Moment {
         Moment { events: self.branch_run().play.run.log().count_until(time), time }
     }
 
     /// Goes to a moment of the branch.
-    pub(crate) fn go(&mut self, moment: Moment) {
+    fn go(&mut self, moment: Moment) {
         self.cursor = self.branch_run().nearest_moment(moment);
         let events = self.cursor.events;
         self.tasks.retain(|task| !matches!(task, PlaybackTask::SeekView));
@@ -318,13 +338,13 @@ impl Session {
         }
     }
 
-    pub(crate) fn go_paused(&mut self, moment: Moment) {
+    fn go_paused(&mut self, moment: Moment) {
         self.playing = false;
         self.go(moment);
     }
 
     /// The time up to which the run may go now: to its end, or to an open question.
-    pub(crate) fn time_limit(&self) -> Time {
+    fn time_limit(&self) -> Time {
         self.end_time().min(self.open_question_at().unwrap_or(TIME_MAX))
     }
 
@@ -343,12 +363,12 @@ impl Session {
     }
 
     /// Whether the branch has reached its maximum length.
-    pub(crate) fn is_full(&self) -> bool {
+    fn is_full(&self) -> bool {
         self.branch_run().play.run.is_full() || self.event_capacity_left() == 0
     }
 
     /// How many more events all branches together may have.
-    pub(crate) fn event_capacity_left(&self) -> u32 {
+    fn event_capacity_left(&self) -> u32 {
         let own = |branch_run: &BranchRun| {
             branch_run.play.head_events().saturating_sub(branch_run.forked_at.events)
         };
@@ -357,7 +377,7 @@ impl Session {
             .fold(self.event_capacity, |left, branch_run| left.saturating_sub(own(branch_run)))
     }
 
-    pub(crate) fn notify_full(&mut self) {
+    fn notify_full(&mut self) {
         self.notice = Some(words::plain("lab-run-is-full"));
     }
 

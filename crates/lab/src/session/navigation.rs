@@ -12,7 +12,7 @@ const STEP_AFTER_EVENT_MAX: Span = Span::millis(10);
 impl Session {
     /// After a jump to an event: if the next step of the story speaks of it, goes on to the moment
     /// of that step, so that words and picture belong together. Nothing happens in between.
-    pub(crate) fn settle_on_step(&mut self) {
+    pub(super) fn settle_on_step(&mut self) {
         let now = self.cursor.time;
         let next = self.story.steps.iter().map(|step| step.at_us).find(|time| *time > now);
         let Some(next) = next.filter(|_| self.follows_story()) else { return };
@@ -23,7 +23,7 @@ impl Session {
     }
 
     /// Shows another branch, at the same time or at its end if it is shorter.
-    pub(crate) fn go_to_branch(&mut self, id: u32) -> Result<(), Error> {
+    pub(super) fn go_to_branch(&mut self, id: u32) -> Result<(), Error> {
         let place = self.branch_index(id);
         self.current = place.ok_or_else(|| Error::new(words::plain("lab-no-such-branch")))?;
         let time = self.cursor.time.min(self.end().time);
@@ -31,7 +31,7 @@ impl Session {
         Ok(())
     }
 
-    pub(crate) fn step_forward(&mut self) {
+    pub(super) fn step_forward(&mut self) {
         self.playing = false;
         if self.at_end() {
             let time_limit = self.time_limit();
@@ -49,7 +49,7 @@ impl Session {
         }
     }
 
-    pub(crate) fn step_back(&mut self) {
+    pub(super) fn step_back(&mut self) {
         self.playing = false;
         let Some(last) = self.cursor.events.checked_sub(1) else {
             return;
@@ -59,7 +59,7 @@ impl Session {
         self.settle_on_step();
     }
 
-    pub(crate) fn previous_mark(&mut self) {
+    pub(super) fn previous_mark(&mut self) {
         self.playing = false;
         let events = self.cursor.events;
         let before = |(_, mark): &&(u32, TimelineMark)| mark.moment.events < events;

@@ -88,7 +88,7 @@ impl Session {
     }
 
     /// The time of the event after this moment, if there is one.
-    pub(crate) fn next_event_at(&self) -> Option<Time> {
+    pub(super) fn next_event_at(&self) -> Option<Time> {
         let play = &self.branch_run().play;
         match play.run.log().get(self.cursor.events) {
             Some(record) => Some(record.time),

@@ -31,7 +31,7 @@ impl Session {
         decision.into_iter().chain(goals).collect()
     }
 
-    pub(crate) fn run_until(&mut self, condition: StopCondition) {
+    pub(super) fn run_until(&mut self, condition: StopCondition) {
         self.playing = false;
         let limit = (self.cursor.time + SEARCH_MAX).min(self.time_limit());
         self.tasks.push_back(PlaybackTask::FindCondition(condition, limit));
@@ -39,7 +39,7 @@ impl Session {
 
     /// Goes on step by step until the condition becomes true. Returns how many steps that took, and
     /// whether the search is over.
-    pub(crate) fn find_condition(
+    pub(super) fn find_condition(
         &mut self,
         condition: &StopCondition,
         limit: Time,

@@ -1,4 +1,4 @@
-//! Runs of up to a million nodes.
+//! Runs of up to a million nodes. They have counts, and never know a single event.
 //!
 //! A [`SwarmRun`] plays a scenario that has a `time` key, slice by slice, and keeps the counts of
 //! each slice: that is enough for tables and metrics. A [`SwarmSession`] is what a page holds. It

@@ -56,13 +56,13 @@ impl Session {
     /// What is measured, in the order of time, and what becomes of it.
     fn samples(&self, id: &str) -> Option<(Summary, Vec<(Time, u64)>)> {
         let log = self.branch_run().play.run.log();
-        let about = self.protocol.about;
+        let about = self.about();
         let end = self.end().time;
         let served = || service(log, log.len(), about, end);
         // At the end some requests still wait, nobody knows for how long.
         let ended = || served().waits.into_iter().filter(|(time, _)| *time < end);
         let waits = || ended().map(|(time, wait)| (time, wait.0)).collect();
-        let own = || self.protocol.metrics.iter().find(|metric| metric.id == id);
+        let own = || self.protocol_entry().metrics.iter().find(|metric| metric.id == id);
         Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
             Some(CommonMetric::Events) => (Summary::Count, events(log, |_| true)),
             Some(CommonMetric::Kind(EventKind::Broken)) => return None,

@@ -182,7 +182,7 @@ impl Session {
     /// The parts of the network that have settings of their own, with their names.
     #[must_use]
     pub fn network_parts(&self) -> Vec<(SettingScope, String)> {
-        let parts = self.scenario.network.overrides.iter().enumerate();
+        let parts = self.opened_scenario().network.overrides.iter().enumerate();
         parts.map(|(place, part)| (part.scope(place), part.name())).collect()
     }
 

@@ -8,8 +8,8 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::word;
 use crate::scenario::Network;
 use crate::{Error, Scenario};
-use faultline_kernel::{Knob, NodeId, Span, Unit};
-use faultline_sim::{ScheduledInput, Workload};
+use faultline_kernel::{Knob, Span, Unit};
+use faultline_sim::Workload;
 
 /// Seeds of links and files are numbers that JavaScript can write.
 const SEED_MAX: u64 = 1 << 53;

@@ -6,7 +6,7 @@ use crate::catalogue::words::{TextArgument, say, word};
 use crate::run::event_text;
 use crate::run::stored_values;
 use crate::scenario::expectation::{Expectation, ROLE};
-use crate::scenario::story::exercise::{Exercise, Goal};
+use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -75,7 +75,7 @@ impl Session {
         let protocol = self.protocol().to_owned();
         let run = title.clone();
         let settings = self.settings_of_story();
-        StoryDraft { protocol, run, title, summary, steps: self.story.steps.clone(), settings }
+        StoryDraft { protocol, run, title, summary, steps: self.story_steps().to_vec(), settings }
     }
 
     /// The settings on which it depends whether a story fits this run.
@@ -85,15 +85,15 @@ impl Session {
         // Interventions are a part of the story.
         all.pop();
         let all: Vec<String> = all.into_iter().map(|(name, value)| name + " " + &value).collect();
-        format!("{}, {}", self.scenario.seed, all.join(", "))
+        format!("{}, {}", self.opened_scenario().seed, all.join(", "))
     }
 
     /// What is so at this moment: how many nodes have each role, the properties, and then for every
     /// node its role and its fields.
     #[must_use]
     pub fn facts(&self) -> Vec<Fact> {
-        let about = self.protocol.about;
-        let at_us = self.cursor.time;
+        let about = self.about();
+        let at_us = self.moment().time;
         let nothing = Expectation::at(at_us);
         let world = self.branch_run().play.run.view();
         let nodes = || world.members().iter().map(|member| member.id);
@@ -132,7 +132,7 @@ impl Session {
     /// A condition of an answer, in words.
     #[must_use]
     pub fn condition_text(&self, condition: &Expectation) -> String {
-        let about = self.protocol.about;
+        let about = self.about();
         let Expectation { node, field, of, value, role, nodes, property, holds, .. } = condition;
         let text = |id: &Option<String>, kind| {
             TextArgument::from(word(&[about.id, kind, id.as_deref().unwrap_or_default()]))
@@ -295,7 +295,7 @@ mod tests {
             let session = Session::open(scenario).expect("it is valid");
             for (text, goal) in session.possible_goals() {
                 let exercise = Exercise { text: "Do it.".into(), interventions_max: None, goal };
-                assert!(exercise.check(session.protocol.about).is_ok(), "{protocol}: {text}");
+                assert!(exercise.check(session.about()).is_ok(), "{protocol}: {text}");
             }
         }
     }

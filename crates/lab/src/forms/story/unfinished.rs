@@ -10,7 +10,7 @@ impl Session {
     /// Whether the run tells this story already.
     #[must_use]
     pub fn tells(&self, draft: &StoryDraft) -> bool {
-        let Scenario { title, summary, steps, .. } = &self.scenario;
+        let Scenario { title, summary, steps, .. } = self.opened_scenario();
         (draft.title.trim(), draft.summary.trim()) == (title.trim(), summary.trim())
             && draft.steps == *steps
     }
@@ -33,7 +33,7 @@ impl Session {
 
     fn make_readable(&self, step: &mut Step, next: Option<Time>) {
         // A step may be moved a microsecond on, behind what was done at its moment.
-        let (about, asked) = (self.protocol.about, Time(step.at_us.0.saturating_add(1)));
+        let (about, asked) = (self.about(), Time(step.at_us.0.saturating_add(1)));
         let can_be_asked = |question: &Question| {
             !is_empty(&question.text)
                 && !question.answers.iter().any(|answer| is_empty(&answer.text))

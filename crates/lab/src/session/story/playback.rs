@@ -2,20 +2,25 @@
 //! step.
 
 use crate::scenario::expectation::Expectation;
-use crate::scenario::story::Question;
 use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 
 impl Session {
+    /// The steps of the story, whether it is told or not.
+    pub(crate) fn story_steps(&self) -> &[Step] {
+        &self.story.steps
+    }
+
     /// Whether the run is the one that the story is about: the reader has not intervened.
-    pub(crate) fn follows_story(&self) -> bool {
+    pub(in crate::session) fn follows_story(&self) -> bool {
         self.has_story() && self.left_story_at().is_none()
     }
 
     /// When the reader intervened for the first time.
-    pub(crate) fn left_story_at(&self) -> Option<Time> {
+    pub(in crate::session) fn left_story_at(&self) -> Option<Time> {
         let run = &self.branch_run().play.run;
         let mut done = run.inputs().iter().take(run.view().inputs_done());
         done.find(|input| input.after.is_some()).map(|input| input.at)
@@ -23,7 +28,7 @@ impl Session {
 
     /// The step that belongs to this moment, or to the one at which the reader left the story. The
     /// first step is there from the beginning.
-    pub(crate) fn current_step(&self) -> usize {
+    pub(in crate::session) fn current_step(&self) -> usize {
         self.story.step_at(self.left_story_at().unwrap_or(self.cursor.time))
     }
 
@@ -105,7 +110,7 @@ impl Session {
     }
 
     /// The time beyond which the run does not go as long as a question is open.
-    pub(crate) fn open_question_at(&self) -> Option<Time> {
+    pub(in crate::session) fn open_question_at(&self) -> Option<Time> {
         if self.opening || !self.follows_story() {
             return None;
         }
@@ -113,7 +118,7 @@ impl Session {
     }
 
     /// Whether the run is at the moment at which a step of its story begins.
-    pub(crate) fn is_at_step(&self) -> bool {
+    pub(in crate::session) fn is_at_step(&self) -> bool {
         self.has_story() && self.story.steps.iter().any(|step| step.at_us == self.cursor.time)
     }
 
@@ -130,12 +135,12 @@ impl Session {
     }
 
     /// Lets the run play to the next step and stop there.
-    pub(crate) fn continue_story(&mut self) {
+    pub(in crate::session) fn continue_story(&mut self) {
         self.play_story(true);
     }
 
     /// Lets the run play. At the end of a story it goes on without it.
-    pub(crate) fn play(&mut self) {
+    pub(in crate::session) fn play(&mut self) {
         self.play_story(false);
     }
 
@@ -148,7 +153,7 @@ impl Session {
     }
 
     /// Goes to the moment of a step that was played.
-    pub(crate) fn go_to_step(&mut self, place: usize) {
+    pub(in crate::session) fn go_to_step(&mut self, place: usize) {
         if let Some(time) = self.story.steps.get(place).map(|step| step.at_us) {
             self.story.follow_again();
             self.go_paused(self.moment_at(time));
@@ -156,7 +161,7 @@ impl Session {
     }
 
     /// Goes to the beginning of this step, or to the one before it.
-    pub(crate) fn previous_step(&mut self) {
+    pub(in crate::session) fn previous_step(&mut self) {
         match self.story.step_before(self.cursor.time) {
             Some(place) => self.go_to_step(place),
             None => self.go_paused(self.moment_at(Time::ZERO)),
@@ -164,7 +169,7 @@ impl Session {
     }
 
     /// Chooses an answer to the question of this step, and lets the run say which one is right.
-    pub(crate) fn answer(&mut self, chosen: usize) {
+    pub(in crate::session) fn answer(&mut self, chosen: usize) {
         let step = self.current_step();
         if self.waits_for_answer() && self.story.answer(step, chosen) {
             self.continue_story();
@@ -172,7 +177,7 @@ impl Session {
     }
 
     /// Goes back from a branch of the reader to the story, at the moment at which he left it.
-    pub(crate) fn return_to_story(&mut self) {
+    pub(in crate::session) fn return_to_story(&mut self) {
         let Some(left_at) = self.left_story_at() else { return };
         self.current = 0;
         self.story.exercise_done = false;
@@ -180,22 +185,22 @@ impl Session {
     }
 
     /// Passes over the questions before a time to which the user goes directly.
-    pub(crate) fn skip_story_until(&mut self, time: Time) {
+    pub(in crate::session) fn skip_story_until(&mut self, time: Time) {
         self.story.skip_until(time);
     }
 
     /// Whether the run waits at a step that is being read, while `elapsed_ms` pass.
-    pub(crate) fn is_reading(&mut self, elapsed_ms: f64) -> bool {
+    pub(in crate::session) fn is_reading(&mut self, elapsed_ms: f64) -> bool {
         self.story.is_reading(elapsed_ms, self.cursor.time) && self.follows_story()
     }
 
     /// The next moment at which there is something to read.
-    pub(crate) fn next_stop(&self) -> Option<Time> {
+    pub(in crate::session) fn next_stop(&self) -> Option<Time> {
         self.story.next_stop(self.cursor.time).filter(|_| self.follows_story())
     }
 
     /// Shows what there is to read at this moment.
-    pub(crate) fn arrive_at_stop(&mut self) {
+    pub(in crate::session) fn arrive_at_stop(&mut self) {
         self.revision += 1;
         let (about, now) = (self.protocol.about, self.cursor.time);
         let play = &self.branch_runs[self.current].play;
@@ -205,19 +210,19 @@ impl Session {
     }
 
     /// The exercise of the step at which the reader is, or at which he left the story.
-    pub(crate) fn exercise(&self) -> Option<&Exercise> {
+    pub(in crate::session) fn exercise(&self) -> Option<&Exercise> {
         self.story.exercise(self.current_step())
     }
 
     /// How many interventions the reader has made on this branch.
-    pub(crate) fn interventions(&self) -> usize {
+    pub(in crate::session) fn interventions(&self) -> usize {
         let run = &self.branch_run().play.run;
         let done = run.inputs().iter().take(run.view().inputs_done());
         done.filter(|input| input.after.is_some()).count()
     }
 
     /// Stops the run when the exercise is done.
-    pub(crate) fn mark_exercise(&mut self) {
+    pub(in crate::session) fn mark_exercise(&mut self) {
         let Some(exercise) = self.exercise() else { return };
         let interventions = self.interventions();
         let allowed = exercise.interventions_max.is_none_or(|max| interventions <= max as usize);
