@@ -1,7 +1,7 @@
 //! Laws over the whole catalogue: whatever the scenario, these hold.
 
-use crate::library::goldens::{DEFAULT_END, scenarios};
 use crate::parallel::for_each_on_all_cores;
+use crate::support::library_scenarios::{DEFAULT_END, scenarios};
 use faultline_lab::{
     Command, Condition, HeadlessRun, Input, Moment, NodeId, Scenario, Session, Time, link,
 };

@@ -4,9 +4,9 @@
 //! the same fate in both, whatever else differs. Without that, "what if this message had been
 //! lost?" would compare two runs that have nothing to do with each other.
 
-use crate::library::goldens::{DEFAULT_END, scenarios};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::print_result;
+use crate::support::library_scenarios::{DEFAULT_END, scenarios};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::{HeadlessRun, Input, MessageId, Scenario, ScheduledInput};

@@ -1,7 +1,7 @@
 //! A run longer than many snapshots: a seek to any moment shows what a straight run showed there.
 
-use crate::engine::random_sessions::open;
 use crate::parallel::for_each_on_all_cores;
+use crate::support::random_commands::open;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::{Command, Scenario, Scene, Session, protocols};

@@ -6,9 +6,9 @@
 mod view_options;
 
 use super::{PLAY_BYTES_MAX, READ_BYTES_MAX, check_mutations, mutate_texts, pick};
-use crate::library::goldens::{scenarios, swarms};
 use crate::support::chaos_scenarios;
 use crate::support::damaged_input;
+use crate::support::library_scenarios::{scenarios, swarms};
 use faultline_cli::history_file::HistoryFile;
 use faultline_cli::{option_values, out::CliError};
 use faultline_kernel::KeyedRng;

@@ -1,9 +1,9 @@
 //! Scenarios: as JSON, as links, as names of the library, as TOML.
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts, pick};
-use crate::engine::random_sessions::random_session;
-use crate::library::goldens::{golden_path, scenarios, swarms};
 use crate::support::damaged_input;
+use crate::support::library_scenarios::{golden_path, scenarios, swarms};
+use crate::support::random_commands::random_session;
 use faultline_kernel::{KeyedRng, NodeId, Time};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{

@@ -4,39 +4,12 @@
 //! `FAULTLINE_UPDATE=1 cargo test -p faultline-tests` all; read the diff and commit what you
 //! understand.
 
+use crate::support::library_scenarios::{DEFAULT_END, all, golden_path, scenarios, swarms};
 use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{HeadlessRun, Scenario, Time, library, library_scenario, protocols};
+use faultline_lab::{HeadlessRun, Scenario, protocols};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::{env, fs};
-
-/// How long a scenario without an end is played.
-pub(crate) const DEFAULT_END: Time = Time(5_000_000);
-
-/// Every scenario in the library that is played event by event.
-pub(crate) fn scenarios() -> Vec<(String, Scenario)> {
-    all().into_iter().filter(|(_, scenario)| !scenario.is_swarm()).collect()
-}
-
-/// Every scenario in the library that is a swarm.
-pub(crate) fn swarms() -> Vec<(String, Scenario)> {
-    all().into_iter().filter(|(_, scenario)| scenario.is_swarm()).collect()
-}
-
-fn all() -> Vec<(String, Scenario)> {
-    let read = |row: faultline_lab::LibraryRow| {
-        let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
-        (format!("{}/{}", row.protocol, row.id), scenario)
-    };
-    library().into_iter().map(read).collect()
-}
-
-/// Where the golden log of a scenario is; the scenario itself is beside it.
-pub(crate) fn golden_path(id: &str) -> PathBuf {
-    let (protocol, scene) = id.split_once('/').expect("an id has two parts");
-    let sources = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../crates/protocols/src");
-    sources.join(protocol).join("scenarios").join(format!("{scene}.log"))
-}
 
 #[test]
 fn every_scenario_is_what_it_was() {

@@ -1,8 +1,8 @@
 //! Everything a protocol declares has its text, and everything it declares is true.
 
-use crate::engine::random_sessions::open;
-use crate::library::goldens::{DEFAULT_END, scenarios};
 use crate::parallel::for_each_on_all_cores;
+use crate::support::library_scenarios::{DEFAULT_END, scenarios};
+use crate::support::random_commands::open;
 use faultline_kernel::{Knob, ProtocolInfo, RoleShape, Time, Value};
 use faultline_lab::chaos::chaos;
 use faultline_lab::{Command, HeadlessRun, Scenario, library, protocols, words};

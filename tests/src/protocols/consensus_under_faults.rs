@@ -6,6 +6,7 @@ use crate::support::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
 use crate::support::count_raft_events::RaftCounts;
 use crate::support::count_raft_features::RaftFeatureCounts;
 use crate::support::iterations::{iterations, print_result};
+use crate::support::library_scenarios::scenarios;
 use crate::support::run_outcome::{
     count_notes, failure_link, fault, has_leader_at_end, serves_after_faults, violations,
 };
@@ -262,8 +263,7 @@ fn each_rule_broken_in_another_protocol_breaks_its_property_too() {
     for (protocol, knob, property) in others.flat_map(|(about, knobs)| injected_bugs(about, knobs))
     {
         // Some bugs show only with other knobs set; a scenario about one sets those.
-        let scenarios =
-            crate::library::goldens::scenarios().into_iter().map(|(_, scenario)| scenario);
+        let scenarios = scenarios().into_iter().map(|(_, scenario)| scenario);
         let mut scenarios = scenarios.filter(|scenario| scenario.protocol == protocol);
         let example = scenarios.find(|scenario| scenario.config.contains_key(knob));
         let mut plain = Scenario::plain(protocol, 0).expect("the protocol exists");
@@ -285,7 +285,7 @@ fn every_scenario_of_the_library_survives_chaos() {
         let knobs = protocols().flat_map(|(_, knobs)| knobs).filter(|knob| knob.breaks.is_some());
         knobs.into_iter().any(|knob| scenario.config.contains_key(knob.id))
     };
-    for_each_on_all_cores(&crate::library::goldens::scenarios(), |(id, scenario)| {
+    for_each_on_all_cores(&scenarios(), |(id, scenario)| {
         for seed in 0..50 {
             let wild = chaos(scenario, seed, UNTIL).expect("the scenario is sound");
             let whole = violations(&record_run(&wild)).is_empty();

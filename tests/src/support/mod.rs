@@ -2,6 +2,11 @@
 //! It never knows a group, so that no group has to import another.
 
 #[cfg(test)]
+pub(crate) mod library_scenarios;
+#[cfg(test)]
+pub(crate) mod random_commands;
+
+#[cfg(test)]
 pub(crate) mod assert_same_scenario;
 pub mod chaos_scenarios;
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! An interactive swarm session: steps forward and back, interventions, undo, and links.
 
-use crate::library::goldens::swarms;
+use crate::support::library_scenarios::swarms;
 use faultline_lab::swarm::{SwarmRun, SwarmSession};
 use faultline_lab::{Command, Input, NodeId, Scenario, StoryPhase, Time, TimeModel, link};
 

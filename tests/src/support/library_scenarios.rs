@@ -1,0 +1,32 @@
+//! The scenarios of the library, each with its id such as `raft/first-leader`.
+
+use faultline_lab::{Scenario, Time, library, library_scenario};
+use std::path::PathBuf;
+
+/// How long a scenario without an end is played.
+pub(crate) const DEFAULT_END: Time = Time(5_000_000);
+
+/// Every scenario in the library that is played event by event.
+pub(crate) fn scenarios() -> Vec<(String, Scenario)> {
+    all().into_iter().filter(|(_, scenario)| !scenario.is_swarm()).collect()
+}
+
+/// Every scenario in the library that is a swarm.
+pub(crate) fn swarms() -> Vec<(String, Scenario)> {
+    all().into_iter().filter(|(_, scenario)| scenario.is_swarm()).collect()
+}
+
+pub(crate) fn all() -> Vec<(String, Scenario)> {
+    let read = |row: faultline_lab::LibraryRow| {
+        let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
+        (format!("{}/{}", row.protocol, row.id), scenario)
+    };
+    library().into_iter().map(read).collect()
+}
+
+/// Where the golden log of a scenario is; the scenario itself is beside it.
+pub(crate) fn golden_path(id: &str) -> PathBuf {
+    let (protocol, scene) = id.split_once('/').expect("an id has two parts");
+    let sources = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../crates/protocols/src");
+    sources.join(protocol).join("scenarios").join(format!("{scene}.log"))
+}
