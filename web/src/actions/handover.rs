@@ -1,7 +1,7 @@
 //! What is opened together with the next scenario, whichever of the two pages shows it.
 
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
-use crate::opening::scenario_loading::ScenarioRequest;
 use std::cell::Cell;
 use yew::Callback;
 

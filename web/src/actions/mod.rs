@@ -1,7 +1,9 @@
 //! What the user can ask for, as data, and the keys that ask for it.
 //! It never carries out an action: the pages do.
 
+pub(crate) mod concepts_page;
 pub(crate) mod early_keys;
 pub(crate) mod handover;
 pub(crate) mod keyboard_shortcuts;
+pub(crate) mod scenario_request;
 pub(crate) mod user_actions;

@@ -1,8 +1,8 @@
 //! Everything that the user can ask of the page with buttons, keys and gestures.
 
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
 use crate::browser::page_url::{ShownControls, ViewOptions};
-use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
 
 /// Something the user does.
 #[derive(Clone, PartialEq, Debug)]

@@ -35,6 +35,13 @@ pub(crate) fn plain(id: &str) -> String {
     say(id, &[])
 }
 
+/// Joins the sentences that are there; `None` if there are none.
+pub(crate) fn join_sentences(
+    sentences: impl IntoIterator<Item = Option<String>>,
+) -> Option<String> {
+    sentences.into_iter().flatten().reduce(|text, next| text + " " + &next)
+}
+
 /// A moment as the clock shows it, such as `1.382 s`.
 pub(crate) fn clock(time: Time) -> String {
     say("page-clock", &[("seconds", seconds(time).into())])

@@ -4,6 +4,7 @@
 pub(crate) mod address_bar;
 pub(crate) mod browser_storage;
 pub(crate) mod chunk;
+pub(crate) mod clock;
 pub(crate) mod full_screen;
 pub(crate) mod live_region;
 pub(crate) mod mount_page;

@@ -1,6 +1,7 @@
 //! Fetches the texts of concepts, and keeps them.
 
-use super::{ConceptsPage, Fetched};
+use super::Fetched;
+use crate::actions::concepts_page::ConceptsPage;
 use crate::base::lab::link::library_link;
 use crate::base::words::{self, TextArgument};
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};

@@ -1,6 +1,6 @@
 //! Texts in which words lead to the pages of their concepts.
 
-use super::link;
+use crate::actions::concepts_page::link;
 use crate::glossary::{Piece, entries, split};
 use faultline_concepts::ConceptSummary;
 use yew::prelude::*;

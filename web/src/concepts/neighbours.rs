@@ -1,7 +1,7 @@
 //! The map around a concept: what to know first on its left, its parts on its right, related
 //! concepts above and below. Each of them is a link to its page.
 
-use super::link;
+use crate::actions::concepts_page::link;
 use crate::base::words;
 use crate::glossary;
 use faultline_concepts::{ConceptSummary, Relation};

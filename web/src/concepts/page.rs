@@ -1,11 +1,11 @@
 //! The page of a concept: what it is, a run that shows it, and its text.
 
 use super::fetch::{self, scenario_link};
-use super::link;
 use super::linked_text::paragraphs;
 use super::neighbours::NeighbourMap;
 use super::whole_map::WholeMap;
-use super::{ConceptsPage, HtmlAroundRun, PlaceProps};
+use super::{HtmlAroundRun, PlaceProps};
+use crate::actions::concepts_page::{ConceptsPage, link};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{library, protocol_title};
 use crate::base::words;

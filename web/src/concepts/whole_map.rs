@@ -4,8 +4,8 @@
 //! No library lays it out: columns by what to know first keep their places when a concept is added.
 
 use super::fetch;
-use super::link;
 use super::neighbours::{class, curve, move_focus};
+use crate::actions::concepts_page::link;
 use crate::base::sort::sorted_by_key;
 use crate::base::words;
 use crate::glossary;

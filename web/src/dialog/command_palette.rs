@@ -1,13 +1,14 @@
 //! The command palette: finds concepts, scenarios, nodes and commands by name.
 
 use super::Modal;
+use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::early_keys;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
-use crate::base::lab::{Command, Input, LabHandle, Session, library, protocol_title};
+use crate::base::lab::{Command, Input, Session, library, protocol_title};
 use crate::base::words::{self, TextArgument};
-use crate::concepts::ConceptsPage;
 use crate::glossary;
-use crate::opening::scenario_loading::ScenarioRequest;
+use crate::state::lab_handle::LabHandle;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

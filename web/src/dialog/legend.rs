@@ -1,10 +1,11 @@
 //! The legend: every kind of mark that is on the stage now, with its meaning.
 
-use crate::base::lab::{LabHandle, LinkKind, Scene, Session};
+use crate::base::lab::{LinkKind, Scene, Session};
 use crate::diagram::draw::node::{NodePart, NodeStyle};
 use crate::diagram::draw::{add_element, link, message, node, set};
 use crate::diagram::geometry::Point;
 use crate::diagram::stage_marks::{StageMark, visible};
+use crate::state::lab_handle::LabHandle;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
 //! Modal dialogs. Escape closes them, and the focus returns to where it was.
+//! A dialog sends actions, and never knows the page that it covers.
 //!
 //! They are a chunk of the program, which is loaded when the first of them opens.
 

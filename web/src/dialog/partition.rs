@@ -2,8 +2,9 @@
 
 use super::Modal;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, LabHandle, NodeId, Session};
+use crate::base::lab::{Command, Input, NodeId, Session};
 use crate::base::words;
+use crate::state::lab_handle::LabHandle;
 use yew::prelude::*;
 
 /// The names of the sides on offer.

@@ -1,11 +1,12 @@
 //! The diagram as a picture for slides, and as a short film of what happens next.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, LabHandle, Session};
+use crate::base::lab::{Command, Session};
 use crate::base::words;
+use crate::browser::clock::now_ms;
 use crate::diagram::draw::svg_file;
 use crate::opening::local_files;
-use crate::widgets::frame_loop::now_ms;
+use crate::state::lab_handle::LabHandle;
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -8,8 +8,9 @@ use super::scenario_library::ScenarioLibrary;
 use super::share::Share;
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{LabHandle, Scenario, ViewVersion};
+use crate::base::lab::Scenario;
 use crate::panel::cause_chain::CauseChain;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::story_drafts::scenario_to_save;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use super::Modal;
 use super::draft_list::DraftList;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{LibraryRow, library, protocol_title};
 use crate::base::words;
-use crate::opening::scenario_loading::ScenarioRequest;
 use faultline_lab::link::NO_SCENE;
 use yew::prelude::*;
 

@@ -1,14 +1,13 @@
 //! The share dialog: a link, HTML for other pages, and files.
 
-use super::Modal;
-use super::picture_export;
+use super::{Modal, picture_export};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, LabHandle, Scenario, Session, link};
-use crate::base::words::{self, TextArgument};
+use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, Scenario, Session, link};
+use crate::base::words::{self, TextArgument, join_sentences};
 use crate::browser::page_url;
 use crate::opening::local_files;
-use crate::pages::open_from_address::join_sentences;
 use crate::panel::settings::settings;
+use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts::{self, SharedDraft};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -1,8 +1,8 @@
 //! Texts in which words are explained.
 
 use super::find_words::{GlossaryEntry, Piece, entries, split};
+use crate::actions::concepts_page::link;
 use crate::base::words;
-use crate::concepts::link;
 use crate::widgets::shared_widgets::scroll_story_to;
 use yew::prelude::*;
 

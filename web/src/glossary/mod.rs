@@ -1,7 +1,8 @@
 //! The glossary: what the words of the field mean, wherever the page uses them.
 //!
 //! It is a chunk of the program, which every visitor soon needs, and comes from the map of all
-//! concepts, which it fetches. The pages of the concepts are a chunk of their own.
+//! concepts, which it fetches. The pages of the concepts are a chunk of their own, which it
+//! links to and never calls.
 
 mod explained_text;
 mod find_words;

@@ -5,11 +5,13 @@
 //! this program. They are carried out one after another: those that follow a scenario wait until
 //! its protocol is loaded.
 
-use crate::base::lab::{LabHandle, Session};
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::base::lab::Session;
+use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
-use crate::opening::scenario_loading::{LoadOutcome, ScenarioRequest};
-use crate::pages::first_paint::end_of_task;
+use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
+use crate::state::lab_handle::LabHandle;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -71,7 +73,10 @@ pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioReques
 impl HostPage {
     /// The parent frame, if this page is embedded. From now on its requests go to `receiver`. The
     /// first time it is told that the page is ready.
-    pub(crate) fn connect(receiver: Callback<ReceivedRequest>) -> Option<Self> {
+    pub(crate) fn connect(
+        receiver: Callback<ReceivedRequest>,
+        load_swarm_page: LoadSwarmPage,
+    ) -> Option<Self> {
         let window = gloo::utils::window();
         let parent = window.parent().ok().flatten()?;
         if js_sys::Object::is(&parent, &window) {
@@ -79,7 +84,7 @@ impl HostPage {
         }
         let is_first = RECEIVER.replace(Some(receiver)).is_none();
         if is_first {
-            listen(&window, &parent);
+            listen(&window, &parent, load_swarm_page);
             let parent = parent.clone();
             spawn_local(async move {
                 if host_messages::load().await {
@@ -135,7 +140,7 @@ impl HostPage {
 }
 
 /// Listens to the parent frame as long as the page is open.
-fn listen(window: &Window, parent: &Window) {
+fn listen(window: &Window, parent: &Window, load_swarm_page: LoadSwarmPage) {
     let parent = parent.clone();
     // The first message stays in here until it is carried out.
     let waiting = Rc::new(RefCell::new(VecDeque::new()));
@@ -153,14 +158,18 @@ fn listen(window: &Window, parent: &Window) {
         }
         waiting.borrow_mut().push_back(event.data());
         if count == 0 {
-            spawn_local(carry_out(parent.clone(), Rc::clone(&waiting)));
+            spawn_local(carry_out(parent.clone(), Rc::clone(&waiting), load_swarm_page));
         }
     };
     EventListener::new(window, "message", on_message).forget();
 }
 
 /// Passes the messages on in their order.
-async fn carry_out(parent: Window, waiting: Rc<RefCell<VecDeque<JsValue>>>) {
+async fn carry_out(
+    parent: Window,
+    waiting: Rc<RefCell<VecDeque<JsValue>>>,
+    load_swarm_page: LoadSwarmPage,
+) {
     loop {
         let Some(message) = waiting.borrow().front().cloned() else { return };
         let messages = host_messages::load().await.then(host_messages::loaded).flatten();
@@ -168,8 +177,8 @@ async fn carry_out(parent: Window, waiting: Rc<RefCell<VecDeque<JsValue>>>) {
         match ours.map(|messages| (messages.read)(&message)) {
             None => {}
             Some(Ok((id, request))) => {
-                pass_on(&parent, &message, ReceivedRequest { id, request, is_answered: true })
-                    .await;
+                let request = ReceivedRequest { id, request, is_answered: true };
+                pass_on(&parent, &message, request, load_swarm_page).await;
             }
             Some(Err(refusal)) => post(&parent, &refusal),
         }
@@ -178,10 +187,15 @@ async fn carry_out(parent: Window, waiting: Rc<RefCell<VecDeque<JsValue>>>) {
 }
 
 /// Loads what a request needs, and passes it on.
-async fn pass_on(parent: &Window, value: &JsValue, message: ReceivedRequest) {
+async fn pass_on(
+    parent: &Window,
+    value: &JsValue,
+    message: ReceivedRequest,
+    load_swarm_page: LoadSwarmPage,
+) {
     let scenario = requested_scenario(&message.request);
     if let Some(scenario) = &scenario {
-        match scenario.load(|| {}).await {
+        match scenario.load(load_swarm_page, || {}).await {
             LoadOutcome::Scenario(read) => {
                 if let Err(reason) = *read {
                     return refuse(parent, value, &reason);

@@ -1,8 +1,8 @@
 //! Saves and opens scenario files.
 
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::opening::scenario_loading::ScenarioRequest;
 use faultline_lab::ScenarioFile;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::closure::Closure;

@@ -6,3 +6,4 @@ pub(crate) mod host_page;
 pub(crate) mod local_files;
 mod scenario_files;
 pub(crate) mod scenario_loading;
+pub(crate) mod warnings;

@@ -1,18 +1,18 @@
 //! Opening a scenario. Its protocol, the reader of files and the page of swarms are chunks of the
 //! program, which may have to be loaded first. Meanwhile the current run goes on.
 
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
 use crate::base::words;
 use crate::browser::page_url;
-use crate::concepts::{self, ConceptsPage, Fetched};
+use crate::concepts::{self, Fetched};
 use crate::opening::scenario_files::scenario_files;
-use crate::pages::open_from_address::unknown_fragment_text;
-use crate::pages::swarm;
+use crate::opening::warnings::unknown_fragment_text;
 use crate::widgets::shared_widgets::close_button;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
-use std::rc::Rc;
+use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -24,25 +24,8 @@ thread_local! {
     static LATEST: Cell<u32> = const { Cell::new(0) };
 }
 
-/// A scenario that is asked for.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct ScenarioRequest {
-    source: Source,
-    /// Whether opening it adds an entry to the browser's history.
-    pub(crate) adds_to_history: bool,
-    /// Whether it is the run of a draft, which is written on.
-    pub(crate) opens_editor: bool,
-}
-
-#[derive(Clone, PartialEq, Debug)]
-enum Source {
-    /// A link as it came: the lab cleans it.
-    Link(String),
-    /// The content of a file.
-    File(Rc<[u8]>),
-    /// The map or the page of a concept, with the run that it shows.
-    ConceptsPage(ConceptsPage),
-}
+/// Loads the page of swarms; `false` if that fails. The pages pass it in: they are not known here.
+pub(crate) type LoadSwarmPage = fn() -> Pin<Box<dyn Future<Output = bool>>>;
 
 /// How loading a scenario ended.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,52 +38,13 @@ pub(crate) enum LoadOutcome {
     Superseded,
 }
 
-/// What the user sees of a scenario that is not open yet.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) enum OpeningStatus {
-    /// Nothing.
-    #[default]
-    Hidden,
-    /// That this protocol is being loaded.
-    Slow(String),
-    /// That it could not be loaded.
-    Failed(ScenarioRequest),
-}
-
 impl ScenarioRequest {
-    /// A scenario of the library.
-    pub(crate) fn library(protocol: &str, scene: &str) -> Self {
-        Self::link(link::library_link(protocol, scene))
-    }
-
-    /// The scenario of a link.
-    pub(crate) fn link(fragment: String) -> Self {
-        let place = link::clean(&fragment).ok().and_then(|it| ConceptsPage::in_fragment(&it));
-        let source = place.map_or(Source::Link(fragment), Source::ConceptsPage);
-        Self { source, adds_to_history: true, opens_editor: false }
-    }
-
-    /// The scenario that the address names now.
-    pub(crate) fn address() -> Self {
-        Self { adds_to_history: false, ..Self::link(page_url::link()) }
-    }
-
-    /// The scenario of a link from the embedding page, which cannot lead to a concept.
-    pub(crate) fn link_of_host(link: String) -> Self {
-        Self { source: Source::Link(link), adds_to_history: false, opens_editor: false }
-    }
-
-    /// The scenario in a file.
-    pub(crate) fn file(content: impl Into<Vec<u8>>) -> Self {
-        Self {
-            source: Source::File(content.into().into()),
-            adds_to_history: true,
-            opens_editor: false,
-        }
-    }
-
     /// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.
-    pub(crate) async fn load(&self, when_slow: impl FnOnce() + 'static) -> LoadOutcome {
+    pub(crate) async fn load(
+        &self,
+        load_swarm_page: LoadSwarmPage,
+        when_slow: impl FnOnce() + 'static,
+    ) -> LoadOutcome {
         let number = LATEST.get().wrapping_add(1);
         LATEST.set(number);
         let is_latest = move || LATEST.get() == number;
@@ -109,17 +53,17 @@ impl ScenarioRequest {
                 when_slow();
             }
         });
-        let loaded = self.load_and_read().await;
+        let loaded = self.load_and_read(load_swarm_page).await;
         drop(timer);
         if is_latest() { loaded } else { LoadOutcome::Superseded }
     }
 
-    async fn load_and_read(&self) -> LoadOutcome {
+    async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
         let Source::ConceptsPage(place) = &self.source else {
-            return self.source.load_and_read().await;
+            return self.source.load_and_read(load_swarm_page).await;
         };
         match concepts::fetch(place.clone()).await {
-            Fetched::Place(link) => Source::Link(link).load_and_read().await,
+            Fetched::Place(link) => Source::Link(link).load_and_read(load_swarm_page).await,
             Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
             Fetched::Unavailable => LoadOutcome::Unavailable,
         }
@@ -127,11 +71,11 @@ impl ScenarioRequest {
 
     /// Loads the scenario and tells the page how that went. A page that has been replaced meanwhile
     /// does not hear it.
-    pub(crate) fn open(self, send: Callback<UserAction>) {
+    pub(crate) fn open(self, load_swarm_page: LoadSwarmPage, send: Callback<UserAction>) {
         spawn_local(async move {
             let (slow, title) = (send.clone(), self.protocol_title());
             let show_title = move || slow.emit(UserAction::ShowOpening(OpeningStatus::Slow(title)));
-            match self.load(show_title).await {
+            match self.load(load_swarm_page, show_title).await {
                 LoadOutcome::Scenario(scenario) => send.emit(UserAction::Open(self, scenario)),
                 LoadOutcome::Unavailable => {
                     send.emit(UserAction::ShowOpening(OpeningStatus::Failed(self)));
@@ -144,14 +88,6 @@ impl ScenarioRequest {
     /// Reads the scenario, for which its protocol has to be loaded.
     pub(crate) fn read(&self) -> Result<Scenario, String> {
         self.source.read()
-    }
-
-    /// The place that shows the scenario, if it is not the lab.
-    pub(crate) fn place(&self) -> Option<&ConceptsPage> {
-        match &self.source {
-            Source::ConceptsPage(place) => Some(place),
-            Source::Link(_) | Source::File(_) => None,
-        }
     }
 
     /// A warning about a part of the link that could not be understood.
@@ -177,11 +113,6 @@ impl ScenarioRequest {
         }
     }
 
-    /// Whether it comes from a file.
-    pub(crate) fn is_file(&self) -> bool {
-        matches!(self.source, Source::File(_))
-    }
-
     /// The title of the protocol that has to be loaded.
     pub(crate) fn protocol_title(&self) -> String {
         self.source.missing_protocol().map_or_else(|| words::plain("page-scenario"), protocol_title)
@@ -189,7 +120,7 @@ impl ScenarioRequest {
 }
 
 impl Source {
-    async fn load_and_read(&self) -> LoadOutcome {
+    async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
         if matches!(self, Self::File(_)) && !scenario_files::load().await {
             return LoadOutcome::Unavailable;
         }
@@ -199,7 +130,7 @@ impl Source {
             return LoadOutcome::Unavailable;
         }
         let scenario = self.read();
-        if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !swarm::load().await {
+        if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !load_swarm_page().await {
             return LoadOutcome::Unavailable;
         }
         LoadOutcome::Scenario(Box::new(scenario))

@@ -7,22 +7,19 @@
 //! compares them.
 
 use crate::base::lab::Session;
+use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::mount_page;
 use crate::diagram::draw;
 use crate::diagram::painter::Painter;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::run_page::{RunPage, page_class};
 use crate::stage;
-use crate::widgets::frame_loop::{self, now_ms};
-use js_sys::Promise;
+use crate::widgets::frame_loop;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 
 /// How many frames are drawn before the page is built: enough to show that the run is moving.
 const FIRST_FRAMES: u32 = 2;
-/// A page in a background tab gets no frames. It continues after this many milliseconds.
-const FRAME_TIMEOUT_MS: i32 = 120;
 
 /// Draws the first frames, then builds the page around the diagram.
 pub(crate) async fn render(start: RunPageProps) {
@@ -67,30 +64,4 @@ fn attach_painter(start: &RunPageProps) -> Option<()> {
     painter.resize(stage::stage_area(&stage));
     start.lab.set_painter(Some(painter));
     Some(())
-}
-
-/// Waits for the next frame, but not longer than [`FRAME_TIMEOUT_MS`].
-async fn next_frame() {
-    wait(|window, resolve| {
-        // Neither call fails, because `resolve` is a function. The promise keeps the first answer.
-        let _ = window.request_animation_frame(resolve);
-        let _ =
-            window.set_timeout_with_callback_and_timeout_and_arguments_0(resolve, FRAME_TIMEOUT_MS);
-    })
-    .await;
-}
-
-/// Lets the browser finish its current task and paint.
-pub(crate) async fn end_of_task() {
-    wait(|window, resolve| {
-        let _ = window.set_timeout_with_callback(resolve);
-    })
-    .await;
-}
-
-/// Waits until the browser calls the function that is passed to `request`.
-async fn wait(request: impl Fn(&web_sys::Window, &js_sys::Function)) {
-    let promise = Promise::new(&mut |resolve, _| request(&gloo::utils::window(), &resolve));
-    // The promise is never rejected.
-    let _ = JsFuture::from(promise).await;
 }

@@ -1,7 +1,7 @@
 //! The page of a run and the page of a swarm. Each holds its state, carries out the actions,
 //! and gives way to the other for a scenario of the other kind. Only `main.rs` knows them.
 
-pub(crate) mod first_paint;
+mod first_paint;
 pub(crate) mod open_from_address;
 mod run_page;
-pub(crate) mod swarm;
+mod swarm;

@@ -1,18 +1,18 @@
 //! Opens the scenario that the address asks for, with the view options of the address.
 
+use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, LabHandle, Scenario, Session, Tempo, Time, link};
-use crate::base::view_options::{InvalidOption, excerpt};
-use crate::base::words::{self, TextArgument};
+use crate::base::lab::{Command, Scenario, Session, Tempo, Time, link};
+use crate::base::words::{self, join_sentences};
 use crate::browser::mount_page;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
-use crate::concepts::ConceptsPage;
-use crate::opening::scenario_loading::{LoadOutcome, OpeningStatus, ScenarioRequest, loading_text};
-use crate::pages::first_paint;
+use crate::opening::scenario_loading::{LoadOutcome, loading_text};
+use crate::opening::warnings::{cannot_open, invalid_options_text};
 use crate::pages::run_page::RunPage;
-use crate::pages::run_page::open_scenario::cannot_open;
-use crate::pages::swarm;
+use crate::pages::{first_paint, swarm};
+use crate::state::lab_handle::LabHandle;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -38,7 +38,8 @@ pub(crate) async fn open_initial_scenario() {
     Theme::initial(&view_options).apply();
     let request = ScenarioRequest::address();
     let title = request.protocol_title();
-    let loaded = request.load(move || first_paint::show_sentence(&loading_text(&title))).await;
+    let when_slow = move || first_paint::show_sentence(&loading_text(&title));
+    let loaded = request.load(swarm::load, when_slow).await;
     let mut banner = join_sentences([request.unknown_part(), invalid_options_text(&view_options)]);
     let mut opening = OpeningStatus::Hidden;
     let reason = match loaded {
@@ -184,28 +185,4 @@ pub(crate) fn first_commands(
         plays.filter(|_| !options.start_on_click),
     ];
     commands.into_iter().flatten()
-}
-
-/// Joins the sentences that are there; `None` if there are none.
-pub(crate) fn join_sentences(
-    sentences: impl IntoIterator<Item = Option<String>>,
-) -> Option<String> {
-    sentences.into_iter().flatten().reduce(|text, next| text + " " + &next)
-}
-
-/// A warning about the view options that could not be understood.
-fn invalid_options_text(view_options: &ViewOptions) -> Option<String> {
-    let text = |InvalidOption { name, value }: &InvalidOption| {
-        Some(unknown_part_text(&[name, "=", value].concat()))
-    };
-    join_sentences(view_options.invalid_options.iter().map(text))
-}
-
-/// A warning about the first part of a link's fragment that could not be understood.
-pub(crate) fn unknown_fragment_text(fragment: &str) -> Option<String> {
-    link::unknown_param(&link::clean(fragment).ok()?).map(unknown_part_text)
-}
-
-fn unknown_part_text(part: &str) -> String {
-    words::say("page-strange-value", &[("part", TextArgument::from(excerpt(part)))])
 }

@@ -3,8 +3,9 @@
 use super::event_row_classes;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, EventRow, LabHandle, MarkLevel, ViewVersion};
+use crate::base::lab::{Command, EventRow, MarkLevel};
 use crate::base::words;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::shared_widgets::close_button;
 use web_sys::Element;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use super::setting_field::input_of;
 use super::settings::SettingsProps;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::widgets::frame_loop::now_ms;
+use crate::browser::clock::now_ms;
 use faultline_lab::many_runs::{HistogramAxis, ManyRuns, rounded};
 use faultline_lab::metrics::{MetricDescription, metrics};
 use gloo::timers::callback::Timeout;

@@ -1,4 +1,5 @@
-//! The panels beside the diagram.
+//! The panels beside the diagram: the story, the inspector, lists, and the forms of the settings.
+//! A panel sends actions, and never knows a dialog or the page that it is on.
 
 pub(crate) mod side_panels;
 pub(crate) mod cause_chain;
@@ -18,7 +19,9 @@ pub(crate) mod story;
 mod story_editor;
 
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{EventRow, LabHandle, MarkLevel, ViewVersion};
+use crate::base::lab::EventRow;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
+use crate::widgets::shared_widgets::milestone_class;
 use yew::prelude::*;
 
 /// What a panel is given.
@@ -33,15 +36,4 @@ pub(crate) struct Props {
 /// The classes of an event in a list.
 pub(crate) fn event_row_classes(row: &EventRow) -> Classes {
     classes!("event", row.mark.map(milestone_class))
-}
-
-/// The class for the colour of a milestone, in lists of events and on the timeline.
-pub(crate) fn milestone_class(kind: MarkLevel) -> &'static str {
-    match kind {
-        MarkLevel::Disturbance => "disturbance",
-        MarkLevel::Decision => "decision",
-        MarkLevel::Leadership => "leadership",
-        MarkLevel::Intervention => "intervention",
-        MarkLevel::Broken => "broken",
-    }
 }

@@ -1,8 +1,9 @@
 //! A form for a request of any kind to the selected node. It says as a sentence what will be asked.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, LabHandle, NodeId, Session};
+use crate::base::lab::{Command, NodeId, Session};
 use crate::base::words;
+use crate::state::lab_handle::LabHandle;
 use faultline_lab::RequestForm as Form;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -2,9 +2,9 @@
 //! search is.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::LabHandle;
 use crate::base::words;
-use crate::widgets::frame_loop::now_ms;
+use crate::browser::clock::now_ms;
+use crate::state::lab_handle::LabHandle;
 use faultline_lab::violation_search::{SearchState, ViolationSearch};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //! chunk of the program, because a story is read without them.
 
 use crate::actions::user_actions::{LowerView, Selection, Tab, UserAction};
-use crate::base::lab::{Command, LabHandle, Session, ViewVersion};
+use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::panel::events::Events;
@@ -11,6 +11,7 @@ use crate::panel::inspector::Inspector;
 use crate::panel::properties::Properties;
 use crate::panel::request_form::RequestForm;
 use crate::panel::settings::{SettingsProps, settings};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::shared_widgets::tab_button;
 use faultline_lab::StopCondition;
 use wasm_bindgen::JsCast;

@@ -1,13 +1,13 @@
 //! The story of the scenario: its steps up to now, a question, and the buttons that go on.
 
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{
-    Command, ExerciseView, LabHandle, QuestionView, Session, StepView, StoryPhase, StoryView,
-    ViewVersion,
+    Command, ExerciseView, QuestionView, Session, StepView, StoryPhase, StoryView,
 };
 use crate::base::words::{self, TextArgument};
 use crate::glossary;
-use crate::opening::scenario_loading::ScenarioRequest;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::scroll_story_to;
 use wasm_bindgen::JsCast;

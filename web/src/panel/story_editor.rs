@@ -4,8 +4,9 @@
 use super::question_form::{view_exercise, view_question};
 use super::settings::SettingsProps;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, LabHandle, Time};
+use crate::base::lab::{Command, Time};
 use crate::base::words;
+use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts;
 use faultline_lab::{
     Exercise, Expectation, Fact, Goal, PossibleOutcome, Question, Session, Step, StoryDraft,

@@ -1,11 +1,12 @@
 //! The actions for the selection, in a frame beside it.
 
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Action, Command, Input, LabHandle, NodeId, Session, ViewVersion};
+use crate::base::lab::{Action, Command, Input, NodeId, Session};
 use crate::base::words::{self, TextArgument};
 use crate::diagram::draw::link;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::link_state;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -1,8 +1,9 @@
 //! The clients, at the bottom of the stage: who asked whom for what, and what came of it.
 
-use crate::base::lab::{LabHandle, RequestRow, RequestState, ViewVersion};
+use crate::base::lab::{RequestRow, RequestState};
 use crate::base::words;
 use crate::diagram::painter::ALL_LINKS_NODES_MAX;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use yew::prelude::*;
 
 /// How many requests are shown at most. A narrow stage has space for fewer.

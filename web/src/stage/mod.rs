@@ -1,4 +1,5 @@
 //! The stage: the diagram with a button for each node, the tools and the actions for the selection.
+//! It sends actions, and never knows the panels or the dialogs around it.
 
 pub(crate) mod actions;
 mod client_requests;
@@ -7,13 +8,14 @@ pub(crate) mod tools;
 mod tooltip;
 
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{Command, Input, LabHandle, NodeId, ViewVersion};
+use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words::{self, TextArgument};
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::{Hit, Painter};
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::ring_layout::StageArea;
 use crate::diagram::stroke_effect::{CLICK_MAX_PX, StrokeEffect, TAP_MAX_PX};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use actions::SelectionActions;
 use client_requests::Clients;
 use node_buttons::NodeButtons;

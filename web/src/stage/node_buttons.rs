@@ -2,9 +2,10 @@
 
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, LabHandle, SceneNode, Session, ViewVersion};
+use crate::base::lab::{Condition, SceneNode, Session};
 use crate::base::words::{self, TextArgument};
 use crate::diagram::draw::log_strip::is_single_value;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use yew::prelude::*;
 
 /// What the list is given.

@@ -1,8 +1,9 @@
 //! The tools above the diagram.
 
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
-use crate::base::lab::{Command, Input, LabHandle, ViewVersion};
+use crate::base::lab::{Command, Input};
 use crate::base::words::{self, TextArgument};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 

@@ -1,10 +1,11 @@
 //! Says what the mark under the pointer means, once the pointer rests there.
 
-use crate::base::lab::{LabHandle, Session};
+use crate::base::lab::Session;
 use crate::diagram::draw::{move_html, toggle};
 use crate::diagram::geometry::Point;
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::stage_marks::{StageMark, explain};
+use crate::state::lab_handle::LabHandle;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;

@@ -1,12 +1,13 @@
 //! The stories that are being written in this browser: the editor keeps them, the library lists
 //! them, and whatever shares a run includes its draft.
 
-use crate::base::lab::{LabHandle, Scenario, Session, StoryDraft, library, link, opened_runs};
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::base::lab::{Scenario, Session, StoryDraft, library, link};
 use crate::base::words;
 use crate::browser::browser_storage::{
     StorageKey, StoredDrafts, load_setting, remove_setting, save_setting,
 };
-use crate::opening::scenario_loading::ScenarioRequest;
+use crate::state::lab_handle::{LabHandle, opened_runs};
 use faultline_lab::{DraftProblem, DraftRow, DraftStore, Error, RunOfDraft};
 use gloo::events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;

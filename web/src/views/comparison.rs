@@ -8,10 +8,11 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{CellState, Command, LabHandle, Scenario, Session, load_protocol};
+use crate::base::lab::{CellState, Command, Scenario, Session, load_protocol};
 use crate::base::words;
 use crate::diagram::painter::Painter;
 use crate::diagram::ring_layout::StageArea;
+use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::{Cost, Span, UnlikeEntry};
 use gloo::render::{AnimationFrame, request_animation_frame};

@@ -8,10 +8,10 @@ use super::log_view::LogView;
 use super::metric_chart::MetricChart;
 use super::space_time::SpaceTimeDiagram;
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
-use crate::base::lab::{LabHandle, ViewVersion};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use std::sync::Once;
 use yew::prelude::*;
 

@@ -4,11 +4,12 @@
 use super::lower_view::LowerViewProps;
 use super::space_time_scale::{BOTTOM, LEFT, RIGHT, Scale, TOP};
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, ExchangeRole, LabHandle, MarkLevel, NodeId, Session, Time};
+use crate::base::lab::{Command, ExchangeRole, MarkLevel, NodeId, Session, Time};
 use crate::base::words;
 use crate::diagram::draw::write_number;
 use crate::diagram::geometry::Point;
 use crate::diagram::pointer_place::pointer_place;
+use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::space_time::{Arrow, ArrowEnd, EventMark, SpaceTime};
 use gloo::render::{AnimationFrame, request_animation_frame};

@@ -1,8 +1,8 @@
 //! What happens in every frame: virtual time advances and the diagram is drawn. The panels follow
 //! less often.
 
-use crate::base::lab::{LabHandle, ViewVersion};
 use crate::base::words;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::timeline;
 use core::sync::atomic::{AtomicBool, Ordering};
@@ -31,11 +31,6 @@ pub(crate) struct FrameLoop {
     stepped_at: f64,
     clock_text: String,
     speed_text: String,
-}
-
-/// The browser's clock, in milliseconds since the page was opened.
-pub(crate) fn now_ms() -> f64 {
-    gloo::utils::window().performance().map_or(0.0, |clock| clock.now())
 }
 
 /// The time since the last frame, in milliseconds; zero for the first frame after a rest.

@@ -1,8 +1,9 @@
 //! The playback controls: play, step, speed, clock, timeline, branches and undo.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, LabHandle, Session, Tempo, ViewVersion};
+use crate::base::lab::{Command, Session, Tempo};
 use crate::base::words::{self, TextArgument};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::timeline::Timeline;
 use wasm_bindgen::JsCast;

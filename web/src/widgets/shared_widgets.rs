@@ -1,6 +1,7 @@
 //! Parts that the page of a run and the page of a swarm have in common.
 
 use crate::actions::user_actions::{Tab, UserAction};
+use crate::base::lab::MarkLevel;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use web_sys::Element;
@@ -58,5 +59,16 @@ pub(crate) fn scroll_story_to(part: Option<Element>) {
     let below = (wanted.bottom() - seen.bottom()).min(wanted.top() - seen.top());
     if below > 0.0 {
         list.set_scroll_top(list.scroll_top() + below as i32 + 8);
+    }
+}
+
+/// The class for the colour of a milestone, in lists of events and on the timeline.
+pub(crate) fn milestone_class(kind: MarkLevel) -> &'static str {
+    match kind {
+        MarkLevel::Disturbance => "disturbance",
+        MarkLevel::Decision => "decision",
+        MarkLevel::Leadership => "leadership",
+        MarkLevel::Intervention => "intervention",
+        MarkLevel::Broken => "broken",
     }
 }

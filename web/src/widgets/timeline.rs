@@ -1,12 +1,13 @@
 //! The timeline: a slider with lanes for the branches and marks for the milestones.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, LabHandle, MarkLevel, Session, StoryView, Time, ViewVersion};
+use crate::base::lab::{Command, MarkLevel, Session, StoryView, Time};
 use crate::base::words;
 use crate::diagram::pointer_place::share_of_width;
-use crate::panel::milestone_class;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
 use crate::widgets::playback_controls::PlaybackRefs;
+use crate::widgets::shared_widgets::milestone_class;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,9 +1,10 @@
 //! The map and the pages of concepts, which show the run within their texts.
 
 use super::RunPage;
+use crate::actions::concepts_page::ConceptsPage;
 use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
-use crate::concepts::{self, ConceptsPage, PlaceProps};
+use crate::concepts::{self, PlaceProps};
 use crate::glossary;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;

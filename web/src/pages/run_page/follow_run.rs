@@ -5,7 +5,8 @@ use super::RunPage;
 use crate::actions::user_actions::Selection;
 use crate::base::commands_at_end::commands_at_end;
 use crate::base::lab::{Command, Session, Time};
-use crate::pages::open_from_address::{RunPageProps, join_sentences};
+use crate::base::words::join_sentences;
+use crate::pages::open_from_address::RunPageProps;
 
 impl RunPage {
     /// Pauses a run that was playing, or starts it again, where the address asks for that. Returns

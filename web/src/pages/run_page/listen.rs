@@ -1,11 +1,10 @@
 //! Events from outside the page's own elements: keys, changes of the address, dropped files.
 
-use crate::actions::early_keys;
-use crate::actions::keyboard_shortcuts;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
+use crate::actions::{early_keys, keyboard_shortcuts};
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::opening::local_files;
-use crate::opening::scenario_loading::ScenarioRequest;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;

@@ -9,10 +9,11 @@ mod follow_run;
 mod pending_scenario;
 mod selection;
 
-use crate::actions::early_keys;
-use crate::actions::handover;
+use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
-use crate::base::lab::{Command, LabHandle, Session, ViewVersion, protocol_title};
+use crate::actions::{early_keys, handover};
+use crate::base::lab::{Command, Session, protocol_title};
 use crate::base::words;
 use crate::browser::address_bar::AddressBar;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
@@ -21,13 +22,13 @@ use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
-use crate::concepts::ConceptsPage;
 use crate::dialog::{OpenDialog, dialogs};
 use crate::opening::host_page::{HostPage, ReceivedRequest};
-use crate::opening::scenario_loading::OpeningStatus;
 use crate::pages::open_from_address::RunPageProps;
+use crate::pages::swarm;
 use crate::panel::story::RunStory;
 use crate::stage::Stage;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
 use crate::widgets::header::Header;
 use crate::widgets::playback_controls::{self, PlaybackControls, PlaybackRefs};
@@ -142,7 +143,7 @@ impl Component for RunPage {
             frame_loop: FrameLoop::default(),
             frame: None,
             address_bar,
-            host_page: HostPage::connect(link.callback(Msg::HostMessage)),
+            host_page: HostPage::connect(link.callback(Msg::HostMessage), swarm::load),
             last_notice: lab.read(|session| session.notice().map(str::to_owned)),
             waits_for_click: view_options.start_on_click,
             visible: true,

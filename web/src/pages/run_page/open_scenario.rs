@@ -1,16 +1,17 @@
 //! Opening another scenario: from the library, the address, a file or the embedding page.
 
 use super::RunPage;
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
-use crate::base::words::{self, TextArgument};
+use crate::base::words::{self, join_sentences};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::dialog::dialogs;
 use crate::opening::host_messages::host_messages;
 use crate::opening::host_page::{ReceivedRequest, requested_scenario};
 use crate::opening::local_files;
-use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
-use crate::pages::open_from_address::{join_sentences, leave_page, open_session};
+use crate::opening::warnings::cannot_open;
+use crate::pages::open_from_address::{leave_page, open_session};
 use crate::panel::settings::settings;
 use faultline_lab::OpenView;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
@@ -211,9 +212,4 @@ impl RunPage {
         self.banner = request.unknown_part();
         Ok(())
     }
-}
-
-/// That a scenario is invalid, and why.
-pub(crate) fn cannot_open(reason: String) -> String {
-    words::say("page-cannot-open", &[("reason", TextArgument::from(reason))])
 }

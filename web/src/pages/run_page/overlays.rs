@@ -1,10 +1,10 @@
 //! The sentence bar under the diagram, and what is shown on top of the page.
 
 use super::{Msg, RunPage};
+use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
-use crate::concepts::ConceptsPage;
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};

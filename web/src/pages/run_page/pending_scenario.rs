@@ -3,9 +3,10 @@
 
 use super::RunPage;
 use crate::actions::handover;
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::Scenario;
 use crate::browser::page_url::ViewOptions;
-use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
+use crate::pages::swarm;
 
 impl RunPage {
     /// Begins to load a scenario.
@@ -13,7 +14,7 @@ impl RunPage {
         self.opening = OpeningStatus::Hidden;
         self.open_tab = None;
         self.show_dialog(None);
-        request.open(self.send.clone());
+        request.open(swarm::load, self.send.clone());
     }
 
     /// Opens a scenario that has been loaded.

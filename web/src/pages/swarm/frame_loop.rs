@@ -2,7 +2,8 @@
 
 use super::{Msg, SwarmPage, start_time};
 use crate::base::commands_at_end::commands_at_end;
-use crate::widgets::frame_loop::{elapsed_ms, now_ms};
+use crate::browser::clock::now_ms;
+use crate::widgets::frame_loop::elapsed_ms;
 use gloo::events::EventListener;
 use gloo::render::request_animation_frame;
 use yew::prelude::*;

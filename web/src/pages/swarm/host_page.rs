@@ -1,11 +1,12 @@
 //! What an embedding page can ask of a swarm, and what it is told.
 
 use super::SwarmPage;
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Tempo, Time, link};
+use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_page::{ReceivedRequest, requested_scenario};
-use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
-use crate::pages::open_from_address::{join_sentences, leave_page};
+use crate::pages::open_from_address::leave_page;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, State};
 use faultline_wasm::host_message_handler;
 

@@ -16,9 +16,11 @@ mod share_dialog;
 mod view;
 
 use crate::actions::handover;
+use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::lab::{Command, Scenario, Time};
 use crate::base::words;
+use crate::base::words::join_sentences;
 use crate::browser::address_bar::AddressBar;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
@@ -28,8 +30,7 @@ use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
-use crate::opening::scenario_loading::OpeningStatus;
-use crate::pages::open_from_address::{first_commands, join_sentences};
+use crate::pages::open_from_address::first_commands;
 use crate::pages::run_page::concepts_around_run::fetch_glossary;
 use crate::pages::run_page::listen::listen;
 use faultline_lab::Error;
@@ -39,6 +40,7 @@ use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use painter::CellPainter;
 use std::cell::RefCell;
+use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::Once;
 use yew::prelude::*;
@@ -130,8 +132,8 @@ pub(crate) async fn show(
 }
 
 /// Loads the chunk with this page; `false` if that fails.
-pub(crate) async fn load() -> bool {
-    chunk::load().await.is_ok()
+pub(crate) fn load() -> Pin<Box<dyn Future<Output = bool>>> {
+    Box::pin(async { chunk::load().await.is_ok() })
 }
 
 /// What the page is made of.
@@ -190,7 +192,7 @@ impl Component for SwarmPage {
         let SwarmPageProps { swarm, view_options, banner } = ctx.props();
         let link = ctx.link();
         let send = link.callback(Msg::UserAction);
-        let host_page = HostPage::connect(link.callback(Msg::HostMessage));
+        let host_page = HostPage::connect(link.callback(Msg::HostMessage), load);
         let mut listeners = Vec::from(listen(send.clone()));
         listeners.extend(frame_loop::watch_style_changes(&link.callback(|()| Msg::StyleChanged)));
         Self {
@@ -281,7 +283,7 @@ impl SwarmPage {
             UserAction::Request(request) => {
                 self.opening = OpeningStatus::Hidden;
                 self.show_dialog(None);
-                request.open(self.send.clone());
+                request.open(load, self.send.clone());
             }
             UserAction::Open(request, scenario) => {
                 let stays = (*scenario).as_ref().is_ok_and(Scenario::is_swarm);

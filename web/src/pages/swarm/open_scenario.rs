@@ -2,13 +2,14 @@
 //! run of events puts its own page in the place of this one.
 
 use super::{SwarmPage, open_swarm};
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Scenario, link};
 use crate::base::words;
+use crate::base::words::join_sentences;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::local_files;
-use crate::opening::scenario_loading::{OpeningStatus, ScenarioRequest};
-use crate::pages::open_from_address::{join_sentences, leave_page};
-use crate::pages::run_page::open_scenario::cannot_open;
+use crate::opening::warnings::cannot_open;
+use crate::pages::open_from_address::leave_page;
 use faultline_lab::settings::SettingRow;
 
 impl SwarmPage {

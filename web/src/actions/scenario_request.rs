@@ -1,0 +1,85 @@
+//! The request for a scenario. `opening/scenario_loading.rs` loads and reads it.
+
+use super::concepts_page::ConceptsPage;
+use crate::base::lab::link;
+use crate::browser::page_url;
+use std::rc::Rc;
+
+/// A scenario that is asked for.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct ScenarioRequest {
+    pub(crate) source: Source,
+    /// Whether opening it adds an entry to the browser's history.
+    pub(crate) adds_to_history: bool,
+    /// Whether it is the run of a draft, which is written on.
+    pub(crate) opens_editor: bool,
+}
+
+/// Where a scenario comes from.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Source {
+    /// A link as it came: the lab cleans it.
+    Link(String),
+    /// The content of a file.
+    File(Rc<[u8]>),
+    /// The map or the page of a concept, with the run that it shows.
+    ConceptsPage(ConceptsPage),
+}
+
+/// What the user sees of a scenario that is not open yet.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) enum OpeningStatus {
+    /// Nothing.
+    #[default]
+    Hidden,
+    /// That this protocol is being loaded.
+    Slow(String),
+    /// That it could not be loaded.
+    Failed(ScenarioRequest),
+}
+
+impl ScenarioRequest {
+    /// A scenario of the library.
+    pub(crate) fn library(protocol: &str, scene: &str) -> Self {
+        Self::link(link::library_link(protocol, scene))
+    }
+
+    /// The scenario of a link.
+    pub(crate) fn link(fragment: String) -> Self {
+        let place = link::clean(&fragment).ok().and_then(|it| ConceptsPage::in_fragment(&it));
+        let source = place.map_or(Source::Link(fragment), Source::ConceptsPage);
+        Self { source, adds_to_history: true, opens_editor: false }
+    }
+
+    /// The scenario that the address names now.
+    pub(crate) fn address() -> Self {
+        Self { adds_to_history: false, ..Self::link(page_url::link()) }
+    }
+
+    /// The scenario of a link from the embedding page, which cannot lead to a concept.
+    pub(crate) fn link_of_host(link: String) -> Self {
+        Self { source: Source::Link(link), adds_to_history: false, opens_editor: false }
+    }
+
+    /// The scenario in a file.
+    pub(crate) fn file(content: impl Into<Vec<u8>>) -> Self {
+        Self {
+            source: Source::File(content.into().into()),
+            adds_to_history: true,
+            opens_editor: false,
+        }
+    }
+
+    /// The place that shows the scenario, if it is not the lab.
+    pub(crate) fn place(&self) -> Option<&ConceptsPage> {
+        match &self.source {
+            Source::ConceptsPage(place) => Some(place),
+            Source::Link(_) | Source::File(_) => None,
+        }
+    }
+
+    /// Whether it comes from a file.
+    pub(crate) fn is_file(&self) -> bool {
+        matches!(self.source, Source::File(_))
+    }
+}

@@ -1,0 +1,27 @@
+//! What the user is told of an address or a scenario that could not be understood.
+
+use crate::base::lab::link;
+use crate::base::view_options::{InvalidOption, ViewOptions, excerpt};
+use crate::base::words::{self, TextArgument, join_sentences};
+
+/// A warning about the view options that could not be understood.
+pub(crate) fn invalid_options_text(view_options: &ViewOptions) -> Option<String> {
+    let text = |InvalidOption { name, value }: &InvalidOption| {
+        Some(unknown_part_text(&[name, "=", value].concat()))
+    };
+    join_sentences(view_options.invalid_options.iter().map(text))
+}
+
+/// A warning about the first part of a link's fragment that could not be understood.
+pub(crate) fn unknown_fragment_text(fragment: &str) -> Option<String> {
+    link::unknown_param(&link::clean(fragment).ok()?).map(unknown_part_text)
+}
+
+fn unknown_part_text(part: &str) -> String {
+    words::say("page-strange-value", &[("part", TextArgument::from(excerpt(part)))])
+}
+
+/// That a scenario is invalid, and why.
+pub(crate) fn cannot_open(reason: String) -> String {
+    words::say("page-cannot-open", &[("reason", TextArgument::from(reason))])
+}

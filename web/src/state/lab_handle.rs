@@ -1,0 +1,207 @@
+//! The page's access to the lab: one session and one diagram, shared by all parts of the page.
+
+use crate::base::lab::{Command, Scenario, Session, StoryDraft, StoryPhase, StoryView};
+use crate::diagram::painter::Painter;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+thread_local! {
+    static OPENED: Cell<u32> = const { Cell::new(0) };
+}
+
+/// How many runs this tab has opened. A change of settings opens none.
+pub(crate) fn opened_runs() -> u32 {
+    OPENED.get()
+}
+
+/// A shared reference to the session and the diagram.
+#[derive(Clone)]
+pub(crate) struct LabHandle(Rc<LabState>);
+
+struct LabState {
+    session: RefCell<Session>,
+    /// The run as it was before its settings were changed; after the way back, the changed one.
+    earlier: RefCell<Option<Session>>,
+    /// How many interventions the changed run had at first.
+    planned: Cell<usize>,
+    /// Whether the changed run is shown.
+    shows_changed: Cell<bool>,
+    painter: RefCell<Option<Painter>>,
+}
+
+/// What a panel shows. It has to be redrawn when this changes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct ViewVersion {
+    /// Rises with every scenario that is opened.
+    pub(crate) epoch: u32,
+    /// The revision of the session.
+    pub(crate) revision: u64,
+    /// How many events have happened at the current moment.
+    pub(crate) events: u32,
+}
+
+impl PartialEq for LabHandle {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl LabHandle {
+    /// Wraps the session that the page opens, as opposed to one that it is compared with.
+    pub(crate) fn open(session: Session) -> Self {
+        OPENED.set(OPENED.get().wrapping_add(1));
+        Self::new(session)
+    }
+
+    /// Wraps a session. There is no diagram yet.
+    pub(crate) fn new(session: Session) -> Self {
+        Self(Rc::new(LabState {
+            session: RefCell::new(session),
+            earlier: RefCell::new(None),
+            planned: Cell::new(0),
+            shows_changed: Cell::new(false),
+            painter: RefCell::new(None),
+        }))
+    }
+
+    /// Reads the session.
+    pub(crate) fn read<R>(&self, read: impl FnOnce(&Session) -> R) -> R {
+        read(&self.0.session.borrow())
+    }
+
+    /// What there is to show now. `epoch` is the number of the scenario on this page.
+    pub(crate) fn view_version(&self, epoch: u32) -> ViewVersion {
+        self.read(|session| ViewVersion {
+            epoch,
+            revision: session.revision(),
+            events: session.moment().events,
+        })
+    }
+
+    /// Sends a command to the session.
+    pub(crate) fn apply(&self, command: Command) -> Result<(), String> {
+        let mut session = self.0.session.borrow_mut();
+        session.apply(command).map_err(|error| error.to_string())
+    }
+
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
+        match through && command == Command::Play {
+            true => self.change(Session::play_through).map_err(|error| error.to_string()),
+            false => self.apply(command),
+        }
+    }
+
+    /// Changes the session in a way for which there is no command.
+    pub(crate) fn change<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
+        change(&mut self.0.session.borrow_mut())
+    }
+
+    /// Replaces the session by that of another scenario.
+    pub(crate) fn replace(&self, session: Session) {
+        OPENED.set(OPENED.get().wrapping_add(1));
+        self.0.session.replace(session);
+        self.0.earlier.take();
+        self.0.shows_changed.set(false);
+        self.clear_picture();
+    }
+
+    /// Replaces the session by the same run with other settings, and keeps the run as it was: the
+    /// last one that was not made by a change of settings alone.
+    pub(crate) fn play_instead(&self, session: Session) {
+        let planned = self.0.planned.replace(session.intervention_count());
+        let before = self.0.session.replace(session);
+        let mut earlier = self.0.earlier.borrow_mut();
+        if !self.0.shows_changed.replace(true) || before.intervention_count() > planned {
+            *earlier = Some(before);
+        }
+        drop(earlier);
+        self.clear_picture();
+    }
+
+    /// Whether there is a run as it was before its settings were changed.
+    pub(crate) fn has_earlier_run(&self) -> bool {
+        self.0.earlier.borrow().is_some()
+    }
+
+    /// Whether the run that is shown is the changed one.
+    pub(crate) fn shows_changed_run(&self) -> bool {
+        self.0.shows_changed.get()
+    }
+
+    /// The scenario of that run.
+    pub(crate) fn earlier_scenario(&self) -> Option<Scenario> {
+        self.0.earlier.borrow().as_ref().map(Session::scenario)
+    }
+
+    /// Goes back to that run, or from there to the changed one. Returns whether there was another.
+    pub(crate) fn switch_run(&self) -> bool {
+        let mut earlier = self.0.earlier.borrow_mut();
+        let Some(other) = earlier.as_mut() else { return false };
+        // The changed run is kept in its place: the same button leads back to it.
+        std::mem::swap(&mut *self.0.session.borrow_mut(), other);
+        drop(earlier);
+        self.0.shows_changed.set(!self.0.shows_changed.get());
+        self.clear_picture();
+        true
+    }
+
+    /// The story of the run, or of the run as it was before its settings were changed.
+    pub(crate) fn story(&self) -> Option<StoryView> {
+        let left = |session: &Session| {
+            let story = session.story()?;
+            Some(StoryView { state: StoryPhase::Left(true), ..story })
+        };
+        let earlier = self.0.earlier.borrow();
+        self.read(Session::story).or_else(|| earlier.as_ref().and_then(left))
+    }
+
+    /// The story to be written on: that of the run, or of the run as it was.
+    pub(crate) fn written_story(&self) -> StoryDraft {
+        let own = self.read(Session::written_story);
+        let earlier = self.0.earlier.borrow();
+        let earlier = earlier.as_ref().filter(|_| own.steps.is_empty());
+        earlier.map_or(own, Session::written_story)
+    }
+
+    /// Whether there is such a story.
+    pub(crate) fn has_story(&self) -> bool {
+        let earlier = self.0.earlier.borrow();
+        self.read(Session::has_story) || earlier.as_ref().is_some_and(Session::has_story)
+    }
+
+    /// Removes everything from the diagram.
+    pub(crate) fn clear_picture(&self) {
+        if let Some(painter) = self.0.painter.borrow_mut().as_mut() {
+            painter.clear();
+        }
+    }
+
+    /// Advances the run by a frame. Returns whether the current moment has changed.
+    pub(crate) fn advance(&self, elapsed_ms: f64) -> bool {
+        /// How many events of a long seek are replayed in one frame.
+        const EVENTS_PER_FRAME: u32 = 4_000;
+        let mut session = self.0.session.borrow_mut();
+        let seeking = session.pending();
+        if seeking {
+            session.work(EVENTS_PER_FRAME);
+        }
+        session.tick(elapsed_ms) || seeking
+    }
+
+    /// Sets the painter of the diagram.
+    pub(crate) fn set_painter(&self, painter: Option<Painter>) {
+        *self.0.painter.borrow_mut() = painter;
+    }
+
+    /// Uses the painter, if there is a diagram.
+    pub(crate) fn with_painter<R>(&self, use_painter: impl FnOnce(&mut Painter) -> R) -> Option<R> {
+        self.0.painter.borrow_mut().as_mut().map(use_painter)
+    }
+
+    /// Draws the current moment. Returns whether nodes are still moving in the diagram.
+    pub(crate) fn draw(&self, now_ms: f64) -> bool {
+        let scene = self.read(Session::scene);
+        self.with_painter(|painter| painter.draw(scene, now_ms)).unwrap_or(false)
+    }
+}
