@@ -2,6 +2,7 @@
 //! and gives way to the other for a scenario of the other kind. Only `main.rs` knows them.
 
 mod first_paint;
+mod listen;
 pub(crate) mod open_from_address;
 mod run_page;
 mod swarm;

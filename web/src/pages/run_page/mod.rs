@@ -1,10 +1,9 @@
 //! The page of a run: it holds the session, carries out what the user does, and redraws the parts.
 
-pub(crate) mod listen;
 mod overlays;
 mod page_chunks;
-pub(crate) mod concepts_around_run;
-pub(crate) mod open_scenario;
+mod concepts_around_run;
+mod open_scenario;
 mod follow_run;
 mod pending_scenario;
 mod selection;
@@ -24,6 +23,7 @@ use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::dialog::{OpenDialog, dialogs};
 use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::pages::listen::{drop_file, focus_actions, listen};
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::swarm;
 use crate::panel::story::RunStory;
@@ -36,7 +36,6 @@ use crate::widgets::shared_widgets::start_button;
 use concepts_around_run::fetch_glossary;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
-use listen::{drop_file, focus_actions, listen};
 use overlays::ChunkStatus;
 use yew::prelude::*;
 

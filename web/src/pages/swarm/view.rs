@@ -10,7 +10,7 @@ use crate::diagram::draw::node_shape::role_shape_class;
 use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages};
 use crate::dialog::help::Help;
 use crate::dialog::scenario_library::ScenarioLibrary;
-use crate::pages::run_page::listen::drop_file;
+use crate::pages::listen::drop_file;
 use crate::pages::run_page::page_class;
 use crate::panel::story::Story;
 use crate::widgets::header::Header;
