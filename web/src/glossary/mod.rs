@@ -13,12 +13,17 @@ use crate::base::lab::read_json;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
 use faultline_concepts::Map;
+use gloo::timers::callback::Timeout;
 use std::pin::Pin;
 use std::sync::OnceLock;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Response;
 use yew::prelude::*;
+
+/// The glossary is fetched this long after the page is built, in milliseconds: the first frames and
+/// the first click should not wait for it.
+const FETCH_DELAY_MS: u32 = 1_500;
 
 /// The map of all concepts, once it is there.
 static MAP: OnceLock<Map> = OnceLock::new();
@@ -43,6 +48,16 @@ pub(crate) async fn fetch() -> bool {
         Some(chunk) => (chunk.fetch)().await,
         None => false,
     }
+}
+
+/// Fetches the map a while after a page is built. If that fails, its words stay plain text.
+pub(crate) fn fetch_later(loaded: Callback<()>) {
+    let task = async move {
+        if fetch().await {
+            loaded.emit(());
+        }
+    };
+    Timeout::new(FETCH_DELAY_MS, move || spawn_local(task)).forget();
 }
 
 /// The text, in which the words of the glossary are explained once it is there.

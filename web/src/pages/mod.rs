@@ -4,5 +4,6 @@
 mod first_paint;
 mod listen;
 pub(crate) mod open_from_address;
+mod page;
 mod run_page;
 mod swarm;

@@ -3,7 +3,7 @@
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Scenario, Session, Tempo, Time, link};
+use crate::base::lab::{Scenario, Session, Time, link};
 use crate::base::words::{self, join_sentences};
 use crate::browser::mount_page;
 use crate::browser::page_url::{self, ViewOptions};
@@ -13,6 +13,7 @@ use crate::opening::warnings::{cannot_open, invalid_options_text};
 use crate::pages::run_page::RunPage;
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
+use crate::state::playable::Playable;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -147,12 +148,9 @@ fn run_page(
     banner: Option<String>,
 ) -> Result<RunPageProps, String> {
     let lab = LabHandle::open(open_session(scenario, view_options)?);
-    let plays = lab.read(Session::opening_command).filter(|_| view_options.at_ms.is_none());
     let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
     let through = view_options.plays_without_reader() && !stands;
-    for command in first_commands(view_options, through.then_some(Command::Play).or(plays)) {
-        lab.go_on(command, through)?;
-    }
+    lab.change(|session| session.start(view_options, through))?;
     let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
     let start_time = lab.read(|session| session.moment().time);
     let view_options = view_options.clone();
@@ -166,23 +164,4 @@ fn run_page(
         keeps_address: false,
         start_time,
     })
-}
-
-/// What the view options do with a run when the page opens. `plays` is the command that lets it
-/// play if the options do not say whether it plays.
-pub(crate) fn first_commands(
-    options: &ViewOptions,
-    plays: Option<Command>,
-) -> impl Iterator<Item = Command> + use<> {
-    let plays = match options.autoplay {
-        Some(true) => Some(Command::Play),
-        Some(false) => None,
-        None => plays,
-    };
-    let commands = [
-        options.speed.map(|speed| Command::Tempo(Tempo::Fixed(speed))),
-        options.at_ms.map(|ms| Command::RunTo(Time(ms.saturating_mul(1_000)))),
-        plays.filter(|_| !options.start_on_click),
-    ];
-    commands.into_iter().flatten()
 }

@@ -84,14 +84,6 @@ impl LabHandle {
         session.apply(command).map_err(|error| error.to_string())
     }
 
-    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
-    pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
-        match through && command == Command::Play {
-            true => self.change(Session::play_through).map_err(|error| error.to_string()),
-            false => self.apply(command),
-        }
-    }
-
     /// Changes the session in a way for which there is no command.
     pub(crate) fn change<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
         change(&mut self.0.session.borrow_mut())

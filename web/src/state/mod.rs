@@ -2,4 +2,5 @@
 //! It never knows a component that shows them.
 
 pub(crate) mod lab_handle;
+pub(crate) mod playable;
 pub(crate) mod story_drafts;

@@ -67,32 +67,60 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
         round_button(&props.send, sign, name, class, Some(UserAction::Do(command)))
     };
     let undo = props.lab.read(|session| [session.can_undo(), session.can_redo()]);
+    let steps = html! {
+        <>
+            { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
+            { button(Icon::PreviousMark, "page-previous-mark", "to-milestone",
+                Command::PreviousMark) }
+            { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }
+            { play_button(&props.send, props.playing) }
+            { button(Icon::StepForward, "page-step-on", "", Command::StepForward) }
+            { button(Icon::NextMark, "page-next-mark", "to-milestone", Command::NextMark) }
+            { button(Icon::End, "page-end", "to-either-end", Command::End) }
+        </>
+    };
+    let refs = &props.playback_refs;
+    playback_bar(BarParts {
+        steps,
+        clock: html! { <span class="clock" ref={refs.clock.clone()}></span> },
+        tempo: html! { <>{ tempo(props) }<span class="speed" ref={refs.speed.clone()}></span></> },
+        timeline: html! {
+            <Timeline lab={props.lab.clone()} view_version={props.view_version}
+                playback_refs={refs.clone()} send={props.send.clone()} />
+        },
+        changes: html! { <>{ branches(props) }{ undo_and_redo(&props.send, undo) }</> },
+        editable: props.editable,
+    })
+}
+
+/// What the bar holds, on the page of a run or of a swarm.
+pub(crate) struct BarParts {
+    /// The buttons that play and step.
+    pub(crate) steps: Html,
+    pub(crate) clock: Html,
+    pub(crate) tempo: Html,
+    pub(crate) timeline: Html,
+    /// Undo, redo and branches, which are shown if the run is `editable`.
+    pub(crate) changes: Html,
+    pub(crate) editable: bool,
+}
+
+/// The layout of the bar.
+pub(crate) fn playback_bar(parts: BarParts) -> Html {
     html! {
         <footer class="playback-controls" aria-label={words::plain("page-transport")}>
             <div class="steps" role="group" aria-label={words::plain("page-transport")}>
-                { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
-                { button(Icon::PreviousMark, "page-previous-mark", "to-milestone",
-                    Command::PreviousMark) }
-                { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }
-                { play_button(&props.send, props.playing) }
-                { button(Icon::StepForward, "page-step-on", "", Command::StepForward) }
-                { button(Icon::NextMark, "page-next-mark", "to-milestone", Command::NextMark) }
-                { button(Icon::End, "page-end", "to-either-end", Command::End) }
+                { parts.steps }
             </div>
             <div class="clock-area">
-                <span class="clock" ref={props.playback_refs.clock.clone()}></span>
+                { parts.clock }
                 <label class="tempo">
                     <span class="visually-hidden">{ words::plain("page-tempo") }</span>
-                    { tempo(props) }
-                    <span class="speed" ref={props.playback_refs.speed.clone()}></span>
+                    { parts.tempo }
                 </label>
             </div>
-            <Timeline lab={props.lab.clone()} view_version={props.view_version}
-                playback_refs={props.playback_refs.clone()} send={props.send.clone()} />
-            <div class="undo-and-branches" hidden={!props.editable}>
-                { branches(props) }
-                { undo_and_redo(&props.send, undo) }
-            </div>
+            { parts.timeline }
+            <div class="undo-and-branches" hidden={!parts.editable}>{ parts.changes }</div>
         </footer>
     }
 }

@@ -5,24 +5,7 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::concepts::{self, PlaceProps};
-use crate::glossary;
-use gloo::timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
-
-/// The glossary is fetched this long after the page is built, in milliseconds: the first frames and
-/// the first click should not wait for it.
-const GLOSSARY_DELAY_MS: u32 = 1_500;
-
-/// Fetches the glossary, which explains the words of the page. If that fails, they are plain text.
-pub(crate) fn fetch_glossary(loaded: Callback<()>) {
-    let fetch = async move {
-        if glossary::fetch().await {
-            loaded.emit(());
-        }
-    };
-    Timeout::new(GLOSSARY_DELAY_MS, move || spawn_local(fetch)).forget();
-}
 
 impl RunPage {
     /// The run as the place shows it: in the middle of a text, or alone.
@@ -32,7 +15,7 @@ impl RunPage {
             Some(ConceptsPage::Map) => ("with-map", None),
             Some(ConceptsPage::Concept(_)) => ("with-concept", Some("main")),
         };
-        let props = |place| PlaceProps { place, theme: self.theme, send: &self.send };
+        let props = |place| PlaceProps { place, theme: self.theme, send: &self.common.send };
         let parts = self.place.as_ref().map(|it| concepts::view(&props(it))).unwrap_or_default();
         // The run is always at the same place of the document: it goes on when its place changes.
         html! {
@@ -65,6 +48,6 @@ impl RunPage {
     /// Shows the run in the lab.
     pub(super) fn open_lab(&mut self) {
         self.came_from = self.place.take();
-        self.address_bar.push(&self.lab.read(Session::fragment));
+        self.common.address_bar.push(&self.lab.read(Session::fragment));
     }
 }

@@ -1,10 +1,9 @@
-//! What the page does while the run goes on: it follows notices, the end of the run and the
-//! address.
+//! What the page does while the run goes on: it follows notices and the end of the run.
 
 use super::RunPage;
 use crate::actions::user_actions::Selection;
 use crate::base::commands_at_end::commands_at_end;
-use crate::base::lab::{Command, Session, Time};
+use crate::base::lab::{Command, Time};
 use crate::base::words::join_sentences;
 use crate::pages::open_from_address::RunPageProps;
 
@@ -45,8 +44,10 @@ impl RunPage {
         }
         // Another message in the banner stays.
         let earlier = self.last_notice.take().unwrap_or_default();
-        let other = self.banner.take().map(|text| text.replace(&earlier, "").trim().to_owned());
-        self.banner = join_sentences([other.filter(|text| !text.is_empty()), notice.clone()]);
+        let other =
+            self.common.banner.take().map(|text| text.replace(&earlier, "").trim().to_owned());
+        self.common.banner =
+            join_sentences([other.filter(|text| !text.is_empty()), notice.clone()]);
         self.last_notice = notice;
         true
     }
@@ -59,23 +60,5 @@ impl RunPage {
             self.selection = None;
             self.lab.with_painter(|painter| painter.select(None));
         }
-    }
-
-    /// The fragment of a link to what the page shows: a place, or else the run at this moment.
-    pub(super) fn fragment(&self) -> String {
-        match &self.place {
-            Some(place) => place.fragment(),
-            None => self.lab.read(Session::fragment),
-        }
-    }
-
-    /// Writes what the page shows into the address. Returns whether there is a warning to show.
-    pub(super) fn update_address(&mut self) -> bool {
-        let warning = self.address_bar.update(&self.fragment());
-        let warned = warning.is_some();
-        if warned {
-            self.banner = warning;
-        }
-        warned
     }
 }

@@ -5,35 +5,33 @@ mod page_chunks;
 mod concepts_around_run;
 mod open_scenario;
 mod follow_run;
-mod pending_scenario;
 mod selection;
 
 use crate::actions::concepts_page::ConceptsPage;
-use crate::actions::scenario_request::OpeningStatus;
-use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
+use crate::actions::user_actions::{LowerView, Selection, Tab, Tool, UserAction};
 use crate::actions::{early_keys, handover};
 use crate::base::lab::{Command, Session, protocol_title};
 use crate::base::words;
-use crate::browser::address_bar::AddressBar;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
-use crate::dialog::{OpenDialog, dialogs};
-use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::dialog::dialogs;
+use crate::glossary;
+use crate::opening::host_page::ReceivedRequest;
 use crate::pages::listen::{drop_file, focus_actions, listen};
 use crate::pages::open_from_address::RunPageProps;
-use crate::pages::swarm;
+use crate::pages::page::{CommonState, Page, page_class};
 use crate::panel::story::RunStory;
 use crate::stage::Stage;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use crate::state::playable::Playable;
 use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
 use crate::widgets::header::Header;
 use crate::widgets::playback_controls::{self, PlaybackControls, PlaybackRefs};
 use crate::widgets::shared_widgets::start_button;
-use concepts_around_run::fetch_glossary;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use overlays::ChunkStatus;
@@ -41,13 +39,11 @@ use yew::prelude::*;
 
 /// The state of the page. The state of the run is in `lab`.
 pub(crate) struct RunPage {
+    common: CommonState,
     lab: LabHandle,
-    /// Created once: with a new callback each time, every panel would be redrawn on every change.
-    send: Callback<UserAction>,
     view_version: ViewVersion,
     selection: Option<Selection>,
     tool: Option<Tool>,
-    dialog: OpenDialog,
     /// The event whose causes are shown.
     explained_event: Option<u32>,
     /// Whether the panels were asked for, which are loaded then.
@@ -62,20 +58,13 @@ pub(crate) struct RunPage {
     came_from: Option<ConceptsPage>,
     /// Whether the words of the page can be explained.
     glossary: bool,
-    /// The panel that is open where there is space for one at a time.
-    open_tab: Option<Tab>,
     theme: Theme,
     shortcuts: bool,
-    banner: Option<String>,
-    /// Another scenario that is being loaded, or could not be.
-    opening: OpeningStatus,
     overlay_status: ChunkStatus,
     escape_count: u32,
     playback_refs: PlaybackRefs,
     frame_loop: FrameLoop,
     frame: Option<AnimationFrame>,
-    address_bar: AddressBar,
-    host_page: Option<HostPage>,
     /// The notice of the session that was shown last: limits reached, differences to the link.
     last_notice: Option<String>,
     /// Whether the run waits for a click on the start button.
@@ -112,18 +101,23 @@ impl Component for RunPage {
     fn create(ctx: &Context<Self>) -> Self {
         let RunPageProps { lab, view_options, banner, place, opening, .. } = ctx.props();
         let link = ctx.link();
-        let mut address_bar =
-            AddressBar::new(view_options.embed, link.callback(|()| Msg::AddressDue));
+        let mut common = CommonState::new(
+            view_options,
+            banner.clone(),
+            link.callback(Msg::UserAction),
+            link.callback(|()| Msg::AddressDue),
+            link.callback(Msg::HostMessage),
+        );
+        common.opening = opening.clone();
         if ctx.props().keeps_address {
-            address_bar.leave_alone();
+            common.address_bar.leave_alone();
         }
         Self {
+            common,
             lab: lab.clone(),
-            send: link.callback(Msg::UserAction),
             view_version: lab.view_version(0),
             selection: None,
             tool: None,
-            dialog: OpenDialog::default(),
             explained_event: None,
             details: view_options.details,
             asked_for_panels: false,
@@ -131,18 +125,13 @@ impl Component for RunPage {
             place: place.clone(),
             came_from: None,
             glossary: place.is_some(),
-            open_tab: None,
             theme: Theme::initial(view_options),
             shortcuts: shortcuts_enabled(),
-            banner: banner.clone(),
-            opening: opening.clone(),
             overlay_status: ChunkStatus::default(),
             escape_count: 0,
             playback_refs: PlaybackRefs::default(),
             frame_loop: FrameLoop::default(),
             frame: None,
-            address_bar,
-            host_page: HostPage::connect(link.callback(Msg::HostMessage), swarm::load),
             last_notice: lab.read(|session| session.notice().map(str::to_owned)),
             waits_for_click: view_options.start_on_click,
             visible: true,
@@ -173,19 +162,19 @@ impl Component for RunPage {
             }
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
-        early_keys::follow(self.dialog.get(), dialogs::loaded().is_some());
+        early_keys::follow(self.common.dialog.get(), dialogs::loaded().is_some());
         self.lab.with_painter(|painter| painter.select(self.selection));
         self.view_version = self.lab.view_version(self.view_version.epoch);
         self.update_notice();
         self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
         self.request_frame(ctx);
-        self.address_bar.schedule_update();
+        self.common.address_bar.schedule_update();
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let view_options = &self.options_of_run(&ctx.props().view_options);
-        let send = &self.send;
+        let send = &self.common.send;
         let (lab, view_version, selection) = (&self.lab, self.view_version, self.selection);
         let playing = lab.read(Session::playing);
         let has_story = lab.has_story();
@@ -221,26 +210,16 @@ impl Component for RunPage {
         }
         if first {
             self.open_view_of_story();
-            handover::carry_out(&self.send);
+            handover::carry_out(&self.common.send);
         }
         if first && ctx.props().view_options.has_story() && !self.glossary {
-            fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
+            glossary::fetch_later(ctx.link().callback(|()| Msg::GlossaryLoaded));
         }
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        early_keys::follow(self.dialog.get(), true);
+        early_keys::follow(self.common.dialog.get(), true);
     }
-}
-
-/// The classes of the page, from which the style sheets know what to show.
-pub(crate) fn page_class(view_options: &ViewOptions, details: bool, has_story: bool) -> String {
-    let details = match (has_story, details) {
-        (true, true) => " with-story with-details",
-        (true, false) => " with-story",
-        (false, _) => " with-details",
-    };
-    [&view_options.class(), details].concat()
 }
 
 impl RunPage {
@@ -271,7 +250,7 @@ impl RunPage {
             UserAction::ExplainCurrent => self.explained_event = self.event_to_explain(),
             UserAction::OpenTab(tab) => {
                 self.details |= tab.is_some_and(Tab::is_settings);
-                self.open_tab = tab;
+                self.common.open_tab = tab;
             }
             UserAction::PlayInstead(scenario) => self.play_instead(*scenario, view_options),
             UserAction::ShowOtherRun => self.show_other_run(),
@@ -279,11 +258,16 @@ impl RunPage {
             UserAction::ShowView(view) => {
                 self.lower_view = view;
                 // On a narrow window the open panel would cover it.
-                self.open_tab = None;
+                self.common.open_tab = None;
             }
             UserAction::OpenLab => self.open_lab(),
-            UserAction::Request(request) => self.request(request),
-            UserAction::Open(request, scenario) => self.arrive(&request, *scenario, view_options),
+            UserAction::Request(request) => {
+                self.common.open_tab = None;
+                self.request(request);
+            }
+            UserAction::Open(request, scenario) => {
+                self.arrive(&request, *scenario, self.common.open_tab, view_options);
+            }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
             UserAction::FullScreen => fill_screen(),
@@ -293,16 +277,10 @@ impl RunPage {
                 set_shortcuts_enabled(enabled);
             }
             UserAction::Banner(Some(text)) => self.warn(text),
-            UserAction::Banner(None) => self.banner = None,
+            UserAction::Banner(None) => self.common.banner = None,
             UserAction::FocusActions => focus_actions(),
             UserAction::Redraw => {}
         }
-    }
-
-    /// Shows an error or a warning. It closes the open dialog, which would cover the banner.
-    fn warn(&mut self, text: String) {
-        self.banner = Some(text);
-        self.show_dialog(None);
     }
 
     fn command(&mut self, command: Command) {
@@ -320,16 +298,9 @@ impl RunPage {
         }
     }
 
-    fn show_dialog(&mut self, dialog: Option<Dialog>) {
-        let playing = self.lab.read(Session::playing_command);
-        if let Some(command) = self.dialog.set(dialog, playing) {
-            self.go_on(command, self.lab.read(Session::plays_through));
-        }
-    }
-
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     fn go_on(&mut self, command: Command, through: bool) {
-        if let Err(reason) = self.lab.go_on(command, through) {
+        if let Err(reason) = self.lab.change(|session| session.go_on(command, through)) {
             self.warn(reason);
         }
     }
@@ -363,7 +334,7 @@ impl RunPage {
             (redraw_panels, needs_frame) = (true, true);
         }
         redraw_panels |= self.update_notice();
-        if let Some(host_page) = &mut self.host_page {
+        if let Some(host_page) = &mut self.common.host_page {
             needs_frame |= host_page.report_progress(&self.lab, self.view_version.epoch, now);
         }
         if needs_frame {
@@ -373,7 +344,7 @@ impl RunPage {
         }
         if redraw_panels {
             self.view_version = self.lab.view_version(self.view_version.epoch);
-            self.address_bar.schedule_update();
+            self.common.address_bar.schedule_update();
             self.deselect_arrived_message();
         }
         redraw_panels

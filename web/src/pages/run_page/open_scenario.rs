@@ -2,73 +2,36 @@
 
 use super::RunPage;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
-use crate::actions::user_actions::{LowerView, Selection, UserAction};
+use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
-use crate::base::words::{self, join_sentences};
-use crate::browser::page_url::{self, ViewOptions};
+use crate::base::words;
+use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
 use crate::opening::host_messages::host_messages;
-use crate::opening::host_page::{ReceivedRequest, requested_scenario};
+use crate::opening::host_page::requested_scenario;
 use crate::opening::local_files;
 use crate::opening::warnings::cannot_open;
 use crate::pages::open_from_address::{leave_page, open_session};
+use crate::pages::page::{CommonState, Page};
 use crate::panel::settings::settings;
 use faultline_lab::OpenView;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
-impl RunPage {
-    /// Opens a scenario for which all is loaded.
-    pub(super) fn open(
-        &mut self,
-        request: &ScenarioRequest,
-        scenario: Result<Scenario, String>,
-        view_options: &ViewOptions,
-    ) {
-        self.opening = OpeningStatus::Hidden;
-        if request.adds_to_history {
-            // The browser's back button returns to the run as it is now.
-            self.update_address();
-        } else if scenario.is_ok() {
-            self.address_bar.follow_run();
-        } else {
-            self.address_bar.leave_alone();
-        }
-        let scenario = match scenario {
-            Ok(scenario) if scenario.is_swarm() => {
-                if request.adds_to_history && !view_options.embed {
-                    page_url::push_fragment(&request.fragment());
-                }
-                return leave_page(&self.send, scenario, view_options, request);
-            }
-            other => other,
-        };
-        let opened = self.replace(scenario, view_options);
-        if opened {
-            self.came_from = self.place.take();
-            self.place = request.place().cloned();
-        }
-        self.banner = join_sentences([self.banner.take(), request.unknown_part()]);
-        self.open_tab = None;
-        if opened && request.adds_to_history {
-            self.address_bar.push(&self.fragment());
+impl Page for RunPage {
+    const SHOWS_SWARMS: bool = false;
+
+    fn common(&mut self) -> &mut CommonState {
+        &mut self.common
+    }
+
+    fn fragment(&self) -> String {
+        // A place, or else the run at this moment.
+        match &self.place {
+            Some(place) => place.fragment(),
+            None => self.lab.read(Session::fragment),
         }
     }
 
-    /// Shows that a scenario is being loaded, or could not be.
-    pub(super) fn show_opening(&mut self, status: OpeningStatus) {
-        match status {
-            OpeningStatus::Failed(_) => {
-                self.banner = None;
-                self.show_dialog(None);
-            }
-            OpeningStatus::Hidden => self.address_bar.follow_run(),
-            OpeningStatus::Slow(_) => {}
-        }
-        self.opening = status;
-    }
-
-    /// Replaces the run by that of another scenario. If the scenario is invalid, nothing changes
-    /// and the banner says why.
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
         let session = scenario.and_then(|scenario| open_session(scenario, view_options));
         match session {
@@ -86,6 +49,37 @@ impl RunPage {
         }
     }
 
+    fn opened(&mut self, request: &ScenarioRequest) {
+        self.came_from = self.place.take();
+        self.place = request.place().cloned();
+    }
+
+    fn show_dialog(&mut self, dialog: Option<Dialog>) {
+        let playing = self.lab.read(Session::playing_command);
+        if let Some(command) = self.common.dialog.set(dialog, playing) {
+            self.go_on(command, self.lab.read(Session::plays_through));
+        }
+    }
+
+    fn execute(&mut self, request: HostRequest, view_options: &ViewOptions) -> MessageToHost {
+        if let Some(request) = requested_scenario(&request) {
+            return match self.load_for_host(&request, view_options) {
+                Ok(()) => MessageToHost::Reply,
+                Err(message) => MessageToHost::Error { code: "scenario", message },
+            };
+        }
+        // The host is told of a draft only if it was written in its frame, with the settings.
+        let editor = settings::loaded().filter(|_| matches!(request, HostRequest::GetLink));
+        if let Some(link) = editor.and_then(|editor| (editor.link_with_draft)(&self.lab)) {
+            return MessageToHost::Link { link };
+        }
+        // The request was read with them.
+        let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };
+        self.lab.change(|session| (messages.control)(session, request))
+    }
+}
+
+impl RunPage {
     fn show_session(&mut self, session: Session) {
         self.lab.replace(session);
         self.reset_for_scenario();
@@ -135,7 +129,7 @@ impl RunPage {
             OpenView::SpaceTime => LowerView::SpaceTime,
         });
         if view.is_some() {
-            self.send.emit(UserAction::ShowView(view));
+            self.common.send.emit(UserAction::ShowView(view));
         }
     }
 
@@ -144,8 +138,8 @@ impl RunPage {
         self.view_version.epoch += 1;
         self.selection = None;
         self.explained_event = None;
-        self.dialog = Default::default();
-        self.banner = None;
+        self.common.dialog = Default::default();
+        self.common.banner = None;
         self.last_notice = None;
     }
 
@@ -170,31 +164,6 @@ impl RunPage {
         }
     }
 
-    /// Answers a message of the embedding page.
-    pub(super) fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
-        let reply = self.execute(message.request, view_options);
-        if let Some(host_page) = self.host_page.as_ref().filter(|_| message.is_answered) {
-            host_page.reply(reply, message.id);
-        }
-    }
-
-    fn execute(&mut self, request: HostRequest, view_options: &ViewOptions) -> MessageToHost {
-        if let Some(request) = requested_scenario(&request) {
-            return match self.load_for_host(&request, view_options) {
-                Ok(()) => MessageToHost::Reply,
-                Err(message) => MessageToHost::Error { code: "scenario", message },
-            };
-        }
-        // The host is told of a draft only if it was written in its frame, with the settings.
-        let editor = settings::loaded().filter(|_| matches!(request, HostRequest::GetLink));
-        if let Some(link) = editor.and_then(|editor| (editor.link_with_draft)(&self.lab)) {
-            return MessageToHost::Link { link };
-        }
-        // The request was read with them.
-        let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };
-        self.lab.change(|session| (messages.control)(session, request))
-    }
-
     /// Opens a scenario as its link does. The run waits for the embedding page to play it.
     fn load_for_host(
         &mut self,
@@ -203,13 +172,13 @@ impl RunPage {
     ) -> Result<(), String> {
         let scenario = request.read()?;
         if scenario.is_swarm() {
-            leave_page(&self.send, scenario, view_options, request);
+            leave_page(&self.common.send, scenario, view_options, request);
             return Ok(());
         }
         self.show_session(open_session(scenario, view_options)?);
         self.place = None;
-        self.opening = OpeningStatus::Hidden;
-        self.banner = request.unknown_part();
+        self.common.opening = OpeningStatus::Hidden;
+        self.common.banner = request.unknown_part();
         Ok(())
     }
 }

@@ -52,7 +52,7 @@ impl RunPage {
 
     /// The chain of causes, the banner and the open dialog.
     pub(super) fn view_overlays(&self, ctx: &Context<Self>, editable: bool) -> Html {
-        let send = &self.send;
+        let send = &self.common.send;
         let page = OverlayProps {
             lab: &self.lab,
             view_version: self.view_version,
@@ -65,12 +65,13 @@ impl RunPage {
         let overlays = dialogs::loaded();
         let causes =
             overlays.zip(self.explained_event).map(|(it, event)| (it.causes)(event, &page));
-        let dialog = overlays.zip(self.dialog.get()).map(|(it, dialog)| (it.dialog)(dialog, &page));
+        let dialog =
+            overlays.zip(self.common.dialog.get()).map(|(it, dialog)| (it.dialog)(dialog, &page));
         html! {
             <>
                 <div class="cause-chain-place">{ causes.unwrap_or_default() }</div>
-                { banner(send, self.banner.as_deref()) }
-                { self.opening.view(send) }
+                { banner(send, self.common.banner.as_deref()) }
+                { self.common.opening.view(send) }
                 { self.view_overlay_status(ctx) }
                 <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
             </>
@@ -83,7 +84,7 @@ impl RunPage {
             ChunkStatus::Slow => loading_banner(words::plain("page-loading-part")),
             ChunkStatus::Failed(action) => {
                 let action = action.clone();
-                let try_again = self.send.reform(move |_| action.clone());
+                let try_again = self.common.send.reform(move |_| action.clone());
                 let close = ctx.link().callback(|_| Msg::OverlayStatus(ChunkStatus::Hidden));
                 let fragment = self.lab.read(Session::fragment);
                 not_loaded_banner(words::plain("page-part"), fragment, try_again, close)

@@ -5,6 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::view_options::VisiblePanels;
 use crate::dialog::dialogs;
 use crate::opening::scenario_loading::SLOW_MS;
+use crate::pages::page::Page;
 use crate::panel::settings::settings;
 use crate::panel::side_panels::{self, SidePanelsChunk, panels};
 use crate::views::lower_view::{LowerViewProps, lower_view};
@@ -80,7 +81,7 @@ impl RunPage {
                     self.show_dialog(None);
                 }
                 Some(PageChunk::Settings) => {
-                    self.open_tab.take_if(|tab| tab.is_settings());
+                    self.common.open_tab.take_if(|tab| tab.is_settings());
                 }
                 Some(PageChunk::LowerView) => self.lower_view = None,
                 Some(PageChunk::Panels) | None => {}
@@ -112,10 +113,10 @@ impl RunPage {
                 lab: self.lab.clone(),
                 view_version: self.view_version,
                 selection: self.selection,
-                open_tab: self.open_tab.filter(|tab| !tab.is_settings() || has_settings),
+                open_tab: self.common.open_tab.filter(|tab| !tab.is_settings() || has_settings),
                 editable,
                 lower_view: self.lower_view,
-                send: self.send.clone(),
+                send: self.common.send.clone(),
             })
         };
         // Until they are loaded, their place is kept free.
@@ -133,7 +134,7 @@ impl RunPage {
             view_version: self.view_version,
             playing,
             selection: self.selection,
-            send: self.send.clone(),
+            send: self.common.send.clone(),
         };
         (part.view)(view, props)
     }

@@ -8,7 +8,7 @@ impl RunPage {
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         self.selection = selection;
         if selection.is_none() {
-            self.open_tab = None;
+            self.common.open_tab = None;
         }
         // The user could not press a button beside a message that keeps moving.
         if matches!(selection, Some(Selection::Message(_))) {
@@ -37,7 +37,7 @@ impl RunPage {
         self.escape_count += 1;
         let closed = self.tool.take().is_some()
             || self.explained_event.take().is_some()
-            || self.open_tab.take().is_some();
+            || self.common.open_tab.take().is_some();
         if !closed {
             self.selection = None;
         }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 impl SwarmPage {
     pub(super) fn view_counts(&self, editable: bool) -> Html {
-        let shown = self.open_tab == Some(Tab::Inspector);
+        let shown = self.common.open_tab == Some(Tab::Inspector);
         let nodes = self.swarm.count();
         let row = |(index, role_count): (usize, RoleCount)| {
             html! {

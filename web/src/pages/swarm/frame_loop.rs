@@ -51,7 +51,7 @@ impl SwarmPage {
             self.last_frame_ms = None;
         }
         if changed {
-            self.address_bar.schedule_update();
+            self.common.address_bar.schedule_update();
         }
         changed
     }

@@ -5,29 +5,27 @@ use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Tempo, Time, link};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
-use crate::opening::host_page::{ReceivedRequest, requested_scenario};
+use crate::opening::host_page::requested_scenario;
 use crate::pages::open_from_address::leave_page;
+use crate::pages::page::Page;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, State};
 use faultline_wasm::host_message_handler;
 
 impl SwarmPage {
-    /// Answers a message of the embedding page.
-    pub(super) fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
-        let reply = self.execute(message.request, view_options);
-        if let Some(host_page) = self.host_page.as_ref().filter(|_| message.is_answered) {
-            host_page.reply(reply, message.id);
-        }
-    }
-
     /// Tells the embedding page which slice is shown.
     pub(super) fn report_progress(&mut self, now: f64) {
         let (slice, time_us) = (self.swarm.slice(), self.swarm.time().0);
-        if let Some(host_page) = &mut self.host_page {
+        if let Some(host_page) = &mut self.common.host_page {
             host_page.report_slice(self.epoch, slice, time_us, now);
         }
     }
 
-    fn execute(&mut self, request: HostRequest, view_options: &ViewOptions) -> MessageToHost {
+    /// Carries out a request of the embedding page.
+    pub(super) fn answer(
+        &mut self,
+        request: HostRequest,
+        view_options: &ViewOptions,
+    ) -> MessageToHost {
         if let Some(error) = host_message_handler::invalid_numbers(&request) {
             return error;
         }
@@ -70,10 +68,11 @@ impl SwarmPage {
         match request.read() {
             Ok(scenario) if scenario.is_swarm() => {
                 self.replace(Ok(scenario), view_options);
-                self.opening = OpeningStatus::Hidden;
-                self.banner = join_sentences([self.banner.take(), request.unknown_part()]);
+                self.common.opening = OpeningStatus::Hidden;
+                self.common.banner =
+                    join_sentences([self.common.banner.take(), request.unknown_part()]);
             }
-            Ok(run) => leave_page(&self.send, run, view_options, request),
+            Ok(run) => leave_page(&self.common.send, run, view_options, request),
             Err(message) => return MessageToHost::Error { code: "scenario", message },
         }
         MessageToHost::Reply

@@ -16,24 +16,20 @@ mod share_dialog;
 mod view;
 
 use crate::actions::handover;
-use crate::actions::scenario_request::OpeningStatus;
-use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::{Command, Scenario, Time};
-use crate::base::words;
-use crate::base::words::join_sentences;
-use crate::browser::address_bar::AddressBar;
+use crate::base::words::{self, join_sentences};
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
 use crate::browser::mount_page;
 use crate::browser::page_url::ViewOptions;
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
-use crate::dialog::OpenDialog;
-use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::glossary;
+use crate::opening::host_page::ReceivedRequest;
 use crate::pages::listen::listen;
-use crate::pages::open_from_address::first_commands;
-use crate::pages::run_page::concepts_around_run::fetch_glossary;
-use faultline_lab::Error;
+use crate::pages::page::{CommonState, Page};
+use crate::state::playable::Playable;
 use faultline_lab::settings::{Setting, SettingRow};
 use faultline_lab::swarm::SwarmSession;
 use gloo::events::EventListener;
@@ -65,32 +61,25 @@ impl PartialEq for SwarmPageProps {
 
 /// The state of the page and the session of the swarm.
 pub(crate) struct SwarmPage {
+    common: CommonState,
     swarm: SwarmSession,
     painter: CellPainter,
     /// Rises with every scenario that is opened.
     epoch: u32,
     /// The revision of the session that was drawn last.
     drawn_revision: u64,
-    send: Callback<UserAction>,
     theme: Theme,
     shortcuts: bool,
-    open_tab: Option<Tab>,
     /// Whether the counts and, on small windows, the playback controls are shown beside a story.
     details: bool,
     /// Whether the words of the story can be explained.
     glossary: bool,
-    dialog: OpenDialog,
-    banner: Option<String>,
     /// Called with a setting and the value that the user wants.
     change_setting: Callback<(SettingRow, u64)>,
     /// The setting whose value was refused, and why.
     refused: Option<(Setting, String)>,
-    /// Another scenario that is being loaded, or could not be.
-    opening: OpeningStatus,
     last_frame_ms: Option<f64>,
     frame: Option<AnimationFrame>,
-    address_bar: AddressBar,
-    host_page: Option<HostPage>,
     /// Whether the run waits for a click on the start button.
     waits_for_click: bool,
     visible: bool,
@@ -148,11 +137,7 @@ fn render(start: PageStart) -> Result<(), String> {
     let difference = scenario.difference_to_saved_run().unwrap_or_default();
     let banner = join_sentences([banner, difference]);
     let mut swarm = open_swarm(scenario, &view_options)?;
-    let plays = swarm.opening_command().filter(|_| view_options.at_ms.is_none());
-    let through = view_options.plays_without_reader();
-    for command in first_commands(&view_options, through.then_some(Command::Play).or(plays)) {
-        go_on(&mut swarm, command, through).map_err(|error| error.to_string())?;
-    }
+    swarm.start(&view_options, view_options.plays_without_reader())?;
     static STYLES: Once = Once::new();
     STYLES.call_once(|| {
         // Without them the page is ugly, and still says everything.
@@ -174,11 +159,6 @@ fn open_swarm(scenario: Scenario, view_options: &ViewOptions) -> Result<SwarmSes
     Ok(swarm)
 }
 
-/// Sends a command. If it lets the swarm play, the story plays `through` or waits for its reader.
-fn go_on(swarm: &mut SwarmSession, command: Command, through: bool) -> Result<(), Error> {
-    if through && command == Command::Play { swarm.play_through() } else { swarm.apply(command) }
-}
-
 /// The moment at which the page opens the swarm.
 fn start_time(view_options: &ViewOptions) -> Time {
     Time(view_options.at_ms.unwrap_or(0).saturating_mul(1_000))
@@ -191,30 +171,29 @@ impl Component for SwarmPage {
     fn create(ctx: &Context<Self>) -> Self {
         let SwarmPageProps { swarm, view_options, banner } = ctx.props();
         let link = ctx.link();
-        let send = link.callback(Msg::UserAction);
-        let host_page = HostPage::connect(link.callback(Msg::HostMessage), load);
-        let mut listeners = Vec::from(listen(send.clone()));
+        let common = CommonState::new(
+            view_options,
+            banner.clone(),
+            link.callback(Msg::UserAction),
+            link.callback(|()| Msg::AddressDue),
+            link.callback(Msg::HostMessage),
+        );
+        let mut listeners = Vec::from(listen(common.send.clone()));
         listeners.extend(frame_loop::watch_style_changes(&link.callback(|()| Msg::StyleChanged)));
         Self {
+            common,
             swarm: swarm.borrow_mut().take().expect("Yew creates this component only once"),
             painter: CellPainter::default(),
             epoch: 0,
             drawn_revision: 0,
-            send,
             theme: Theme::initial(view_options),
             shortcuts: shortcuts_enabled(),
-            open_tab: None,
             details: view_options.details,
             glossary: false,
-            dialog: OpenDialog::default(),
-            banner: banner.clone(),
             change_setting: link.callback(|(row, value)| Msg::ChangeSetting(row, value)),
             refused: None,
-            opening: OpeningStatus::Hidden,
             last_frame_ms: None,
             frame: None,
-            address_bar: AddressBar::new(view_options.embed, link.callback(|()| Msg::AddressDue)),
-            host_page,
             waits_for_click: view_options.start_on_click,
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
@@ -243,7 +222,7 @@ impl Component for SwarmPage {
         }
         self.waits_for_click = self.waits_for_click && !self.swarm.playing();
         self.request_frame(ctx);
-        self.address_bar.schedule_update();
+        self.common.address_bar.schedule_update();
         true
     }
 
@@ -255,9 +234,9 @@ impl Component for SwarmPage {
         self.painter.paint(&self.swarm);
         if first {
             self.request_frame(ctx);
-            handover::carry_out(&self.send);
+            handover::carry_out(&self.common.send);
             if self.swarm.has_story() {
-                fetch_glossary(ctx.link().callback(|()| Msg::GlossaryLoaded));
+                glossary::fetch_later(ctx.link().callback(|()| Msg::GlossaryLoaded));
             }
         }
     }
@@ -277,23 +256,12 @@ impl SwarmPage {
                 let next = index.saturating_add_signed(by as isize).min(SPEEDS.len() - 1);
                 self.command(Command::Tempo(self.swarm.tempo(SPEEDS[next])));
             }
-            UserAction::Escape => self.open_tab = None,
-            UserAction::OpenTab(tab) => self.open_tab = tab,
+            UserAction::Escape => self.common.open_tab = None,
+            UserAction::OpenTab(tab) => self.common.open_tab = tab,
             UserAction::ShowDetails(shown) => self.details = shown,
-            UserAction::Request(request) => {
-                self.opening = OpeningStatus::Hidden;
-                self.show_dialog(None);
-                request.open(load, self.send.clone());
-            }
+            UserAction::Request(request) => self.request(request),
             UserAction::Open(request, scenario) => {
-                let stays = (*scenario).as_ref().is_ok_and(Scenario::is_swarm);
-                if scenario.is_ok() {
-                    handover::keep(self.dialog.get(), None, &request);
-                }
-                self.open(&request, *scenario, view_options);
-                if stays {
-                    handover::carry_out(&self.send);
-                }
+                self.arrive(&request, *scenario, None, view_options);
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
@@ -307,7 +275,7 @@ impl SwarmPage {
                 set_shortcuts_enabled(enabled);
             }
             UserAction::Banner(Some(text)) => self.warn(text),
-            UserAction::Banner(None) => self.banner = None,
+            UserAction::Banner(None) => self.common.banner = None,
             // These need single nodes, messages or events.
             UserAction::ShowDialog(Some(Dialog::Partition))
             | UserAction::DoAll(_)
@@ -326,25 +294,13 @@ impl SwarmPage {
         }
     }
 
-    /// Shows an error or a warning. It closes the open dialog, which would cover the banner.
-    fn warn(&mut self, text: String) {
-        self.banner = Some(text);
-        self.show_dialog(None);
-    }
-
     fn command(&mut self, command: Command) {
         self.go_on(command, false);
     }
 
     fn go_on(&mut self, command: Command, through: bool) {
-        if let Err(reason) = go_on(&mut self.swarm, command, through) {
-            self.warn(reason.to_string());
-        }
-    }
-
-    fn show_dialog(&mut self, dialog: Option<Dialog>) {
-        if let Some(command) = self.dialog.set(dialog, self.swarm.playing_command()) {
-            self.go_on(command, self.swarm.plays_through());
+        if let Err(reason) = self.swarm.go_on(command, through) {
+            self.warn(reason);
         }
     }
 }

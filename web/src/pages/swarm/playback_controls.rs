@@ -5,7 +5,9 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Time};
 use crate::base::words::{self, TextArgument};
 use crate::widgets::icons::Icon;
-use crate::widgets::playback_controls::{play_button, round_button, selected_index, undo_and_redo};
+use crate::widgets::playback_controls::{
+    BarParts, play_button, playback_bar, round_button, selected_index, undo_and_redo,
+};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,36 +15,31 @@ use yew::prelude::*;
 impl SwarmPage {
     pub(super) fn view_playback_controls(&self, editable: bool) -> Html {
         let button = |sign, name, class, command| {
-            round_button(&self.send, sign, name, class, Some(UserAction::Do(command)))
+            round_button(&self.common.send, sign, name, class, Some(UserAction::Do(command)))
         };
         let undo = [self.swarm.can_undo(), self.swarm.can_redo()];
-        html! {
-            <footer class="playback-controls" aria-label={words::plain("page-transport")}>
-                <div class="steps" role="group" aria-label={words::plain("page-transport")}>
-                    { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
-                    { button(Icon::StepBack, "page-swarm-step-back", "", Command::StepBack) }
-                    { play_button(&self.send, self.swarm.playing()) }
-                    { button(Icon::StepForward, "page-swarm-step-on", "", Command::StepForward) }
-                    { button(Icon::End, "page-end", "to-either-end", Command::End) }
-                </div>
-                <div class="clock-area">
-                    <span class="clock">{ self.swarm.clock_text() }</span>
-                    <label class="tempo">
-                        <span class="visually-hidden">{ words::plain("page-tempo") }</span>
-                        { self.view_speeds() }
-                    </label>
-                </div>
-                { self.view_slider() }
-                <div class="undo-and-branches" hidden={!editable}>
-                    { undo_and_redo(&self.send, undo) }
-                </div>
-            </footer>
-        }
+        let steps = html! {
+            <>
+                { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
+                { button(Icon::StepBack, "page-swarm-step-back", "", Command::StepBack) }
+                { play_button(&self.common.send, self.swarm.playing()) }
+                { button(Icon::StepForward, "page-swarm-step-on", "", Command::StepForward) }
+                { button(Icon::End, "page-end", "to-either-end", Command::End) }
+            </>
+        };
+        playback_bar(BarParts {
+            steps,
+            clock: html! { <span class="clock">{ self.swarm.clock_text() }</span> },
+            tempo: self.view_speeds(),
+            timeline: self.view_slider(),
+            changes: undo_and_redo(&self.common.send, undo),
+            editable,
+        })
     }
 
     fn view_speeds(&self) -> Html {
         let tempos = SPEEDS.map(|speed| self.swarm.tempo(speed));
-        let send = self.send.clone();
+        let send = self.common.send.clone();
         let onchange = Callback::from(move |event: Event| {
             if let Some(tempo) = selected_index(&event).and_then(|index| tempos.get(index)) {
                 send.emit(UserAction::Do(Command::Tempo(*tempo)));
@@ -62,7 +59,7 @@ impl SwarmPage {
 
     /// A slider over the slices that have been played.
     fn view_slider(&self) -> Html {
-        let send = self.send.clone();
+        let send = self.common.send.clone();
         let (horizon, end) = (chart::horizon(&self.swarm), self.swarm.end());
         let first_slice = self.swarm.time_of(0);
         let slice_us = self.swarm.time_of(1).since(first_slice).0;

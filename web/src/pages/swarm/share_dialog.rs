@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 impl SwarmPage {
     pub(super) fn view_share(&self) -> Html {
-        let send = &self.send;
+        let send = &self.common.send;
         let fragment = link::encode(&self.swarm.scenario_here());
         let url = page_url::share_url(&fragment, "");
         let iframe_html =

@@ -11,7 +11,7 @@ use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages};
 use crate::dialog::help::Help;
 use crate::dialog::scenario_library::ScenarioLibrary;
 use crate::pages::listen::drop_file;
-use crate::pages::run_page::page_class;
+use crate::pages::page::page_class;
 use crate::panel::story::Story;
 use crate::widgets::header::Header;
 use crate::widgets::icons::{Icon, icon};
@@ -45,13 +45,13 @@ pub(super) fn role_classes(index: usize, role_count: &RoleCount) -> Classes {
 
 impl SwarmPage {
     pub(super) fn view_page(&self, view_options: &ViewOptions) -> Html {
-        let send = &self.send;
+        let send = &self.common.send;
         let protocol = self.swarm.protocol();
         let titles = [protocol_title(protocol), self.swarm.title().to_owned()];
         let has_story = self.swarm.has_story();
         let editable = view_options.editable && view_options.controls == ShownControls::Full;
         let tab = |tab, class: &'static str, word| {
-            tab_button(send, tab, self.open_tab, classes!(class), &words::plain(word))
+            tab_button(send, tab, self.common.open_tab, classes!(class), &words::plain(word))
         };
         html! {
             <div class={[&page_class(view_options, self.details, has_story), " swarm"].concat()}
@@ -61,7 +61,7 @@ impl SwarmPage {
                 <Story title={self.swarm.title().to_owned()} story={self.swarm.story()}
                     playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
                     plays_through={self.swarm.plays_through()} send={send.clone()} />
-                <aside class={classes!("right-column", self.open_tab.map(|_| "shown"))}
+                <aside class={classes!("right-column", self.common.open_tab.map(|_| "shown"))}
                     aria-label={words::plain("page-panels")}>{ self.view_counts(editable) }</aside>
                 <nav class="tabs" aria-label={words::plain("page-panels")}>
                     { tab(Tab::Inspector, "inspector", "page-swarm-numbers") }
@@ -109,6 +109,7 @@ impl SwarmPage {
             let [name, hint] = ["page-swarm-tool-", "page-swarm-hint-"]
                 .map(|prefix| words::plain(&[prefix, id].concat()));
             let onclick = self
+                .common
                 .send
                 .reform(move |_: MouseEvent| UserAction::Do(Command::Intervene(input.clone())));
             html! {
@@ -149,8 +150,8 @@ impl SwarmPage {
     }
 
     fn view_overlays(&self, editable: bool) -> Html {
-        let send = &self.send;
-        let dialog = self.dialog.get().map(|dialog| match dialog {
+        let send = &self.common.send;
+        let dialog = self.common.dialog.get().map(|dialog| match dialog {
             Dialog::Share => self.view_share(),
             Dialog::Help => html! {
                 <Help keys={&SHORTCUTS[..]} shortcuts={self.shortcuts} send={send.clone()} />
@@ -167,8 +168,8 @@ impl SwarmPage {
         });
         html! {
             <>
-                { banner(send, self.banner.as_deref()) }
-                { self.opening.view(send) }
+                { banner(send, self.common.banner.as_deref()) }
+                { self.common.opening.view(send) }
                 <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
             </>
         }

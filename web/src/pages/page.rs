@@ -1,0 +1,186 @@
+//! What the page of a run and the page of a swarm do alike: they open scenarios, keep the address,
+//! show warnings and answer the page that embeds them.
+
+use super::open_from_address::leave_page;
+use super::swarm;
+use crate::actions::handover;
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::base::lab::Scenario;
+use crate::base::words::join_sentences;
+use crate::browser::address_bar::AddressBar;
+use crate::browser::page_url::{self, ViewOptions};
+use crate::dialog::OpenDialog;
+use crate::opening::host_page::{HostPage, ReceivedRequest};
+use faultline_wasm::host_message::{HostRequest, MessageToHost};
+use yew::Callback;
+
+/// The state that both pages have.
+pub(super) struct CommonState {
+    /// Created once: with a new callback each time, every panel would be redrawn on every change.
+    pub(super) send: Callback<UserAction>,
+    pub(super) banner: Option<String>,
+    pub(super) dialog: OpenDialog,
+    /// The panel that is open where there is space for one at a time.
+    pub(super) open_tab: Option<Tab>,
+    /// Another scenario that is being loaded, or could not be.
+    pub(super) opening: OpeningStatus,
+    pub(super) address_bar: AddressBar,
+    pub(super) host_page: Option<HostPage>,
+}
+
+impl CommonState {
+    /// The state of a new page. From now on the messages of an embedding page go to it.
+    pub(super) fn new(
+        view_options: &ViewOptions,
+        banner: Option<String>,
+        send: Callback<UserAction>,
+        on_address_due: Callback<()>,
+        on_host_message: Callback<ReceivedRequest>,
+    ) -> Self {
+        Self {
+            send,
+            banner,
+            dialog: OpenDialog::default(),
+            open_tab: None,
+            opening: OpeningStatus::Hidden,
+            address_bar: AddressBar::new(view_options.embed, on_address_due),
+            host_page: HostPage::connect(on_host_message, swarm::load),
+        }
+    }
+}
+
+/// One of the two pages.
+pub(super) trait Page {
+    /// Which kind of scenario it shows. For the other kind it gives way to the other page.
+    const SHOWS_SWARMS: bool;
+
+    fn common(&mut self) -> &mut CommonState;
+
+    /// The fragment of a link to what the page shows.
+    fn fragment(&self) -> String;
+
+    /// Replaces the run by that of another scenario. If the scenario is invalid, nothing changes
+    /// and the banner says why. Returns whether it was replaced.
+    fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool;
+
+    /// Called when the scenario of a request has replaced the run.
+    fn opened(&mut self, _request: &ScenarioRequest) {}
+
+    /// Opens a dialog, behind which the run pauses, or closes the open one.
+    fn show_dialog(&mut self, dialog: Option<Dialog>);
+
+    /// Carries out a request of the embedding page.
+    fn execute(&mut self, request: HostRequest, view_options: &ViewOptions) -> MessageToHost;
+
+    /// Answers a message of the embedding page.
+    fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
+        let reply = self.execute(message.request, view_options);
+        if let Some(host_page) = self.common().host_page.as_ref().filter(|_| message.is_answered) {
+            host_page.reply(reply, message.id);
+        }
+    }
+
+    /// Shows an error or a warning. It closes the open dialog, which would cover the banner.
+    fn warn(&mut self, text: String) {
+        self.common().banner = Some(text);
+        self.show_dialog(None);
+    }
+
+    /// Writes what the page shows into the address. Returns whether there is a warning to show.
+    fn update_address(&mut self) -> bool {
+        let fragment = self.fragment();
+        let warning = self.common().address_bar.update(&fragment);
+        let warned = warning.is_some();
+        if warned {
+            self.common().banner = warning;
+        }
+        warned
+    }
+
+    /// Begins to load a scenario. The open dialog closes now and not when the scenario arrives:
+    /// what the user opens while it loads stays open.
+    fn request(&mut self, request: ScenarioRequest) {
+        self.common().opening = OpeningStatus::Hidden;
+        self.show_dialog(None);
+        request.open(swarm::load, self.common().send.clone());
+    }
+
+    /// Shows that a scenario is being loaded, or could not be.
+    fn show_opening(&mut self, status: OpeningStatus) {
+        match status {
+            OpeningStatus::Failed(_) => {
+                self.common().banner = None;
+                self.show_dialog(None);
+            }
+            OpeningStatus::Hidden => self.common().address_bar.follow_run(),
+            OpeningStatus::Slow(_) => {}
+        }
+        self.common().opening = status;
+    }
+
+    /// Opens a scenario that has been loaded, and with it the open dialog and the panel `tab`.
+    fn arrive(
+        &mut self,
+        request: &ScenarioRequest,
+        scenario: Result<Scenario, String>,
+        tab: Option<Tab>,
+        view_options: &ViewOptions,
+    ) {
+        self.common().opening = OpeningStatus::Hidden;
+        if scenario.is_ok() {
+            handover::keep(self.common().dialog.get(), tab, request);
+        }
+        if request.adds_to_history {
+            // The browser's back button returns to the run as it is now.
+            self.update_address();
+        } else if scenario.is_ok() {
+            self.common().address_bar.follow_run();
+        } else {
+            self.common().address_bar.leave_alone();
+        }
+        match scenario {
+            Ok(scenario) if scenario.is_swarm() != Self::SHOWS_SWARMS => {
+                if request.adds_to_history && !view_options.embed {
+                    page_url::push_fragment(&request.fragment());
+                }
+                leave_page(&self.common().send, scenario, view_options, request);
+            }
+            Ok(_) => {
+                self.open_here(request, scenario, view_options);
+                handover::carry_out(&self.common().send);
+            }
+            Err(_) => self.open_here(request, scenario, view_options),
+        }
+    }
+
+    /// Opens a scenario of the page's own kind, or says why it is invalid.
+    fn open_here(
+        &mut self,
+        request: &ScenarioRequest,
+        scenario: Result<Scenario, String>,
+        view_options: &ViewOptions,
+    ) {
+        let opened = self.replace(scenario, view_options);
+        if opened {
+            self.opened(request);
+        }
+        let common = self.common();
+        common.banner = join_sentences([common.banner.take(), request.unknown_part()]);
+        common.open_tab = None;
+        if opened && request.adds_to_history {
+            let fragment = self.fragment();
+            self.common().address_bar.push(&fragment);
+        }
+    }
+}
+
+/// The classes of the page, from which the style sheets know what to show.
+pub(super) fn page_class(view_options: &ViewOptions, details: bool, has_story: bool) -> String {
+    let details = match (has_story, details) {
+        (true, true) => " with-story with-details",
+        (true, false) => " with-story",
+        (false, _) => " with-details",
+    };
+    [&view_options.class(), details].concat()
+}

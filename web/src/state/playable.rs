@@ -1,0 +1,65 @@
+//! What a run of events and a swarm have in common for the page that plays them.
+
+use crate::base::lab::{Command, Session, Tempo, Time};
+use crate::base::view_options::ViewOptions;
+use faultline_lab::Error;
+use faultline_lab::swarm::SwarmSession;
+
+/// A session of either kind. The first three methods are its own.
+pub(crate) trait Playable {
+    fn apply(&mut self, command: Command) -> Result<(), Error>;
+    fn play_through(&mut self) -> Result<(), Error>;
+    fn opening_command(&self) -> Option<Command>;
+
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    fn go_on(&mut self, command: Command, through: bool) -> Result<(), String> {
+        let plays_through = through && command == Command::Play;
+        let outcome = if plays_through { self.play_through() } else { self.apply(command) };
+        outcome.map_err(|error| error.to_string())
+    }
+
+    /// Does what the view options ask for when the page opens: the speed, the moment, and whether
+    /// it plays.
+    fn start(&mut self, options: &ViewOptions, through: bool) -> Result<(), String> {
+        let plays = match options.autoplay {
+            Some(true) => Some(Command::Play),
+            Some(false) => None,
+            None if through => Some(Command::Play),
+            None => self.opening_command().filter(|_| options.at_ms.is_none()),
+        };
+        let commands = [
+            options.speed.map(|speed| Command::Tempo(Tempo::Fixed(speed))),
+            options.at_ms.map(|ms| Command::RunTo(Time(ms.saturating_mul(1_000)))),
+            plays.filter(|_| !options.start_on_click),
+        ];
+        commands.into_iter().flatten().try_for_each(|command| self.go_on(command, through))
+    }
+}
+
+impl Playable for Session {
+    fn apply(&mut self, command: Command) -> Result<(), Error> {
+        Session::apply(self, command)
+    }
+
+    fn play_through(&mut self) -> Result<(), Error> {
+        Session::play_through(self)
+    }
+
+    fn opening_command(&self) -> Option<Command> {
+        Session::opening_command(self)
+    }
+}
+
+impl Playable for SwarmSession {
+    fn apply(&mut self, command: Command) -> Result<(), Error> {
+        SwarmSession::apply(self, command)
+    }
+
+    fn play_through(&mut self) -> Result<(), Error> {
+        SwarmSession::play_through(self)
+    }
+
+    fn opening_command(&self) -> Option<Command> {
+        SwarmSession::opening_command(self)
+    }
+}
