@@ -2,6 +2,8 @@
 
 mod crates;
 mod function_length;
+mod imports;
+mod layers;
 mod protocols;
 mod line_lengths_and_machine_paths;
 mod named_files;
@@ -83,6 +85,7 @@ const RULES: &[Rule] = &[
     ("the links between documents lead somewhere", |workspace| {
         named_files::broken_links(workspace.maintained(), |path| paths::in_repo(path).exists())
     }),
+    ("imports between folders run one way", |workspace| layers::violations(&workspace.sources)),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),
     ("every dependency is explained", |workspace| {
         crates::unexplained_dependencies(&workspace.metadata, &workspace.sources)
