@@ -4,17 +4,17 @@
 
 use faultline_lab::{Scenario, Session};
 use faultline_wasm::host;
-use faultline_wasm::host_message::{self, Envelope, FieldValue};
+use faultline_wasm::host_message::{self, HostFieldValue, OutgoingMessage};
 use serde_json::Value;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let Ok(value) = serde_json::from_str::<Value>(text) else { return };
-    let answer = match host_message::read(&|name: &str| FieldValue::of_json(&value, name)) {
+    let answer = match host_message::read(&|name: &str| HostFieldValue::of_json(&value, name)) {
         Err(refusal) => *refusal,
         Ok((id, ask)) => {
             let scenario = Scenario::plain("echo", 1).expect("the protocol exists");
             let mut session = Session::open(scenario).expect("a plain scenario opens");
-            let answer = Envelope::new(host::execute(&mut session, ask), id);
+            let answer = OutgoingMessage::new(host::execute(&mut session, ask), id);
             session.work(100);
             session.tick(16.0);
             drop(host::state(&session));
