@@ -3,6 +3,9 @@
 use crate::{NodeId, NodeSpec};
 use alloc::vec::Vec;
 
+/// What stands for [`ProtocolConfig::is_linearizable`] among the ids of properties.
+pub const LINEARIZABLE: &str = "linearizable";
+
 /// The unit of a knob.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
@@ -34,7 +37,8 @@ pub struct Knob {
     pub breaks: Option<&'static str>,
 }
 
-/// The configuration of a protocol, read from the values of its knobs.
+/// The configuration of a protocol, read from the values of its knobs. With a derived
+/// [`macro@crate::KnobSet`], [`crate::derived_knobs!`] gives all items that list or read knobs.
 pub trait ProtocolConfig: Sized {
     /// All knobs. A scenario may set these and no others.
     const KNOBS: &'static [Knob];
@@ -86,7 +90,7 @@ pub trait ProtocolConfig: Sized {
     }
 
     /// The ids of the properties that the source does not promise once this node has lost its disk;
-    /// `linearizable` stands for [`ProtocolConfig::is_linearizable`]. Their texts say so. All
+    /// [`LINEARIZABLE`] stands for [`ProtocolConfig::is_linearizable`]. Their texts say so. All
     /// others hold even then.
     fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
         &[]

@@ -2,6 +2,10 @@
 //! how they are shown.
 //!
 //! A protocol implements [`Protocol`], and its nodes act only through [`Cx`].
+//! Its knobs, messages, timers, requests and answers are declared on their types, with the derives
+//! [`macro@KnobSet`], [`macro@ProtocolMessage`], [`macro@TimerName`], [`macro@ProtocolRequest`] and
+//! [`macro@ProtocolAnswer`]; its roles, notes and properties in [`tables`].
+//!
 //! This crate **never** knows a clock, a file, a thread, a hash order, a simulator or a page.
 
 #![no_std]
@@ -11,15 +15,20 @@
 extern crate alloc;
 
 mod former_names;
+mod absent;
 mod cluster_state;
 mod content_bytes;
 mod protocol_info;
 mod view;
+#[doc(hidden)]
+pub mod derive_support;
+mod derives;
 mod digest;
 mod exponential;
 mod rng;
 mod id;
 mod knob;
+mod knob_set;
 mod short_text;
 mod metric;
 mod node_spec;
@@ -28,19 +37,23 @@ mod operation;
 mod protocol;
 mod protocol_types;
 mod cow_vec;
+pub mod tables;
 mod time;
 mod value;
 mod violation;
 
+pub use absent::{NoAnswer, NoRequest, NoTimer};
 pub use cluster_state::{ClusterState, Connectivity, StablePeriod};
 pub use content_bytes::content_bytes;
 pub use cow_vec::CowVec;
+pub use derives::{Choice, KnobSet, ProtocolAnswer, ProtocolMessage, ProtocolRequest, TimerName};
 pub use digest::Digest;
 pub use exponential::{EXPONENTIAL_DRAWS, exponential};
 #[doc(hidden)]
 pub use former_names::*;
 pub use id::{NodeId, RequestId};
-pub use knob::{Knob, ProtocolConfig, Unit};
+pub use knob::{Knob, LINEARIZABLE, ProtocolConfig, Unit};
+pub use knob_set::{Choice, KnobSet, knob_id, require};
 pub use metric::{Metric, MetricDefinition, SwarmMeasure, SwarmMetric};
 pub use node_spec::NodeSpec;
 pub use note::{NOTE_ARGS, Note};

@@ -70,16 +70,22 @@ pub trait Protocol: Sized + 'static {
         cx: &mut impl Cx<Self>,
     );
 
-    /// A timer has run out. It is no longer set.
-    fn on_timer(node: &mut Self::Node, timer: Self::Timer, cx: &mut impl Cx<Self>);
+    /// A timer has run out. It is no longer set. Only a protocol with [`crate::NoTimer`] may leave
+    /// this out.
+    fn on_timer(_node: &mut Self::Node, _timer: Self::Timer, _cx: &mut impl Cx<Self>) {
+        const { assert!(Self::INFO.timers.is_empty(), "a protocol with timers needs `on_timer`") }
+    }
 
     /// A client has sent a request. The node may answer at any later time with [`Cx::answer`].
+    /// Only a protocol with [`crate::NoAnswer`] may leave this out.
     fn on_request(
-        node: &mut Self::Node,
-        id: RequestId,
-        request: Self::Request,
-        cx: &mut impl Cx<Self>,
-    );
+        _node: &mut Self::Node,
+        _id: RequestId,
+        _request: Self::Request,
+        _cx: &mut impl Cx<Self>,
+    ) {
+        const { assert!(Self::INFO.answers.is_empty(), "a protocol that answers needs `on_request`") }
+    }
 
     /// Applies a write to the disk. The simulator calls this when the write is durable, never
     /// before.

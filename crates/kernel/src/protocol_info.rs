@@ -4,6 +4,9 @@
 //! Every `id` is a key of the message catalogue, prefixed with the id of the protocol:
 //! the role `leader` of `raft` is the message `raft-role-leader`.
 
+use crate::knob_set::is_same;
+use crate::{Protocol, ProtocolAnswer, ProtocolMessage, ProtocolRequest, TimerName};
+
 /// The description of a protocol.
 #[derive(Debug)]
 pub struct ProtocolInfo {
@@ -159,4 +162,45 @@ pub struct PropertyKind {
     pub id: &'static str,
     /// The source of its definition, such as "Raft, Figure 3".
     pub source: &'static str,
+}
+
+impl ProtocolInfo {
+    /// The tables of a protocol: these three, and the `KINDS` of its messages, timers, requests and
+    /// answers. It completes a description that has its own `id`, `version` and `sources`.
+    #[must_use]
+    pub const fn tables_of<P: Protocol>(
+        roles: &'static [RoleKind],
+        notes: &'static [NoteKind],
+        properties: &'static [PropertyKind],
+    ) -> Self {
+        Self {
+            id: "",
+            version: 1,
+            sources: &[],
+            roles,
+            messages: P::Message::KINDS,
+            timers: P::Timer::KINDS,
+            notes,
+            requests: P::Request::KINDS,
+            answers: P::Answer::KINDS,
+            properties,
+        }
+    }
+
+    /// The number of the first kind of message with this id, for a table that refers to it. In a
+    /// constant, a wrong id does not compile.
+    ///
+    /// # Panics
+    /// If there is none.
+    #[must_use]
+    pub const fn message_kind(&self, id: &str) -> u8 {
+        let mut kind = 0;
+        while (kind as usize) < self.messages.len() {
+            if is_same(self.messages[kind as usize].id, id) {
+                return kind;
+            }
+            kind += 1;
+        }
+        panic!("no message has this id")
+    }
 }

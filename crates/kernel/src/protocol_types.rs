@@ -2,7 +2,8 @@
 //! checker is called.
 
 use crate::{
-    ClusterState, MessageView, NodeId, Operation, Outcome, Protocol, RequestView, Violations,
+    AnswerKind, ClusterState, MessageKind, MessageView, NodeId, Operation, Outcome, Protocol,
+    RequestKind, RequestView, TimerKind, Violations,
 };
 use alloc::vec::Vec;
 use core::hash::Hash;
@@ -11,6 +12,8 @@ use serde::de::DeserializeOwned;
 
 /// A message between nodes.
 pub trait ProtocolMessage: Clone + Eq + Ord {
+    /// All kinds, for [`crate::ProtocolInfo::tables_of`].
+    const KINDS: &'static [MessageKind] = &[];
     /// Its kind: an index into [`crate::ProtocolInfo::messages`].
     fn kind(&self) -> u8;
     /// Its fields.
@@ -19,6 +22,8 @@ pub trait ProtocolMessage: Clone + Eq + Ord {
 
 /// The name of a timer.
 pub trait TimerName: Copy + Eq {
+    /// All kinds, for [`crate::ProtocolInfo::tables_of`].
+    const KINDS: &'static [TimerKind] = &[];
     /// The kind of timer: an index into [`crate::ProtocolInfo::timers`].
     fn kind(self) -> u8;
     /// A number that is different for every name. By default that of its kind, for timers of which
@@ -36,6 +41,8 @@ pub trait TimerName: Copy + Eq {
 
 /// A request of a client.
 pub trait ProtocolRequest: Clone + Serialize + DeserializeOwned {
+    /// All kinds, for [`crate::ProtocolInfo::tables_of`].
+    const KINDS: &'static [RequestKind] = &[];
     /// A default request, the one of this number, for clients of which the scenario says nothing
     /// more.
     fn sample(count: u32) -> Self;
@@ -65,6 +72,8 @@ pub trait ProtocolRequest: Clone + Serialize + DeserializeOwned {
 
 /// An answer to a client.
 pub trait ProtocolAnswer: Clone {
+    /// All kinds, for [`crate::ProtocolInfo::tables_of`].
+    const KINDS: &'static [AnswerKind] = &[];
     /// Its kind: an index into [`crate::ProtocolInfo::answers`].
     fn kind(&self) -> u8;
     /// The node that the client should ask instead, if the answer names one.
