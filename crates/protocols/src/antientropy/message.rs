@@ -25,9 +25,12 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///  │── Items { later here, wanted } ──────►│
 ///  │◄── Items { wanted } ──────────────────│
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
+#[message(view)]
 pub enum Message {
     /// Digests of key ranges, which the receiver compares with its own.
+    #[message(Diamond, 'D', Request, routine, when = { to_initiator: false, .. })]
+    #[message(Diamond, 'D', Reply, routine)]
     Digests {
         /// Whether the receiver began the exchange.
         to_initiator: bool,
@@ -37,6 +40,8 @@ pub enum Message {
         digests: Vec<(u32, u64)>,
     },
     /// Timestamps, which the receiver compares with its own.
+    #[message(Square, 'T', Request, routine, id = "stamps", when = { to_initiator: false, .. })]
+    #[message(Square, 'T', Reply, routine, id = "stamps")]
     Timestamps {
         /// Whether the receiver began the exchange.
         to_initiator: bool,
@@ -46,6 +51,10 @@ pub enum Message {
         timestamps: Vec<(Key, Timestamp)>,
     },
     /// Versions for the receiver, and keys whose versions the receiver is to send.
+    #[message(Round, 'V', Request, when = { to_initiator: false, items, .. } if !items.is_empty())]
+    #[message(Round, 'V', Reply, when = { items, .. } if !items.is_empty())]
+    #[message(Triangle, 'W', Request, id = "wanted", when = { to_initiator: false, .. })]
+    #[message(Triangle, 'W', Reply, id = "wanted")]
     Items {
         /// Whether the receiver began the exchange.
         to_initiator: bool,
@@ -94,21 +103,8 @@ impl Message {
     }
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Digests { to_initiator, .. } => u8::from(*to_initiator),
-            Self::Timestamps { to_initiator, .. } => 2 + u8::from(*to_initiator),
-            Self::Items { to_initiator, items, .. } if items.is_empty() => {
-                6 + u8::from(*to_initiator)
-            }
-            Self::Items { to_initiator, .. } => 4 + u8::from(*to_initiator),
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        vec![("entries", self.entries().into()), ("bytes", self.bytes().into())]
-    }
+fn view(message: &Message) -> MessageView {
+    vec![("entries", message.entries().into()), ("bytes", message.bytes().into())]
 }
 
 /// A value with its length, or the activation timestamp of a death certificate.

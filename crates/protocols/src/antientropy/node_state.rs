@@ -1,10 +1,9 @@
 //! What a site keeps in memory and on disk, its timer, and what clients may ask.
 
 use super::item::{Item, Key, Store};
-use super::protocol_info::request;
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestView, ShortText, TimerName, Value};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, ShortText, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -49,27 +48,20 @@ impl Disk {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The next exchange begins.
+    #[timer(shown)]
     Round,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Round
-    }
-
-    fn kind(self) -> u8 {
-        0
-    }
-}
-
 /// What a client asks.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples)]
 pub enum Request {
     /// Write a value.
+    #[request(fields(key = name(*put), value = value.label()))]
     Put {
         /// The key.
         put: Key,
@@ -77,53 +69,42 @@ pub enum Request {
         value: Decree,
     },
     /// Delete an item.
+    #[request(fields(key = name(*delete)))]
     Delete {
         /// The key.
         delete: Key,
     },
 }
 
-impl ProtocolRequest for Request {
-    /// For each of four keys in turn: two values, then the deletion.
-    fn sample(count: u32) -> Self {
-        // The remainder is below four, so it fits.
-        let key = Key((count / 3 % 4) as u16);
-        match count % 3 {
-            2 => Self::Delete { delete: key },
-            _ => Self::Put { put: key, value: Decree::sample(count) },
-        }
+/// For each of four keys in turn: two values, then the deletion.
+fn sample(count: u32) -> Request {
+    // The remainder is below four, so it fits.
+    let key = Key((count / 3 % 4) as u16);
+    match count % 3 {
+        2 => Request::Delete { delete: key },
+        _ => Request::Put { put: key, value: Decree::sample(count) },
     }
+}
 
-    fn examples() -> Vec<Self> {
-        // A value is written, and deleted.
-        [0, 2].map(Self::sample).into()
-    }
+fn examples() -> Vec<Request> {
+    // A value is written, and deleted.
+    [0, 2].map(sample).into()
+}
 
-    fn view(&self) -> RequestView {
-        let name = |key: &Key| Value::Label(ShortText::format(format_args!("{key}")));
-        match self {
-            Self::Put { put, value } => {
-                RequestView::new(request::PUT, &[name(put), value.label().into()])
-            }
-            Self::Delete { delete } => RequestView::new(request::DELETE, &[name(delete)]),
-        }
-    }
+fn name(key: Key) -> ShortText {
+    ShortText::format(format_args!("{key}"))
 }
 
 /// The answer to a client. The numbers are the indices in [`super::protocol_info::INFO`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 #[repr(u8)]
 pub enum ClientAnswer {
     /// The value is stored at this site.
+    #[answer(done)]
     Written = 0,
     /// The item is deleted at this site.
+    #[answer(done)]
     Deleted = 1,
     /// There is no such key.
     NoKey = 2,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        *self as u8
-    }
 }

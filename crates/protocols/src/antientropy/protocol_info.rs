@@ -1,13 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageShape, Metric, MetricDefinition, NoteKind,
-    PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "antientropy",
@@ -20,26 +13,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Giuseppe DeCandia and others, \"Dynamo: Amazon's highly available key-value store\", \
          2007.",
     ],
-    roles: role::ROWS,
-    messages: &[
-        routine(message("digests", MessageShape::Diamond, 'D', ExchangeRole::Request)),
-        routine(message("digests", MessageShape::Diamond, 'D', ExchangeRole::Reply)),
-        routine(message("stamps", MessageShape::Square, 'T', ExchangeRole::Request)),
-        routine(message("stamps", MessageShape::Square, 'T', ExchangeRole::Reply)),
-        message("items", MessageShape::Round, 'V', ExchangeRole::Request),
-        message("items", MessageShape::Round, 'V', ExchangeRole::Reply),
-        message("wanted", MessageShape::Triangle, 'W', ExchangeRole::Request),
-        message("wanted", MessageShape::Triangle, 'W', ExchangeRole::Reply),
-    ],
-    timers: &[TimerKind { id: "round", shown: true }],
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: &[
-        AnswerKind { id: "written", done: true },
-        AnswerKind { id: "deleted", done: true },
-        AnswerKind { id: "no-key", done: false },
-    ],
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::AntiEntropy>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 // The role of a site is the kind of its latest version.
@@ -65,20 +39,19 @@ table! { note: NoteKind {
     KEEPS = note("keeps", &["key", "from"], "Demers §1.1", Detail),
 } }
 
-table! { request: RequestKind {
-    PUT = request("put", &["key", "value"]),
-    DELETE = request("delete", &["key"]),
-} }
-
 table! { property: PropertyKind {
     LATEST_TIMESTAMP_WINS = property("newest-wins", "Demers §1.1"),
     DELETED_STAY_DELETED = property("dead-stay-dead", "Demers §2"),
     ONE_VERSION_PER_TIMESTAMP = property("one-version-per-stamp", "Demers §1.1"),
 } }
 
+/// The knob that is the unit of times in the metrics.
+const ROUND: &str = knob_id::<super::Config>("round_ms");
+
 /// What is counted of a run, beside what is counted for every protocol.
 pub(super) const METRICS: &[Metric] = &[
+    // The two kinds of `items`.
     metric("traffic", MetricDefinition::MessagesPerNode(&[4, 5])),
-    metric("t_last", MetricDefinition::TimeToLast(note::WRITES, note::TAKES, "round_ms")),
-    metric("t_ave", MetricDefinition::MeanTime(note::WRITES, note::TAKES, "round_ms")),
+    metric("t_last", MetricDefinition::TimeToLast(note::WRITES, note::TAKES, ROUND)),
+    metric("t_ave", MetricDefinition::MeanTime(note::WRITES, note::TAKES, ROUND)),
 ];

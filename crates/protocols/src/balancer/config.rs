@@ -1,37 +1,50 @@
 //! The knobs, and which node is which: the balancer, then the servers, then the database.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
 use core::ops::Range;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{
+    Choice, KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require,
+};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+// `reported_loads` contradicts some values of `check_ms`, so it is drawn after it.
+#[knobs(check, random(servers, policy, work_ms, database_ms, check_ms, timeout_ms))]
 pub struct Config {
     /// How many servers there are.
+    #[knob(count, 1..=100, default = 4, random = [2, 3, 4], extreme = [1, 2, 8])]
     pub servers: u32,
     /// How the balancer picks one of them.
+    #[knob(choice, default = Random, random = [Random, RoundRobin, LeastRequests, TwoChoices])]
     pub policy: Policy,
     /// Whether it compares what the servers report when it checks them, and not the requests that
     /// it has passed on itself.
+    #[knob(switch, random = [false, false, true])]
     pub reported_loads: bool,
     /// How long a server works on a request, on average.
+    #[knob(millis, 1..=60_000, default = 40, random = [2, 5], extreme = [1, 40, 200])]
     pub work: Span,
     /// How many times as long the last server works on it.
+    #[knob(count, 1..=100, default = 1, extreme = [10, 100])]
     pub slow: u32,
     /// How long the database works on a request, on average; `None` if there is no database.
+    #[knob(millis, 0..=60_000, default = 0, random = [0, 0, 2], extreme = [30])]
     pub database: Option<Span>,
     /// The time between two checks of a server; `None` if the balancer does not check them.
+    #[knob(millis, 0..=60_000, default = 0, random = [20, 50], extreme = [0, 15, 300])]
     pub check: Option<Span>,
     /// How long the balancer waits for a server before it passes the request to another one.
+    #[knob(millis, 1..=600_000, default = 10_000, random = [200, 500], extreme = [30, 10_000])]
     pub timeout: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// How the balancer picks a server, in the order of the knob.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum Policy {
     /// A random one.
     Random,
@@ -44,80 +57,21 @@ pub enum Policy {
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The balancer goes on using servers that do not answer.
+    #[knob(breaks = property::id::SILENT_NOT_USED)]
     pub ignore_silence: bool,
     /// The balancer never checks a server again after it has stopped using it.
+    #[knob(breaks = property::id::ALIVE_IS_USED)]
     pub never_return: bool,
     /// The balancer passes a request on once, and then waits for ever.
+    #[knob(breaks = property::id::ANSWERED_IN_TIME)]
     pub pass_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("policy", &["random", "round-robin", "least-requests", "two-choices"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 1, 4, 100),
-        Knob::count("policy", 0, 0, 3),
-        Knob::switch("reported_loads"),
-        Knob::millis("work_ms", 1, 40, 60_000),
-        Knob::count("slow", 1, 1, 100),
-        Knob::millis("database_ms", 0, 0, 60_000),
-        Knob::millis("check_ms", 0, 0, 60_000),
-        Knob::millis("timeout_ms", 1, 10_000, 600_000),
-        Knob::sabotage("ignore_silence", "silent-not-used"),
-        Knob::sabotage("never_return", "alive-is-used"),
-        Knob::sabotage("pass_once", "answered-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[2, 3, 4]),
-        ("policy", &[0, 1, 2, 3]),
-        ("work_ms", &[2, 5]),
-        ("database_ms", &[0, 0, 2]),
-        ("check_ms", &[20, 50]),
-        ("timeout_ms", &[200, 500]),
-        // It contradicts some values of `check_ms`, which is chosen before.
-        ("reported_loads", &[0, 0, 1]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[1, 2, 8]),
-        ("work_ms", &[1, 40, 200]),
-        ("slow", &[10, 100]),
-        ("database_ms", &[30]),
-        ("check_ms", &[0, 15, 300]),
-        ("timeout_ms", &[30, 10000]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        if knobs.is_on("reported_loads") && !knobs.is_on("check_ms") {
-            return Err("reported_loads needs check_ms above 0");
-        }
-        Ok(Self {
-            servers: knobs.count("servers"),
-            policy: match knobs.number("policy") {
-                0 => Policy::Random,
-                1 => Policy::RoundRobin,
-                2 => Policy::LeastRequests,
-                _ => Policy::TwoChoices,
-            },
-            reported_loads: knobs.is_on("reported_loads"),
-            work: knobs.millis("work_ms"),
-            slow: knobs.count("slow"),
-            database: knobs.optional_millis("database_ms"),
-            check: knobs.optional_millis("check_ms"),
-            timeout: knobs.millis("timeout_ms"),
-            sabotage: Sabotage {
-                ignore_silence: knobs.is_on("ignore_silence"),
-                never_return: knobs.is_on("never_return"),
-                pass_once: knobs.is_on("pass_once"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let (balancer, servers) = (0..1, self.server_numbers());
@@ -128,6 +82,13 @@ impl ProtocolConfig for Config {
         add_group(&mut members, "database", &database, &[&servers]);
         members
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(
+        !config.reported_loads || config.check.is_some(),
+        "reported_loads needs check_ms above 0",
+    )
 }
 
 /// The balancer.

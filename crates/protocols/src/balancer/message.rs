@@ -1,9 +1,7 @@
 //! The messages.
 
 use super::forwarding::number;
-use super::protocol_info::message;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId};
+use faultline_kernel::{ProtocolMessage, RequestId};
 
 /// The messages.
 ///
@@ -20,44 +18,29 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId};
 /// ```
 ///
 /// A message may be lost or arrive twice. The balancer repeats a request at another server.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+///
+/// All are routine: there are so many that playback passes over single ones quickly.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The receiver is to work on this request.
+    #[message(Diamond, 'R', Request, routine, fields(request = number(*request)))]
     Request {
         /// Its number.
         request: RequestId,
     },
     /// The sender has done its work on this request.
+    #[message(Diamond, 'R', Reply, routine, fields(request = number(*request)))]
     Response {
         /// Its number.
         request: RequestId,
     },
     /// Is the receiver alive?
+    #[message(Round, 'C', Request, routine)]
     Check,
     /// The sender is.
+    #[message(Round, 'C', Reply, routine)]
     Alive {
         /// How many requests it has.
         queue: u32,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Request { .. } => message::REQUEST,
-            Self::Response { .. } => message::RESPONSE,
-            Self::Check => message::CHECK,
-            Self::Alive { .. } => message::ALIVE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Request { request } | Self::Response { request } => {
-                [("request", number(request).into())].into()
-            }
-            Self::Check => Vec::new(),
-            Self::Alive { queue } => [("queue", queue.into())].into(),
-        }
-    }
 }

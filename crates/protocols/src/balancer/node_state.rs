@@ -2,12 +2,9 @@
 
 use super::Config;
 use super::config::BALANCER;
-use super::protocol_info::{answer, request, timer};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -90,73 +87,32 @@ impl Server {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The balancer checks all servers.
     Check,
     /// The balancer has waited too long for a response.
     Response,
     /// A server, or the database, has done its work on a request.
+    #[timer(shown)]
     Work,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Check,
-            1 => Self::Response,
-            _ => Self::Work,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Check => timer::CHECK,
-            Self::Response => timer::RESPONSE,
-            Self::Work => timer::WORK,
-        }
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// Some work.
     Work,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Work
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::WORK, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The work is done.
+    #[answer(done)]
     Done,
     /// The node is not the balancer.
+    #[answer(redirect = BALANCER)]
     AskBalancer,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Done => answer::DONE,
-            Self::AskBalancer => answer::ASK_BALANCER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::Done => None,
-            Self::AskBalancer => Some(BALANCER),
-        }
-    }
 }

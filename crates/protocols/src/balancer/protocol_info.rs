@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const CHOICE: &str = "Mitzenmacher 2001, the supermarket model";
 const OLD_LOADS: &str = "Mitzenmacher 2000, the bulletin board model";
@@ -27,13 +20,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Christian Cachin, Rachid Guerraoui and Luís Rodrigues, \"Introduction to reliable and \
          secure distributed programming\", 2nd edition, 2011.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::LoadBalancing>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -41,20 +28,6 @@ table! { role: RoleKind {
     IDLE = role("idle", RoleShape::Plain),
     BUSY = role("busy", RoleShape::Filled),
     DATABASE = role("database", RoleShape::Hexagon),
-} }
-
-// There are so many of them that playback passes over single ones quickly.
-table! { message: MessageKind {
-    REQUEST = routine(message("request", MessageShape::Diamond, 'R', ExchangeRole::Request)),
-    RESPONSE = routine(message("response", MessageShape::Diamond, 'R', ExchangeRole::Reply)),
-    CHECK = routine(message("check", MessageShape::Round, 'C', ExchangeRole::Request)),
-    ALIVE = routine(message("alive", MessageShape::Round, 'C', ExchangeRole::Reply)),
-} }
-
-table! { timer: TimerKind {
-    CHECK = TimerKind { id: "check", shown: false },
-    RESPONSE = TimerKind { id: "response", shown: false },
-    WORK = TimerKind { id: "work", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -67,15 +40,6 @@ table! { note: NoteKind {
     STOPS_USING = note("stops-using", &["server", "silent"], HEALTH, Disturbance),
     IGNORES_SILENCE = note("ignores-silence", &["server", "silent"], HEALTH, Disturbance),
     USES_AGAIN = note("uses-again", &["server"], HEALTH, Plain),
-} }
-
-table! { request: RequestKind {
-    WORK = request("work", &[]),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    ASK_BALANCER = AnswerKind { id: "ask-balancer", done: false },
 } }
 
 table! { property: PropertyKind {

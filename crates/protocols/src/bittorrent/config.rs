@@ -1,9 +1,9 @@
 //! The knobs, and which peers know each other.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The peer that has the file at the beginning.
 pub(super) const FIRST_SEED: NodeId = NodeId(0);
@@ -12,87 +12,61 @@ pub(super) const FIRST_SEED: NodeId = NodeId(0);
 const ALL_KNOWN_MAX: u32 = 20;
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(extreme(leechers, pieces, piece_ms, slots))]
 pub struct Config {
     /// How many peers want the file.
+    #[knob(count, 1..=100, default = 8, random = [4, 3, 2], extreme = [1, 1, 8])]
     pub leechers: u32,
     /// Into how many pieces it is divided.
+    #[knob(count, 1..=64, default = 8, random = [8, 4], extreme = [1, 2, 16])]
     pub pieces: u32,
     /// How long a peer needs to send one piece.
+    #[knob(
+        millis, id = "piece_ms", 10..=60_000, default = 100, random = [20, 30], extreme = [10, 200],
+    )]
     pub piece_time: Span,
     /// Whether peers ask for the piece that the fewest others have, and not for any of them.
+    #[knob(switch, default = true, extreme = [false])]
     pub rarest_first: bool,
     /// To how many others a peer sends at a time.
+    #[knob(count, 1..=20, default = 3, random = [3, 2, 1], extreme = [1, 20])]
     pub slots: u32,
     /// Whether leechers pass pieces on. If not, the first seed is a server, and they are clients.
+    #[knob(switch, default = true, extreme = [false, true])]
     pub swarm: bool,
     /// A peer that never sends anything.
+    #[knob(count, 0..=101, default = 0, random = [0, 0, 3])]
+    #[computed(leecher(free_rider, leechers, "free_rider is 0, or from 2 to leechers + 1")?)]
     pub free_rider: Option<NodeId>,
     /// A peer that damages every piece that it sends.
+    #[knob(count, 0..=101, default = 0, random = [0, 2])]
+    #[computed(leecher(damages, leechers, "damages is 0, or from 2 to leechers + 1")?)]
     pub damages: Option<NodeId>,
     /// Broken on purpose: peers do not check the hashes of pieces.
+    #[knob(breaks = property::id::RIGHT_PIECES)]
     pub skip_hash: bool,
     /// Broken on purpose: peers never ask again for what has not come.
+    #[knob(breaks = property::id::GETS_FILE)]
     pub ask_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("leechers", 1, 8, 100),
-        Knob::count("pieces", 1, 8, 64),
-        Knob::millis("piece_ms", 10, 100, 60_000),
-        Knob { default: 1, ..Knob::switch("rarest_first") },
-        Knob::count("slots", 1, 3, 20),
-        Knob { default: 1, ..Knob::switch("swarm") },
-        Knob::count("free_rider", 0, 0, 101),
-        Knob::count("damages", 0, 0, 101),
-        Knob::sabotage("skip_hash", "right-pieces"),
-        Knob::sabotage("ask_once", "gets-file"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("leechers", &[4, 3, 2]),
-        ("pieces", &[8, 4]),
-        ("piece_ms", &[20, 30]),
-        ("slots", &[3, 2, 1]),
-        ("free_rider", &[0, 0, 3]),
-        ("damages", &[0, 2]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("leechers", &[1, 1, 8]),
-        ("pieces", &[1, 2, 16]),
-        ("piece_ms", &[10, 200]),
-        ("slots", &[1, 20]),
-        ("rarest_first", &[0]),
-        ("swarm", &[0, 1]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let leechers = knobs.count("leechers");
-        let leecher = |id, error| match knobs.count(id) {
-            0 => Ok(None),
-            number if (2..=leechers + 1).contains(&number) => Ok(Some(NodeId(number - 1))),
-            _ => Err(error),
-        };
-        Ok(Self {
-            leechers,
-            pieces: knobs.count("pieces"),
-            piece_time: knobs.millis("piece_ms"),
-            rarest_first: knobs.is_on("rarest_first"),
-            slots: knobs.count("slots"),
-            swarm: knobs.is_on("swarm"),
-            free_rider: leecher("free_rider", "free_rider is 0, or from 2 to leechers + 1")?,
-            damages: leecher("damages", "damages is 0, or from 2 to leechers + 1")?,
-            skip_hash: knobs.is_on("skip_hash"),
-            ask_once: knobs.is_on("ask_once"),
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.leechers + 1, "peer")
     }
+}
+
+/// The leecher that a knob names, counted from 1; 0 is none.
+fn leecher(
+    number: u32,
+    leechers: u32,
+    error: &'static str,
+) -> Result<Option<NodeId>, &'static str> {
+    require(number == 0 || (2..=leechers + 1).contains(&number), error)?;
+    Ok(number.checked_sub(1).map(NodeId))
 }
 
 impl Config {

@@ -1,8 +1,7 @@
 //! The messages.
 
-use super::protocol_info::message;
 use alloc::collections::BTreeSet;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// The messages between two peers that know each other.
 ///
@@ -16,9 +15,10 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///  │◄───────────── Piece { piece } ─│
 ///  │◄─────────────────────── Choke ─│  now it is the turn of another peer
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// All pieces that the sender has.
+    #[message(Round, 'B', Request, routine, fields(pieces = pieces.len() as u32))]
     Bitfield {
         /// Their numbers, from 1.
         pieces: BTreeSet<u32>,
@@ -28,51 +28,32 @@ pub enum Message {
         asks: bool,
     },
     /// The sender has a new piece: this one.
+    #[message(Round, 'H', Request, routine, fields(piece = _0))]
     Have(u32),
     /// The receiver has something that the sender lacks.
+    #[message(Round, 'I', Request, routine)]
     Interested,
     /// It no longer has.
+    #[message(Round, 'I', Refusal, routine)]
     NotInterested,
     /// The receiver may ask for pieces.
+    #[message(Diamond, 'U', Request)]
     Unchoke,
     /// It may not any more. What it has asked for is forgotten.
+    #[message(Diamond, 'U', Refusal)]
     Choke,
     /// The sender wants this piece.
+    #[message(Triangle, 'R', Request, fields(piece = _0))]
     Request(u32),
     /// It no longer does, because it has got it elsewhere.
+    #[message(Triangle, 'R', Refusal, fields(piece = _0))]
     Cancel(u32),
     /// The last part of a piece.
+    #[message(Square, 'P', Reply, fields(piece))]
     Piece {
         /// Its number.
         piece: u32,
         /// Whether the data do not have the hash that they should have.
         damaged: bool,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Bitfield { .. } => message::BITFIELD,
-            Self::Have(_) => message::HAVE,
-            Self::Interested => message::INTERESTED,
-            Self::NotInterested => message::NOT_INTERESTED,
-            Self::Unchoke => message::UNCHOKE,
-            Self::Choke => message::CHOKE,
-            Self::Request(_) => message::REQUEST,
-            Self::Cancel(_) => message::CANCEL,
-            Self::Piece { .. } => message::PIECE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Bitfield { pieces, .. } => [("pieces", (pieces.len() as u32).into())].into(),
-            Self::Have(piece)
-            | Self::Request(piece)
-            | Self::Cancel(piece)
-            | Self::Piece { piece, .. } => [("piece", (*piece).into())].into(),
-            Self::Interested | Self::NotInterested | Self::Unchoke | Self::Choke => [].into(),
-        }
-    }
 }

@@ -3,9 +3,7 @@
 use super::Config;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -72,48 +70,25 @@ impl Node {
 }
 
 /// The timers, in the order of [`super::protocol_info::INFO`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The first of the uploads is done.
+    #[timer(shown)]
     Upload,
     /// The peer decides again to whom it sends.
     Round,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        if key == 0 { Self::Upload } else { Self::Round }
-    }
-
-    fn kind(self) -> u8 {
-        self as u8
-    }
-}
-
 /// What a client asks for: the whole file.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "file")]
 pub struct Request {}
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self {}
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(0, &[])
-    }
-}
-
 /// The only answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The peer has the whole file.
+    #[answer(done)]
     Complete,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        *self as u8
-    }
 }

@@ -1,14 +1,7 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
 use MetricDefinition::{NoteCount, TimeToLast};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PUBLISHING: &str = "Cohen 2003, publishing content";
 const PEERS: &str = "Cohen 2003, peer distribution";
@@ -26,32 +19,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Arnaud Legout, Guillaume Urvoy-Keller and Pietro Michiardi, \"Rarest first and choke \
          algorithms are enough\", 2006.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: &[TimerKind { id: "upload", shown: true }, TimerKind { id: "round", shown: false }],
-    notes: note::ROWS,
-    requests: &[request("file", &[])],
-    answers: &[AnswerKind { id: "complete", done: true }],
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::BitTorrent>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     NEWCOMER = role("newcomer", RoleShape::Dashed),
     LEECHER = role("leecher", RoleShape::Plain),
     SEED = role("seed", RoleShape::Filled),
-} }
-
-table! { message: MessageKind {
-    BITFIELD = routine(message("bitfield", MessageShape::Round, 'B', ExchangeRole::Request)),
-    HAVE = routine(message("have", MessageShape::Round, 'H', ExchangeRole::Request)),
-    INTERESTED = routine(message("interested", MessageShape::Round, 'I', ExchangeRole::Request)),
-    NOT_INTERESTED =
-        routine(message("not-interested", MessageShape::Round, 'I', ExchangeRole::Refusal)),
-    UNCHOKE = message("unchoke", MessageShape::Diamond, 'U', ExchangeRole::Request),
-    CHOKE = message("choke", MessageShape::Diamond, 'U', ExchangeRole::Refusal),
-    REQUEST = message("request", MessageShape::Triangle, 'R', ExchangeRole::Request),
-    CANCEL = message("cancel", MessageShape::Triangle, 'R', ExchangeRole::Refusal),
-    PIECE = message("piece", MessageShape::Square, 'P', ExchangeRole::Reply),
 } }
 
 table! { note: NoteKind {
@@ -75,8 +49,11 @@ table! { property: PropertyKind {
     GETS_FILE = property("gets-file", CHOKING),
 } }
 
+/// The knob that is the unit of times in the metrics.
+const PIECE: &str = knob_id::<super::Config>("piece_ms");
+
 /// What is measured in a run. The time is in multiples of what one piece takes.
 pub(super) const METRICS: &[Metric] = &[
-    metric("all_have_it", TimeToLast(note::PUBLISHES, note::HAS_FILE, "piece_ms")),
+    metric("all_have_it", TimeToLast(note::PUBLISHES, note::HAS_FILE, PIECE)),
     metric("sent_by_seed", NoteCount(&[note::SEED_SENDS])),
 ];

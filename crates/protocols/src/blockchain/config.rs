@@ -1,70 +1,50 @@
 //! The knobs, and how much of the work each miner does.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+// In extreme runs, fewer confirmations or quicker blocks would sometimes undo a payment by chance.
+#[knobs(extreme(miners, confirmations))]
 pub struct Config {
     /// How many miners there are.
+    #[knob(count, 2..=13, default = 5, random = [5, 4, 7], extreme = [3, 2, 8])]
     pub miners: u32,
     /// How long it takes on average until one of them finds a block.
+    #[knob(millis, id = "block_ms", 50..=3_600_000, default = 200, extreme = [1000])]
     pub block_interval: Span,
     /// With how many blocks a payment counts as confirmed: its own, and those after it.
+    #[knob(count, 1..=30, default = 6, extreme = [30])]
     pub confirmations: u32,
     /// The share of the work that an attacker does, in percent: the paper's q.
+    #[knob(count, 1..=90, default = 33)]
     pub attacker_percent: u32,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The last miner is an attacker.
+    #[knob(breaks = property::id::CONFIRMED_STAYS)]
     pub attack: bool,
     /// Miners stay on the chain that they know, even if another one is longer.
+    #[knob(breaks = property::id::CONFIRMED_STAYS)]
     pub keep_first_chain: bool,
     /// Miners put a payment into a block without looking whether its coin is spent.
+    #[knob(breaks = property::id::SPENT_ONCE)]
     pub skip_coin_check: bool,
     /// Miners ignore a block if they do not have the one before it.
+    #[knob(breaks = property::id::CATCHES_UP)]
     pub ignore_gaps: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("miners", 2, 5, 13),
-        Knob::millis("block_ms", 50, 200, 3_600_000),
-        Knob::count("confirmations", 1, 6, 30),
-        Knob::count("attacker_percent", 1, 33, 90),
-        Knob::sabotage("attack", "confirmed-stays"),
-        Knob::sabotage("keep_first_chain", "confirmed-stays"),
-        Knob::sabotage("skip_coin_check", "spent-once"),
-        Knob::sabotage("ignore_gaps", "catches-up"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[("miners", &[5, 4, 7])];
-
-    /// Fewer confirmations or quicker blocks would now and then undo a payment by chance.
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("miners", &[3, 2, 8]), ("confirmations", &[30]), ("block_ms", &[1000])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            miners: knobs.count("miners"),
-            block_interval: knobs.millis("block_ms"),
-            confirmations: knobs.count("confirmations"),
-            attacker_percent: knobs.count("attacker_percent"),
-            sabotage: Sabotage {
-                attack: knobs.is_on("attack"),
-                keep_first_chain: knobs.is_on("keep_first_chain"),
-                skip_coin_check: knobs.is_on("skip_coin_check"),
-                ignore_gaps: knobs.is_on("ignore_gaps"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.miners, "miner")

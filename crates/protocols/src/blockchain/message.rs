@@ -1,8 +1,7 @@
 //! Payments, blocks, and the messages that carry them.
 
-use super::protocol_info::message;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Time, Value};
+use faultline_kernel::{NodeId, ProtocolMessage, Time, Value};
 
 /// A payment. A coin can be spent only once, so of two payments with one coin only one can count.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -45,45 +44,31 @@ pub struct Block {
 ///  │◄────────────── AskForBlocks { last } │  no: it asks for the parent, and for what is before
 ///  │── Blocks ────────────────────────────►│
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A client wants to pay.
+    #[message(Triangle, 'P', Request, fields(coin = _0.coin, receiver = _0.receiver()))]
     Payment(Payment),
     /// A block that was just found, or the last one of a chain.
+    #[message(Square, 'B', Request, fields(..block_fields(_0.id), ..coin_fields(_0)))]
     Block(Block),
     /// The sender lacks blocks.
+    #[message(Round, 'A', Request, fields(..last.iter().copied().flat_map(block_fields)))]
     AskForBlocks {
         /// The last one that it needs; `None` if it wants to know the end of the longest chain.
         last: Option<BlockId>,
     },
     /// Several blocks, each the parent of the next.
+    #[message(Round, 'B', Reply, fields(.._0.iter().flat_map(|it| block_fields(it.id))))]
     Blocks(Vec<Block>),
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Payment(_) => message::PAYMENT,
-            Self::Block(_) => message::BLOCK,
-            Self::AskForBlocks { .. } => message::ASK_FOR_BLOCKS,
-            Self::Blocks(_) => message::BLOCKS,
-        }
-    }
+fn block_fields(id: BlockId) -> [(&'static str, Value); 2] {
+    [("height", id.height.into()), ("miner", id.miner.into())]
+}
 
-    fn view(&self) -> MessageView {
-        let of_block = |id: BlockId| [("height", id.height.into()), ("miner", id.miner.into())];
-        match self {
-            Self::Payment(payment) => {
-                [("coin", payment.coin.into()), ("receiver", payment.receiver())].into()
-            }
-            Self::Block(block) => {
-                let coins = block.payments.iter().map(|payment| ("coin", payment.coin.into()));
-                of_block(block.id).into_iter().chain(coins).collect()
-            }
-            Self::AskForBlocks { last } => last.map(of_block).into_iter().flatten().collect(),
-            Self::Blocks(blocks) => blocks.iter().flat_map(|block| of_block(block.id)).collect(),
-        }
-    }
+fn coin_fields(block: &Block) -> impl Iterator<Item = (&'static str, Value)> {
+    block.payments.iter().map(|payment| ("coin", payment.coin.into()))
 }
 
 impl Payment {

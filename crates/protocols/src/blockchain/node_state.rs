@@ -4,12 +4,9 @@ use super::attacker::SecretChain;
 use super::block_tree::BlockTree;
 use super::mempool::Mempool;
 use super::message::{Block, BlockId, Message, Payment};
-use super::protocol_info::{answer, request, timer};
 use super::{Blockchain, longest_chain, mining};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    Cx, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{Cx, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// The memory of a miner.
@@ -55,32 +52,25 @@ pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<Blockchain>) -> Node {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The miner finds a block.
     Mine,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Mine
-    }
-
-    fn kind(self) -> u8 {
-        timer::MINE
-    }
-}
-
 /// What a client may ask. A scenario writes `{ pay = 1 }` or `{ keep = 1 }`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples = || [Self::Pay { pay: 1 }, Self::Keep { keep: 1 }].into())]
 pub enum Request {
     /// To pay the shop.
+    #[request(id = "pay-shop", fields(coin = self.payment().coin))]
     Pay {
         /// The number of the coin.
         pay: u32,
     },
     /// To send the coin to another account of its owner.
+    #[request(id = "pay-back", fields(coin = self.payment().coin))]
     Keep {
         /// The number of the coin.
         keep: u32,
@@ -96,49 +86,21 @@ impl Request {
     }
 }
 
-impl ProtocolRequest for Request {
-    /// Each has a coin of its own, but every fourth spends the last one again.
-    fn sample(count: u32) -> Self {
-        match count % 4 {
-            3 => Self::Keep { keep: count },
-            _ => Self::Pay { pay: count + 1 },
-        }
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::Pay { pay: 1 }, Self::Keep { keep: 1 }].into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = match self {
-            Self::Pay { .. } => request::PAY_SHOP,
-            Self::Keep { .. } => request::PAY_BACK,
-        };
-        RequestView::new(kind, &[self.payment().coin.into()])
+/// Each has a coin of its own, but every fourth spends the last one again.
+fn sample(count: u32) -> Request {
+    match count % 4 {
+        3 => Request::Keep { keep: count },
+        _ => Request::Pay { pay: count + 1 },
     }
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The payment is confirmed.
+    #[answer(done, outcome = Done)]
     Confirmed,
     /// Another payment with the same coin is confirmed.
+    #[answer(outcome = Refused)]
     SpentElsewhere,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Confirmed => answer::CONFIRMED,
-            Self::SpentElsewhere => answer::SPENT_ELSEWHERE,
-        }
-    }
-
-    fn outcome(&self) -> Outcome {
-        match self {
-            Self::Confirmed => Outcome::Done,
-            Self::SpentElsewhere => Outcome::Refused,
-        }
-    }
 }

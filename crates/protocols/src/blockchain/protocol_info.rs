@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TRANSACTIONS: &str = "Nakamoto 2008 §2";
 const PROOF_OF_WORK: &str = "Nakamoto 2008 §4";
@@ -18,29 +11,12 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "blockchain",
     version: 2,
     sources: &["Satoshi Nakamoto, \"Bitcoin: a peer-to-peer electronic cash system\", 2008."],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Blockchain>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     MINER = role("miner", RoleShape::Plain),
     ATTACKER = role("attacker", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    PAYMENT = message("payment", MessageShape::Triangle, 'P', ExchangeRole::Request),
-    BLOCK = message("block", MessageShape::Square, 'B', ExchangeRole::Request),
-    ASK_FOR_BLOCKS = message("ask-for-blocks", MessageShape::Round, 'A', ExchangeRole::Request),
-    BLOCKS = message("blocks", MessageShape::Round, 'B', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    MINE = TimerKind { id: "mine", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -59,16 +35,6 @@ table! { note: NoteKind {
         note("ignores-longer-chain", &["height", "miner"], NETWORK, Disturbance),
     IGNORES_BLOCK = note("ignores-block", &["height", "parent"], NETWORK, Disturbance),
     SPENDS_TWICE = note("spends-twice", &["coin"], TRANSACTIONS, Disturbance),
-} }
-
-table! { request: RequestKind {
-    PAY_SHOP = request("pay-shop", &["coin"]),
-    PAY_BACK = request("pay-back", &["coin"]),
-} }
-
-table! { answer: AnswerKind {
-    CONFIRMED = AnswerKind { id: "confirmed", done: true },
-    SPENT_ELSEWHERE = AnswerKind { id: "spent-elsewhere", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,9 +1,8 @@
 //! The messages between nodes.
 
 use super::node_state::BroadcastId;
-use super::protocol_info::message;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{NodeId, ProtocolMessage};
 
 /// The messages. Their names are those of the papers; accept, refuse and heartbeat stand for what a
 /// TCP connection does there.
@@ -32,11 +31,13 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 ///  │◄──────────────────────────────────── Graft ──│  does not come, it asks for it
 ///  │── Gossip ───────────────────────────────────►│
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A new node joins.
+    #[message(Triangle, 'J', Request)]
     Join,
     /// A random walk that finds neighbours for a new node.
+    #[message(Triangle, 'F', Request)]
     ForwardJoin {
         /// The new node.
         new: NodeId,
@@ -44,20 +45,26 @@ pub enum Message {
         ttl: u32,
     },
     /// Asks the receiver to be a neighbour.
+    #[message(Diamond, 'N', Request, fields())]
     Neighbour {
         /// Whether the receiver must accept: the sender has no neighbour, or the receiver is
         /// joining.
         urgent: bool,
     },
     /// The sender has added the receiver to its active view.
+    #[message(Diamond, 'N', Reply)]
     Accept,
     /// The active view of the sender is full.
+    #[message(Diamond, 'N', Refusal)]
     Refuse,
     /// The receiver is not in the active view of the sender any more.
+    #[message(Triangle, 'D', Refusal)]
     Disconnect,
     /// Shows a neighbour that the sender is alive.
+    #[message(Round, '♥', Request, routine, id = "alive")]
     Heartbeat,
     /// A random walk with some nodes that the origin knows.
+    #[message(Diamond, 'S', Request, routine, fields(origin, ttl, nodes = nodes.len() as u64))]
     Shuffle {
         /// The node that started the shuffle.
         origin: NodeId,
@@ -67,69 +74,30 @@ pub enum Message {
         nodes: Vec<NodeId>,
     },
     /// Some nodes that the last node of the walk knows.
+    #[message(Diamond, 'S', Reply, routine, fields(nodes = nodes.len() as u64))]
     ShuffleReply {
         /// The nodes.
         nodes: Vec<NodeId>,
     },
     /// A broadcast: eager push.
+    #[message(Square, 'G', Request, fields(origin = id.origin, number = id.sequence))]
     Gossip {
         /// The broadcast.
         id: BroadcastId,
     },
     /// Announces a broadcast: lazy push.
+    #[message(Round, 'I', Request, fields(origin = id.origin, number = id.sequence))]
     IHave {
         /// The broadcast.
         id: BroadcastId,
     },
     /// Makes the link lazy.
+    #[message(Square, 'P', Refusal)]
     Prune,
     /// Makes the link eager, and asks for a broadcast.
+    #[message(Square, 'G', Reply, fields(origin = id.origin, number = id.sequence))]
     Graft {
         /// The broadcast.
         id: BroadcastId,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Join => message::JOIN,
-            Self::ForwardJoin { .. } => message::FORWARD_JOIN,
-            Self::Neighbour { .. } => message::NEIGHBOUR,
-            Self::Accept => message::ACCEPT,
-            Self::Refuse => message::REFUSE,
-            Self::Disconnect => message::DISCONNECT,
-            Self::Heartbeat => message::HEARTBEAT,
-            Self::Shuffle { .. } => message::SHUFFLE,
-            Self::ShuffleReply { .. } => message::SHUFFLE_REPLY,
-            Self::Gossip { .. } => message::GOSSIP,
-            Self::IHave { .. } => message::I_HAVE,
-            Self::Prune => message::PRUNE,
-            Self::Graft { .. } => message::GRAFT,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::ForwardJoin { new, ttl } => {
-                Vec::from([("new", (*new).into()), ("ttl", (*ttl).into())])
-            }
-            Self::Shuffle { origin, ttl, nodes } => Vec::from([
-                ("origin", (*origin).into()),
-                ("ttl", (*ttl).into()),
-                ("nodes", (nodes.len() as u64).into()),
-            ]),
-            Self::ShuffleReply { nodes } => Vec::from([("nodes", (nodes.len() as u64).into())]),
-            Self::Gossip { id } | Self::IHave { id } | Self::Graft { id } => {
-                Vec::from([("origin", id.origin.into()), ("number", id.sequence.into())])
-            }
-            Self::Join
-            | Self::Neighbour { .. }
-            | Self::Accept
-            | Self::Refuse
-            | Self::Disconnect
-            | Self::Heartbeat
-            | Self::Prune => Vec::new(),
-        }
-    }
 }

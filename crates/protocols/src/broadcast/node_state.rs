@@ -1,11 +1,8 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::broadcast_set::BroadcastSet;
-use super::protocol_info::{answer, request};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    CowVec, NodeId, ProtocolAnswer, ProtocolRequest, RequestView, Time, TimerName,
-};
+use faultline_kernel::{CowVec, NodeId, ProtocolAnswer, ProtocolRequest, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// The limit on announcements of missing broadcasts; further ones are ignored.
@@ -108,59 +105,30 @@ pub struct DiskWrite {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The node joins.
+    #[timer(shown)]
     Join,
     /// The node sends heartbeats, and removes silent neighbours.
     Tick,
     /// The node starts a shuffle.
     Shuffle,
     /// A broadcast that was announced has not arrived in time.
+    #[timer(shown)]
     Missing,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Join,
-            1 => Self::Tick,
-            2 => Self::Shuffle,
-            _ => Self::Missing,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        self as u8
-    }
-}
-
 /// What a client asks for: a broadcast.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "broadcast")]
 pub struct Request {}
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self {}
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::BROADCAST, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The broadcast has started.
+    #[answer(done)]
     Sent,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Sent => answer::SENT,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, NoteKind, PropertyKind,
-    ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TREE: &str = "Epidemic broadcast trees §3.4";
 const REPAIR: &str = "Epidemic broadcast trees §3.5";
@@ -20,18 +13,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          reliable gossip-based broadcast\", 2007.",
         "João Leitão, José Pereira and Luís Rodrigues, \"Epidemic broadcast trees\", 2007.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: &[
-        TimerKind { id: "join", shown: true },
-        TimerKind { id: "tick", shown: false },
-        TimerKind { id: "shuffle", shown: false },
-        TimerKind { id: "missing", shown: true },
-    ],
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Broadcast>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -39,23 +21,6 @@ table! { role: RoleKind {
     MEMBER = role("member", RoleShape::Plain),
     SOURCE = role("source", RoleShape::Filled),
     INFORMED = role("informed", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    JOIN = message("join", MessageShape::Triangle, 'J', ExchangeRole::Request),
-    FORWARD_JOIN = message("forward-join", MessageShape::Triangle, 'F', ExchangeRole::Request),
-    NEIGHBOUR = message("neighbour", MessageShape::Diamond, 'N', ExchangeRole::Request),
-    ACCEPT = message("accept", MessageShape::Diamond, 'N', ExchangeRole::Reply),
-    REFUSE = message("refuse", MessageShape::Diamond, 'N', ExchangeRole::Refusal),
-    DISCONNECT = message("disconnect", MessageShape::Triangle, 'D', ExchangeRole::Refusal),
-    HEARTBEAT = routine(message("alive", MessageShape::Round, '♥', ExchangeRole::Request)),
-    SHUFFLE = routine(message("shuffle", MessageShape::Diamond, 'S', ExchangeRole::Request)),
-    SHUFFLE_REPLY =
-        routine(message("shuffle-reply", MessageShape::Diamond, 'S', ExchangeRole::Reply)),
-    GOSSIP = message("gossip", MessageShape::Square, 'G', ExchangeRole::Request),
-    I_HAVE = message("i-have", MessageShape::Round, 'I', ExchangeRole::Request),
-    PRUNE = message("prune", MessageShape::Square, 'P', ExchangeRole::Refusal),
-    GRAFT = message("graft", MessageShape::Square, 'G', ExchangeRole::Reply),
 } }
 
 table! { note: NoteKind {
@@ -75,14 +40,6 @@ table! { note: NoteKind {
     ENDS_WALK = note("ends-walk", &["new"], "HyParView §4.2", Plain),
     IS_PRUNED = note("is-pruned", &["peer"], TREE, Plain),
     IS_GRAFTED = note("is-grafted", &["peer"], REPAIR, Plain),
-} }
-
-table! { request: RequestKind {
-    BROADCAST = request("broadcast", &[]),
-} }
-
-table! { answer: AnswerKind {
-    SENT = AnswerKind { id: "sent", done: true },
 } }
 
 table! { property: PropertyKind {

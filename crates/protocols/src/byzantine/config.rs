@@ -1,32 +1,48 @@
 //! The knobs, who is a traitor, and with how many of them the algorithms cope.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use crate::shared::declare::traitors::traitors;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The general who gives the orders. The others are his lieutenants.
 pub(super) const COMMANDER: NodeId = NodeId(0);
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check, random(signed), extreme(signed, generals, traitor))]
 pub struct Config {
     /// How many generals there are, with the commander: the paper's n.
+    #[knob(count, 3..=GENERALS_MAX, default = 4, random = [4, 5, 7, 3], extreme = [3, 4])]
     pub generals: u32,
     /// With how many traitors the algorithm is to cope. Messages are passed on so many times.
+    #[knob(count, 0..=3, default = 1, random = [1, 2], extreme = [0, 3])]
     pub m: u32,
     /// Whether orders are signed: SM(m) instead of OM(m).
+    #[knob(switch, random = [false, true], extreme = [true])]
     pub signed: bool,
     /// The traitors.
+    #[knob(
+        count, id = "traitor", 0..=GENERALS_MAX, default = 3, random = [3, 1, 2], extreme = [0, 1],
+    )]
+    #[knob(count, id = "second_traitor", 0..=GENERALS_MAX, default = 0, random = [0, 2, 4])]
+    #[computed(
+        traitors([traitor, second_traitor], generals)
+            .ok_or("traitor and second_traitor are at most generals")?
+    )]
     pub traitors: Vec<NodeId>,
     /// The longest that a message takes, and how far clocks differ: the paper's μ + τ.
+    #[knob(millis, 1..=60_000, default = 20, extreme = [15, 200])]
     pub round: Span,
     /// There may be more traitors than the algorithm copes with.
+    #[knob(breaks = property::id::LOYAL_COMMANDER)]
     pub too_many_traitors: bool,
     /// A lieutenant does what the commander tells him, whatever the others say.
+    #[knob(breaks = property::id::SAME_ORDER)]
     pub trust_commander: bool,
     /// The generals do not check signatures.
+    #[knob(breaks = property::id::LOYAL_COMMANDER)]
     pub skip_signature_check: bool,
 }
 
@@ -34,54 +50,7 @@ pub struct Config {
 const GENERALS_MAX: u64 = 10;
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("generals", 3, 4, GENERALS_MAX),
-        Knob::count("m", 0, 1, 3),
-        Knob::switch("signed"),
-        Knob::count("traitor", 0, 3, GENERALS_MAX),
-        Knob::count("second_traitor", 0, 0, GENERALS_MAX),
-        Knob::millis("round_ms", 1, 20, 60_000),
-        Knob::sabotage("too_many_traitors", "loyal-commander"),
-        Knob::sabotage("trust_commander", "same-order"),
-        Knob::sabotage("skip_signature_check", "loyal-commander"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("signed", &[0, 1]),
-        ("generals", &[4, 5, 7, 3]),
-        ("m", &[1, 2]),
-        ("traitor", &[3, 1, 2]),
-        ("second_traitor", &[0, 2, 4]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("signed", &[1]),
-        ("generals", &[3, 4]),
-        ("traitor", &[0, 1]),
-        ("m", &[0, 3]),
-        ("round_ms", &[15, 200]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let generals = knobs.count("generals");
-        let traitors =
-            traitors(knobs, generals).ok_or("traitor and second_traitor are at most generals")?;
-        let config = Self {
-            generals,
-            m: knobs.count("m"),
-            signed: knobs.is_on("signed"),
-            traitors,
-            round: knobs.millis("round_ms"),
-            too_many_traitors: knobs.is_on("too_many_traitors"),
-            trust_commander: knobs.is_on("trust_commander"),
-            skip_signature_check: knobs.is_on("skip_signature_check"),
-        };
-        match config.too_many_traitors || config.copes_with(config.traitors.len()) {
-            true => Ok(config),
-            false => Err("generals or m is too small for so many traitors"),
-        }
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let (commander, lieutenants) = (0..1, 1..self.generals);
@@ -94,6 +63,11 @@ impl ProtocolConfig for Config {
     fn needs_synchrony(&self) -> bool {
         true
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    let copes = config.too_many_traitors || config.copes_with(config.traitors.len());
+    require(copes, "generals or m is too small for so many traitors")
 }
 
 impl Config {

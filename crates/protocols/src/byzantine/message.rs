@@ -1,16 +1,27 @@
 //! The orders, and the messages that carry them.
 
 use super::config::COMMANDER;
-use super::protocol_info::{message, request};
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    MessageView, NodeId, ProtocolMessage, ProtocolRequest, RequestView, ShortText, Time, Value,
+    MessageView, NodeId, ProtocolMessage, ProtocolRequest, ShortText, Time, Value,
 };
 use serde::{Deserialize, Serialize};
 
 /// An order. A general who hears of none retreats.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Debug,
+    Serialize,
+    Deserialize,
+    ProtocolRequest,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Order {
     /// Attack.
@@ -31,7 +42,19 @@ pub enum Order {
 ///
 /// In OM(m) and SM(m) a message is passed on up to m times. The path says by whom. In SM(m) all on
 /// the path have signed the order, which the paper writes as v : 0 : 1 : 2.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
+#[message(Round, 'F', Refusal, id = "forgery", row = 4, when = { forged: true, .. })]
+#[message(
+    Diamond, 'A', Request, id = "order-attack",
+    when = { order: Order::Attack, path, .. } if *path == [COMMANDER],
+)]
+#[message(
+    Square, 'R', Request, id = "order-retreat",
+    when = { order: Order::Retreat, path, .. } if *path == [COMMANDER],
+)]
+#[message(Diamond, 'A', Reply, id = "report-attack", when = { order: Order::Attack, .. })]
+#[message(Square, 'R', Reply, id = "report-retreat")]
+#[message(view)]
 pub struct Message {
     /// When the commander first sent the order. This also tells one order from the next.
     pub began_at: Time,
@@ -43,22 +66,10 @@ pub struct Message {
     pub forged: bool,
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match (self.order, &*self.path) {
-            _ if self.forged => message::FORGERY,
-            (Order::Attack, [COMMANDER]) => message::ORDER_TO_ATTACK,
-            (Order::Retreat, [COMMANDER]) => message::ORDER_TO_RETREAT,
-            (Order::Attack, _) => message::REPORT_OF_ATTACK,
-            (Order::Retreat, _) => message::REPORT_OF_RETREAT,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let path: Vec<_> = self.path.iter().map(ToString::to_string).collect();
-        let path = ShortText::new(&path.join(" "));
-        Vec::from([("order", self.order.word()), ("path", Value::Label(path))])
-    }
+fn view(message: &Message) -> MessageView {
+    let path: Vec<_> = message.path.iter().map(ToString::to_string).collect();
+    let path = ShortText::new(&path.join(" "));
+    Vec::from([("order", message.order.word()), ("path", Value::Label(path))])
 }
 
 impl Order {
@@ -68,23 +79,5 @@ impl Order {
             Self::Attack => "attack",
             Self::Retreat => "retreat",
         })
-    }
-}
-
-impl ProtocolRequest for Order {
-    fn sample(_: u32) -> Self {
-        Self::Attack
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::Attack, Self::Retreat].into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = match self {
-            Self::Attack => request::ATTACK,
-            Self::Retreat => request::RETREAT,
-        };
-        RequestView::new(kind, &[])
     }
 }

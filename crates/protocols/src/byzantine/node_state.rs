@@ -2,7 +2,6 @@
 
 use super::config::COMMANDER;
 use super::message::Order;
-use super::protocol_info::{answer, timer};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, ProtocolAnswer, RequestId, Time, TimerName};
@@ -33,43 +32,22 @@ pub struct KnownOrder {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The last round is over.
+    #[timer(shown)]
     Decide,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Decide
-    }
-
-    fn kind(self) -> u8 {
-        timer::DECIDE
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// All generals have decided by now.
+    #[answer(done)]
     AllHaveDecided,
     /// Messages about another order may still be on their way.
     Busy,
     /// Only the commander gives orders.
+    #[answer(redirect = COMMANDER)]
     NotCommander,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::AllHaveDecided => answer::ALL_HAVE_DECIDED,
-            Self::Busy => answer::BUSY,
-            Self::NotCommander => answer::NOT_COMMANDER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::NotCommander).then_some(COMMANDER)
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PROBLEM: &str = "Lamport and others 1982 §1, the Byzantine generals problem";
 const ORAL: &str = "Lamport and others 1982 §3, OM(m)";
@@ -22,13 +15,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Leslie Lamport, Robert Shostak and Marshall Pease, \"The Byzantine generals problem\", \
          1982.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Byzantine>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -37,18 +24,6 @@ table! { role: RoleKind {
     ATTACKS = role("attacks", RoleShape::Filled),
     RETREATS = role("retreats", RoleShape::Square),
     TRAITOR = role("traitor", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    ORDER_TO_ATTACK = message("order-attack", MessageShape::Diamond, 'A', ExchangeRole::Request),
-    ORDER_TO_RETREAT = message("order-retreat", MessageShape::Square, 'R', ExchangeRole::Request),
-    REPORT_OF_ATTACK = message("report-attack", MessageShape::Diamond, 'A', ExchangeRole::Reply),
-    REPORT_OF_RETREAT = message("report-retreat", MessageShape::Square, 'R', ExchangeRole::Reply),
-    FORGERY = message("forgery", MessageShape::Round, 'F', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    DECIDE = TimerKind { id: "decide", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -63,17 +38,6 @@ table! { note: NoteKind {
     FINDS_FORGERY = note("finds-forgery", &["from", "order"], SIGNATURES, Plain),
     ACCEPTS_FORGERY = note("accepts-forgery", &["from", "order"], SIGNATURES, Disturbance),
     TRUSTS_COMMANDER = note("trusts-commander", &["order"], ORAL, Disturbance),
-} }
-
-table! { request: RequestKind {
-    ATTACK = request("attack", &[]),
-    RETREAT = request("retreat", &[]),
-} }
-
-table! { answer: AnswerKind {
-    ALL_HAVE_DECIDED = AnswerKind { id: "all-have-decided", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
-    NOT_COMMANDER = AnswerKind { id: "not-commander", done: false },
 } }
 
 table! { property: PropertyKind {

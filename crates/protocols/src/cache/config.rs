@@ -1,102 +1,63 @@
 //! The knobs, and which node is which: the origin, then the edges.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many edges there are.
+    #[knob(count, 1..=32, default = 2, random = [1, 2, 4])]
     pub edges: u32,
     /// How many pages an edge can keep.
+    #[knob(count, 1..=100, default = 10, random = [2, 10], extreme = [1])]
     pub capacity: usize,
     /// Whether the page goes first that was stored first, and not the one that has not been used
     /// for longest.
+    #[knob(switch, random = [false, true])]
     pub first_in_first_out: bool,
     /// How long an edge may use a copy.
+    #[knob(millis, 1..=3_600_000, default = 1_000, random = [80, 300], extreme = [5, 2_000])]
     pub ttl: Span,
     /// How long the origin works on a page that it is asked for; `None` if it answers at once.
+    #[knob(millis, 0..=60_000, default = 0, random = [0, 5], extreme = [40, 150])]
     pub work: Option<Span>,
     /// Whether an edge asks only once for a page that several clients want.
+    #[knob(switch, random = [false, true])]
     pub coalesce: bool,
     /// Whether the origin tells the edges which pages have changed.
+    #[knob(switch, random = [false, true])]
     pub purge: bool,
-    /// Whether an edge stores no answer to a question that it asked before a purge of the page.
-    pub leases: bool,
     /// How long an edge waits for an answer before it asks again.
+    #[knob(millis, 1..=60_000, default = 500, random = [100], extreme = [40, 500])]
     pub retry: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
+    /// Whether an edge stores no answer to a question that it asked before a purge of the page.
+    #[knob(switch, extreme = [true])]
+    pub leases: bool,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The time to live of a copy begins anew whenever it is used.
+    #[knob(breaks = property::id::NEVER_TOO_OLD)]
     pub renew_on_use: bool,
     /// An edge says that a change is stored before the origin has it. Many caches do so, to be
     /// fast.
+    #[knob(breaks = property::id::CHANGES_SURVIVE)]
     pub write_back: bool,
     /// An edge never repeats a question.
+    #[knob(breaks = property::id::ANSWERED_IN_TIME)]
     pub ask_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("edges", 1, 2, 32),
-        Knob::count("capacity", 1, 10, 100),
-        Knob::switch("first_in_first_out"),
-        Knob::millis("ttl_ms", 1, 1_000, 3_600_000),
-        Knob::millis("work_ms", 0, 0, 60_000),
-        Knob::switch("coalesce"),
-        Knob::switch("purge"),
-        Knob::millis("retry_ms", 1, 500, 60_000),
-        Knob::sabotage("renew_on_use", "never-too-old"),
-        Knob::sabotage("write_back", "changes-survive"),
-        Knob::sabotage("ask_once", "answered-in-time"),
-        Knob::switch("leases"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("edges", &[1, 2, 4]),
-        ("capacity", &[2, 10]),
-        ("first_in_first_out", &[0, 1]),
-        ("ttl_ms", &[80, 300]),
-        ("work_ms", &[0, 5]),
-        ("coalesce", &[0, 1]),
-        ("purge", &[0, 1]),
-        ("retry_ms", &[100]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("capacity", &[1]),
-        ("ttl_ms", &[5, 2_000]),
-        ("work_ms", &[40, 150]),
-        ("retry_ms", &[40, 500]),
-        ("leases", &[1]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            edges: knobs.count("edges"),
-            capacity: knobs.count("capacity") as usize,
-            first_in_first_out: knobs.is_on("first_in_first_out"),
-            ttl: knobs.millis("ttl_ms"),
-            work: knobs.optional_millis("work_ms"),
-            coalesce: knobs.is_on("coalesce"),
-            purge: knobs.is_on("purge"),
-            leases: knobs.is_on("leases"),
-            retry: knobs.millis("retry_ms"),
-            sabotage: Sabotage {
-                renew_on_use: knobs.is_on("renew_on_use"),
-                write_back: knobs.is_on("write_back"),
-                ask_once: knobs.is_on("ask_once"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let (origin, edges) = (0..1, 1..self.edges + 1);

@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId};
+use faultline_kernel::{ProtocolMessage, RequestId};
 
 /// The messages. Those of a request have its number.
 ///
@@ -16,9 +15,10 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId};
 /// other edges, if the knob is on          │
 ///  │◄────────────────────── Purge { page } ─│
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The sender needs this page.
+    #[message(Diamond, 'F', Request, fields(page))]
     Fetch {
         /// The request for which it does.
         read: RequestId,
@@ -26,6 +26,7 @@ pub enum Message {
         page: u32,
     },
     /// The page.
+    #[message(Diamond, 'F', Reply, fields(version))]
     Page {
         /// The request for which it was fetched.
         read: RequestId,
@@ -33,6 +34,7 @@ pub enum Message {
         version: u32,
     },
     /// A client changes this page.
+    #[message(Square, 'W', Request, fields(page))]
     Write {
         /// Its request.
         write: RequestId,
@@ -40,6 +42,7 @@ pub enum Message {
         page: u32,
     },
     /// The change is on the disk of the origin.
+    #[message(Square, 'W', Reply, fields(version))]
     Written {
         /// The request of the client.
         write: RequestId,
@@ -47,31 +50,9 @@ pub enum Message {
         version: u32,
     },
     /// The page has changed, and copies of it are out of date.
+    #[message(Round, 'P', Request)]
     Purge {
         /// The page.
         page: u32,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Fetch { .. } => message::FETCH,
-            Self::Page { .. } => message::PAGE,
-            Self::Write { .. } => message::WRITE,
-            Self::Written { .. } => message::WRITTEN,
-            Self::Purge { .. } => message::PURGE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Fetch { page, .. } | Self::Write { page, .. } | Self::Purge { page } => {
-                [("page", page.into())].into()
-            }
-            Self::Page { version, .. } | Self::Written { version, .. } => {
-                [("version", version.into())].into()
-            }
-        }
-    }
 }

@@ -1,12 +1,8 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use crate::shared::collections::ttl_cache::TtlCache;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
-use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -111,88 +107,54 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The time to live of a copy is over.
+    #[timer(shown)]
     Expire,
     /// An edge has waited long enough for the origin.
     Retry,
     /// An edge sends the changes that it has answered already.
+    #[timer(shown)]
     WriteBack,
     /// The origin has done its work on a page.
+    #[timer(shown)]
     Work,
-}
-
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Expire,
-            1 => Self::Retry,
-            2 => Self::WriteBack,
-            _ => Self::Work,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Expire => timer::EXPIRE,
-            Self::Retry => timer::RETRY,
-            Self::WriteBack => timer::WRITE_BACK,
-            Self::Work => timer::WORK,
-        }
-    }
 }
 
 /// What a client asks for. A scenario writes `{ read = 3 }` or `{ write = 3 }`, with the number of
 /// a page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples = || [Self::Read { read: 1 }, Self::Write { write: 1 }].into())]
 pub enum Request {
     /// A page.
+    #[request(fields(page = read))]
     Read {
         /// Its number.
         read: u32,
     },
     /// A change of a page.
+    #[request(fields(page = write))]
     Write {
         /// Its number.
         write: u32,
     },
 }
 
-impl ProtocolRequest for Request {
-    /// One of three pages, and now and then a change.
-    fn sample(number: u32) -> Self {
-        let page = number % 3 + 1;
-        if number % 5 == 4 { Self::Write { write: page } } else { Self::Read { read: page } }
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::Read { read: 1 }, Self::Write { write: 1 }].into()
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Read { read } => RequestView::new(request::READ, &[read.into()]),
-            Self::Write { write } => RequestView::new(request::WRITE, &[write.into()]),
-        }
-    }
+/// One of three pages, and now and then a change.
+fn sample(number: u32) -> Request {
+    let page = number % 3 + 1;
+    if number % 5 == 4 { Request::Write { write: page } } else { Request::Read { read: page } }
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The page.
+    #[answer(done)]
     Page,
     /// The change is stored.
+    #[answer(done)]
     Written,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Page => answer::PAGE,
-            Self::Written => answer::WRITTEN,
-        }
-    }
 }

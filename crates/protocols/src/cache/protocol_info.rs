@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const REPLACEMENT: &str = "Belady 1966, replacement algorithms";
 const EXPIRY: &str = "RFC 9111, freshness";
@@ -31,34 +24,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "John L. Hennessy and David A. Patterson, \"Computer architecture: a quantitative \
          approach\".",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Caching>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     ORIGIN = role("origin", RoleShape::Hexagon),
     EDGE = role("edge", RoleShape::Plain),
     ASKING = role("asking", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    FETCH = message("fetch", MessageShape::Diamond, 'F', ExchangeRole::Request),
-    PAGE = message("page", MessageShape::Diamond, 'F', ExchangeRole::Reply),
-    WRITE = message("write", MessageShape::Square, 'W', ExchangeRole::Request),
-    WRITTEN = message("written", MessageShape::Square, 'W', ExchangeRole::Reply),
-    PURGE = message("purge", MessageShape::Round, 'P', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    EXPIRE = TimerKind { id: "expire", shown: true },
-    RETRY = TimerKind { id: "retry", shown: false },
-    WRITE_BACK = TimerKind { id: "write-back", shown: true },
-    WORK = TimerKind { id: "work", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -76,16 +48,6 @@ table! { note: NoteKind {
     WRITES_BACK = note("writes-back", &["page"], WRITES, Disturbance),
     OWN_CHANGE = note("own-change", &["page"], WRITES, Detail),
     LACKS_LEASE = note("lacks-lease", &["page"], LEASES, Plain),
-} }
-
-table! { request: RequestKind {
-    READ = request("read", &["page"]),
-    WRITE = request("write", &["page"]),
-} }
-
-table! { answer: AnswerKind {
-    PAGE = AnswerKind { id: "page", done: true },
-    WRITTEN = AnswerKind { id: "written", done: true },
 } }
 
 table! { property: PropertyKind {

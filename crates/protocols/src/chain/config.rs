@@ -1,59 +1,41 @@
 //! The knobs.
 
-use crate::shared::declare::knob_values::KnobValues;
-use crate::shared::replication::replica_group::{GroupConfig, PING, SERVERS, TIMEOUT};
+use super::protocol_info::property;
+use crate::shared::replication::replica_group::GroupConfig;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(random(servers = [2, 3, 4, 5]))]
 pub struct Config {
     /// The servers and the view service.
+    #[knob(flatten)]
     pub group: GroupConfig,
     /// Whether every server answers reads, and not only the tail.
+    #[knob(switch, random = [false, true])]
     pub read_anywhere: bool,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The head answers clients before their updates have reached the tail.
+    #[knob(breaks = property::id::FRESH_READS)]
     pub answer_early: bool,
     /// A server answers reads with the newest value that it has, without asking the tail.
+    #[knob(breaks = property::id::FRESH_READS)]
     pub dirty_reads: bool,
     /// A server sends nothing again when the one behind it has crashed.
+    #[knob(breaks = property::id::ALL_AGREE)]
     pub no_resend: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        SERVERS,
-        PING,
-        TIMEOUT,
-        Knob::switch("read_anywhere"),
-        Knob::sabotage("answer_early", "fresh-reads"),
-        Knob::sabotage("dirty_reads", "fresh-reads"),
-        Knob::sabotage("no_resend", "all-agree"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("servers", &[2, 3, 4, 5]), ("ping_ms", &[100, 30]), ("read_anywhere", &[0, 1])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("servers", &[1, 2, 5]), ("ping_ms", &[250]), ("timeout_ms", &[350, 700])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let sabotage = Sabotage {
-            answer_early: knobs.is_on("answer_early"),
-            dirty_reads: knobs.is_on("dirty_reads"),
-            no_resend: knobs.is_on("no_resend"),
-        };
-        let read_anywhere = knobs.is_on("read_anywhere");
-        Ok(Self { group: GroupConfig::from_knobs(knobs)?, read_anywhere, sabotage })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         self.group.members()

@@ -1,10 +1,9 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::{ServerStatus, Update, UpdateLog, View};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
+use faultline_kernel::{ProtocolMessage, RequestId};
 
 /// A message between two servers, or between a server and the view service.
 ///
@@ -20,9 +19,10 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
 ///  │── x? ────────────────────────────────►│── AskTail ──────────►│  how far is the tail?
 ///  │◄─────────────────────────── 1 ────────│◄──────────── Version │
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The server runs.
+    #[message(Round, 'P', Request, routine, fields(view))]
     Ping {
         /// The last view that it knows.
         view: u64,
@@ -30,8 +30,13 @@ pub enum Message {
         status: ServerStatus,
     },
     /// A view has begun.
+    #[message(
+        Triangle, 'V', Request,
+        fields(view = _0.number, servers = names(&_0.servers().collect::<Vec<_>>())),
+    )]
     NewView(View),
     /// The data, for a new tail.
+    #[message(Square, 'C', Request, fields(updates = log.len(), view))]
     Copy {
         /// The view.
         view: u64,
@@ -41,6 +46,7 @@ pub enum Message {
         confirmed: u64,
     },
     /// An update, on its way to the tail.
+    #[message(Square, 'U', Request, fields(update = update.command.value(), number, view))]
     Update {
         /// The view.
         view: u64,
@@ -50,6 +56,7 @@ pub enum Message {
         update: Update,
     },
     /// All updates up to this number have reached the tail.
+    #[message(Square, 'U', Reply, fields(acknowledged = number, view))]
     Acknowledge {
         /// The view.
         view: u64,
@@ -57,6 +64,7 @@ pub enum Message {
         number: u64,
     },
     /// A client wants to read here. Which updates has the tail?
+    #[message(Diamond, 'R', Request, fields(view))]
     AskTail {
         /// The view.
         view: u64,
@@ -64,6 +72,7 @@ pub enum Message {
         read: RequestId,
     },
     /// The tail has all updates up to this number.
+    #[message(Diamond, 'R', Reply, fields(acknowledged = number, view))]
     Version {
         /// The view.
         view: u64,
@@ -72,40 +81,4 @@ pub enum Message {
         /// The number.
         number: u64,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Ping { .. } => message::PING,
-            Self::NewView(_) => message::NEW_VIEW,
-            Self::Copy { .. } => message::COPY,
-            Self::Update { .. } => message::UPDATE,
-            Self::Acknowledge { .. } => message::ACKNOWLEDGE,
-            Self::AskTail { .. } => message::ASK_TAIL,
-            Self::Version { .. } => message::VERSION,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Ping { view, .. } | Self::AskTail { view, .. } => {
-                [("view", (*view).into())].into()
-            }
-            Self::NewView(view) => {
-                let servers: Vec<NodeId> = view.servers().collect();
-                [("view", view.number.into()), ("servers", names(&servers).into())].into()
-            }
-            Self::Copy { view, log, .. } => {
-                [("updates", log.len().into()), ("view", (*view).into())].into()
-            }
-            Self::Update { view, number, update } => {
-                let update = ("update", update.command.value());
-                [update, ("number", (*number).into()), ("view", (*view).into())].into()
-            }
-            Self::Acknowledge { view, number } | Self::Version { view, number, .. } => {
-                [("acknowledged", (*number).into()), ("view", (*view).into())].into()
-            }
-        }
-    }
 }

@@ -1,15 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, role, routine, table,
-};
-use crate::shared::kv::kv_requests::request;
-use crate::shared::replication::replica_group::{answer, timer};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition, NoteKind,
-    PropertyKind, ProtocolInfo, RoleKind, RoleShape,
-};
+use faultline_kernel::tables::*;
 
 const UPDATES: &str = "van Renesse and Schneider 2004, processing of updates";
 const HEAD: &str = "van Renesse and Schneider 2004, failure of the head";
@@ -32,13 +23,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          concurrent objects\", 1990.",
         "Andrew D. Birrell and Bruce Jay Nelson, \"Implementing remote procedure calls\", 1984.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Chain>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -49,16 +34,6 @@ table! { role: RoleKind {
     JOINING = role("joining", RoleShape::Dashed),
     OUTSIDE = role("outside", RoleShape::Dashed),
     VIEW_SERVICE = role("view-service", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    PING = routine(message("ping", MessageShape::Round, 'P', ExchangeRole::Request)),
-    NEW_VIEW = message("new-view", MessageShape::Triangle, 'V', ExchangeRole::Request),
-    COPY = message("copy", MessageShape::Square, 'C', ExchangeRole::Request),
-    UPDATE = message("update", MessageShape::Square, 'U', ExchangeRole::Request),
-    ACKNOWLEDGE = message("acknowledge", MessageShape::Square, 'U', ExchangeRole::Reply),
-    ASK_TAIL = message("ask-tail", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    VERSION = message("version", MessageShape::Diamond, 'R', ExchangeRole::Reply),
 } }
 
 table! { note: NoteKind {

@@ -1,11 +1,9 @@
 //! The messages, and the posts of the chat.
 
 use super::Timestamps;
-use super::protocol_info::message;
 use super::show::CLOCKS;
 use crate::shared::consensus::ballot::Decree;
-use alloc::vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Time, Value};
+use faultline_kernel::{NodeId, ProtocolMessage, Time};
 
 /// An event, by the node at which it took place and its number there, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
@@ -39,44 +37,31 @@ pub struct Post {
 /// ```
 ///
 /// A post that is lost is not sent again.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A client has posted something at the sender.
+    #[message(
+        Square, 'P', Request,
+        fields(
+            text = _0.text, author = _0.id.node, ..CLOCKS.into_iter().zip(_0.timestamps.values()),
+        ),
+    )]
     Post(Post),
     /// The sender wants to set its wall clock.
+    #[message(Round, 'T', Request, fields(asked_at = asked_at.since(Time::ZERO)))]
     AskTime {
         /// What it shows now.
         asked_at: Time,
     },
     /// The answer.
+    #[message(
+        Round, 'T', Reply,
+        fields(asked_at = asked_at.since(Time::ZERO), wall = time.since(Time::ZERO)),
+    )]
     Time {
         /// The same as in the question.
         asked_at: Time,
         /// What the wall clock of the sender showed.
         time: Time,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Post(_) => message::POST,
-            Self::AskTime { .. } => message::ASK_TIME,
-            Self::Time { .. } => message::TIME,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let time = |time: Time| Value::from(time.since(Time::ZERO));
-        match self {
-            Self::Post(post) => {
-                let text = [("text", post.text.into()), ("author", post.id.node.into())];
-                text.into_iter().chain(CLOCKS.into_iter().zip(post.timestamps.values())).collect()
-            }
-            Self::AskTime { asked_at } => vec![("asked-at", time(*asked_at))],
-            Self::Time { asked_at, time: shown } => {
-                vec![("asked-at", time(*asked_at)), ("wall", time(*shown))]
-            }
-        }
-    }
 }

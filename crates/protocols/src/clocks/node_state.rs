@@ -1,11 +1,10 @@
 //! What a node keeps in memory and on disk, its timer, and what clients may ask.
 
 use super::message::{EventId, Post};
-use super::protocol_info::{answer, request, timer};
 use super::{Clocks, Timestamps, VectorClock, wall_clock_sync};
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::{Cx, ProtocolAnswer, ProtocolRequest, RequestView, TimerName};
+use faultline_kernel::{Cx, ProtocolAnswer, ProtocolRequest, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -57,49 +56,27 @@ pub struct LastEvent {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// It is time to set the wall clock.
+    #[timer(shown)]
     Sync,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Sync
-    }
-
-    fn kind(self) -> u8 {
-        timer::SYNC
-    }
-}
-
 /// What a client asks for: to post this.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "post", fields(text = post))]
+#[request(sample = |number| Self { post: Decree::post(number) })]
 pub struct Request {
     /// The text.
     pub post: Decree,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(number: u32) -> Self {
-        Self { post: Decree::post(number) }
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::POST, &[self.post.into()])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The server has posted it.
+    #[answer(done)]
     Posted,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        answer::POSTED
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TIMESTAMPS: &str = "Lamport 1978; Fidge 1988 and Mattern 1989; Kulkarni and others 2014";
 const HAPPENED_BEFORE: &str = "Lamport 1978, “The partial ordering”";
@@ -30,13 +23,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Sandeep S. Kulkarni, Murat Demirbas, Deepak Madappa, Bharadwaj Avva and Marcelo Leone, \
          \"Logical physical clocks\", 2014.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Clocks>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -44,16 +31,6 @@ table! { role: RoleKind {
     IN_ORDER = role("in-order", RoleShape::Plain),
     WRONG_ORDER = role("wrong-order", RoleShape::Dashed),
     CONFLICT = role("conflict", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    POST = message("post", MessageShape::Square, 'P', ExchangeRole::Request),
-    ASK_TIME = message("ask-time", MessageShape::Round, 'T', ExchangeRole::Request),
-    TIME = message("time", MessageShape::Round, 'T', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    SYNC = TimerKind { id: "sync", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -65,14 +42,6 @@ table! { note: NoteKind {
     IGNORES_TIME = note("ignores-time", &["round-trip"], READING, Disturbance),
     REFUSES_POST =
         note("refuses-post", &["text", "author", "ahead", "limit"], HYBRID_BOUND, Disturbance),
-} }
-
-table! { request: RequestKind {
-    POST = request("post", &["text"]),
-} }
-
-table! { answer: AnswerKind {
-    POSTED = AnswerKind { id: "posted", done: true },
 } }
 
 table! { property: PropertyKind {

@@ -1,75 +1,45 @@
 //! The knobs, and which node has which role.
 
+use super::protocol_info::property;
 use crate::shared::consensus::quorum::majority;
-use crate::shared::declare::knob_values::KnobValues;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
 use core::ops::Range;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The first node. After it come the participants, and after them the acceptors of Paxos Commit.
 pub(super) const COORDINATOR: NodeId = NodeId(0);
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// The number of participants.
+    #[knob(count, 2..=9, default = 3, random = [3, 2, 4], extreme = [2, 6])]
     pub participants: u32,
     /// Whether all learn that everyone has voted yes before anyone commits.
+    #[knob(count, id = "phases", 2..=3, default = 2, random = [2, 2, 3])]
+    #[computed(phases == 3)]
     pub three_phases: bool,
     /// The number of acceptors that keep the votes; 0 unless the protocol is Paxos Commit.
+    #[knob(count, 0..=9, default = 0, random = [0, 3, 5], extreme = [1, 2])]
     pub acceptors: u32,
     /// How long a node waits for answers.
+    #[knob(millis, 1..=60_000, default = 100, extreme = [70, 300])]
     pub timeout: Span,
     /// How many transactions a participant can commit: each takes one of its places.
+    #[knob(count, 0..=1_000_000, default = 100, random = [100_000, 3], extreme = [0, 1])]
     pub places: u32,
     /// A participant sends its vote before it is on disk.
+    #[knob(breaks = property::id::ALL_VOTED_YES)]
     pub vote_unsaved: bool,
     /// A participant that does not learn the outcome aborts.
+    #[knob(breaks = property::id::ONE_OUTCOME)]
     pub give_up: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("participants", 2, 3, 9),
-        Knob::count("phases", 2, 2, 3),
-        Knob::count("acceptors", 0, 0, 9),
-        Knob::millis("timeout_ms", 1, 100, 60_000),
-        Knob::count("places", 0, 100, 1_000_000),
-        Knob::sabotage("vote_unsaved", "all-voted-yes"),
-        Knob::sabotage("give_up", "one-outcome"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("participants", &[3, 2, 4]),
-        ("phases", &[2, 2, 3]),
-        ("acceptors", &[0, 3, 5]),
-        ("places", &[100_000, 3]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("participants", &[2, 6]),
-        ("acceptors", &[1, 2]),
-        ("timeout_ms", &[70, 300]),
-        ("places", &[0, 1]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let config = Self {
-            participants: knobs.count("participants"),
-            three_phases: knobs.number("phases") == 3,
-            acceptors: knobs.count("acceptors"),
-            timeout: knobs.millis("timeout_ms"),
-            places: knobs.count("places"),
-            vote_unsaved: knobs.is_on("vote_unsaved"),
-            give_up: knobs.is_on("give_up"),
-        };
-        match config.three_phases && config.acceptors > 0 {
-            true => Err("phases is 3, but acceptors are only for 2"),
-            false => Ok(config),
-        }
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let (coordinator, participants) = (0..1, self.participant_range());
@@ -89,8 +59,19 @@ impl ProtocolConfig for Config {
     /// Every node's word rests on its disk. The coordinator also has the number of the last
     /// transaction there, and without it takes the votes on an old one for those on a new one.
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
-        if node == COORDINATOR { &["one-outcome", "all-voted-yes"] } else { &["one-outcome"] }
+        if node == COORDINATOR {
+            &[property::id::ONE_OUTCOME, property::id::ALL_VOTED_YES]
+        } else {
+            &[property::id::ONE_OUTCOME]
+        }
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(
+        !config.three_phases || config.acceptors == 0,
+        "phases is 3, but acceptors are only for 2",
+    )
 }
 
 impl Config {

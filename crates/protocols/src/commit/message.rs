@@ -1,12 +1,10 @@
 //! The messages.
 
 use super::disk::TransactionState;
-use super::protocol_info::message;
 use super::show::word;
 use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::BTreeSet;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{MessageKind, MessageView, NodeId, ProtocolMessage};
 
 /// A message between nodes, about one transaction.
 ///
@@ -55,77 +53,55 @@ pub struct Message {
 }
 
 impl ProtocolMessage for Message {
+    const KINDS: &'static [MessageKind] = Content::KINDS;
+
     fn kind(&self) -> u8 {
-        match self.content {
-            Content::Prepare => message::PREPARE,
-            Content::Vote { yes: true } => message::VOTE_YES,
-            Content::Vote { yes: false } => message::VOTE_NO,
-            Content::PreCommit => message::PRE_COMMIT,
-            Content::PreCommitted => message::PRE_COMMITTED,
-            Content::Outcome { commit: true } => message::COMMIT,
-            Content::Outcome { commit: false } => message::ABORT,
-            Content::Acknowledge => message::ACKNOWLEDGE,
-            Content::Inquire { .. } => message::INQUIRE,
-            Content::Report { .. } => message::REPORT,
-            Content::NewBallot { .. } => message::NEW_BALLOT,
-            Content::Promise { .. } => message::PROMISE,
-            Content::Accept { .. } => message::ACCEPT,
-            Content::Accepted { .. } => message::ACCEPTED,
-            Content::Refuse { .. } => message::REFUSE,
-        }
+        self.content.kind()
     }
 
     fn view(&self) -> MessageView {
-        let mut fields = Vec::from([("transaction", self.transaction.into())]);
-        match &self.content {
-            Content::Report { state, .. } => fields.push(("state", word(*state))),
-            Content::NewBallot { ballot }
-            | Content::Promise { ballot, .. }
-            | Content::Accept { ballot, .. }
-            | Content::Accepted { ballot }
-            | Content::Refuse { promised: ballot } => fields.push(("ballot", (*ballot).into())),
-            Content::Prepare
-            | Content::Vote { .. }
-            | Content::PreCommit
-            | Content::PreCommitted
-            | Content::Outcome { .. }
-            | Content::Acknowledge
-            | Content::Inquire { .. } => {}
-        }
-        if let Content::Promise { yes, .. } | Content::Accept { yes, .. } = &self.content {
-            fields.push(("yes", u32::try_from(yes.len()).unwrap_or(u32::MAX).into()));
-        }
-        fields
+        let transaction = ("transaction", self.transaction.into());
+        [transaction].into_iter().chain(self.content.view()).collect()
     }
 }
 
 /// What a message says about its transaction.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Content {
     /// The coordinator asks a participant for its vote.
+    #[message(Diamond, 'P', Request)]
     Prepare,
     /// The vote.
+    #[message(Diamond, 'Y', Reply, id = "vote-yes", when = { yes: true }, fields())]
+    #[message(Diamond, 'N', Refusal, id = "vote-no")]
     Vote {
         /// Whether the participant is prepared to commit. If not, it has aborted.
         yes: bool,
     },
     /// All participants have voted yes.
+    #[message(Triangle, 'R', Request, id = "precommit")]
     PreCommit,
     /// Answer to `PreCommit`.
+    #[message(Triangle, 'R', Reply, id = "precommitted")]
     PreCommitted,
     /// The transaction is committed or aborted.
+    #[message(Square, 'C', Request, id = "commit", when = { commit: true }, fields())]
+    #[message(Square, 'A', Request, id = "abort")]
     Outcome {
         /// Whether it is committed.
         commit: bool,
     },
     /// The participant has committed.
+    #[message(Square, 'C', Reply)]
     Acknowledge,
     /// A node that does not know the outcome asks for it.
+    #[message(Round, 'Q', Request, fields())]
     Inquire {
         /// Whether it will decide if no node knows the outcome. The others leave that to it.
         leads: bool,
     },
     /// Answer to `Inquire` of a node that does not know the outcome either.
+    #[message(Round, 'Q', Reply, fields(state = word(*state)))]
     Report {
         /// The state of the transaction at this node.
         state: TransactionState,
@@ -133,11 +109,13 @@ pub enum Content {
         recovered: bool,
     },
     /// Phase 1a: a node takes over from the coordinator, or tries again.
+    #[message(Round, '1', Request)]
     NewBallot {
         /// Its ballot.
         ballot: Ballot,
     },
     /// Phase 1b: the acceptor will accept nothing in a lower ballot.
+    #[message(Round, '1', Reply, fields(ballot, yes = yes.len() as u64))]
     Promise {
         /// The ballot of `NewBallot`.
         ballot: Ballot,
@@ -147,6 +125,7 @@ pub enum Content {
         yes: BTreeSet<NodeId>,
     },
     /// Phase 2a: the acceptor is to accept these votes.
+    #[message(Round, '2', Request, fields(ballot, yes = yes.len() as u64))]
     Accept {
         /// The ballot.
         ballot: Ballot,
@@ -154,11 +133,13 @@ pub enum Content {
         yes: BTreeSet<NodeId>,
     },
     /// Phase 2b: the acceptor has accepted the votes of all participants.
+    #[message(Round, '2', Reply)]
     Accepted {
         /// The ballot. In ballot 0 participants send their own votes.
         ballot: Ballot,
     },
     /// Answer to `NewBallot` or `Accept` of an acceptor that has promised a higher ballot.
+    #[message(Round, 'R', Refusal, fields(ballot = promised))]
     Refuse {
         /// That ballot.
         promised: Ballot,

@@ -2,13 +2,12 @@
 
 use super::config::COORDINATOR;
 use super::disk::{Disk, DiskWrite, PaxosCommitState, TransactionState};
-use super::protocol_info::{answer, note, request, timer};
+use super::protocol_info::note;
 use super::{Commit, Content, Message, coordinator, termination};
 use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{
-    Cx, NodeId, Note, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Span, Time,
-    TimerName,
+    Cx, NodeId, Note, ProtocolAnswer, ProtocolRequest, RequestId, Span, Time, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -159,68 +158,32 @@ impl Node {
 }
 
 /// The only timer: a node waits for one thing at a time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// It has waited for long enough.
+    #[timer(shown)]
     Answer,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Answer
-    }
-
-    fn kind(self) -> u8 {
-        timer::ANSWER
-    }
-}
-
 /// A client asks the coordinator for a transaction in which every participant gives one place.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "book")]
 pub struct Request {}
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self {}
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::BOOK, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The transaction is committed.
+    #[answer(done, outcome = Done)]
     Committed,
     /// The transaction is aborted.
+    #[answer(outcome = Refused)]
     Aborted,
     /// The last transaction is not finished at every participant.
+    #[answer(outcome = Refused)]
     Busy,
     /// Only the coordinator begins transactions.
+    #[answer(redirect = COORDINATOR, outcome = Refused)]
     NotCoordinator,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Committed => answer::COMMITTED,
-            Self::Aborted => answer::ABORTED,
-            Self::Busy => answer::BUSY,
-            Self::NotCoordinator => answer::NOT_COORDINATOR,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::NotCoordinator).then_some(COORDINATOR)
-    }
-
-    fn outcome(&self) -> Outcome {
-        match self {
-            Self::Committed => Outcome::Done,
-            Self::Aborted | Self::Busy | Self::NotCoordinator => Outcome::Refused,
-        }
-    }
 }

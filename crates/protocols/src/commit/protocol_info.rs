@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TWO_PHASES: &str = "Gray and Lamport 2006 §3.1; Gray 1978 §5.8.3.3";
 const WRITE_AHEAD: &str = "Gray 1978, write ahead log protocol";
@@ -28,13 +21,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          recovery in database systems\", 1987, chapter 7.",
         "Jim Gray and Leslie Lamport, \"Consensus on transaction commit\", 2006.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Commit>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -46,28 +33,6 @@ table! { role: RoleKind {
     COMMITTED = role("committed", RoleShape::Filled),
     ABORTED = role("aborted", RoleShape::Plain),
     ACCEPTOR = role("acceptor", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    PREPARE = message("prepare", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    VOTE_YES = message("vote-yes", MessageShape::Diamond, 'Y', ExchangeRole::Reply),
-    VOTE_NO = message("vote-no", MessageShape::Diamond, 'N', ExchangeRole::Refusal),
-    PRE_COMMIT = message("precommit", MessageShape::Triangle, 'R', ExchangeRole::Request),
-    PRE_COMMITTED = message("precommitted", MessageShape::Triangle, 'R', ExchangeRole::Reply),
-    COMMIT = message("commit", MessageShape::Square, 'C', ExchangeRole::Request),
-    ABORT = message("abort", MessageShape::Square, 'A', ExchangeRole::Request),
-    ACKNOWLEDGE = message("acknowledge", MessageShape::Square, 'C', ExchangeRole::Reply),
-    INQUIRE = message("inquire", MessageShape::Round, 'Q', ExchangeRole::Request),
-    REPORT = message("report", MessageShape::Round, 'Q', ExchangeRole::Reply),
-    NEW_BALLOT = message("new-ballot", MessageShape::Round, '1', ExchangeRole::Request),
-    PROMISE = message("promise", MessageShape::Round, '1', ExchangeRole::Reply),
-    ACCEPT = message("accept", MessageShape::Round, '2', ExchangeRole::Request),
-    ACCEPTED = message("accepted", MessageShape::Round, '2', ExchangeRole::Reply),
-    REFUSE = message("refuse", MessageShape::Round, 'R', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    ANSWER = TimerKind { id: "answer", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -99,17 +64,6 @@ table! { note: NoteKind {
     NO_IS_CHOSEN = note("no-is-chosen", &["acceptors", "transaction"], PAXOS_COMMIT, Plain),
     LACKS_MAJORITY = note("lacks-majority", &["transaction"], PAXOS_COMMIT, Disturbance),
     GIVES_UP = note("gives-up", &["transaction"], BLOCKING, Disturbance),
-} }
-
-table! { request: RequestKind {
-    BOOK = request("book", &[]),
-} }
-
-table! { answer: AnswerKind {
-    COMMITTED = AnswerKind { id: "committed", done: true },
-    ABORTED = AnswerKind { id: "aborted", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
-    NOT_COORDINATOR = AnswerKind { id: "not-coordinator", done: false },
 } }
 
 table! { property: PropertyKind {

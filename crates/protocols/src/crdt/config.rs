@@ -1,54 +1,35 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use crate::shared::causality::incarnation::NODES_MAX;
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many replicas there are.
+    #[knob(count, 2..=NODES_MAX, default = 3, random = [3, 2, 4], extreme = [2, 5])]
     pub replicas: u32,
     /// Whether replicas send single updates, not all that they have.
+    #[knob(switch, random = [false, true])]
     pub by_operation: bool,
     /// How long a replica waits until it asks the next one whether it has missed anything.
+    #[knob(millis, 1..=60_000, default = 100, extreme = [20, 400])]
     pub compare: Span,
     /// A replica replaces its data by newer data, where it should merge them.
+    #[knob(breaks = property::id::SAME_UPDATES_SAME_DATA)]
     pub overwrite: bool,
     /// When sets are merged, all items stay that one of them has.
+    #[knob(breaks = property::id::SAME_UPDATES_SAME_DATA)]
     pub unite_sets: bool,
     /// A replica applies each update that arrives, even twice or before its causes.
+    #[knob(breaks = property::id::SAME_UPDATES_SAME_DATA)]
     pub apply_at_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("replicas", 2, 3, NODES_MAX as u64),
-        Knob::switch("by_operation"),
-        Knob::millis("compare_ms", 1, 100, 60_000),
-        Knob::sabotage("overwrite", "same-updates-same-data"),
-        Knob::sabotage("unite_sets", "same-updates-same-data"),
-        Knob::sabotage("apply_at_once", "same-updates-same-data"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("replicas", &[3, 2, 4]), ("by_operation", &[0, 1])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("replicas", &[2, 5]), ("compare_ms", &[20, 400])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            replicas: knobs.count("replicas"),
-            by_operation: knobs.is_on("by_operation"),
-            compare: knobs.millis("compare_ms"),
-            overwrite: knobs.is_on("overwrite"),
-            unite_sets: knobs.is_on("unite_sets"),
-            apply_at_once: knobs.is_on("apply_at_once"),
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.replicas, "replica")

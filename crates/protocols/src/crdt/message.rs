@@ -1,10 +1,8 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::{Replica, Update, VersionVector};
 use alloc::sync::Arc;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// A message between replicas.
 ///
@@ -20,40 +18,24 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 /// ```
 ///
 /// A message may be lost, or arrive late or twice. What was lost comes with the next comparison.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Which updates the sender has.
+    #[message(Round, 'Q', Request, routine, fields(updates = seen.total()))]
     Seen {
         /// These.
         seen: VersionVector,
     },
     /// All that the sender has.
+    #[message(Square, 'S', Request, fields(updates = state.seen.total()))]
     State {
         /// Its replica.
         state: Arc<Replica>,
     },
     /// A single update.
+    #[message(Diamond, 'U', Request, fields(change = update.change.label()))]
     Update {
         /// The update.
         update: Update,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Seen { .. } => message::SEEN,
-            Self::State { .. } => message::STATE,
-            Self::Update { .. } => message::UPDATE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let field = match self {
-            Self::Seen { seen } => ("updates", seen.total().into()),
-            Self::State { state } => ("updates", state.seen.total().into()),
-            Self::Update { update } => ("change", update.change.label().into()),
-        };
-        Vec::from([field])
-    }
 }

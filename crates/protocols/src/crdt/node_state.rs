@@ -1,6 +1,5 @@
 //! What a replica keeps in memory and on disk, and its timer.
 
-use super::protocol_info::timer;
 use super::replica::Replica;
 use super::update::Update;
 use alloc::boxed::Box;
@@ -65,18 +64,8 @@ impl Disk {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The replica asks the next one what it has missed.
     Compare,
-}
-
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Compare
-    }
-
-    fn kind(self) -> u8 {
-        timer::COMPARE
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const STATE_BASED: &str = "Shapiro and others 2011, state-based replication";
 const OPERATION_BASED: &str = "Shapiro and others 2011, operation-based replication";
@@ -24,28 +17,12 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Hyun-Gul Roh, Myeongjae Jeon, Jin-Soo Kim and Joonwon Lee, \"Replicated abstract data \
          types: building blocks for collaborative applications\", 2011.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Crdt>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     REPLICA = role("replica", RoleShape::Plain),
     WAITING = role("waiting", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    SEEN = routine(message("seen", MessageShape::Round, 'Q', ExchangeRole::Request)),
-    STATE = message("state", MessageShape::Square, 'S', ExchangeRole::Request),
-    UPDATE = message("update", MessageShape::Diamond, 'U', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    COMPARE = TimerKind { id: "compare", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -58,21 +35,6 @@ table! { note: NoteKind {
     APPLIES_AGAIN = note("applies-again", &["change"], OPERATION_BASED, Disturbance),
     APPLIES_EARLY = note("applies-early", &["change"], OPERATION_BASED, Disturbance),
     TAKES_NEW_NAME = note("takes-new-name", &[], "", Plain),
-} }
-
-table! { request: RequestKind {
-    INCREMENT = request("increment", &["amount"]),
-    DECREMENT = request("decrement", &["amount"]),
-    WRITE = request("write", &["value"]),
-    ADD = request("add", &["item"]),
-    REMOVE = request("remove", &["item"]),
-    TYPE = request("type", &["text", "at"]),
-    ERASE = request("erase", &["count", "at"]),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    NOT_THERE = AnswerKind { id: "not-there", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,11 +1,10 @@
 //! What clients can ask, and how a replica makes an update of it.
 
-use super::protocol_info::{answer, request};
 use super::replica::Data;
 use super::update::{Change, Stamp};
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::{KeyedRng, ProtocolAnswer, ProtocolRequest, RequestView};
+use faultline_kernel::{KeyedRng, ProtocolAnswer, ProtocolRequest};
 use serde::{Deserialize, Serialize};
 
 /// What a client wants.
@@ -13,30 +12,36 @@ use serde::{Deserialize, Serialize};
 /// A scenario writes `{ increment = 1 }`, `{ decrement = 1 }`, `{ write = "Rome" }`,
 /// `{ insert = "milk" }`, `{ discard = "milk" }`, `{ type = "big", at = 4 }` or
 /// `{ erase = 3, at = 4 }`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples)]
 pub enum Request {
     /// The counter goes up.
+    #[request(fields(amount = increment))]
     Increment {
         /// By so much.
         increment: u32,
     },
     /// The counter goes down.
+    #[request(fields(amount = decrement))]
     Decrement {
         /// By so much.
         decrement: u32,
     },
     /// The register gets a new value.
+    #[request(fields(value = write))]
     Write {
         /// The value.
         write: Decree,
     },
     /// The set gets an item.
+    #[request(fields(item = insert))]
     Add {
         /// The item.
         insert: Decree,
     },
     /// The set loses an item.
+    #[request(fields(item = discard))]
     Remove {
         /// The item.
         discard: Decree,
@@ -50,6 +55,7 @@ pub enum Request {
         at: u32,
     },
     /// Characters are erased.
+    #[request(fields(count = erase, at))]
     Erase {
         /// How many.
         erase: u32,
@@ -59,21 +65,13 @@ pub enum Request {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The replica has made the update. The others may not know it yet.
+    #[answer(done)]
     Done,
     /// There is nothing to remove.
     NotThere,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Done => answer::DONE,
-            Self::NotThere => answer::NOT_THERE,
-        }
-    }
 }
 
 impl Request {
@@ -117,46 +115,25 @@ impl Request {
     }
 }
 
-impl ProtocolRequest for Request {
-    /// An item for the shopping list.
-    fn sample(count: u32) -> Self {
-        let item =
-            |number| Decree::one_of(&["milk", "bread", "eggs", "tea", "salt", "rice"], number);
-        // Every third one removes what was added before it.
-        match count % 3 {
-            2 => Self::Remove { discard: item(count - 1) },
-            _ => Self::Add { insert: item(count) },
-        }
+/// An item for the shopping list.
+fn sample(count: u32) -> Request {
+    let item = |number| Decree::one_of(&["milk", "bread", "eggs", "tea", "salt", "rice"], number);
+    // Every third one removes what was added before it.
+    match count % 3 {
+        2 => Request::Remove { discard: item(count - 1) },
+        _ => Request::Add { insert: item(count) },
     }
+}
 
-    fn examples() -> Vec<Self> {
-        let word = |text| Decree::new(text).expect("it is short");
-        Vec::from([
-            Self::Add { insert: word("milk") },
-            Self::Remove { discard: word("milk") },
-            Self::Increment { increment: 1 },
-            Self::Decrement { decrement: 1 },
-            Self::Write { write: word("Rome") },
-            Self::Type { text: word("cat"), at: 0 },
-            Self::Erase { erase: 1, at: 0 },
-        ])
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Increment { increment } => {
-                RequestView::new(request::INCREMENT, &[increment.into()])
-            }
-            Self::Decrement { decrement } => {
-                RequestView::new(request::DECREMENT, &[decrement.into()])
-            }
-            Self::Write { write } => RequestView::new(request::WRITE, &[write.into()]),
-            Self::Add { insert } => RequestView::new(request::ADD, &[insert.into()]),
-            Self::Remove { discard } => RequestView::new(request::REMOVE, &[discard.into()]),
-            Self::Type { text, at } => RequestView::new(request::TYPE, &[text.into(), at.into()]),
-            Self::Erase { erase, at } => {
-                RequestView::new(request::ERASE, &[erase.into(), at.into()])
-            }
-        }
-    }
+fn examples() -> Vec<Request> {
+    let word = |text| Decree::new(text).expect("it is short");
+    Vec::from([
+        Request::Add { insert: word("milk") },
+        Request::Remove { discard: word("milk") },
+        Request::Increment { increment: 1 },
+        Request::Decrement { decrement: 1 },
+        Request::Write { write: word("Rome") },
+        Request::Type { text: word("cat"), at: 0 },
+        Request::Erase { erase: 1, at: 0 },
+    ])
 }

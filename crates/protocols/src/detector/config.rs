@@ -1,7 +1,8 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The limit on nodes: each of them sends heartbeats to each other.
 const NODES_MAX: u64 = 25;
@@ -11,71 +12,46 @@ pub(super) const WINDOW_MAX: u64 = 200;
 pub(super) const THRESHOLD_MAX: u64 = 15_000;
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many nodes monitor one another.
+    #[knob(count, 2..=NODES_MAX, default = 4, extreme = [2, 3])]
     pub nodes: u32,
     /// The time between two heartbeats of a node.
+    #[knob(millis, id = "heartbeat_ms", 1..=10_000, default = 100)]
     pub heartbeat_interval: Span,
     /// Whether φ decides when a node is suspected, instead of the fixed timeout.
+    #[knob(switch, extreme = [true])]
     pub accrual: bool,
     /// The fixed timeout.
+    #[knob(millis, 1..=60_000, default = 250, extreme = [50, 101])]
     pub timeout: Span,
     /// The φ at which a node is suspected, in thousandths: the paper's Φ.
+    #[knob(
+        count, id = "phi_thousandths", 100..=THRESHOLD_MAX, default = 8_000,
+        extreme = [100, 15_000],
+    )]
     pub threshold: u32,
     /// How many intervals the sampling window holds.
+    #[knob(count, 2..=WINDOW_MAX, default = 20, extreme = [2])]
     pub window: u32,
     /// The smallest standard deviation that is used: no network is perfectly regular.
+    #[knob(millis, 1..=10_000, default = 10, extreme = [1])]
     pub deviation_min: Span,
     /// How much longer than usual a silence may last before φ begins to rise.
+    #[knob(millis, 0..=60_000, default = 0, extreme = [300])]
     pub acceptable_pause: Span,
     /// Whether an interval that spans a failure stays out of the sampling window. The paper lets
     /// every interval in.
+    #[knob(switch, default = true, extreme = [false])]
     pub skip_failures: bool,
     /// Broken on purpose: a heartbeat counts even if a newer one has arrived.
+    #[knob(breaks = property::id::FRESH_HEARTBEATS)]
     pub accept_old: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("nodes", 2, 4, NODES_MAX),
-        Knob::millis("heartbeat_ms", 1, 100, 10_000),
-        Knob::switch("accrual"),
-        Knob::millis("timeout_ms", 1, 250, 60_000),
-        Knob::count("phi_thousandths", 100, 8_000, THRESHOLD_MAX),
-        Knob::count("window", 2, 20, WINDOW_MAX),
-        Knob::millis("deviation_min_ms", 1, 10, 10_000),
-        Knob::millis("acceptable_pause_ms", 0, 0, 60_000),
-        Knob { default: 1, ..Knob::switch("skip_failures") },
-        Knob::sabotage("accept_old", "fresh-heartbeats"),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("nodes", &[2, 3]),
-        ("accrual", &[1]),
-        ("timeout_ms", &[50, 101]),
-        ("phi_thousandths", &[100, 15000]),
-        ("window", &[2]),
-        ("deviation_min_ms", &[1]),
-        ("acceptable_pause_ms", &[300]),
-        ("skip_failures", &[0]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
-        Ok(Self {
-            nodes: small(0)?,
-            heartbeat_interval: Span::millis(values[1]),
-            accrual: values[2] != 0,
-            timeout: Span::millis(values[3]),
-            threshold: small(4)?,
-            window: small(5)?,
-            deviation_min: Span::millis(values[6]),
-            acceptable_pause: Span::millis(values[7]),
-            skip_failures: values[8] != 0,
-            accept_old: values[9] != 0,
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.nodes, "node")

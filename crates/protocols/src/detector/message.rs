@@ -1,7 +1,6 @@
 //! The message between nodes.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// The only message.
 ///
@@ -15,20 +14,11 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///
 /// Heartbeats may overtake one another or arrive twice. Only one that is newer than all before
 /// shows that the sender is alive, so they are numbered; they are ordered by generation first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, ProtocolMessage)]
+#[message(Round, 'H', Request, routine, fields(life = generation, number = sequence))]
 pub struct Heartbeat {
     /// Rises each time the sender starts, see [`super::Disk::generation`].
     pub generation: u64,
     /// The number of the heartbeat within its generation, from 1.
     pub sequence: u32,
-}
-
-impl ProtocolMessage for Heartbeat {
-    fn kind(&self) -> u8 {
-        message::HEARTBEAT
-    }
-
-    fn view(&self) -> MessageView {
-        [("life", self.generation.into()), ("number", self.sequence.into())].into()
-    }
 }

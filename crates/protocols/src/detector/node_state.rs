@@ -1,12 +1,9 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::message::Heartbeat;
-use super::protocol_info::{answer, request, timer};
 use super::window::SamplingWindow;
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestView, Span, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, Span, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -55,74 +52,33 @@ pub struct Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The next heartbeat is due.
+    #[timer(id = "beat")]
     SendHeartbeat,
     /// This node has been silent for its suspicion timeout.
+    #[timer(shown, id = "watch")]
     SilenceTimeout(NodeId),
 }
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::SendHeartbeat => 0,
-            Self::SilenceTimeout(about) => about.0 + 1,
-        }
-    }
-
-    fn from_key(key: u32) -> Self {
-        key.checked_sub(1).map_or(Self::SendHeartbeat, |about| Self::SilenceTimeout(NodeId(about)))
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::SendHeartbeat => timer::SEND_HEARTBEAT,
-            Self::SilenceTimeout(_) => timer::SILENCE_TIMEOUT,
-        }
-    }
-
-    fn about(self) -> Option<NodeId> {
-        match self {
-            Self::SendHeartbeat => None,
-            Self::SilenceTimeout(about) => Some(about),
-        }
-    }
-}
-
 /// What an application may ask.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// Whether the node suspects any other.
     #[serde(rename = "ask")]
+    #[request(id = "ask")]
     AnySuspected,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::AnySuspected
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::ANY_SUSPECTED, &[])
-    }
-}
-
 /// The answer to an application.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// No node is suspected.
+    #[answer(done, id = "none")]
     NoneSuspected,
     /// At least one is; which, is in the node's fields.
+    #[answer(done, id = "some")]
     SomeSuspected,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::NoneSuspected => answer::NONE_SUSPECTED,
-            Self::SomeSuspected => answer::SOME_SUSPECTED,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TIMEOUTS: &str = "φ accrual: heartbeats and timeouts";
 const PHI: &str = "φ accrual: calculating φ";
@@ -18,27 +11,12 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     version: 2,
     sources: &["Naohiro Hayashibara, Xavier Défago, Rami Yared and Takuya Katayama, \"The φ \
                 accrual failure detector\", 2004."],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Detector>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     TRUSTING = role("trusting", RoleShape::Plain),
     SUSPICIOUS = role("suspicious", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    HEARTBEAT = routine(message("heartbeat", MessageShape::Round, 'H', ExchangeRole::Request)),
-} }
-
-table! { timer: TimerKind {
-    SEND_HEARTBEAT = TimerKind { id: "beat", shown: false },
-    SILENCE_TIMEOUT = TimerKind { id: "watch", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -50,27 +28,21 @@ table! { note: NoteKind {
     ACCEPTS_OLD = note("accepts-old", &["about", "number"], NUMBERS, Disturbance),
 } }
 
-table! { request: RequestKind {
-    ANY_SUSPECTED = request("ask", &[]),
-} }
-
-table! { answer: AnswerKind {
-    NONE_SUSPECTED = AnswerKind { id: "none", done: true },
-    SOME_SUSPECTED = AnswerKind { id: "some", done: true },
-} }
-
 table! { property: PropertyKind {
     CRASH_SUSPECTED = property("crash-suspected", "φ accrual: completeness"),
     FRESH_HEARTBEATS = property("fresh-heartbeats", NUMBERS),
 } }
 
+/// The knob that is the unit of times in the metrics.
+const HEARTBEAT: &str = knob_id::<super::Config>("heartbeat_ms");
+
 /// What is counted of a run, beside what is counted for every protocol.
 pub(super) const METRICS: &[Metric] = &[
     metric(
         "first_detection",
-        MetricDefinition::DetectionTime(&[note::SUSPECTS, note::SUSPECTS_BY_PHI], "heartbeat_ms"),
+        MetricDefinition::DetectionTime(&[note::SUSPECTS, note::SUSPECTS_BY_PHI], HEARTBEAT),
     ),
-    metric("load", MetricDefinition::MessagesPerPeriod("heartbeat_ms")),
+    metric("load", MetricDefinition::MessagesPerPeriod(HEARTBEAT)),
     metric(
         "false_suspicions",
         MetricDefinition::FalsePositives(&[note::SUSPECTS, note::SUSPECTS_BY_PHI]),

@@ -1,96 +1,60 @@
 //! The knobs, and where each node is on the circle.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::ring_position::Position;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// How many nodes there are, in the ring or not.
+    #[knob(count, 2..=64, default = 16, random = [8, 5, 12], extreme = [2, 3, 4])]
     pub nodes: u32,
     /// How many of them are in the ring at first.
+    #[knob(count, 0..=64, default = 0, extreme = [1, 2])]
+    #[computed(if founders == 0 { nodes } else { founders })]
     pub founders: u32,
     /// How many successors a node keeps, in case the next one crashes.
+    #[knob(count, 1..=16, default = 4, extreme = [2, 3, 16])]
     pub successors: usize,
     /// How often a node asks its successor whether there is a new node between them.
+    #[knob(millis, 1..=60_000, default = 500, random = [100])]
     pub stabilize: Span,
     /// How long a node waits for an answer.
+    #[knob(millis, 1..=60_000, default = 60, extreme = [35, 90])]
     pub answer: Span,
     /// Nodes know only their successors, and have no fingers.
+    #[knob(switch, random = [false, false, true])]
     pub no_fingers: bool,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
     /// The position of each node. The nodes are numbered in this order, so the ring in which they
     /// are drawn is the circle.
+    #[computed(sorted_positions(nodes))]
     positions: Arc<[Position]>,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A node keeps its successor, even if a new node is between them.
+    #[knob(breaks = property::id::ONE_RING)]
     pub ignore_newcomers: bool,
     /// A node does not notice that its predecessor has crashed.
+    #[knob(breaks = property::id::ONE_RING)]
     pub trust_predecessor: bool,
     /// If a node does not answer, no other is asked.
+    #[knob(breaks = property::id::LOOKUPS_END)]
     pub ask_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("nodes", 2, 16, 64),
-        Knob::count("founders", 0, 0, 64),
-        Knob::count("successors", 1, 4, 16),
-        Knob::millis("stabilize_ms", 1, 500, 60_000),
-        Knob::millis("answer_ms", 1, 60, 60_000),
-        Knob::switch("no_fingers"),
-        Knob::sabotage("ignore_newcomers", "one-ring"),
-        Knob::sabotage("trust_predecessor", "one-ring"),
-        Knob::sabotage("ask_once", "lookups-end"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("nodes", &[8, 5, 12]), ("stabilize_ms", &[100]), ("no_fingers", &[0, 0, 1])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("nodes", &[2, 3, 4]),
-        ("founders", &[1, 2]),
-        ("successors", &[2, 3, 16]),
-        ("answer_ms", &[35, 90]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let nodes = knobs.count("nodes");
-        let founders = match knobs.count("founders") {
-            0 => nodes,
-            founders => founders,
-        };
-        if founders > nodes {
-            return Err("founders is above nodes");
-        }
-        let numbers = 0..u16::try_from(nodes).unwrap_or(u16::MAX);
-        let mut positions: alloc::vec::Vec<_> = numbers.map(Position::of_number).collect();
-        positions.sort_unstable();
-        Ok(Self {
-            nodes,
-            founders,
-            successors: knobs.count("successors") as usize,
-            stabilize: knobs.millis("stabilize_ms"),
-            answer: knobs.millis("answer_ms"),
-            no_fingers: knobs.is_on("no_fingers"),
-            sabotage: Sabotage {
-                ignore_newcomers: knobs.is_on("ignore_newcomers"),
-                trust_predecessor: knobs.is_on("trust_predecessor"),
-                ask_once: knobs.is_on("ask_once"),
-            },
-            positions: positions.into(),
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.nodes, "node")
@@ -100,6 +64,17 @@ impl ProtocolConfig for Config {
     fn needs_synchrony(&self) -> bool {
         true
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(config.founders <= config.nodes, "founders is above nodes")
+}
+
+fn sorted_positions(nodes: u32) -> Arc<[Position]> {
+    let numbers = 0..u16::try_from(nodes).unwrap_or(u16::MAX);
+    let mut positions: Vec<_> = numbers.map(Position::of_number).collect();
+    positions.sort_unstable();
+    positions.into()
 }
 
 impl Config {

@@ -1,9 +1,8 @@
 //! The messages.
 
-use super::protocol_info::message;
 use crate::shared::ring_position::Position;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{NodeId, ProtocolMessage, Value};
 
 /// A message between nodes.
 ///
@@ -18,9 +17,10 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 ///  │◄─── Neighbours { before, after } ─────│
 ///  │── Notify ────────────────────────────►│  I am just before you
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The sender looks up a key.
+    #[message(Square, 'F', Request, fields(key))]
     Find {
         /// The number of the lookup at the sender.
         number: u32,
@@ -28,6 +28,7 @@ pub enum Message {
         key: Position,
     },
     /// The sender does not know the owner.
+    #[message(Square, 'C', Reply, fields(..node_fields("closer", nodes)))]
     Closer {
         /// The number of the lookup.
         number: u32,
@@ -35,6 +36,7 @@ pub enum Message {
         nodes: Vec<NodeId>,
     },
     /// The sender is the last node before the key.
+    #[message(Square, 'O', Reply, fields(..node_fields("successor", nodes).take(1)))]
     Owner {
         /// The number of the lookup.
         number: u32,
@@ -42,8 +44,13 @@ pub enum Message {
         nodes: Vec<NodeId>,
     },
     /// The sender takes the receiver for its successor, and asks for its neighbours.
+    #[message(Round, 'A', Request, routine)]
     AskNeighbours,
     /// The answer.
+    #[message(
+        Round, 'A', Reply, routine,
+        fields(predecessor = before, ..node_fields("successor", after)),
+    )]
     Neighbours {
         /// The predecessor.
         before: Option<NodeId>,
@@ -51,35 +58,13 @@ pub enum Message {
         after: Vec<NodeId>,
     },
     /// The sender may be the receiver's predecessor.
+    #[message(Round, 'N', Request, routine)]
     Notify,
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Find { .. } => message::FIND,
-            Self::Closer { .. } => message::CLOSER,
-            Self::Owner { .. } => message::OWNER,
-            Self::AskNeighbours => message::ASK_NEIGHBOURS,
-            Self::Neighbours { .. } => message::NEIGHBOURS,
-            Self::Notify => message::NOTIFY,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let of_nodes = |id, nodes: &[NodeId]| -> MessageView {
-            nodes.iter().map(|node| (id, (*node).into())).collect()
-        };
-        match self {
-            Self::Find { key, .. } => Vec::from([("key", (*key).into())]),
-            Self::Closer { nodes, .. } => of_nodes("closer", nodes),
-            Self::Owner { nodes, .. } => of_nodes("successor", &nodes[..nodes.len().min(1)]),
-            Self::Neighbours { before, after } => {
-                let mut fields = Vec::from([("predecessor", (*before).into())]);
-                fields.extend(of_nodes("successor", after));
-                fields
-            }
-            Self::AskNeighbours | Self::Notify => Vec::new(),
-        }
-    }
+fn node_fields(
+    label: &'static str,
+    nodes: &[NodeId],
+) -> impl Iterator<Item = (&'static str, Value)> {
+    nodes.iter().map(move |node| (label, (*node).into()))
 }

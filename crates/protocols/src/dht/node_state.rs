@@ -2,13 +2,12 @@
 
 use super::Dht;
 use super::lookup::Lookup;
-use super::protocol_info::{answer, request, timer};
 use crate::shared::consensus::ballot::Decree;
 use crate::shared::ring_position::{BITS, Position};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestView, Span, SpanRange, Time, TimerName,
+    Cx, NodeId, ProtocolAnswer, ProtocolRequest, Span, SpanRange, Time, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -142,7 +141,8 @@ impl Node {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
+#[timer(key, from_key)]
 pub enum Timer {
     /// It is time to ask the successor whether there is a new node.
     Stabilize,
@@ -150,64 +150,42 @@ pub enum Timer {
     Answer(u32),
 }
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::Stabilize => 0,
-            Self::Answer(number) => number,
-        }
+fn key(timer: Timer) -> u32 {
+    match timer {
+        Timer::Stabilize => 0,
+        Timer::Answer(number) => number,
     }
+}
 
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Stabilize,
-            number => Self::Answer(number),
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Stabilize => timer::STABILIZE,
-            Self::Answer(_) => timer::ANSWER,
-        }
+fn from_key(key: u32) -> Timer {
+    match key {
+        0 => Timer::Stabilize,
+        number => Timer::Answer(number),
     }
 }
 
 /// What a client asks for. A scenario writes `{ find = "song" }` or `{ join = "ring" }`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples = || [Self::sample(0), Self::Join { join: Ring::Ring }].into())]
 pub enum Request {
     /// To which node does a key belong?
+    #[request(fields(text = find, position = key_of(*find)))]
     Find {
         /// The key.
         find: Decree,
     },
     /// The node is to join.
+    #[request(fields())]
     Join {
         /// The ring.
         join: Ring,
     },
 }
 
-impl ProtocolRequest for Request {
-    fn sample(number: u32) -> Self {
-        let texts = ["song", "film", "photo", "letter", "recipe", "poem", "map", "novel"];
-        Self::Find { find: Decree::one_of(&texts, number) }
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::sample(0), Self::Join { join: Ring::Ring }].into()
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Find { find } => {
-                let position = key_of(find).into();
-                RequestView::new(request::FIND, &[find.into(), position])
-            }
-            Self::Join { .. } => RequestView::new(request::JOIN, &[]),
-        }
-    }
+fn sample(number: u32) -> Request {
+    let texts = ["song", "film", "photo", "letter", "recipe", "poem", "map", "novel"];
+    Request::Find { find: Decree::one_of(&texts, number) }
 }
 
 /// What a node can join.
@@ -219,24 +197,16 @@ pub enum Ring {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The key belongs to this node.
+    #[answer(done)]
     Found(NodeId),
     /// The node is in the ring.
+    #[answer(done)]
     Joined,
     /// The node is not in the ring, so it cannot look up anything.
     NotInRing,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Found(_) => answer::FOUND,
-            Self::Joined => answer::JOINED,
-            Self::NotInRing => answer::NOT_IN_RING,
-        }
-    }
 }
 
 /// The position of a text that a client looks up.

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const LOOKUP: &str = "Stoica and others 2001, finding the successor of a key";
 const STABILIZE: &str = "Stoica and others 2001, stabilization";
@@ -27,13 +20,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Pamela Zave, \"Using lightweight modeling to understand Chord\", 2012.",
         "Pamela Zave, \"Reasoning about identifier spaces: how to make Chord correct\", 2017.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Dht>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -41,25 +28,6 @@ table! { role: RoleKind {
     SEARCHING = role("searching", RoleShape::Filled),
     JOINING = role("joining", RoleShape::Dashed),
     OUTSIDE = role("outside", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    FIND = message("find", MessageShape::Square, 'F', ExchangeRole::Request),
-    CLOSER = message("closer", MessageShape::Square, 'C', ExchangeRole::Reply),
-    OWNER = message("owner", MessageShape::Square, 'O', ExchangeRole::Reply),
-    ASK_NEIGHBOURS = upkeep("ask-neighbours", 'A', ExchangeRole::Request),
-    NEIGHBOURS = upkeep("neighbours", 'A', ExchangeRole::Reply),
-    NOTIFY = upkeep("notify", 'N', ExchangeRole::Request),
-} }
-
-/// What nodes send while they look after the ring.
-const fn upkeep(id: &'static str, letter: char, exchange_role: ExchangeRole) -> MessageKind {
-    routine(message(id, MessageShape::Round, letter, exchange_role))
-}
-
-table! { timer: TimerKind {
-    STABILIZE = TimerKind { id: "stabilize", shown: false },
-    ANSWER = TimerKind { id: "answer", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -77,17 +45,6 @@ table! { note: NoteKind {
     IGNORES_NEWCOMER = note("ignores-newcomer", &["new", "by"], STABILIZE, Disturbance),
     TRUSTS_PREDECESSOR = note("trusts-predecessor", &["of"], PREDECESSOR, Disturbance),
     WAITS_ON = note("waits-on", &["of"], FAILURES, Disturbance),
-} }
-
-table! { request: RequestKind {
-    FIND = request("find", &["text", "position"]),
-    JOIN = request("join", &[]),
-} }
-
-table! { answer: AnswerKind {
-    FOUND = AnswerKind { id: "found", done: true },
-    JOINED = AnswerKind { id: "joined", done: true },
-    NOT_IN_RING = AnswerKind { id: "not-in-ring", done: false },
 } }
 
 table! { property: PropertyKind {

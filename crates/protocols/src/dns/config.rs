@@ -1,86 +1,53 @@
 //! The knobs, and which node is which: the resolvers, a server for each zone, and the stranger.
 
 use super::Zone;
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many resolvers there are.
+    #[knob(count, 1..=20, default = 1, random = [1, 2, 3])]
     pub resolvers: u32,
     /// How long a resolver may remember an address.
+    #[knob(millis, 1..=86_400_000, default = 2_000, random = [50, 200], extreme = [1, 30, 3_000])]
     pub ttl: Span,
     /// How long it may remember that a name does not exist.
+    #[knob(millis, 1..=86_400_000, default = 1_000, random = [50, 200], extreme = [1, 3_000])]
     pub negative_ttl: Span,
     /// How long it may remember who is responsible for a zone.
+    #[knob(millis, 1..=86_400_000, default = 60_000, random = [300, 60_000], extreme = [1, 40])]
     pub zone_ttl: Span,
     /// How long a resolver waits for an answer before it asks again.
+    #[knob(millis, 1..=60_000, default = 200, random = [80], extreme = [25, 500])]
     pub retry: Span,
     /// How often a stranger sends forged answers; `None` if there is no stranger.
+    #[knob(millis, 0..=60_000, default = 0, random = [0, 40])]
     pub forge: Option<Span>,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A resolver remembers an address for four times as long as it may. Some do, to ask less.
+    #[knob(breaks = property::id::NEVER_TOO_OLD)]
     pub stretch_ttl: bool,
     /// The numbers of questions are below 16, so that a stranger can try all of them.
+    #[knob(breaks = property::id::FROM_THE_OWNER)]
     pub short_numbers: bool,
     /// A resolver never repeats a question.
+    #[knob(breaks = property::id::ANSWERED_IN_TIME)]
     pub ask_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("resolvers", 1, 1, 20),
-        Knob::millis("ttl_ms", 1, 2_000, 86_400_000),
-        Knob::millis("negative_ttl_ms", 1, 1_000, 86_400_000),
-        Knob::millis("zone_ttl_ms", 1, 60_000, 86_400_000),
-        Knob::millis("retry_ms", 1, 200, 60_000),
-        Knob::millis("forge_ms", 0, 0, 60_000),
-        Knob::sabotage("stretch_ttl", "never-too-old"),
-        Knob::sabotage("short_numbers", "from-the-owner"),
-        Knob::sabotage("ask_once", "answered-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("resolvers", &[1, 2, 3]),
-        ("ttl_ms", &[50, 200]),
-        ("negative_ttl_ms", &[50, 200]),
-        ("zone_ttl_ms", &[300, 60_000]),
-        ("retry_ms", &[80]),
-        ("forge_ms", &[0, 40]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("ttl_ms", &[1, 30, 3_000]),
-        ("negative_ttl_ms", &[1, 3_000]),
-        ("zone_ttl_ms", &[1, 40]),
-        ("retry_ms", &[25, 500]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            resolvers: knobs.count("resolvers"),
-            ttl: knobs.millis("ttl_ms"),
-            negative_ttl: knobs.millis("negative_ttl_ms"),
-            zone_ttl: knobs.millis("zone_ttl_ms"),
-            retry: knobs.millis("retry_ms"),
-            forge: knobs.optional_millis("forge_ms"),
-            sabotage: Sabotage {
-                stretch_ttl: knobs.is_on("stretch_ttl"),
-                short_numbers: knobs.is_on("short_numbers"),
-                ask_once: knobs.is_on("ask_once"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let resolvers = 0..self.resolvers;

@@ -1,9 +1,8 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::show::address_value;
 use super::{Address, DomainName, Zone};
-use faultline_kernel::{MessageView, ProtocolMessage, Span};
+use faultline_kernel::{ProtocolMessage, Span};
 
 /// The messages. A reply has the number of its question.
 ///
@@ -16,9 +15,10 @@ use faultline_kernel::{MessageView, ProtocolMessage, Span};
 ///  │── Question ──────────────────────────────►│  example.org
 ///  │◄── Reply { Address { address, ttl } } ────│
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Which address does this name have?
+    #[message(Diamond, 'Q', Request, fields(name, number))]
     Question {
         /// A random number.
         number: u32,
@@ -26,40 +26,27 @@ pub enum Message {
         name: DomainName,
     },
     /// What the sender knows of it. It may be forged.
+    #[message(
+        Diamond, 'R', Reply, id = "referral",
+        when = { number, reply: Reply::Referral { zone, ttl } },
+        fields(zone = zone.word(), ttl, number),
+    )]
+    #[message(
+        Square, 'A', Reply, id = "address",
+        when = { number, reply: Reply::Address { address: address @ Some(_), ttl } },
+        fields(address = address_value(*address), ttl, number),
+    )]
+    #[message(
+        Square, 'N', Refusal, id = "no-such-name",
+        when = { number, reply: Reply::Address { address: None, ttl } },
+        fields(address = address_value(None), ttl, number),
+    )]
     Reply {
         /// The number of the question.
         number: u32,
         /// The reply.
         reply: Reply,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Question { .. } => message::QUESTION,
-            Self::Reply { reply: Reply::Referral { .. }, .. } => message::REFERRAL,
-            Self::Reply { reply: Reply::Address { address: Some(_), .. }, .. } => message::ADDRESS,
-            Self::Reply { reply: Reply::Address { address: None, .. }, .. } => {
-                message::NO_SUCH_NAME
-            }
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Question { number, name } => {
-                [("name", name.into()), ("number", number.into())].into()
-            }
-            Self::Reply { number, reply: Reply::Referral { zone, ttl } } => {
-                [("zone", zone.word()), ("ttl", ttl.into()), ("number", number.into())].into()
-            }
-            Self::Reply { number, reply: Reply::Address { address, ttl } } => {
-                let address = address_value(address);
-                [("address", address), ("ttl", ttl.into()), ("number", number.into())].into()
-            }
-        }
-    }
 }
 
 /// What a name server knows of a name.

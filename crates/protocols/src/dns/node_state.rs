@@ -1,13 +1,10 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use super::{Address, DomainName, Zone};
 use crate::shared::collections::ttl_cache::TtlCache;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -77,9 +74,10 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The time to live of an address is over.
+    #[timer(shown)]
     Expire,
     /// A resolver has waited long enough for a reply.
     Retry,
@@ -87,35 +85,20 @@ pub enum Timer {
     Forge,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Expire,
-            1 => Self::Retry,
-            _ => Self::Forge,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Expire => timer::EXPIRE,
-            Self::Retry => timer::RETRY,
-            Self::Forge => timer::FORGE,
-        }
-    }
-}
-
 /// What a client asks for. A scenario writes `{ find = "www.example.org" }`, or
 /// `{ set = "www.example.org", address = 9 }` for the address 192.0.2.9.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples = || [Self::sample(0), Self::sample(4)].into())]
 pub enum Request {
     /// The address of a name.
+    #[request(fields(name = find))]
     Find {
         /// The name.
         find: DomainName,
     },
     /// A new address for a name in `example.org`.
+    #[request(fields(name = set, address))]
     Set {
         /// The name.
         set: DomainName,
@@ -124,63 +107,32 @@ pub enum Request {
     },
 }
 
-impl ProtocolRequest for Request {
-    /// The address of one of three names, and now and then a change.
-    fn sample(number: u32) -> Self {
-        let names = ["www", "ftp", "new"];
-        let name = DomainName::in_example(names[number as usize % names.len()]);
-        // The numbers of other addresses are lower.
-        let address = Address(u8::try_from(100 + number % 100).unwrap_or_default());
-        let is_change = number % 5 == 4;
-        if is_change { Self::Set { set: name, address } } else { Self::Find { find: name } }
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::sample(0), Self::sample(4)].into()
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Find { find } => RequestView::new(request::FIND, &[find.into()]),
-            Self::Set { set, address } => {
-                let args = [set.into(), address.into()];
-                RequestView::new(request::SET, &args)
-            }
-        }
-    }
+/// The address of one of three names, and now and then a change.
+fn sample(number: u32) -> Request {
+    let names = ["www", "ftp", "new"];
+    let name = DomainName::in_example(names[number as usize % names.len()]);
+    // The numbers of other addresses are lower.
+    let address = Address(u8::try_from(100 + number % 100).unwrap_or_default());
+    let is_change = number % 5 == 4;
+    if is_change { Request::Set { set: name, address } } else { Request::Find { find: name } }
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The address.
+    #[answer(done)]
     Found,
     /// There is no such name.
+    #[answer(done)]
     NoSuchName,
     /// The name has the new address.
+    #[answer(done)]
     Set,
     /// The node is not a resolver.
+    #[answer(redirect = NodeId(0))]
     AskResolver,
     /// The node is not responsible for the name, but this one is.
+    #[answer(redirect = _0)]
     AskOwner(NodeId),
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Found => answer::FOUND,
-            Self::NoSuchName => answer::NO_SUCH_NAME,
-            Self::Set => answer::SET,
-            Self::AskResolver => answer::ASK_RESOLVER,
-            Self::AskOwner(_) => answer::ASK_OWNER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::AskResolver => Some(NodeId(0)),
-            Self::AskOwner(owner) => Some(*owner),
-            Self::Found | Self::NoSuchName | Self::Set => None,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const RESOLVING: &str = "RFC 1034 §5.3.3, the algorithm of a resolver";
 const ANSWERING: &str = "RFC 1034 §4.3.2, the algorithm of a name server";
@@ -25,13 +18,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Bert Hubert and Remco van Mook, \"Measures for making DNS more resilient against forged \
          answers\", RFC 5452, 2009.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::NameService>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -41,19 +28,6 @@ table! { role: RoleKind {
     ORG = role("org", RoleShape::Hexagon),
     EXAMPLE = role("example", RoleShape::Hexagon),
     STRANGER = role("stranger", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    QUESTION = message("question", MessageShape::Diamond, 'Q', ExchangeRole::Request),
-    REFERRAL = message("referral", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    ADDRESS = message("address", MessageShape::Square, 'A', ExchangeRole::Reply),
-    NO_SUCH_NAME = message("no-such-name", MessageShape::Square, 'N', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    EXPIRE = TimerKind { id: "expire", shown: true },
-    RETRY = TimerKind { id: "retry", shown: false },
-    FORGE = TimerKind { id: "forge", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -69,19 +43,6 @@ table! { note: NoteKind {
     SETS = note("sets", &["name", "address"], ANSWERING, Decision),
     IGNORES = note("ignores", &[], FORGERY, Detail),
     FORGES = note("forges", &["count", "name"], FORGERY, Disturbance),
-} }
-
-table! { request: RequestKind {
-    FIND = request("find", &["name"]),
-    SET = request("set", &["name", "address"]),
-} }
-
-table! { answer: AnswerKind {
-    FOUND = AnswerKind { id: "found", done: true },
-    NO_SUCH_NAME = AnswerKind { id: "no-such-name", done: true },
-    SET = AnswerKind { id: "set", done: true },
-    ASK_RESOLVER = AnswerKind { id: "ask-resolver", done: false },
-    ASK_OWNER = AnswerKind { id: "ask-owner", done: false },
 } }
 
 table! { property: PropertyKind {

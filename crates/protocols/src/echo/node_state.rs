@@ -1,34 +1,25 @@
 //! What a node keeps in memory and on disk, its timer, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Knob, NodeSpec, ProtocolAnswer, ProtocolConfig, ProtocolRequest, RequestId, RequestView, Span,
-    TimerName,
+    KnobSet, NodeSpec, ProtocolAnswer, ProtocolConfig, ProtocolRequest, RequestId, Span, TimerName,
+    derived_knobs,
 };
 use serde::{Deserialize, Serialize};
 
 /// The knobs, read into a type of their own.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many nodes the ring has.
+    #[knob(count, 2..=9, default = 3, extreme = [2])]
     pub nodes: u32,
     /// How long a node waits for a reply before it sends its request again.
+    #[knob(millis, id = "patience_ms", 1..=10_000, default = 100, extreme = [5])]
     pub retry_after: Span,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] =
-        &[Knob::count("nodes", 2, 3, 9), Knob::millis("patience_ms", 1, 100, 10_000)];
-
-    /// What the nightly run tries beside the defaults.
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("nodes", &[2]), ("patience_ms", &[5])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let nodes = u32::try_from(values[0]).map_err(|_| "nodes")?;
-        Ok(Self { nodes, retry_after: Span::millis(values[1]) })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.nodes, "node")
@@ -55,55 +46,29 @@ pub struct Disk {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// Runs out when no reply has come for [`Config::retry_after`].
+    #[timer(shown, id = "patience")]
     Retry,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Retry
-    }
-
-    fn kind(self) -> u8 {
-        timer::RETRY
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "send", sample = |count| Self { number: count })]
 pub struct Request {
     /// The number that the neighbour is to send back. Links of older releases call it a word.
     #[serde(alias = "word")]
     pub number: u32,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(count: u32) -> Self {
-        Self { number: count }
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::SEND, &[self.number.into()])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The number came back.
+    #[answer(done)]
     Echoed,
     /// The node still waits for another number, and did nothing.
     Busy,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Echoed => answer::ECHOED,
-            Self::Busy => answer::BUSY,
-        }
-    }
 }

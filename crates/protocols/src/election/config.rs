@@ -1,29 +1,35 @@
 //! The knobs, and which number each server has.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Choice, KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, KnobSet)]
 pub struct Config {
     /// How many servers there are.
+    #[knob(count, 2..=32, default = 6, random = [5, 3, 4], extreme = [2, 2, 12])]
     pub servers: u32,
     /// By which rules they elect a leader.
+    #[knob(choice, default = Ring, random = [Ring, Bully])]
     pub algorithm: Algorithm,
     /// How the numbers of the servers lie round the ring.
+    #[knob(choice, default = Mixed, random = [Rising, Falling, Mixed])]
     pub order: Order,
     /// How long a server waits for an answer.
+    #[knob(millis, 1..=60_000, default = 40, extreme = [31, 150])]
     pub answer: Span,
     /// How often a server asks the leader whether it is still there.
+    #[knob(millis, 1..=60_000, default = 500, random = [100], extreme = [35, 500])]
     pub watch: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// The algorithms, in the order of the knob.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum Algorithm {
     /// The highest number goes once round a ring (Chang and Roberts, 1979).
     Ring,
@@ -32,7 +38,7 @@ pub enum Algorithm {
 }
 
 /// How the numbers lie round the ring, in the order of the knob.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum Order {
     /// Each server has a higher number than the one before it.
     Rising,
@@ -43,59 +49,18 @@ pub enum Order {
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// On the ring, a server also passes on numbers that are lower than its own.
+    #[knob(breaks = property::id::ONE_LEADER)]
     pub pass_all: bool,
     /// In the bully algorithm, a server leads without asking those with higher numbers.
+    #[knob(breaks = property::id::HIGHEST_LEADS)]
     pub skip_question: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("algorithm", &["ring", "bully"]), ("order", &["rising", "falling", "mixed"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 2, 6, 32),
-        Knob::count("algorithm", 0, 0, 1),
-        Knob::count("order", 0, 2, 2),
-        Knob::millis("answer_ms", 1, 40, 60_000),
-        Knob::millis("watch_ms", 1, 500, 60_000),
-        Knob::sabotage("pass_all", "one-leader"),
-        Knob::sabotage("skip_question", "highest-leads"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[5, 3, 4]),
-        ("algorithm", &[0, 1]),
-        ("order", &[0, 1, 2]),
-        ("watch_ms", &[100]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("servers", &[2, 2, 12]), ("answer_ms", &[31, 150]), ("watch_ms", &[35, 500])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            servers: knobs.count("servers"),
-            algorithm: match knobs.number("algorithm") {
-                0 => Algorithm::Ring,
-                _ => Algorithm::Bully,
-            },
-            order: match knobs.number("order") {
-                0 => Order::Rising,
-                1 => Order::Falling,
-                _ => Order::Mixed,
-            },
-            answer: knobs.millis("answer_ms"),
-            watch: knobs.millis("watch_ms"),
-            sabotage: Sabotage {
-                pass_all: knobs.is_on("pass_all"),
-                skip_question: knobs.is_on("skip_question"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.servers, "server")

@@ -1,8 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{NodeId, ProtocolMessage, Value};
 
 /// A message that goes round the ring.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -32,9 +30,15 @@ pub enum RingMessage {
 ///  │── AreYouThere ──────────────────────►│
 ///  │◄──────────────────────────── Alive ──│
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// It goes round the ring.
+    #[message(
+        Diamond, 'C', Request, id = "candidate",
+        when = { content: RingMessage::Candidate(_), .. },
+        fields(..ring_fields(*content)),
+    )]
+    #[message(Square, 'L', Request, id = "elected")]
     Ring {
         /// What it says.
         content: RingMessage,
@@ -42,40 +46,28 @@ pub enum Message {
         steps: u32,
     },
     /// This message of the ring has arrived.
+    #[message(Round, 'R', Reply, routine, fields(..ring_fields(*content)))]
     Received {
         /// What it said.
         content: RingMessage,
     },
     /// The sender wants to know whether a higher server is up.
+    #[message(Diamond, 'E', Request)]
     Election,
     /// The sender leads.
+    #[message(Square, 'L', Request)]
     Leader,
     /// The sender takes the receiver for the leader.
+    #[message(Round, 'Q', Request, routine, id = "check")]
     AreYouThere,
     /// The sender is up.
+    #[message(Diamond, 'A', Reply)]
     Alive,
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Ring { content: RingMessage::Candidate(_), .. } => message::CANDIDATE,
-            Self::Ring { content: RingMessage::Elected(_), .. } => message::ELECTED,
-            Self::Received { .. } => message::RECEIVED,
-            Self::Election => message::ELECTION,
-            Self::Leader => message::LEADER,
-            Self::AreYouThere => message::ARE_YOU_THERE,
-            Self::Alive => message::ALIVE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Ring { content, .. } | Self::Received { content } => match content {
-                RingMessage::Candidate(candidate) => Vec::from([("candidate", candidate.into())]),
-                RingMessage::Elected(leader) => Vec::from([("leader", leader.into())]),
-            },
-            Self::Election | Self::Leader | Self::AreYouThere | Self::Alive => Vec::new(),
-        }
+fn ring_fields(content: RingMessage) -> [(&'static str, Value); 1] {
+    match content {
+        RingMessage::Candidate(candidate) => [("candidate", candidate.into())],
+        RingMessage::Elected(leader) => [("leader", leader.into())],
     }
 }

@@ -2,10 +2,9 @@
 
 use super::Election;
 use super::message::RingMessage;
-use super::protocol_info::{answer, request, timer};
 use alloc::collections::VecDeque;
 use faultline_kernel::{
-    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Span, SpanRange, TimerName,
+    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Span, SpanRange, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -51,67 +50,31 @@ pub(super) fn boot(disk: Disk, cx: &mut impl Cx<Election>) -> Node {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// It is time to ask the leader whether it is still there.
     Watch,
     /// The next server on the ring should have answered.
     Ring,
     /// The servers with higher numbers should have answered.
+    #[timer(shown)]
     Answer,
     /// The election should be over.
     Election,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Watch,
-            1 => Self::Ring,
-            2 => Self::Answer,
-            _ => Self::Election,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Watch => timer::WATCH,
-            Self::Ring => timer::RING,
-            Self::Answer => timer::ANSWER,
-            Self::Election => timer::ELECTION,
-        }
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// A leader is to be elected.
     Elect,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Elect
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::ELECT, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// There is a leader.
+    #[answer(done)]
     Elected,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Elected => answer::ELECTED,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const RING: &str = "Chang and Roberts 1979, the algorithm";
 const BOTH: &str = "Chang and Roberts 1979; Garcia-Molina 1982";
@@ -21,36 +14,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          extrema-finding in circular configurations of processes\", 1979.",
         "Hector Garcia-Molina, \"Elections in a distributed computing system\", 1982.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Election>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     SERVER = role("server", RoleShape::Plain),
     PARTICIPANT = role("participant", RoleShape::Dashed),
     LEADER = role("leader", RoleShape::Crowned),
-} }
-
-table! { message: MessageKind {
-    CANDIDATE = message("candidate", MessageShape::Diamond, 'C', ExchangeRole::Request),
-    ELECTED = message("elected", MessageShape::Square, 'L', ExchangeRole::Request),
-    RECEIVED = routine(message("received", MessageShape::Round, 'R', ExchangeRole::Reply)),
-    ELECTION = message("election", MessageShape::Diamond, 'E', ExchangeRole::Request),
-    LEADER = message("leader", MessageShape::Square, 'L', ExchangeRole::Request),
-    ARE_YOU_THERE = routine(message("check", MessageShape::Round, 'Q', ExchangeRole::Request)),
-    ALIVE = message("alive", MessageShape::Diamond, 'A', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    WATCH = TimerKind { id: "watch", shown: false },
-    RING = TimerKind { id: "ring", shown: false },
-    ANSWER = TimerKind { id: "answer", shown: true },
-    ELECTION = TimerKind { id: "election", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -67,14 +37,6 @@ table! { note: NoteKind {
     MISSES_LEADER = note("misses-leader", &["leader"], "Garcia-Molina 1982", Disturbance),
     PASSES_ALL = note("passes-all", &["theirs", "own"], RING, Disturbance),
     SKIPS_QUESTION = note("skips-question", &[], BULLY, Disturbance),
-} }
-
-table! { request: RequestKind {
-    ELECT = request("elect", &[]),
-} }
-
-table! { answer: AnswerKind {
-    ELECTED = AnswerKind { id: "elected", done: true },
 } }
 
 table! { property: PropertyKind {

@@ -1,40 +1,57 @@
 //! The knobs.
 
 use super::coordinator::is_fast;
+use super::protocol_info::property;
 use super::role_assignment::RoleAssignment;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::quorum::{Quorum, majority};
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// Which node plays which role.
+    #[knob(count, id = "coordinators", 1..=5, default = 1, random = [1, 2, 3, 3])]
+    #[knob(count, id = "proposers", 1..=9, default = 2, random = [2, 3], extreme = [1, 4])]
+    #[knob(count, id = "acceptors", 1..=25, default = 5, random = [5, 4, 7], extreme = [1, 2, 3])]
+    #[knob(count, id = "learners", 1..=9, default = 1, extreme = [2])]
+    #[computed(RoleAssignment { coordinators, proposers, acceptors, learners })]
     pub roles: RoleAssignment,
     /// The quorum of a classic round, and of phase 1 of every round.
+    #[computed(Quorum { enough: majority(acceptors), of: acceptors })]
     pub classic_quorum: Quorum,
-    /// How many acceptors choose a value in a fast round by accepting it.
-    pub fast_quorum: Quorum,
     /// How long a proposer, coordinator or learner waits before it tries again.
+    #[knob(millis, 1..=60_000, default = 200, random = [200, 60, 20])]
     pub retry: Span,
     /// The longest random time that a coordinator adds to [`Config::retry`], and its longest random
     /// wait after a refusal.
+    #[knob(millis, 0..=60_000, default = 100, random = [100, 200, 20], extreme = [0, 400])]
     pub backoff: Span,
+    /// How many acceptors choose a value in a fast round by accepting it.
+    #[knob(breaks = property::id::FAST_QUORUMS_MEET, id = "bare_fast_quorum")]
+    #[computed(Quorum {
+        enough: if bare_fast_quorum { majority(acceptors) } else { fast_quorum(acceptors) },
+        of: acceptors,
+    })]
+    pub fast_quorum: Quorum,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed. Another one is the size of
 /// [`Config::fast_quorum`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// An acceptor that restarts does not read its promise from disk.
+    #[knob(breaks = property::id::PROMISE_KEPT)]
     pub forget_promise: bool,
     /// A coordinator proposes its own value even if acceptors reported another one.
+    #[knob(breaks = property::id::LATER_ROUNDS_AGREE)]
     pub ignore_accepted: bool,
     /// All coordinators use the same round numbers.
+    #[knob(breaks = property::id::ONE_VALUE_PER_ROUND)]
     pub share_ballots: bool,
 }
 
@@ -54,73 +71,25 @@ pub(super) fn fast_quorum(acceptors: u32) -> u32 {
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("coordinators", 1, 1, 5),
-        Knob::count("proposers", 1, 2, 9),
-        Knob::count("acceptors", 1, 5, 25),
-        Knob::count("learners", 1, 1, 9),
-        Knob::millis("retry_ms", 1, 200, 60_000),
-        Knob::millis("backoff_ms", 0, 100, 60_000),
-        Knob::sabotage("bare_fast_quorum", "fast-quorums-meet"),
-        Knob::sabotage("forget_promise", "promise-kept"),
-        Knob::sabotage("ignore_accepted", "later-rounds-agree"),
-        Knob::sabotage("share_ballots", "one-value-per-round"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("coordinators", &[1, 2, 3, 3]),
-        ("proposers", &[2, 3]),
-        ("acceptors", &[5, 4, 7]),
-        ("retry_ms", &[200, 60, 20]),
-        ("backoff_ms", &[100, 200, 20]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("proposers", &[1, 4]),
-        ("acceptors", &[1, 2, 3]),
-        ("learners", &[2]),
-        ("backoff_ms", &[0, 400]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let of = knobs.count("acceptors");
-        let classic_quorum = Quorum { enough: majority(of), of };
-        let fast_quorum = match knobs.is_on("bare_fast_quorum") {
-            true => classic_quorum,
-            false => Quorum { enough: fast_quorum(of), of },
-        };
-        Ok(Self {
-            roles: RoleAssignment {
-                coordinators: knobs.count("coordinators"),
-                proposers: knobs.count("proposers"),
-                acceptors: of,
-                learners: knobs.count("learners"),
-            },
-            classic_quorum,
-            fast_quorum,
-            retry: knobs.millis("retry_ms"),
-            backoff: knobs.millis("backoff_ms"),
-            sabotage: Sabotage {
-                forget_promise: knobs.is_on("forget_promise"),
-                ignore_accepted: knobs.is_on("ignore_accepted"),
-                share_ballots: knobs.is_on("share_ballots"),
-            },
-        })
-    }
+    derived_knobs!();
 
     /// An acceptor must remember its promise and its vote, and a coordinator its last round (§2.1).
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         if self.roles.acceptors().contains(&node.0) {
             &[
-                "promise-only-rises",
-                "promise-kept",
-                "one-value-chosen",
-                "votes-are-safe",
-                "later-rounds-agree",
+                property::id::PROMISE_ONLY_RISES,
+                property::id::PROMISE_KEPT,
+                property::id::ONE_VALUE_CHOSEN,
+                property::id::VOTES_ARE_SAFE,
+                property::id::LATER_ROUNDS_AGREE,
             ]
         } else if self.roles.coordinators().contains(&node.0) {
-            &["one-value-per-round", "one-value-chosen", "votes-are-safe", "later-rounds-agree"]
+            &[
+                property::id::ONE_VALUE_PER_ROUND,
+                property::id::ONE_VALUE_CHOSEN,
+                property::id::VOTES_ARE_SAFE,
+                property::id::LATER_ROUNDS_AGREE,
+            ]
         } else {
             &[]
         }

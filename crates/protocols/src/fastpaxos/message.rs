@@ -1,9 +1,7 @@
 //! The messages.
 
-use super::protocol_info::message;
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// The messages between coordinators, proposers, acceptors and learners.
 ///
@@ -43,14 +41,24 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///  │── CatchUp ────────────────────────────────►│  does it know the chosen value?
 ///  │◄───────────── Chosen { round, value } ─────│  yes; if not, it starts a round
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Phase 1a: a coordinator asks for a promise.
+    #[message(Diamond, 'P', Request)]
     Prepare {
         /// The coordinator's round.
         round: Ballot,
     },
     /// Phase 1b: the acceptor will accept nothing in a lower round.
+    #[message(
+        Diamond, 'P', Reply,
+        when = { accepted: None, .. },
+        fields(
+            round, accepted_value = accepted.map(|vote| vote.value),
+            accepted_round = accepted.map(|vote| vote.ballot),
+        ),
+    )]
+    #[message(Triangle, 'R', Reply, id = "report")]
     Promise {
         /// The coordinator's round.
         round: Ballot,
@@ -58,6 +66,7 @@ pub enum Message {
         accepted: Option<Vote>,
     },
     /// The acceptor has promised a higher round.
+    #[message(Diamond, 'N', Refusal)]
     Refused {
         /// The refused round.
         round: Ballot,
@@ -65,69 +74,36 @@ pub enum Message {
         promised: Ballot,
     },
     /// Phase 2a of a fast round: the acceptor may accept any value that a proposer sends.
+    #[message(Triangle, '*', Request)]
     Any {
         /// The coordinator's round.
         round: Ballot,
     },
     /// Phase 2a of a classic round: a coordinator asks acceptors to accept its value.
+    #[message(Square, 'A', Request, fields(round = _0.ballot, value = _0.value))]
     Accept(
         /// The coordinator's round and the value.
         Vote,
     ),
     /// A proposer sends its value to acceptors and coordinators.
+    #[message(Triangle, 'V', Request)]
     Propose {
         /// The value.
         value: Decree,
     },
     /// Phase 2b: the acceptor has accepted the value.
+    #[message(Square, 'A', Reply, fields(round = _0.ballot, value = _0.value))]
     Accepted(
         /// The round and the value.
         Vote,
     ),
     /// This value is chosen.
+    #[message(Round, 'C', Request, fields(round = _0.ballot, value = _0.value))]
     Chosen(
         /// A round in which it was chosen, and the value.
         Vote,
     ),
     /// A learner that may have missed messages asks what has been accepted or chosen.
+    #[message(Round, 'Q', Request, id = "ask")]
     CatchUp,
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Prepare { .. } => message::PREPARE,
-            Self::Promise { accepted: None, .. } => message::PROMISE,
-            Self::Promise { accepted: Some(_), .. } => message::PROMISE_WITH_VOTE,
-            Self::Refused { .. } => message::REFUSED,
-            Self::Any { .. } => message::ANY,
-            Self::Accept(_) => message::ACCEPT,
-            Self::Propose { .. } => message::PROPOSE,
-            Self::Accepted(_) => message::ACCEPTED,
-            Self::Chosen(_) => message::CHOSEN,
-            Self::CatchUp => message::CATCH_UP,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let vote_fields =
-            |vote: &Vote| [("round", vote.ballot.into()), ("value", vote.value.into())];
-        match self {
-            Self::Prepare { round } | Self::Any { round } => [("round", (*round).into())].into(),
-            Self::Promise { round, accepted } => [
-                ("round", (*round).into()),
-                ("accepted-value", accepted.map(|vote| vote.value).into()),
-                ("accepted-round", accepted.map(|vote| vote.ballot).into()),
-            ]
-            .into(),
-            Self::Refused { round, promised } => {
-                [("round", (*round).into()), ("promised", (*promised).into())].into()
-            }
-            Self::Propose { value } => [("value", (*value).into())].into(),
-            Self::Accept(vote) | Self::Accepted(vote) | Self::Chosen(vote) => {
-                vote_fields(vote).into()
-            }
-            Self::CatchUp => Vec::new(),
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PHASE_1A: &str = "Fast Paxos §2.2.1, phase 1 (a)";
 const PHASE_1B: &str = "Fast Paxos §2.2.1, phase 1 (b)";
@@ -25,13 +18,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "fastpaxos",
     version: 1,
     sources: &["Leslie Lamport, \"Fast Paxos\", 2005."],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::FastPaxos>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -43,23 +30,6 @@ table! { role: RoleKind {
     PROPOSER = role("proposer", RoleShape::Square),
     ACCEPTOR = role("acceptor", RoleShape::Plain),
     LEARNER = role("learner", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    PREPARE = message("prepare", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    PROMISE = message("promise", MessageShape::Diamond, 'P', ExchangeRole::Reply),
-    PROMISE_WITH_VOTE = message("report", MessageShape::Triangle, 'R', ExchangeRole::Reply),
-    REFUSED = message("refused", MessageShape::Diamond, 'N', ExchangeRole::Refusal),
-    ANY = message("any", MessageShape::Triangle, '*', ExchangeRole::Request),
-    ACCEPT = message("accept", MessageShape::Square, 'A', ExchangeRole::Request),
-    PROPOSE = message("propose", MessageShape::Triangle, 'V', ExchangeRole::Request),
-    ACCEPTED = message("accepted", MessageShape::Square, 'A', ExchangeRole::Reply),
-    CHOSEN = message("chosen", MessageShape::Round, 'C', ExchangeRole::Request),
-    CATCH_UP = message("ask", MessageShape::Round, 'Q', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -93,17 +63,6 @@ table! { note: NoteKind {
     FORGETS_PROMISE = note("forgets", &["promised"], STABLE_STORAGE, Plain),
     DECLINES = note("declines", &["value", "accepted", "round"], "Fast Paxos §3.1", Plain),
     ASKS = note("asks", &[], CATCHING_UP, Detail),
-} }
-
-table! { request: RequestKind {
-    PROPOSE = request("propose", &["value"]),
-} }
-
-table! { answer: AnswerKind {
-    CHOSEN = AnswerKind { id: "chosen", done: true },
-    OTHER_CHOSEN = AnswerKind { id: "other", done: false },
-    NOT_PROPOSER = AnswerKind { id: "not-proposer", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

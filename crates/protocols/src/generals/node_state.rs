@@ -1,12 +1,10 @@
 //! The knobs, what a general remembers, his timer, and what clients can ask.
 
 use super::Generals;
-use super::protocol_info::{answer, request, timer};
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Cx, Knob, NodeId, NodeSpec, ProtocolAnswer, ProtocolConfig, ProtocolRequest, RequestId,
-    RequestView, Span, Time, TimerName,
+    Cx, KnobSet, NodeId, NodeSpec, ProtocolAnswer, ProtocolConfig, ProtocolRequest, RequestId,
+    Span, Time, TimerName, derived_knobs,
 };
 use serde::{Deserialize, Serialize};
 
@@ -14,42 +12,23 @@ use serde::{Deserialize, Serialize};
 pub(super) const FIRST: NodeId = NodeId(0);
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many confirmations each general wants before he attacks.
+    #[knob(count, id = "first_wants", 0..=50, default = 1, random = [1, 0, 2, 3], extreme = [0, 6])]
+    #[knob(count, id = "second_wants", 0..=50, default = 0, random = [0, 1, 3], extreme = [0, 5])]
+    #[computed([first_wants, second_wants])]
     pub wanted: [u32; 2],
     /// How many messengers carry each message.
+    #[knob(count, 1..=100, default = 1, random = [1, 3], extreme = [10])]
     pub messengers: u32,
     /// How long after the plan is made they attack.
+    #[knob(millis, id = "attack_ms", 1..=60_000, default = 200, extreme = [190, 1000])]
     pub attack_after: Span,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("first_wants", 0, 1, 50),
-        Knob::count("second_wants", 0, 0, 50),
-        Knob::count("messengers", 1, 1, 100),
-        Knob::millis("attack_ms", 1, 200, 60_000),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("first_wants", &[1, 0, 2, 3]), ("second_wants", &[0, 1, 3]), ("messengers", &[1, 3])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("first_wants", &[0, 6]),
-        ("second_wants", &[0, 5]),
-        ("messengers", &[10]),
-        ("attack_ms", &[190, 1000]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            wanted: ["first_wants", "second_wants"].map(|id| knobs.count(id)),
-            messengers: knobs.count("messengers"),
-            attack_after: knobs.millis("attack_ms"),
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         // Groups of their own stand side by side, as on two hills.
@@ -115,61 +94,30 @@ pub(super) fn boot(cx: &mut impl Cx<Generals>) -> Node {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// Runs out at the time of the attack.
+    #[timer(shown)]
     Attack,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Attack
-    }
-
-    fn kind(self) -> u8 {
-        timer::ATTACK
-    }
-}
-
 /// A client asks the first general to take the city.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "take-city")]
 pub struct Request {}
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self {}
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::TAKE_CITY, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The first general attacks. He does not know whether the second one does.
+    #[answer(done)]
     Attacks,
     /// The first general does not attack.
     Stays,
     /// There is a plan already, and its time has not come.
     Busy,
     /// Only the first general makes plans.
+    #[answer(redirect = FIRST)]
     NotFirst,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Attacks => answer::ATTACKS,
-            Self::Stays => answer::STAYS,
-            Self::Busy => answer::BUSY,
-            Self::NotFirst => answer::NOT_FIRST,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::NotFirst).then_some(FIRST)
-    }
 }

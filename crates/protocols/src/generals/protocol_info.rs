@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PARADOX: &str = "Gray 1978, the generals paradox";
 
@@ -19,13 +12,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          tradeoffs in the design of network communications\", 1975.",
         "Jim Gray, \"Notes on data base operating systems\", 1978.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Generals>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -36,15 +23,6 @@ table! { role: RoleKind {
     STAYS = role("stays", RoleShape::Plain),
 } }
 
-table! { message: MessageKind {
-    PLAN = message("plan", MessageShape::Diamond, 'A', ExchangeRole::Request),
-    CONFIRMATION = message("confirmation", MessageShape::Diamond, 'C', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    ATTACK = TimerKind { id: "attack", shown: true },
-} }
-
 table! { note: NoteKind {
     PLANS = note("plans", &["after"], PARADOX, Plain),
     LEARNS_PLAN = note("learns-plan", &["left"], PARADOX, Plain),
@@ -52,17 +30,6 @@ table! { note: NoteKind {
     COMES_TOO_LATE = note("comes-too-late", &[], PARADOX, Disturbance),
     ATTACKS = note("attacks", &[], PARADOX, Decision),
     STAYS = note("stays", &["confirmations", "wanted"], PARADOX, Decision),
-} }
-
-table! { request: RequestKind {
-    TAKE_CITY = request("take-city", &[]),
-} }
-
-table! { answer: AnswerKind {
-    ATTACKS = AnswerKind { id: "attacks", done: true },
-    STAYS = AnswerKind { id: "stays", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
-    NOT_FIRST = AnswerKind { id: "not-first", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,8 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use alloc::vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{NodeId, ProtocolMessage};
 
 /// A snapshot, by the server that began it and its number there, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
@@ -26,9 +24,29 @@ pub struct SnapshotId {
 /// ```
 ///
 /// All of these have a number in their channel, and are acknowledged.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A message that must arrive, in the order in which it was sent.
+    #[message(
+        Round, '$', Request, id = "money",
+        when = { number, content: Content::Money { amount } },
+        fields(amount, number),
+    )]
+    #[message(
+        Triangle, 'M', Request, id = "marker",
+        when = { number, content: Content::Marker { snapshot } },
+        fields(initiator = snapshot.initiator, number),
+    )]
+    #[message(
+        Square, 'R', Reply, id = "report",
+        when = { number, content: Content::Report { part, .. } },
+        fields(part, number),
+    )]
+    #[message(
+        Square, 'Q', Request, id = "question",
+        when = { number, content: Content::Question { snapshot } },
+        fields(initiator = snapshot.initiator, number),
+    )]
     InOrder {
         /// Its number in the channel, from 1.
         number: u64,
@@ -36,38 +54,11 @@ pub enum Message {
         content: Content,
     },
     /// All messages up to a number have arrived.
+    #[message(Diamond, 'A', Reply, routine)]
     Acknowledge {
         /// That number.
         received: u64,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::InOrder { content: Content::Money { .. }, .. } => message::MONEY,
-            Self::InOrder { content: Content::Marker { .. }, .. } => message::MARKER,
-            Self::InOrder { content: Content::Report { .. }, .. } => message::REPORT,
-            Self::InOrder { content: Content::Question { .. }, .. } => message::QUESTION,
-            Self::Acknowledge { .. } => message::ACKNOWLEDGE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::InOrder { number, content } => {
-                let content = match content {
-                    Content::Money { amount } => ("amount", (*amount).into()),
-                    Content::Report { part, .. } => ("part", (*part).into()),
-                    Content::Marker { snapshot } | Content::Question { snapshot } => {
-                        ("initiator", snapshot.initiator.into())
-                    }
-                };
-                vec![content, ("number", (*number).into())]
-            }
-            Self::Acknowledge { received } => vec![("received", (*received).into())],
-        }
-    }
 }
 
 /// What a message says.

@@ -1,13 +1,10 @@
 //! What a node keeps in memory and on disk, its timer, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use super::{
     CollectedParts, GlobalSnapshot, LocalSnapshot, Message, ReliableChannel, reliable_channel,
 };
 use alloc::vec::Vec;
-use faultline_kernel::{
-    Cx, NodeId, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
-};
+use faultline_kernel::{Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -57,27 +54,20 @@ pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<GlobalSnapshot>) -> Node {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// Acknowledgements are missing.
     Resend,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Resend
-    }
-
-    fn kind(self) -> u8 {
-        timer::RESEND
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample, examples = || [0, 3].map(Self::sample).into())]
 pub enum Request {
     /// The server is to pay something.
+    #[request(when = { pay, to: Some(to) }, fields(amount = pay, to))]
+    #[request(id = "pay-any", fields(amount = pay))]
     Pay {
         /// The amount.
         pay: u32,
@@ -86,34 +76,19 @@ pub enum Request {
         to: Option<NodeId>,
     },
     /// How much money is there?
+    #[request(id = "balance", when = { count: Accounts::Own }, fields())]
+    #[request(id = "snapshot", when = { count: Accounts::All })]
     Count {
         /// On which accounts.
         count: Accounts,
     },
 }
 
-impl ProtocolRequest for Request {
-    /// Every fourth one is for a snapshot.
-    fn sample(number: u32) -> Self {
-        match number % 4 {
-            3 => Self::Count { count: Accounts::All },
-            place => Self::Pay { pay: 10 + 10 * place, to: None },
-        }
-    }
-
-    fn examples() -> Vec<Self> {
-        [0, 3].map(Self::sample).into()
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Pay { pay, to: Some(to) } => {
-                RequestView::new(request::PAY, &[pay.into(), to.into()])
-            }
-            Self::Pay { pay, to: None } => RequestView::new(request::PAY_ANY, &[pay.into()]),
-            Self::Count { count: Accounts::Own } => RequestView::new(request::BALANCE, &[]),
-            Self::Count { count: Accounts::All } => RequestView::new(request::SNAPSHOT, &[]),
-        }
+/// Every fourth one is for a snapshot.
+fn sample(number: u32) -> Request {
+    match number % 4 {
+        3 => Request::Count { count: Accounts::All },
+        place => Request::Pay { pay: 10 + 10 * place, to: None },
     }
 }
 
@@ -128,36 +103,21 @@ pub enum Accounts {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The money is on its way.
+    #[answer(done, outcome = Done)]
     Paid,
     /// The server does not have so much, or the receiver does not exist.
+    #[answer(outcome = Refused)]
     Refused,
     /// The balance of the server.
+    #[answer(done, outcome = Found((*_0).into()))]
     Told(u32),
     /// The sum of all parts of a snapshot.
+    #[answer(done, outcome = Found((*_0).into()))]
     Counted(u32),
     /// The last snapshot of this server is not over yet, or too much waits for the receiver.
+    #[answer(outcome = Refused)]
     Busy,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Paid => answer::PAID,
-            Self::Refused => answer::REFUSED,
-            Self::Told(_) => answer::TOLD,
-            Self::Counted(_) => answer::COUNTED,
-            Self::Busy => answer::BUSY,
-        }
-    }
-
-    fn outcome(&self) -> Outcome {
-        match *self {
-            Self::Paid => Outcome::Done,
-            Self::Told(amount) | Self::Counted(amount) => Outcome::Found(amount.into()),
-            Self::Refused | Self::Busy => Outcome::Refused,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const SENDING: &str = "Chandy and Lamport 1985, the marker-sending rule";
 const RECEIVING: &str = "Chandy and Lamport 1985, the marker-receiving rule";
@@ -26,13 +19,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Christian Cachin, Rachid Guerraoui and Luís Rodrigues, \"Introduction to reliable and \
          secure distributed programming\", 2nd edition, 2011.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::GlobalSnapshot>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -41,19 +28,6 @@ table! { role: RoleKind {
     RECORDED = role("recorded", RoleShape::Square),
     RIGHT_SUM = role("right-sum", RoleShape::Filled),
     WRONG_SUM = role("wrong-sum", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    MONEY = message("money", MessageShape::Round, '$', ExchangeRole::Request),
-    MARKER = message("marker", MessageShape::Triangle, 'M', ExchangeRole::Request),
-    REPORT = message("report", MessageShape::Square, 'R', ExchangeRole::Reply),
-    QUESTION = message("question", MessageShape::Square, 'Q', ExchangeRole::Request),
-    ACKNOWLEDGE =
-        routine(message("acknowledge", MessageShape::Diamond, 'A', ExchangeRole::Reply)),
-} }
-
-table! { timer: TimerKind {
-    RESEND = TimerKind { id: "resend", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -66,21 +40,6 @@ table! { note: NoteKind {
     KEEPS_EARLY = note("keeps-early", &["from"], RELIABLE_LINKS, Detail),
     TAKES_EARLY = note("takes-early", &["from"], RELIABLE_LINKS, Disturbance),
     SENDS_AGAIN = note("sends-again", &["to"], RELIABLE_LINKS, Disturbance),
-} }
-
-table! { request: RequestKind {
-    PAY = request("pay", &["amount", "to"]),
-    PAY_ANY = request("pay-any", &["amount"]),
-    BALANCE = request("balance", &[]),
-    SNAPSHOT = request("snapshot", &[]),
-} }
-
-table! { answer: AnswerKind {
-    PAID = AnswerKind { id: "paid", done: true },
-    REFUSED = AnswerKind { id: "refused", done: false },
-    TOLD = AnswerKind { id: "told", done: true },
-    COUNTED = AnswerKind { id: "counted", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,10 +1,9 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::versions::Versions;
 use crate::shared::kv::kv_requests::name;
 use crate::shared::kv::kv_store::Key;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
+use faultline_kernel::{NodeId, ProtocolMessage, RequestId};
 
 /// A message between the node that a client has asked, the coordinator, and a replica. The two may
 /// be the same node.
@@ -22,9 +21,10 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
 ///
 ///  W replicas have the copy: the read or the write is done.
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Asks a replica for its copy.
+    #[message(Diamond, 'R', Request, fields(key = name(*key)))]
     Read {
         /// The request of the client for which the coordinator asks.
         request: RequestId,
@@ -32,6 +32,7 @@ pub enum Message {
         key: Key,
     },
     /// The copy of a replica.
+    #[message(Diamond, 'R', Reply, fields(value = versions.values(), version = versions.counter()))]
     Found {
         /// The request for which it was asked.
         request: RequestId,
@@ -39,6 +40,16 @@ pub enum Message {
         versions: Versions,
     },
     /// A copy that the receiver is to have.
+    #[message(
+        Square, 'W', Request,
+        when = { purpose: StorePurpose::Client(_), .. },
+        fields(copy = versions.label(*key), version = versions.counter()),
+    )]
+    #[message(
+        Triangle, 'W', Request, id = "repair",
+        when = { purpose: StorePurpose::ReadRepair, .. },
+    )]
+    #[message(Round, 'W', Request, id = "handoff", when = { purpose: StorePurpose::Handoff, .. })]
     Store {
         /// Why it is sent.
         purpose: StorePurpose,
@@ -50,6 +61,10 @@ pub enum Message {
         stands_in_for: Option<NodeId>,
     },
     /// The sender has this copy on disk, or a newer one.
+    #[message(
+        Square, 'W', Reply,
+        fields(copy = versions.label(*key), version = versions.counter()),
+    )]
     Stored {
         /// Why it was sent.
         purpose: StorePurpose,
@@ -58,32 +73,6 @@ pub enum Message {
         /// The copy that was sent.
         versions: Versions,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Read { .. } => message::READ,
-            Self::Found { .. } => message::FOUND,
-            Self::Store { purpose: StorePurpose::Client(_), .. } => message::STORE,
-            Self::Store { purpose: StorePurpose::ReadRepair, .. } => message::REPAIR,
-            Self::Store { purpose: StorePurpose::Handoff, .. } => message::HANDOFF,
-            Self::Stored { .. } => message::STORED,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Read { key, .. } => [("key", name(*key))].into(),
-            Self::Found { versions, .. } => {
-                [("value", versions.values().into()), ("version", versions.counter().into())].into()
-            }
-            Self::Store { key, versions, .. } | Self::Stored { key, versions, .. } => {
-                [("copy", versions.label(*key).into()), ("version", versions.counter().into())]
-                    .into()
-            }
-        }
-    }
 }
 
 /// Why a copy is sent to a replica.

@@ -1,14 +1,12 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use super::versions::{Stamp, Version, Versions};
 use crate::shared::kv::kv_requests::name;
 use crate::shared::kv::kv_store::Key;
 use alloc::collections::{BTreeMap, BTreeSet};
-use alloc::vec::Vec;
 use faultline_kernel::{
-    NodeId, OpKind, Operation, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView,
-    ShortText, TimerName, Value,
+    NodeId, OpKind, Operation, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, ShortText,
+    TimerName, Value,
 };
 use serde::{Deserialize, Serialize};
 
@@ -107,48 +105,47 @@ impl From<Disk> for InitialDisk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
+#[timer(key, from_key)]
 pub enum Timer {
     /// Copies that are not confirmed are sent again.
     Handoff,
     /// A request has waited for a quorum for long enough.
+    #[timer(shown)]
     Quorum(RequestId),
     /// The client has its answer, and the coordinator has waited for the other copies for long
     /// enough.
     LateCopies(RequestId),
 }
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::Handoff => u32::MAX,
-            Self::Quorum(request) => 2 * request.0,
-            Self::LateCopies(request) => 2 * request.0 + 1,
-        }
+fn key(timer: Timer) -> u32 {
+    match timer {
+        Timer::Handoff => u32::MAX,
+        Timer::Quorum(request) => 2 * request.0,
+        Timer::LateCopies(request) => 2 * request.0 + 1,
     }
+}
 
-    fn from_key(key: u32) -> Self {
-        match key {
-            u32::MAX => Self::Handoff,
-            _ if key.is_multiple_of(2) => Self::Quorum(RequestId(key / 2)),
-            _ => Self::LateCopies(RequestId(key / 2)),
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Handoff => timer::HANDOFF,
-            Self::Quorum(_) => timer::QUORUM,
-            Self::LateCopies(_) => timer::LATE_COPIES,
-        }
+fn from_key(key: u32) -> Timer {
+    match key {
+        u32::MAX => Timer::Handoff,
+        _ if key.is_multiple_of(2) => Timer::Quorum(RequestId(key / 2)),
+        _ => Timer::LateCopies(RequestId(key / 2)),
     }
 }
 
 /// What a client asks for.
 ///
 /// A scenario writes `{ put = "x", value = 9 }` or `{ get = "x" }`. Each may add `replicas = 1`.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(try_from = "RawRequest", into = "RawRequest")]
+#[request(
+    id = "write",
+    when = { key, value: Some(value), replicas },
+    fields(key = name(*key), value, replicas),
+)]
+#[request(id = "read", fields(key = name(*key), replicas))]
+#[request(sample, examples = || [0, 1].map(Self::sample).into(), operation, for_operation)]
 pub struct Request {
     /// The variable.
     pub key: Key,
@@ -158,43 +155,29 @@ pub struct Request {
     pub replicas: Option<u32>,
 }
 
-impl ProtocolRequest for Request {
-    /// Clients of which a scenario says nothing write x and read it, in turn.
-    fn sample(count: u32) -> Self {
-        let value = count.is_multiple_of(2).then(|| count.saturating_add(1));
-        Self { key: Key::sample(0), value, replicas: None }
-    }
+/// Clients of which a scenario says nothing write x and read it, in turn.
+fn sample(count: u32) -> Request {
+    let value = count.is_multiple_of(2).then(|| count.saturating_add(1));
+    Request { key: Key::sample(0), value, replicas: None }
+}
 
-    fn examples() -> Vec<Self> {
-        [0, 1].map(Self::sample).into()
-    }
+fn operation(request: &Request) -> Option<Operation> {
+    let kind = request.value.map_or(OpKind::Read, |value| OpKind::Write(value.into()));
+    Some(Operation { key: name(request.key), kind, name: None })
+}
 
-    fn view(&self) -> RequestView {
-        let (key, replicas) = (name(self.key), self.replicas.into());
-        match self.value {
-            Some(value) => RequestView::new(request::WRITE, &[key, value.into(), replicas]),
-            None => RequestView::new(request::READ, &[key, replicas]),
-        }
-    }
-
-    fn operation(&self) -> Option<Operation> {
-        let kind = self.value.map_or(OpKind::Read, |value| OpKind::Write(value.into()));
-        Some(Operation { key: name(self.key), kind, name: None })
-    }
-
-    /// There are only reads and writes here, so a client that wants more writes.
-    fn for_operation(operation: &Operation) -> Option<Self> {
-        let Value::Label(key) = operation.key else { return None };
-        let key = Key::try_from(key.as_str().chars().next()?).ok()?;
-        let value = match operation.kind {
-            OpKind::Read => None,
-            OpKind::Write(Value::Number(value))
-            | OpKind::Append(Value::Number(value))
-            | OpKind::CompareAndSet(_, Value::Number(value)) => Some(u32::try_from(value).ok()?),
-            OpKind::Write(_) | OpKind::Append(_) | OpKind::CompareAndSet(..) => return None,
-        };
-        Some(Self { key, value, replicas: None })
-    }
+/// There are only reads and writes here, so a client that wants more writes.
+fn for_operation(operation: &Operation) -> Option<Request> {
+    let Value::Label(key) = operation.key else { return None };
+    let key = Key::try_from(key.as_str().chars().next()?).ok()?;
+    let value = match operation.kind {
+        OpKind::Read => None,
+        OpKind::Write(Value::Number(value))
+        | OpKind::Append(Value::Number(value))
+        | OpKind::CompareAndSet(_, Value::Number(value)) => Some(u32::try_from(value).ok()?),
+        OpKind::Write(_) | OpKind::Append(_) | OpKind::CompareAndSet(..) => return None,
+    };
+    Some(Request { key, value, replicas: None })
 }
 
 /// A request in a scenario, before it is validated.
@@ -237,11 +220,15 @@ impl From<Request> for RawRequest {
 }
 
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
+#[answer(outcome)]
 pub enum ClientAnswer {
     /// The write is stored at a quorum.
+    #[answer(done)]
     Stored,
     /// The read has found this.
+    #[answer(done, id = "siblings", when = (versions) if versions.has_siblings())]
+    #[answer(done, row = 1)]
     Found(Versions),
     /// No quorum has answered in time. A write may be stored all the same, now or later.
     NoQuorum,
@@ -249,28 +236,16 @@ pub enum ClientAnswer {
     Busy,
 }
 
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Stored => answer::STORED,
-            Self::Found(versions) if versions.has_siblings() => answer::SIBLINGS,
-            Self::Found(_) => answer::FOUND,
-            Self::NoQuorum => answer::NO_QUORUM,
-            Self::Busy => answer::BUSY,
+fn outcome(answer: &ClientAnswer) -> Outcome {
+    match answer {
+        ClientAnswer::Stored => Outcome::Done,
+        ClientAnswer::Found(versions) if versions.has_siblings() => {
+            Outcome::Found(versions.values().map_or(Value::Nothing, Value::Label))
         }
-    }
-
-    fn outcome(&self) -> Outcome {
-        match self {
-            Self::Stored => Outcome::Done,
-            Self::Found(versions) if versions.has_siblings() => {
-                Outcome::Found(versions.values().map_or(Value::Nothing, Value::Label))
-            }
-            Self::Found(versions) => {
-                Outcome::Found(versions.iter().next().map(|version| version.value).into())
-            }
-            Self::NoQuorum => Outcome::Unknown,
-            Self::Busy => Outcome::Refused,
+        ClientAnswer::Found(versions) => {
+            Outcome::Found(versions.iter().next().map(|version| version.value).into())
         }
+        ClientAnswer::NoQuorum => Outcome::Unknown,
+        ClientAnswer::Busy => Outcome::Refused,
     }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const VOTING: &str = "Gifford 1979, read and write quorums";
 const WRITE_BACK: &str = "Attiya, Bar-Noy and Dolev 1995, the reader writes back";
@@ -34,34 +27,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Peter Bailis and others, \"Probabilistically bounded staleness for practical partial \
          quorums\", 2012.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Leaderless>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     REPLICA = role("replica", RoleShape::Plain),
     COORDINATOR = role("coordinator", RoleShape::Dashed),
     STAND_IN = role("stand-in", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    READ = message("read", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    FOUND = message("found", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    STORE = message("store", MessageShape::Square, 'W', ExchangeRole::Request),
-    REPAIR = message("repair", MessageShape::Triangle, 'W', ExchangeRole::Request),
-    HANDOFF = message("handoff", MessageShape::Round, 'W', ExchangeRole::Request),
-    STORED = message("stored", MessageShape::Square, 'W', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    HANDOFF = TimerKind { id: "handoff", shown: false },
-    QUORUM = TimerKind { id: "quorum", shown: true },
-    LATE_COPIES = TimerKind { id: "late-copies", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -80,19 +52,6 @@ table! { note: NoteKind {
     HANDS_OFF = note("hands-off", &["replica", "copy"], HINTS, Detail),
     ASKS_STAND_IN = note("asks-stand-in", &["replica", "other"], HINTS, Disturbance),
     STANDS_IN = note("stands-in", &["replica", "copy"], HINTS, Plain),
-} }
-
-table! { request: RequestKind {
-    WRITE = request("write", &["key", "value", "replicas"]),
-    READ = request("read", &["key", "replicas"]),
-} }
-
-table! { answer: AnswerKind {
-    STORED = AnswerKind { id: "stored", done: true },
-    FOUND = AnswerKind { id: "found", done: true },
-    SIBLINGS = AnswerKind { id: "siblings", done: true },
-    NO_QUORUM = AnswerKind { id: "no-quorum", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

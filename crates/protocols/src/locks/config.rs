@@ -1,9 +1,9 @@
 //! The knobs, and which node has which function.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The first node lends the lock.
 pub(super) const LOCK_SERVICE: NodeId = NodeId(0);
@@ -16,87 +16,58 @@ pub(super) const FIRST_WORKER: NodeId = NodeId(2);
 pub(super) const CLOCK_RATES: (u32, u32) = (900_000, 1_100_000);
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many workers there are.
+    #[knob(count, 1..=9, default = 2, random = [2, 3, 5], extreme = [1, 9])]
     pub workers: u32,
     /// For how long the lock service lends the lock.
+    #[knob(millis, 1..=60_000, default = 200, random = [200, 400], extreme = [30, 2000])]
     pub lease: Span,
     /// How long a worker works with the value that it has read.
+    #[knob(millis, 1..=60_000, default = 50, random = [50, 10], extreme = [1, 150, 500])]
     pub work: Span,
     /// After how long a worker asks again.
+    #[knob(millis, 1..=60_000, default = 50, extreme = [10, 300])]
     pub retry: Span,
     /// Whether workers do without the lock, and the store compares values instead.
+    #[knob(switch, random = [false, false, true])]
     pub compare_and_set: bool,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The store accepts every token.
+    #[knob(breaks = property::id::TOKENS_RISE)]
     pub ignore_tokens: bool,
     /// The store checks the token only when a worker writes.
+    #[knob(breaks = property::id::NO_LOST_UPDATE)]
     pub read_without_token: bool,
     /// The lock service restarts without regard to a lease that may still run.
+    #[knob(breaks = property::id::ONE_HOLDER)]
     pub forget_lease: bool,
     /// Without a lock, the store accepts a new value whatever has become of the old one.
+    #[knob(breaks = property::id::NO_LOST_UPDATE)]
     pub ignore_changes: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("workers", 1, 2, 9),
-        Knob::millis("lease_ms", 1, 200, 60_000),
-        Knob::millis("work_ms", 1, 50, 60_000),
-        Knob::millis("retry_ms", 1, 50, 60_000),
-        Knob::switch("compare_and_set"),
-        Knob::sabotage("ignore_tokens", "tokens-rise"),
-        Knob::sabotage("read_without_token", "no-lost-update"),
-        Knob::sabotage("forget_lease", "one-holder"),
-        Knob::sabotage("ignore_changes", "no-lost-update"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[2, 3, 5]),
-        ("lease_ms", &[200, 400]),
-        ("work_ms", &[50, 10]),
-        ("compare_and_set", &[0, 0, 1]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[1, 9]),
-        ("lease_ms", &[30, 2000]),
-        ("work_ms", &[1, 150, 500]),
-        ("retry_ms", &[10, 300]),
-    ];
+    derived_knobs!();
 
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         match node {
-            LOCK_SERVICE if !self.compare_and_set => {
-                &["one-holder", "no-lost-update", "work-goes-on"]
-            }
-            STORE => &["no-lost-update"],
+            LOCK_SERVICE if !self.compare_and_set => &[
+                property::id::ONE_HOLDER,
+                property::id::NO_LOST_UPDATE,
+                property::id::WORK_GOES_ON,
+            ],
+            STORE => &[property::id::NO_LOST_UPDATE],
             _ => &[],
         }
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            workers: knobs.count("workers"),
-            lease: knobs.millis("lease_ms"),
-            work: knobs.millis("work_ms"),
-            retry: knobs.millis("retry_ms"),
-            compare_and_set: knobs.is_on("compare_and_set"),
-            sabotage: Sabotage {
-                ignore_tokens: knobs.is_on("ignore_tokens"),
-                read_without_token: knobs.is_on("read_without_token"),
-                forget_lease: knobs.is_on("forget_lease"),
-                ignore_changes: knobs.is_on("ignore_changes"),
-            },
-        })
     }
 
     fn members(&self) -> Vec<NodeSpec> {

@@ -1,8 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Time, Value};
+use faultline_kernel::{ProtocolMessage, RequestId, Time, Value};
 
 /// A message between a worker and the lock service, or between a worker and the store.
 ///
@@ -22,14 +20,16 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Time, Value};
 /// worker                     lock service
 ///  │── Release { token } ─────────►│  the lock is free before the lease is over
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A worker wants the lock.
+    #[message(Diamond, 'L', Request, fields())]
     Acquire {
         /// When it asked, by its own clock.
         asked_at: Time,
     },
     /// The worker has the lock.
+    #[message(Diamond, 'L', Reply, fields(..token_field(*token)))]
     Grant {
         /// The moment that the worker has named. It counts its lease from there.
         asked_at: Time,
@@ -37,16 +37,19 @@ pub enum Message {
         token: u64,
     },
     /// Another worker has the lock.
+    #[message(Diamond, 'L', Refusal, fields())]
     Taken {
         /// The moment that the worker has named.
         asked_at: Time,
     },
     /// The worker does not need the lock any more.
+    #[message(Triangle, 'L', Request, fields(..token_field(*token)))]
     Release {
         /// The token of its lease.
         token: u64,
     },
     /// A worker wants to know the value.
+    #[message(Round, 'R', Request, fields(..token_field(*token)))]
     Read {
         /// The request of the client for which it works.
         request: RequestId,
@@ -54,6 +57,7 @@ pub enum Message {
         token: u64,
     },
     /// The value in the store.
+    #[message(Round, 'R', Reply, fields(value))]
     Value {
         /// The request for which it was read.
         request: RequestId,
@@ -63,6 +67,7 @@ pub enum Message {
         value: u32,
     },
     /// A worker replaces the value.
+    #[message(Square, 'W', Request, fields(value, ..token_field(*token)))]
     Write {
         /// The request.
         request: RequestId,
@@ -74,47 +79,19 @@ pub enum Message {
         value: u32,
     },
     /// The new value is stored.
+    #[message(Square, 'W', Reply, fields())]
     Written {
         /// The request.
         request: RequestId,
     },
     /// The store does not accept the token, or the value is not the expected one.
+    #[message(Square, 'W', Refusal, fields(..token_field(*token)))]
     Refused {
         /// The request.
         request: RequestId,
         /// The token that the worker has sent.
         token: u64,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Acquire { .. } => message::ACQUIRE,
-            Self::Grant { .. } => message::GRANT,
-            Self::Taken { .. } => message::TAKEN,
-            Self::Release { .. } => message::RELEASE,
-            Self::Read { .. } => message::READ,
-            Self::Value { .. } => message::VALUE,
-            Self::Write { .. } => message::WRITE,
-            Self::Written { .. } => message::WRITTEN,
-            Self::Refused { .. } => message::REFUSED,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Acquire { .. } | Self::Taken { .. } | Self::Written { .. } => Vec::new(),
-            Self::Grant { token, .. }
-            | Self::Release { token }
-            | Self::Read { token, .. }
-            | Self::Refused { token, .. } => token_field(token).collect(),
-            Self::Value { value, .. } => [("value", value.into())].into(),
-            Self::Write { token, value, .. } => {
-                [("value", value.into())].into_iter().chain(token_field(token)).collect()
-            }
-        }
-    }
 }
 
 /// A worker without the lock has no token to show.

@@ -2,10 +2,9 @@
 
 use super::config::FIRST_WORKER;
 use super::lock_service::{LockRecord, LockService};
-use super::protocol_info::{answer, request, timer};
 use super::store::StoreRecord;
 use super::worker::WorkerTask;
-use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestView, TimerName};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -50,11 +49,13 @@ impl From<Disk> for InitialDisk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The lock service takes the lock back.
+    #[timer(shown)]
     Lease,
     /// A worker has finished its work.
+    #[timer(shown)]
     Work,
     /// It has its message to the store ready.
     Write,
@@ -62,62 +63,23 @@ pub enum Timer {
     Retry,
 }
 
-const TIMERS: [Timer; 4] = [Timer::Lease, Timer::Work, Timer::Write, Timer::Retry];
-
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        TIMERS[key as usize]
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Lease => timer::LEASE,
-            Self::Work => timer::WORK,
-            Self::Write => timer::WRITE,
-            Self::Retry => timer::RETRY,
-        }
-    }
-}
-
 /// What a client asks a worker for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// The number in the store is to rise by one.
     Add,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Add
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::ADD, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The number has risen.
+    #[answer(done)]
     Added,
     /// The worker still works for another client.
     Busy,
     /// Only workers do this.
+    #[answer(redirect = FIRST_WORKER)]
     NotWorker,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Added => answer::ADDED,
-            Self::Busy => answer::BUSY,
-            Self::NotWorker => answer::NOT_WORKER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::NotWorker).then_some(FIRST_WORKER)
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const LEASES: &str = "Gray and Cheriton 1989, leases";
 const RECOVERY: &str = "Gray and Cheriton 1989, recovery of the server";
@@ -28,13 +21,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Mike Burrows, \"The Chubby lock service for loosely-coupled distributed systems\", 2006.",
         "Martin Kleppmann, \"How to do distributed locking\", 2016.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Locks>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -45,25 +32,6 @@ table! { role: RoleKind {
     WAITING = role("waiting", RoleShape::Dashed),
     HOLDER = role("holder", RoleShape::Filled),
     WORKING = role("working", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    ACQUIRE = message("acquire", MessageShape::Diamond, 'L', ExchangeRole::Request),
-    GRANT = message("grant", MessageShape::Diamond, 'L', ExchangeRole::Reply),
-    TAKEN = message("taken", MessageShape::Diamond, 'L', ExchangeRole::Refusal),
-    RELEASE = message("release", MessageShape::Triangle, 'L', ExchangeRole::Request),
-    READ = message("read", MessageShape::Round, 'R', ExchangeRole::Request),
-    VALUE = message("value", MessageShape::Round, 'R', ExchangeRole::Reply),
-    WRITE = message("write", MessageShape::Square, 'W', ExchangeRole::Request),
-    WRITTEN = message("written", MessageShape::Square, 'W', ExchangeRole::Reply),
-    REFUSED = message("refused", MessageShape::Square, 'W', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    LEASE = TimerKind { id: "lease", shown: true },
-    WORK = TimerKind { id: "work", shown: true },
-    WRITE = TimerKind { id: "write", shown: false },
-    RETRY = TimerKind { id: "retry", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -86,16 +54,6 @@ table! { note: NoteKind {
     BEGINS_AGAIN = note("begins-again", &[], WORK, Plain),
     IGNORES_CHANGE = note("ignores-change", &["of", "old", "value"], WORK, Disturbance),
     GRANT_IS_LATE = note("grant-is-late", &["token", "waited"], LEASES, Disturbance),
-} }
-
-table! { request: RequestKind {
-    ADD = request("add", &[]),
-} }
-
-table! { answer: AnswerKind {
-    ADDED = AnswerKind { id: "added", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
-    NOT_WORKER = AnswerKind { id: "not-worker", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,67 +1,51 @@
 //! The knobs, and the way that a mail takes.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// How many servers there are.
+    #[knob(count, 2..=9, default = 3, random = [2, 3, 4], extreme = [2, 9])]
     pub servers: u32,
     /// The time between two attempts to pass a mail on.
+    #[knob(millis, 1..=86_400_000, default = 300, random = [300, 50], extreme = [20, 500])]
     pub retry: Span,
     /// After this time a server returns a mail that it could not pass on.
+    #[knob(
+        millis, 2..=864_000_000, default = 3_000, random = [3_000, 600],
+        extreme = [60, 400, 20_000],
+    )]
     pub give_up: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The server of the recipient does not recognise a mail that it already has.
+    #[knob(breaks = property::id::ONCE)]
     pub ignore_ids: bool,
     /// A server deletes a mail as soon as it has sent it.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub delete_early: bool,
     /// A server accepts a mail before it has it on disk.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub accept_early: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 2, 3, 9),
-        Knob::millis("retry_ms", 1, 300, 86_400_000),
-        Knob::millis("give_up_ms", 2, 3_000, 864_000_000),
-        Knob::sabotage("ignore_ids", "once"),
-        Knob::sabotage("delete_early", "nothing-lost"),
-        Knob::sabotage("accept_early", "nothing-lost"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("servers", &[2, 3, 4]), ("retry_ms", &[300, 50]), ("give_up_ms", &[3_000, 600])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("servers", &[2, 9]), ("retry_ms", &[20, 500]), ("give_up_ms", &[60, 400, 20000])];
+    derived_knobs!();
 
     fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
-        &["nothing-lost"]
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let (retry, give_up) = (knobs.millis("retry_ms"), knobs.millis("give_up_ms"));
-        if give_up <= retry {
-            return Err("give_up_ms is not above retry_ms");
-        }
-        let sabotage = Sabotage {
-            ignore_ids: knobs.is_on("ignore_ids"),
-            delete_early: knobs.is_on("delete_early"),
-            accept_early: knobs.is_on("accept_early"),
-        };
-        Ok(Self { servers: knobs.count("servers"), retry, give_up, sabotage })
+        &[property::id::NOTHING_LOST]
     }
 
     fn members(&self) -> Vec<NodeSpec> {
@@ -72,6 +56,10 @@ impl ProtocolConfig for Config {
         };
         (0..self.servers).map(member).collect()
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(config.give_up > config.retry, "give_up_ms is not above retry_ms")
 }
 
 impl Config {

@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, ShortText};
+use faultline_kernel::{NodeId, ProtocolMessage, ShortText};
 
 /// A message between neighbours.
 ///
@@ -17,36 +16,24 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage, ShortText};
 ///
 /// In SMTP (RFC 5321) a `Mail` is a dialogue of several lines, which ends with the text of the
 /// mail, and `Accepted` is the reply 250 to that.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Hands a mail over.
+    #[message(
+        Square, 'M', Request,
+        when = (Mail { kind: MailKind::Original, .. }),
+        fields(text = _0.text, to = _0.to),
+    )]
+    #[message(Triangle, 'B', Request, id = "bounce", when = (Mail { kind: MailKind::Bounce, .. }))]
     Mail(Mail),
     /// The server has the mail on disk, and is responsible for it from now on.
+    #[message(Square, 'M', Reply, fields(from = id.from, number = id.number))]
     Accepted {
         /// The mail.
         id: MailId,
         /// Whether it is a mail or its return.
         kind: MailKind,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Mail(Mail { kind: MailKind::Original, .. }) => message::MAIL,
-            Self::Mail(Mail { kind: MailKind::Bounce, .. }) => message::BOUNCE,
-            Self::Accepted { .. } => message::ACCEPTED,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Mail(mail) => [("text", mail.text.into()), ("to", mail.to.into())].into(),
-            Self::Accepted { id, .. } => {
-                [("from", id.from.into()), ("number", id.number.into())].into()
-            }
-        }
-    }
 }
 
 /// A mail.

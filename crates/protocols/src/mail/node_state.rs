@@ -2,11 +2,8 @@
 
 use super::MailSet;
 use super::message::{Mail, MailId, MailKind};
-use super::protocol_info::{answer, request, timer};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestView, ShortText, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, ShortText, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -82,27 +79,17 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The mails in the queue are sent again.
+    #[timer(shown)]
     Retry,
 }
 
-impl TimerName for Timer {
-    fn from_key(_: u32) -> Self {
-        Self::Retry
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-        }
-    }
-}
-
 /// What a client asks for: `{ to = "n3", text = "Lunch?" }`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(try_from = "RawRequest", into = "RawRequest")]
+#[request(id = "send", fields(to, mail = text), sample)]
 pub struct Request {
     /// The server on which the recipient has a mailbox.
     pub to: NodeId,
@@ -110,16 +97,9 @@ pub struct Request {
     pub text: ShortText,
 }
 
-impl ProtocolRequest for Request {
-    /// Clients of which a scenario says nothing write to the first two servers, in turn.
-    fn sample(count: u32) -> Self {
-        Self { to: NodeId(count % 2), text: ShortText::format(format_args!("mail {count}")) }
-    }
-
-    fn view(&self) -> RequestView {
-        let args = [self.to.into(), self.text.into()];
-        RequestView::new(request::SEND, &args)
-    }
+/// Clients of which a scenario says nothing write to the first two servers, in turn.
+fn sample(count: u32) -> Request {
+    Request { to: NodeId(count % 2), text: ShortText::format(format_args!("mail {count}")) }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -147,22 +127,13 @@ impl From<Request> for RawRequest {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The mail is accepted.
+    #[answer(done)]
     Accepted,
     /// There is no such server.
     Unknown,
     /// Too many mails wait here.
     Full,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Accepted => answer::ACCEPTED,
-            Self::Unknown => answer::UNKNOWN,
-            Self::Full => answer::FULL,
-        }
-    }
 }

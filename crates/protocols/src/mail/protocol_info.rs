@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const QUEUES: &str = "RFC 5321 §4.5.4.1, sending strategy";
 const RESPONSIBILITY: &str = "RFC 5321 §6.1, reliable delivery and replies by email";
@@ -20,28 +13,12 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "John C. Klensin, \"Simple mail transfer protocol\", RFC 5321, 2008.",
         "Peter W. Resnick, \"Internet message format\", RFC 5322, 2008.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::StoreAndForward>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     SERVER = role("server", RoleShape::Plain),
     WAITING = role("waiting", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    MAIL = message("mail", MessageShape::Square, 'M', ExchangeRole::Request),
-    BOUNCE = message("bounce", MessageShape::Triangle, 'B', ExchangeRole::Request),
-    ACCEPTED = message("accepted", MessageShape::Square, 'M', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -55,16 +32,6 @@ table! { note: NoteKind {
     DELIVERS_TWICE = note("delivers-twice", &["mail"], MESSAGE_IDS, Disturbance),
     ACCEPTS_EARLY = note("accepts-early", &["mail"], RESPONSIBILITY, Disturbance),
     DELETES_EARLY = note("deletes-early", &["mail", "next"], QUEUES, Disturbance),
-} }
-
-table! { request: RequestKind {
-    SEND = request("send", &["to", "mail"]),
-} }
-
-table! { answer: AnswerKind {
-    ACCEPTED = AnswerKind { id: "accepted", done: true },
-    UNKNOWN = AnswerKind { id: "unknown", done: false },
-    FULL = AnswerKind { id: "full", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,10 +1,9 @@
 //! The tasks, and the messages.
 
-use super::protocol_info::message;
 use super::show::words;
 use super::word_count::Counts;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Time, Value};
+use faultline_kernel::{MessageKind, MessageView, NodeId, ProtocolMessage, Time, Value};
 
 /// A task of a job.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -41,43 +40,27 @@ pub struct Message {
 }
 
 impl ProtocolMessage for Message {
+    const KINDS: &'static [MessageKind] = Content::KINDS;
+
     fn kind(&self) -> u8 {
-        match self.content {
-            Content::Assign { task: Task::Map(_), .. } => message::MAP,
-            Content::Assign { task: Task::Reduce(_), .. } => message::REDUCE,
-            Content::Done { task: Task::Map(_), .. } => message::MAP_DONE,
-            Content::Done { task: Task::Reduce(_), .. } => message::REDUCE_DONE,
-            Content::Read { .. } => message::READ,
-            Content::Output { .. } => message::OUTPUT,
-            Content::Ping { .. } => message::PING,
-            Content::Alive { .. } => message::ALIVE,
-        }
+        self.content.kind()
     }
 
     fn view(&self) -> MessageView {
-        let mut fields = Vec::new();
-        match &self.content {
-            Content::Assign { task, .. } => fields.push(("task-number", task.named()[1])),
-            Content::Done { task, counts, .. } => {
-                fields.push(("task-number", task.named()[1]));
-                fields.extend(words(counts));
-            }
-            Content::Read { partition } => fields.push(("partition", (partition + 1).into())),
-            Content::Output { partition, parts } => {
-                fields.push(("partition", (partition + 1).into()));
-                let sums = super::word_count::reduce(parts.iter().map(|(_, counts)| counts));
-                fields.extend(words(&sums));
-            }
-            Content::Ping { .. } | Content::Alive { .. } => {}
-        }
-        fields
+        self.content.view()
     }
 }
 
 /// What a message says.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Content {
     /// The worker is to do this task, and no other one any more.
+    #[message(
+        Square, 'M', Request, id = "map",
+        when = { task: Task::Map(_), .. },
+        fields(task_number = task.named()[1]),
+    )]
+    #[message(Diamond, 'R', Request, id = "reduce")]
     Assign {
         /// The task.
         task: Task,
@@ -85,16 +68,24 @@ pub enum Content {
         sources: Vec<NodeId>,
     },
     /// Is the worker still there?
+    #[message(Round, 'P', Request, routine, row = 6, fields())]
     Ping {
         /// What it should have begun by now. If it has not, a message was lost, or it was down.
         assignment: Option<(Task, Vec<NodeId>)>,
     },
     /// It is.
+    #[message(Round, 'P', Reply, routine, row = 7, fields())]
     Alive {
         /// When the worker was last started, by its own clock.
         started_at: Time,
     },
     /// The worker has finished a task.
+    #[message(
+        Square, 'M', Reply, id = "map-done", row = 1,
+        when = { task: Task::Map(_), .. },
+        fields(task_number = task.named()[1], ..words(counts)),
+    )]
+    #[message(Diamond, 'R', Reply, id = "reduce-done")]
     Done {
         /// When the worker was last started, by its own clock.
         started_at: Time,
@@ -104,11 +95,19 @@ pub enum Content {
         counts: Counts,
     },
     /// A reduce task needs its part of what the receiver has counted.
+    #[message(Triangle, 'C', Request, fields(partition = partition + 1))]
     Read {
         /// The number of the reduce task.
         partition: u32,
     },
     /// Answer to `Read`.
+    #[message(
+        Triangle, 'C', Reply,
+        fields(
+            partition = partition + 1,
+            ..words(&super::word_count::reduce(parts.iter().map(|(_, counts)| counts))),
+        ),
+    )]
     Output {
         /// The number of the reduce task.
         partition: u32,

@@ -2,9 +2,8 @@
 
 use super::config::COORDINATOR;
 use super::coordinator::Coordinator;
-use super::protocol_info::{answer, request, timer};
 use super::worker::Worker;
-use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestView, TimerName};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory. Nothing is on disk.
@@ -17,9 +16,10 @@ pub enum Node {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The worker has done its task.
+    #[timer(shown)]
     Work,
     /// Part of what a reduce task reads may be lost.
     Retry,
@@ -27,63 +27,23 @@ pub enum Timer {
     Ping,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Work,
-            1 => Self::Retry,
-            _ => Self::Ping,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Work => timer::WORK,
-            Self::Retry => timer::RETRY,
-            Self::Ping => timer::PING,
-        }
-    }
-}
-
 /// What a client may ask.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// How often does each word occur in the text?
     CountWords,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::CountWords
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::COUNT_WORDS, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// All words are counted.
+    #[answer(done)]
     Counted,
     /// Another job is not finished yet.
     Busy,
     /// Only the coordinator begins a job.
+    #[answer(redirect = COORDINATOR)]
     NotCoordinator,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Counted => answer::COUNTED,
-            Self::Busy => answer::BUSY,
-            Self::NotCoordinator => answer::NOT_COORDINATOR,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::NotCoordinator).then_some(COORDINATOR)
-    }
 }

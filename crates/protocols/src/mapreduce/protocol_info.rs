@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const EXECUTION: &str = "Dean and Ghemawat 2004 §3.1";
 const FAILURES: &str = "Dean and Ghemawat 2004 §3.3, worker failure";
@@ -21,13 +14,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Jeffrey Dean and Sanjay Ghemawat, \"MapReduce: simplified data processing on large \
          clusters\", 2004.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::MapReduce>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -36,23 +23,6 @@ table! { role: RoleKind {
     MAPS = role("maps", RoleShape::Filled),
     READS = role("reads", RoleShape::Dashed),
     REDUCES = role("reduces", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    MAP = message("map", MessageShape::Square, 'M', ExchangeRole::Request),
-    MAP_DONE = message("map-done", MessageShape::Square, 'M', ExchangeRole::Reply),
-    REDUCE = message("reduce", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    REDUCE_DONE = message("reduce-done", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    READ = message("read", MessageShape::Triangle, 'C', ExchangeRole::Request),
-    OUTPUT = message("output", MessageShape::Triangle, 'C', ExchangeRole::Reply),
-    PING = routine(message("ping", MessageShape::Round, 'P', ExchangeRole::Request)),
-    ALIVE = routine(message("alive", MessageShape::Round, 'P', ExchangeRole::Reply)),
-} }
-
-table! { timer: TimerKind {
-    WORK = TimerKind { id: "work", shown: true },
-    RETRY = TimerKind { id: "retry", shown: false },
-    PING = TimerKind { id: "ping", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -70,16 +40,6 @@ table! { note: NoteKind {
     KEEPS_LOST_OUTPUT = note("keeps-lost-output", &["count", "worker"], FAILURES, Disturbance),
     COUNTS_COPY = note("counts-copy", &["number"], SEMANTICS, Disturbance),
     WAITS_LONGER = note("waits-longer", &["worker", "silence"], "", Plain),
-} }
-
-table! { request: RequestKind {
-    COUNT_WORDS = request("count-words", &[]),
-} }
-
-table! { answer: AnswerKind {
-    COUNTED = AnswerKind { id: "counted", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
-    NOT_COORDINATOR = AnswerKind { id: "not-coordinator", done: false },
 } }
 
 table! { property: PropertyKind {

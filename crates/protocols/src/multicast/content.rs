@@ -1,10 +1,9 @@
 //! What messages to the group say: posts in a chat, and changes to an account of which each server
 //! has a copy.
 
-use super::protocol_info::request;
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::{ProtocolRequest, RequestView, ShortText};
+use faultline_kernel::{ProtocolRequest, ShortText};
 use serde::{Deserialize, Serialize};
 
 /// What is on the account at first.
@@ -13,20 +12,36 @@ const FIRST_BALANCE: u64 = 1_000;
 /// What a client wants to tell the group.
 ///
 /// A scenario writes `{ post = "Tea?" }`, `{ deposit = 100 }` or `{ interest = 10 }`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Debug,
+    Serialize,
+    Deserialize,
+    ProtocolRequest,
+)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample = |number| Self::Post { post: Decree::post(number) }, examples)]
 pub enum Content {
     /// A post in the chat.
+    #[request(fields(text = post))]
     Post {
         /// Its text.
         post: Decree,
     },
     /// Money is added to the account.
+    #[request(fields(amount = deposit))]
     Deposit {
         /// So much.
         deposit: u32,
     },
     /// Interest is added to the account.
+    #[request(fields(percent = interest))]
     Interest {
         /// So many percent of the balance.
         interest: u32,
@@ -57,26 +72,12 @@ impl Content {
     }
 }
 
-impl ProtocolRequest for Content {
-    fn sample(number: u32) -> Self {
-        Self::Post { post: Decree::post(number) }
-    }
-
-    fn examples() -> Vec<Self> {
-        Vec::from([
-            Self::sample(0),
-            Self::Deposit { deposit: 100 },
-            Self::Interest { interest: 10 },
-        ])
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Post { post } => RequestView::new(request::POST, &[post.into()]),
-            Self::Deposit { deposit } => RequestView::new(request::DEPOSIT, &[deposit.into()]),
-            Self::Interest { interest } => RequestView::new(request::INTEREST, &[interest.into()]),
-        }
-    }
+fn examples() -> Vec<Content> {
+    Vec::from([
+        Content::sample(0),
+        Content::Deposit { deposit: 100 },
+        Content::Interest { interest: 10 },
+    ])
 }
 
 #[cfg(test)]

@@ -1,12 +1,10 @@
 //! The messages.
 
 use super::content::Content;
-use super::protocol_info::message;
 use crate::shared::causality::incarnation;
 use crate::shared::causality::lamport_clock::Timestamp;
 use crate::shared::causality::version_vector::VersionVector;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
+use faultline_kernel::{NodeId, ProtocolMessage};
 
 /// The name of a message to the group.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -55,11 +53,16 @@ pub struct GroupMessage {
 /// ```
 ///
 /// Every message may be lost, or arrive late or twice.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A message to the group.
+    #[message(
+        Square, 'M', Request,
+        fields(text = _0.content.label(), sender = _0.id.server(), number_of_sender = _0.id.number),
+    )]
     Multicast(GroupMessage),
     /// The place of a message in the order of all, from the sequencer.
+    #[message(Diamond, 'N', Request, fields(sender = id.server(), number))]
     Number {
         /// The message.
         id: MessageId,
@@ -67,6 +70,7 @@ pub enum Message {
         number: u32,
     },
     /// A timestamp that the sender proposes for a message.
+    #[message(Diamond, 'P', Reply, fields(sender = id.server(), timestamp = timestamp.clock))]
     Proposal {
         /// The message.
         id: MessageId,
@@ -74,6 +78,7 @@ pub enum Message {
         timestamp: Timestamp,
     },
     /// The timestamp on which all have agreed.
+    #[message(Diamond, 'T', Request, fields(sender = id.server(), timestamp = timestamp.clock))]
     Timestamp {
         /// The message.
         id: MessageId,
@@ -81,39 +86,11 @@ pub enum Message {
         timestamp: Timestamp,
     },
     /// What the sender has.
+    #[message(Round, 'Q', Request, routine, fields(received = received.total()))]
     Seen {
         /// How many messages of each server it has received without a gap.
         received: VersionVector,
         /// How many messages it has delivered.
         delivered: u32,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Multicast(_) => message::MULTICAST,
-            Self::Number { .. } => message::NUMBER,
-            Self::Proposal { .. } => message::PROPOSAL,
-            Self::Timestamp { .. } => message::TIMESTAMP,
-            Self::Seen { .. } => message::SEEN,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Multicast(message) => Vec::from([
-                ("text", message.content.label().into()),
-                ("sender", message.id.server().into()),
-                ("number-of-sender", message.id.number.into()),
-            ]),
-            Self::Number { id, number } => {
-                Vec::from([("sender", id.server().into()), ("number", (*number).into())])
-            }
-            Self::Proposal { id, timestamp } | Self::Timestamp { id, timestamp } => {
-                Vec::from([("sender", id.server().into()), ("timestamp", timestamp.clock.into())])
-            }
-            Self::Seen { received, .. } => Vec::from([("received", received.total().into())]),
-        }
-    }
 }

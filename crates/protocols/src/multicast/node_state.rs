@@ -1,7 +1,6 @@
 //! What a server keeps in memory and on disk, and its timer.
 
 use super::message::{GroupMessage, MessageId};
-use super::protocol_info::{answer, timer};
 use super::{Multicast, delivery};
 use crate::shared::causality::incarnation;
 use crate::shared::causality::lamport_clock::Timestamp;
@@ -202,33 +201,16 @@ impl Disk {
 }
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// It is time to ask another server what this one has missed.
     Compare,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Compare
-    }
-
-    fn kind(self) -> u8 {
-        timer::COMPARE
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The server that it has asked has delivered its message.
+    #[answer(done)]
     Delivered,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Delivered => answer::DELIVERED,
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const DELIVERY: &str = "Défago, Schiper and Urbán 2004, delivery";
 const CAUSAL: &str = "Birman, Schiper and Stephenson 1991, CBCAST";
@@ -26,31 +19,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Xavier Défago, André Schiper and Péter Urbán, \"Total order broadcast and multicast \
          algorithms: taxonomy and survey\", 2004.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Multicast>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     IN_ORDER = role("in-order", RoleShape::Plain),
     HOLDS_BACK = role("holds-back", RoleShape::Dashed),
     OUT_OF_ORDER = role("out-of-order", RoleShape::Diamond),
-} }
-
-table! { message: MessageKind {
-    MULTICAST = message("multicast", MessageShape::Square, 'M', ExchangeRole::Request),
-    NUMBER = message("number", MessageShape::Diamond, 'N', ExchangeRole::Request),
-    PROPOSAL = message("proposal", MessageShape::Diamond, 'P', ExchangeRole::Reply),
-    TIMESTAMP = message("timestamp", MessageShape::Diamond, 'T', ExchangeRole::Request),
-    SEEN = routine(message("seen", MessageShape::Round, 'Q', ExchangeRole::Request)),
-} }
-
-table! { timer: TimerKind {
-    COMPARE = TimerKind { id: "compare", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -68,16 +43,6 @@ table! { note: NoteKind {
     IGNORES_CAUSE = note("ignores-cause", &["text", "by", "of"], CAUSAL, Disturbance),
     SKIPS_NUMBER = note("skips-number", &["text", "number"], SEQUENCER, Disturbance),
     IGNORES_PROPOSALS = note("ignores-proposals", &["text", "clock"], SKEEN, Disturbance),
-} }
-
-table! { request: RequestKind {
-    POST = request("post", &["text"]),
-    DEPOSIT = request("deposit", &["amount"]),
-    INTEREST = request("interest", &["percent"]),
-} }
-
-table! { answer: AnswerKind {
-    DELIVERED = AnswerKind { id: "delivered", done: true },
 } }
 
 table! { property: PropertyKind {

@@ -1,160 +1,107 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use crate::shared::consensus::quorum::Quorum;
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
+use faultline_kernel::{
+    KnobSet, LINEARIZABLE, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange, derived_knobs,
+    require,
+};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check, extreme(servers, phase1_quorum, phase2_quorum, window, collect_after))]
 pub struct Config {
     /// The number of servers.
+    #[knob(count, 1..=SERVERS_MAX, default = 5, random = [3, 4, 5], extreme = [1, 2, 3, 7])]
     pub servers: u32,
     /// How many promises a candidate needs to become the leader.
+    #[knob(count, 0..=SERVERS_MAX, default = 0, random = [0, 2, 3], extreme = [1, 3])]
+    #[computed(Quorum::of_knob(phase1_quorum, servers).ok_or("phase1_quorum is above servers")?)]
     pub phase1_quorum: Quorum,
     /// How many servers choose a command by accepting it.
+    #[knob(count, 0..=SERVERS_MAX, default = 0, random = [0, 0, 2], extreme = [1, 3])]
+    #[computed(Quorum::of_knob(phase2_quorum, servers).ok_or("phase2_quorum is above servers")?)]
     pub phase2_quorum: Quorum,
     /// How long a server waits for a message of a leader before it starts a ballot of its own.
+    #[knob(millis, id = "election_min_ms", 1..=60_000, default = 150)]
+    #[knob(millis, id = "election_max_ms", 1..=60_000, default = 300)]
+    #[computed(election_timeout(election_min_ms, election_max_ms)?)]
     pub election_timeout: SpanRange,
     /// The time between heartbeats. Messages without an answer are repeated at the same times.
+    #[knob(millis, 1..=60_000, default = 50, extreme = [20, 100])]
     pub heartbeat: Span,
     /// How many slots a leader may propose ahead of the chosen ones.
+    #[knob(count, 1..=super::log::OPEN_SLOTS_MAX, default = 8, random = [8, 2, 64], extreme = [1])]
     pub window: u64,
     /// How many chosen slots stay in the log before a snapshot replaces them; 0 keeps them all.
+    #[knob(count, 0..=10_000, default = 0, random = [0, 7], extreme = [1, 2])]
     pub collect_after: u64,
     /// Whether a preempted server starts another ballot, instead of waiting for a leader.
+    #[knob(switch, random = [false, false, true])]
     pub insist: bool,
     /// The longest random time that it waits before.
+    #[knob(millis, 0..=60_000, default = 100)]
     pub backoff: Span,
     /// The length of the lease that a server grants the leader at each heartbeat. Without leases
     /// every read takes a slot.
+    #[knob(millis, 0..=60_000, default = 0, random = [0, 200, 1_000, 2_000])]
     pub lease: Option<Span>,
     /// How many times faster than another a clock may run without harm to leases.
+    #[knob(count, 1..=100, default = 4, random = [4, 1, 2])]
     pub clock_ratio: u64,
-    /// Whether a leader sends its messages while it writes to its own disk.
-    pub parallel_writes: bool,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
+    /// Whether a leader sends its messages while it writes to its own disk.
+    #[knob(switch, random = [false, false, true])]
+    pub parallel_writes: bool,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A server that restarts does not read its promise from disk.
+    #[knob(breaks = property::id::PROMISE_KEPT)]
     pub forget_promise: bool,
     /// A new leader treats slots as free even if a command was reported for them.
+    #[knob(breaks = property::id::LATER_BALLOTS_AGREE)]
     pub ignore_accepted: bool,
     /// Quorums of phase 1 and phase 2 may be so small that they do not intersect.
+    #[knob(breaks = property::id::ONE_VALUE_CHOSEN)]
     pub quorums_may_miss: bool,
     /// All servers use the same ballot numbers.
+    #[knob(breaks = property::id::ONE_VALUE_PER_BALLOT)]
     pub share_ballots: bool,
     /// A server promises a ballot although the lease that it granted to another server still runs.
+    #[knob(breaks = property::id::READS_ARE_FRESH)]
     pub break_lease: bool,
     /// A leader answers reads from memory even without a lease.
+    #[knob(breaks = property::id::READS_ARE_FRESH)]
     pub stale_reads: bool,
     /// A request that a client repeats is applied again.
+    #[knob(breaks = property::id::APPLIED_ONCE)]
     pub apply_twice: bool,
 }
 
 const SERVERS_MAX: u64 = 25;
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 1, 5, SERVERS_MAX),
-        Knob::count("phase1_quorum", 0, 0, SERVERS_MAX),
-        Knob::count("phase2_quorum", 0, 0, SERVERS_MAX),
-        Knob::millis("election_min_ms", 1, 150, 60_000),
-        Knob::millis("election_max_ms", 1, 300, 60_000),
-        Knob::millis("heartbeat_ms", 1, 50, 60_000),
-        Knob::count("window", 1, 8, super::log::OPEN_SLOTS_MAX),
-        Knob::count("collect_after", 0, 0, 10_000),
-        Knob::switch("insist"),
-        Knob::millis("backoff_ms", 0, 100, 60_000),
-        Knob::millis("lease_ms", 0, 0, 60_000),
-        Knob::count("clock_ratio", 1, 4, 100),
-        Knob::sabotage("forget_promise", "promise-kept"),
-        Knob::sabotage("ignore_accepted", "later-ballots-agree"),
-        Knob::sabotage("quorums_may_miss", "one-value-chosen"),
-        Knob::sabotage("share_ballots", "one-value-per-ballot"),
-        Knob::sabotage("break_lease", "reads-are-fresh"),
-        Knob::sabotage("stale_reads", "reads-are-fresh"),
-        Knob::sabotage("apply_twice", "applied-once"),
-        Knob::switch("parallel_writes"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[3, 4, 5]),
-        ("phase1_quorum", &[0, 2, 3]),
-        ("phase2_quorum", &[0, 0, 2]),
-        ("window", &[8, 2, 64]),
-        ("collect_after", &[0, 7]),
-        ("insist", &[0, 0, 1]),
-        ("lease_ms", &[0, 200, 1_000, 2_000]),
-        ("clock_ratio", &[4, 1, 2]),
-        ("parallel_writes", &[0, 0, 1]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[1, 2, 3, 7]),
-        ("phase1_quorum", &[1, 3]),
-        ("phase2_quorum", &[1, 3]),
-        ("window", &[1]),
-        ("collect_after", &[1, 2]),
-        ("heartbeat_ms", &[20, 100]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let servers = knobs.count("servers");
-        let quorum = |id| knobs.quorum(id, servers);
-        let (min, max) = (knobs.millis("election_min_ms"), knobs.millis("election_max_ms"));
-        if min > max {
-            return Err("election_max_ms is below election_min_ms");
-        }
-        let config = Self {
-            servers,
-            phase1_quorum: quorum("phase1_quorum").ok_or("phase1_quorum is above servers")?,
-            phase2_quorum: quorum("phase2_quorum").ok_or("phase2_quorum is above servers")?,
-            election_timeout: SpanRange::new(min, max),
-            heartbeat: knobs.millis("heartbeat_ms"),
-            window: knobs.number("window"),
-            collect_after: knobs.number("collect_after"),
-            insist: knobs.is_on("insist"),
-            backoff: knobs.millis("backoff_ms"),
-            lease: knobs.optional_millis("lease_ms"),
-            clock_ratio: knobs.number("clock_ratio"),
-            parallel_writes: knobs.is_on("parallel_writes"),
-            sabotage: Sabotage {
-                forget_promise: knobs.is_on("forget_promise"),
-                ignore_accepted: knobs.is_on("ignore_accepted"),
-                quorums_may_miss: knobs.is_on("quorums_may_miss"),
-                share_ballots: knobs.is_on("share_ballots"),
-                break_lease: knobs.is_on("break_lease"),
-                stale_reads: knobs.is_on("stale_reads"),
-                apply_twice: knobs.is_on("apply_twice"),
-            },
-        };
-        match config.phase1_quorum.intersects(config.phase2_quorum)
-            || config.sabotage.quorums_may_miss
-        {
-            true => Ok(config),
-            false => Err("phase1_quorum and phase2_quorum together are not above servers"),
-        }
-    }
+    derived_knobs!();
 
     /// Promises and accepted commands are on stable storage (Paxos made simple §2.5).
     fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
         &[
-            "one-value-chosen",
-            "promise-only-rises",
-            "promise-kept",
-            "one-value-per-ballot",
-            "votes-are-safe",
-            "later-ballots-agree",
-            "prefixes-agree",
-            "applied-once",
-            "reads-are-fresh",
-            "linearizable",
+            property::id::ONE_VALUE_CHOSEN,
+            property::id::PROMISE_ONLY_RISES,
+            property::id::PROMISE_KEPT,
+            property::id::ONE_VALUE_PER_BALLOT,
+            property::id::VOTES_ARE_SAFE,
+            property::id::LATER_BALLOTS_AGREE,
+            property::id::PREFIXES_AGREE,
+            property::id::APPLIED_ONCE,
+            property::id::READS_ARE_FRESH,
+            LINEARIZABLE,
         ]
     }
 
@@ -175,6 +122,19 @@ impl ProtocolConfig for Config {
             Some(_) | None => (TRUE / 2, TRUE * 2),
         }
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    let meet = config.phase1_quorum.intersects(config.phase2_quorum);
+    require(
+        meet || config.sabotage.quorums_may_miss,
+        "phase1_quorum and phase2_quorum together are not above servers",
+    )
+}
+
+fn election_timeout(min: Span, max: Span) -> Result<SpanRange, &'static str> {
+    require(min <= max, "election_max_ms is below election_min_ms")?;
+    Ok(SpanRange::new(min, max))
 }
 
 #[cfg(test)]

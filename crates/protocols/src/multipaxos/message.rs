@@ -1,12 +1,11 @@
 //! The messages.
 
 use super::log::{ConsecutiveVotes, Vote};
-use super::protocol_info::message;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::kv::kv_store::KvStore;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage, Time, Value};
+use faultline_kernel::{ProtocolMessage, Time, Value};
 
 /// The messages between servers.
 ///
@@ -44,16 +43,24 @@ use faultline_kernel::{MessageView, ProtocolMessage, Time, Value};
 ///  │◄───────────────── Chosen { first, votes } ─│  they are still in its log
 ///  │◄──────────────── Snapshot { upto, store } ─│  they are not
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// Phase 1a: a candidate asks for a promise for all slots.
+    #[message(Diamond, 'P', Request)]
     Prepare {
         /// The candidate's ballot.
         ballot: Ballot,
     },
     /// Phase 1b: the server will accept nothing in a lower ballot.
+    #[message(
+        Diamond, 'P', Reply,
+        when = (promise) if promise.votes.is_empty(),
+        fields(..promise_fields(_0)),
+    )]
+    #[message(Triangle, 'R', Reply, id = "report")]
     Promise(Promise),
     /// The server has promised a higher ballot.
+    #[message(Diamond, 'N', Refusal)]
     Refused {
         /// The refused ballot.
         ballot: Ballot,
@@ -61,6 +68,7 @@ pub enum Message {
         promised: Ballot,
     },
     /// Phase 2a: the leader asks servers to accept a command.
+    #[message(Square, 'A', Request, fields(..vote_fields(*slot, *vote)))]
     Accept {
         /// The slot of the command.
         slot: u64,
@@ -68,6 +76,7 @@ pub enum Message {
         vote: Vote,
     },
     /// Phase 2b: the server has accepted the command.
+    #[message(Square, 'A', Reply, fields(slot, ballot))]
     Accepted {
         /// The leader's ballot.
         ballot: Ballot,
@@ -75,6 +84,10 @@ pub enum Message {
         slot: u64,
     },
     /// These commands are chosen.
+    #[message(
+        Round, 'C', Request,
+        fields(..(*first..).zip(votes.iter()).flat_map(|(slot, vote)| vote_fields(slot, *vote))),
+    )]
     Chosen {
         /// The slot of the first command; the others are in the slots after it.
         first: u64,
@@ -82,8 +95,10 @@ pub enum Message {
         votes: ConsecutiveVotes,
     },
     /// The leader is up.
+    #[message(Round, 'H', Request, routine, fields(ballot = _0.ballot, chosen_slots = _0.chosen))]
     Heartbeat(Heartbeat),
     /// With leases: for some time the server will promise no ballot to any other server.
+    #[message(Round, 'L', Reply, routine, fields(ballot))]
     Granted {
         /// The leader's ballot.
         ballot: Ballot,
@@ -91,61 +106,19 @@ pub enum Message {
         sent: Time,
     },
     /// A server asks for the chosen commands that it is missing.
+    #[message(Round, 'Q', Request, id = "ask", fields(slot = first))]
     CatchUp {
         /// The first missing slot.
         first: u64,
     },
     /// The variables after all slots up to this one.
+    #[message(Square, 'S', Request, fields(chosen_slots = upto, variables = store.label()))]
     Snapshot {
         /// The last slot that the variables include.
         upto: u64,
         /// The variables.
         store: Rc<KvStore>,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Prepare { .. } => message::PREPARE,
-            Self::Promise(promise) if promise.votes.is_empty() => message::PROMISE,
-            Self::Promise(_) => message::PROMISE_WITH_VOTES,
-            Self::Refused { .. } => message::REFUSED,
-            Self::Accept { .. } => message::ACCEPT,
-            Self::Accepted { .. } => message::ACCEPTED,
-            Self::Chosen { .. } => message::CHOSEN,
-            Self::Heartbeat(_) => message::HEARTBEAT,
-            Self::Granted { .. } => message::GRANTED,
-            Self::CatchUp { .. } => message::CATCH_UP,
-            Self::Snapshot { .. } => message::SNAPSHOT,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Prepare { ballot } => [("ballot", (*ballot).into())].into(),
-            Self::Promise(promise) => promise_fields(promise),
-            Self::Refused { ballot, promised } => {
-                [("ballot", (*ballot).into()), ("promised", (*promised).into())].into()
-            }
-            Self::Accept { slot, vote } => vote_fields(*slot, *vote).into(),
-            Self::Accepted { ballot, slot } => {
-                [("slot", (*slot).into()), ("ballot", (*ballot).into())].into()
-            }
-            Self::Chosen { first, votes } => {
-                let slots = (*first..).zip(votes.iter());
-                slots.flat_map(|(slot, vote)| vote_fields(slot, *vote)).collect()
-            }
-            Self::Heartbeat(Heartbeat { ballot, chosen, .. }) => {
-                [("ballot", (*ballot).into()), ("chosen-slots", (*chosen).into())].into()
-            }
-            Self::Granted { ballot, .. } => [("ballot", (*ballot).into())].into(),
-            Self::CatchUp { first } => [("slot", (*first).into())].into(),
-            Self::Snapshot { upto, store } => {
-                [("chosen-slots", (*upto).into()), ("variables", store.label().into())].into()
-            }
-        }
-    }
 }
 
 /// Phase 1b.

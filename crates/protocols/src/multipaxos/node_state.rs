@@ -2,7 +2,7 @@
 
 use super::disk::Disk;
 use super::log::{Log, Vote};
-use super::protocol_info::{answer, note, role, timer};
+use super::protocol_info::{note, role};
 use super::{MultiPaxos, election, lease};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::quorum::Acceptors;
@@ -210,36 +210,27 @@ impl Role {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The server has not heard from a leader, or has not finished phase 1, in time.
+    #[timer(shown)]
     Election,
     /// The next heartbeat of a leader is due, or a candidate repeats its Prepare.
     Heartbeat,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Election,
-            _ => Self::Heartbeat,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Election => timer::ELECTION,
-            Self::Heartbeat => timer::HEARTBEAT,
-        }
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
+#[answer(outcome)]
 pub enum ClientAnswer {
     /// The command was applied, with this outcome.
+    #[answer(done, id = "done", when = (Outcome::Done))]
+    #[answer(done, id = "read", when = (Outcome::Read(_)))]
+    #[answer(done, id = "swapped", when = (Outcome::Swapped))]
+    #[answer(done, id = "differs", when = (Outcome::Mismatch(_)))]
     Applied(Outcome),
     /// The server is not the leader.
+    #[answer(redirect = hint)]
     NotLeader {
         /// The leader, as far as the server knows.
         hint: Option<NodeId>,
@@ -248,32 +239,12 @@ pub enum ClientAnswer {
     Busy,
 }
 
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Applied(Outcome::Done) => answer::DONE,
-            Self::Applied(Outcome::Read(_)) => answer::READ,
-            Self::Applied(Outcome::Swapped) => answer::SWAPPED,
-            Self::Applied(Outcome::Mismatch(_)) => answer::MISMATCH,
-            Self::NotLeader { .. } => answer::NOT_LEADER,
-            Self::Busy => answer::BUSY,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::NotLeader { hint } => *hint,
-            Self::Applied(_) | Self::Busy => None,
-        }
-    }
-
-    fn outcome(&self) -> faultline_kernel::Outcome {
-        match self {
-            Self::Applied(outcome) => kv_requests::outcome(*outcome),
-            // It was not proposed: a former leader gives no answer to clients whose command has a
-            // slot.
-            Self::NotLeader { .. } | Self::Busy => faultline_kernel::Outcome::Refused,
-        }
+fn outcome(answer: &ClientAnswer) -> faultline_kernel::Outcome {
+    match answer {
+        ClientAnswer::Applied(outcome) => kv_requests::outcome(*outcome),
+        // It was not proposed: a former leader gives no answer to clients whose command has a
+        // slot.
+        ClientAnswer::NotLeader { .. } | ClientAnswer::Busy => faultline_kernel::Outcome::Refused,
     }
 }
 

@@ -1,14 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, role, routine, table,
-};
-use crate::shared::kv::kv_requests::request;
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PHASE_1A: &str = "Paxos made simple §2.2 phase 1 (a), §3";
 const PHASE_1B: &str = "Paxos made simple §2.2 phase 1 (b), §3";
@@ -35,13 +27,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          distributed file cache consistency\", 1989.",
         "Tushar Chandra, Robert Griesemer and Joshua Redstone, \"Paxos made live\", 2007.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::MultiPaxos>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -49,25 +35,6 @@ table! { role: RoleKind {
     PREEMPTED = role("outbid", RoleShape::Dashed),
     CANDIDATE = role("candidate", RoleShape::Dashed),
     LEADER = role("leader", RoleShape::Crowned),
-} }
-
-table! { message: MessageKind {
-    PREPARE = message("prepare", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    PROMISE = message("promise", MessageShape::Diamond, 'P', ExchangeRole::Reply),
-    PROMISE_WITH_VOTES = message("report", MessageShape::Triangle, 'R', ExchangeRole::Reply),
-    REFUSED = message("refused", MessageShape::Diamond, 'N', ExchangeRole::Refusal),
-    ACCEPT = message("accept", MessageShape::Square, 'A', ExchangeRole::Request),
-    ACCEPTED = message("accepted", MessageShape::Square, 'A', ExchangeRole::Reply),
-    CHOSEN = message("chosen", MessageShape::Round, 'C', ExchangeRole::Request),
-    HEARTBEAT = routine(message("heartbeat", MessageShape::Round, 'H', ExchangeRole::Request)),
-    GRANTED = routine(message("granted", MessageShape::Round, 'L', ExchangeRole::Reply)),
-    CATCH_UP = message("ask", MessageShape::Round, 'Q', ExchangeRole::Request),
-    SNAPSHOT = message("snapshot", MessageShape::Square, 'S', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    ELECTION = TimerKind { id: "election", shown: true },
-    HEARTBEAT = TimerKind { id: "heartbeat", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -116,15 +83,6 @@ table! { note: NoteKind {
     WAITS_FOR_LEASE = note("waits-for-lease", &["left", "leader"], LEASES, Plain),
     LOSES_LEASE = note("loses-lease", &["ballot", "waited"], LEASES, Disturbance),
     IGNORES_CHOSEN = note("ignores-chosen", &["slot", "hole", "count"], REPLICATED_LOG, Plain),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    READ = AnswerKind { id: "read", done: true },
-    SWAPPED = AnswerKind { id: "swapped", done: true },
-    MISMATCH = AnswerKind { id: "differs", done: true },
-    NOT_LEADER = AnswerKind { id: "not-leader", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

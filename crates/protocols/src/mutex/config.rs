@@ -1,27 +1,35 @@
 //! The knobs, and which nodes must let a node in.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Choice, KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many nodes share the critical section.
+    #[knob(count, 2..=NODES_MAX, default = 4, random = [3, 4, 5, 7], extreme = [2, 2, 9, 13])]
     pub nodes: u32,
     /// By which rules they take turns.
+    #[knob(
+        choice, default = Coordinator,
+        random = [Coordinator, TokenRing, Lamport, RicartAgrawala, Maekawa],
+    )]
     pub algorithm: Algorithm,
     /// How long a node stays in the critical section.
+    #[knob(millis, 1..=60_000, default = 40, random = [40, 5], extreme = [1, 300])]
     pub stay: Span,
     /// How long a node waits before it takes a message to be lost and sends it again.
+    #[knob(millis, 1..=60_000, default = 500, extreme = [20, 100])]
     pub retry: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// The algorithms, in the order of the knob.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum Algorithm {
     /// One node lets the others in, one after the other.
     Coordinator,
@@ -36,17 +44,22 @@ pub enum Algorithm {
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A coordinator lets the next node in when it has heard nothing from the last one for long.
+    #[knob(breaks = property::id::ONE_AT_A_TIME)]
     pub take_back: bool,
     /// A node accepts a token that it has already passed on.
+    #[knob(breaks = property::id::ONE_AT_A_TIME)]
     pub accept_old_token: bool,
     /// In Lamport's algorithm, a node enters before all others have acknowledged its request.
+    #[knob(breaks = property::id::IN_ORDER)]
     pub skip_acknowledgements: bool,
     /// A node that restarts begins with its logical clock at 0.
+    #[knob(breaks = property::id::ONE_AT_A_TIME)]
     pub forget_clock: bool,
     /// In Maekawa's algorithm, a node never gives back a permission before it was inside.
+    #[knob(breaks = property::id::ENTERS_IN_TIME)]
     pub keep_permissions: bool,
 }
 
@@ -54,49 +67,7 @@ pub struct Sabotage {
 const NODES_MAX: u64 = 13;
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("algorithm", &["coordinator", "token-ring", "lamport", "ricart-agrawala", "maekawa"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("nodes", 2, 4, NODES_MAX),
-        Knob::count("algorithm", 0, 0, 4),
-        Knob::millis("stay_ms", 1, 40, 60_000),
-        Knob::millis("retry_ms", 1, 500, 60_000),
-        Knob::sabotage("take_back", "one-at-a-time"),
-        Knob::sabotage("accept_old_token", "one-at-a-time"),
-        Knob::sabotage("skip_acknowledgements", "in-order"),
-        Knob::sabotage("forget_clock", "one-at-a-time"),
-        Knob::sabotage("keep_permissions", "enters-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] =
-        &[("nodes", &[3, 4, 5, 7]), ("algorithm", &[0, 1, 2, 3, 4]), ("stay_ms", &[40, 5])];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] =
-        &[("nodes", &[2, 2, 9, 13]), ("stay_ms", &[1, 300]), ("retry_ms", &[20, 100])];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            nodes: knobs.count("nodes"),
-            algorithm: match knobs.number("algorithm") {
-                0 => Algorithm::Coordinator,
-                1 => Algorithm::TokenRing,
-                2 => Algorithm::Lamport,
-                3 => Algorithm::RicartAgrawala,
-                _ => Algorithm::Maekawa,
-            },
-            stay: knobs.millis("stay_ms"),
-            retry: knobs.millis("retry_ms"),
-            sabotage: Sabotage {
-                take_back: knobs.is_on("take_back"),
-                accept_old_token: knobs.is_on("accept_old_token"),
-                skip_acknowledgements: knobs.is_on("skip_acknowledgements"),
-                forget_clock: knobs.is_on("forget_clock"),
-                keep_permissions: knobs.is_on("keep_permissions"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let member = |index| NodeSpec {
@@ -111,10 +82,12 @@ impl ProtocolConfig for Config {
     fn needs_disk(&self, _: NodeId) -> &'static [&'static str] {
         match self.algorithm {
             Algorithm::Coordinator | Algorithm::TokenRing | Algorithm::Maekawa => {
-                &["one-at-a-time"]
+                &[property::id::ONE_AT_A_TIME]
             }
-            Algorithm::RicartAgrawala => &["one-at-a-time", "in-order"],
-            Algorithm::Lamport => &["one-at-a-time", "in-order", "enters-in-time"],
+            Algorithm::RicartAgrawala => &[property::id::ONE_AT_A_TIME, property::id::IN_ORDER],
+            Algorithm::Lamport => {
+                &[property::id::ONE_AT_A_TIME, property::id::IN_ORDER, property::id::ENTERS_IN_TIME]
+            }
         }
     }
 }

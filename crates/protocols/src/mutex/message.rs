@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// The messages of all five algorithms.
 ///
@@ -44,14 +43,16 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///
 /// The papers assume that no message is lost. Here a node sends its request, or the token, again
 /// after some time, and every message may arrive twice, late, or not at all.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The sender wants to enter.
+    #[message(Diamond, 'R', Request)]
     Request {
         /// The timestamp of its request.
         clock: u64,
     },
     /// Lamport: the request has arrived.
+    #[message(Diamond, 'A', Reply)]
     Acknowledge {
         /// The sender's clock.
         clock: u64,
@@ -59,16 +60,19 @@ pub enum Message {
         request: Option<u64>,
     },
     /// The sender has left the critical section.
+    #[message(Square, 'L', Request)]
     Release {
         /// All requests of the sender up to this timestamp are over.
         clock: u64,
     },
     /// Ricart and Agrawala: the receiver may enter, as far as the sender is concerned.
+    #[message(Diamond, 'R', Reply, fields(for_request = request))]
     Reply {
         /// The timestamp of the receiver's request.
         request: u64,
     },
     /// The receiver may enter, as far as the sender is concerned, which lets in no other node now.
+    #[message(Diamond, 'G', Reply, fields(for_request = request, number))]
     Grant {
         /// The timestamp of the receiver's request.
         request: u64,
@@ -76,11 +80,13 @@ pub enum Message {
         number: u64,
     },
     /// Maekawa: another request goes first.
+    #[message(Diamond, 'F', Refusal, fields(for_request = request))]
     Fail {
         /// The timestamp of the receiver's request.
         request: u64,
     },
     /// Maekawa: the sender wants its grant back.
+    #[message(Triangle, 'I', Request, fields(for_request = request, number))]
     Inquire {
         /// The timestamp of the receiver's request.
         request: u64,
@@ -88,46 +94,15 @@ pub enum Message {
         number: u64,
     },
     /// Maekawa: the sender returns the grant.
+    #[message(Triangle, 'I', Reply)]
     Relinquish {
         /// The number of the grant.
         number: u64,
     },
     /// Only the node that has the token may enter.
+    #[message(Round, 'T', Request, fields(token = number))]
     Token {
         /// How often it has been passed on.
         number: u64,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Request { .. } => message::REQUEST,
-            Self::Acknowledge { .. } => message::ACKNOWLEDGE,
-            Self::Release { .. } => message::RELEASE,
-            Self::Reply { .. } => message::REPLY,
-            Self::Grant { .. } => message::GRANT,
-            Self::Fail { .. } => message::FAIL,
-            Self::Inquire { .. } => message::INQUIRE,
-            Self::Relinquish { .. } => message::RELINQUISH,
-            Self::Token { .. } => message::TOKEN,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Request { clock } | Self::Release { clock } => [("clock", clock.into())].into(),
-            Self::Acknowledge { clock, request } => {
-                [("clock", clock.into()), ("request", request.into())].into()
-            }
-            Self::Reply { request } | Self::Fail { request } => {
-                [("for-request", request.into())].into()
-            }
-            Self::Grant { request, number } | Self::Inquire { request, number } => {
-                [("for-request", request.into()), ("number", number.into())].into()
-            }
-            Self::Relinquish { number } => [("number", number.into())].into(),
-            Self::Token { number } => [("token", number.into())].into(),
-        }
-    }
 }

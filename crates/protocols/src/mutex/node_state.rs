@@ -1,13 +1,10 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use super::{Config, Mutex};
 pub use crate::shared::causality::lamport_clock::Timestamp;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -120,59 +117,29 @@ impl OwnRequest {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The stay in the critical section is over.
+    #[timer(shown)]
     Leave,
     /// The node has waited for [`Config::retry`].
     Retry,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        if key == 0 { Self::Leave } else { Self::Retry }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Leave => timer::LEAVE,
-            Self::Retry => timer::RETRY,
-        }
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// The node is to enter the critical section once.
     Enter,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Enter
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::ENTER, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The node was in the critical section, and has left it.
+    #[answer(done)]
     Done,
     /// The node still has the request of another client.
     Busy,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Done => answer::DONE,
-            Self::Busy => answer::BUSY,
-        }
-    }
 }

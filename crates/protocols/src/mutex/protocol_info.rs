@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PROBLEM: &str = "Dijkstra 1965, the problem";
 const COORDINATOR: &str = "van Steen and Tanenbaum §6.3";
@@ -37,36 +30,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Christian Cachin, Rachid Guerraoui and Luís Rodrigues, \"Introduction to reliable and \
          secure distributed programming\", 2nd edition, 2011.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Mutex>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     IDLE = role("idle", RoleShape::Plain),
     WAITING = role("waiting", RoleShape::Dashed),
     INSIDE = role("inside", RoleShape::Filled),
-} }
-
-table! { message: MessageKind {
-    REQUEST = message("request", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    ACKNOWLEDGE = message("acknowledge", MessageShape::Diamond, 'A', ExchangeRole::Reply),
-    RELEASE = message("release", MessageShape::Square, 'L', ExchangeRole::Request),
-    REPLY = message("reply", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    GRANT = message("grant", MessageShape::Diamond, 'G', ExchangeRole::Reply),
-    FAIL = message("fail", MessageShape::Diamond, 'F', ExchangeRole::Refusal),
-    INQUIRE = message("inquire", MessageShape::Triangle, 'I', ExchangeRole::Request),
-    RELINQUISH = message("relinquish", MessageShape::Triangle, 'I', ExchangeRole::Reply),
-    TOKEN = message("token", MessageShape::Round, 'T', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    LEAVE = TimerKind { id: "leave", shown: true },
-    RETRY = TimerKind { id: "retry", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -87,15 +57,6 @@ table! { note: NoteKind {
     PASSES_AGAIN = note("passes-again", &["next", "waited"], RELIABLE_LINKS, Disturbance),
     IGNORES_OLD_TOKEN = note("ignores-old-token", &["number"], RELIABLE_LINKS, Detail),
     ACCEPTS_OLD_TOKEN = note("accepts-old-token", &["number"], RELIABLE_LINKS, Disturbance),
-} }
-
-table! { request: RequestKind {
-    ENTER = request("enter", &[]),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

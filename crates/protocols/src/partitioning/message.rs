@@ -1,10 +1,9 @@
 //! The messages.
 
 use super::node_state::ServerList;
-use super::protocol_info::message;
 use super::show::KEYS_SHOWN_MAX;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Value};
+use faultline_kernel::{ProtocolMessage, RequestId, Value};
 
 /// The messages. Lists of servers have numbers: the version.
 ///
@@ -19,9 +18,10 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Value};
 ///  │                         │◄──── Stored { version } ─│
 ///  │◄── Finished { version } ─│  deletes them
 /// ```
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A client wants this key.
+    #[message(Diamond, 'R', Request, fields(key))]
     Read {
         /// The number of its request.
         request: RequestId,
@@ -31,6 +31,7 @@ pub enum Message {
         version: u32,
     },
     /// The value of the key, if the sender has it. What it is does not matter here.
+    #[message(Diamond, 'R', Reply, fields(found = Value::Word(if *found { "yes" } else { "no" })))]
     Reply {
         /// The number of the request.
         request: RequestId,
@@ -41,11 +42,16 @@ pub enum Message {
     },
     /// There is a new list of servers. One with the number 0 asks a server for its own, which it
     /// sends in the same way.
+    #[message(
+        Round, 'L', Request,
+        fields(..list.servers.iter().map(|server| ("server", (*server).into()))),
+    )]
     Change {
         /// It.
         list: ServerList,
     },
     /// By the new list these keys belong to the receiver.
+    #[message(Square, 'K', Request, fields(keys = keys.len() as u32, ..key_fields(keys)))]
     Keys {
         /// The list.
         list: ServerList,
@@ -53,11 +59,13 @@ pub enum Message {
         keys: Vec<u32>,
     },
     /// The sender has the keys on disk that it got by this list.
+    #[message(Square, 'K', Reply, fields())]
     Stored {
         /// The list.
         version: u32,
     },
     /// The sender has no keys of others any more.
+    #[message(Round, 'L', Reply, fields(given = moved))]
     Finished {
         /// The list by which they belong to others.
         version: u32,
@@ -66,34 +74,7 @@ pub enum Message {
     },
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Read { .. } => message::READ,
-            Self::Reply { .. } => message::REPLY,
-            Self::Change { .. } => message::CHANGE,
-            Self::Keys { .. } => message::KEYS,
-            Self::Stored { .. } => message::STORED,
-            Self::Finished { .. } => message::FINISHED,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Read { key, .. } => [("key", (*key).into())].into(),
-            Self::Reply { found, .. } => {
-                [("found", Value::Word(if *found { "yes" } else { "no" }))].into()
-            }
-            Self::Change { list } => {
-                list.servers.iter().map(|server| ("server", (*server).into())).collect()
-            }
-            Self::Keys { keys, .. } => {
-                let listed = keys.iter().filter(|_| keys.len() <= KEYS_SHOWN_MAX);
-                let count = ("keys", (keys.len() as u32).into());
-                core::iter::once(count).chain(listed.map(|key| ("key", (*key).into()))).collect()
-            }
-            Self::Stored { .. } => Vec::new(),
-            Self::Finished { moved, .. } => [("given", (*moved).into())].into(),
-        }
-    }
+/// The keys one by one, if they are few.
+fn key_fields(keys: &[u32]) -> impl Iterator<Item = (&'static str, Value)> {
+    keys.iter().filter(|_| keys.len() <= KEYS_SHOWN_MAX).map(|key| ("key", (*key).into()))
 }

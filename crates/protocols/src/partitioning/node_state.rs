@@ -1,13 +1,10 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::config::ROUTER;
-use super::protocol_info::{answer, request, timer};
 use super::{Config, Partitioning};
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -133,79 +130,53 @@ impl ServerList {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The router repeats what was not answered.
     Retry,
     /// A server joins or leaves.
     Churn,
     /// A server has done its work on a request.
+    #[timer(shown)]
     Work,
-}
-
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Retry,
-            1 => Self::Churn,
-            _ => Self::Work,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-            Self::Churn => timer::CHURN,
-            Self::Work => timer::WORK,
-        }
-    }
 }
 
 /// What a client asks for. A scenario writes `{ read = 17 }`, `{ read = "any" }`,
 /// `{ add = "n6" }` or `{ remove = "n3" }`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(untagged, deny_unknown_fields)]
+#[request(sample = |_| Self::Any { read: AnyKey::Any }, examples)]
 pub enum Request {
     /// The value of a key.
+    #[request(fields(key = read))]
     Read {
         /// The key.
         read: u32,
     },
     /// The value of any key: the router draws one.
+    #[request(fields())]
     Any {
         /// Any.
         read: AnyKey,
     },
     /// A server is to join.
+    #[request(fields(server = add))]
     Add {
         /// The server.
         add: NodeId,
     },
     /// A server is to leave.
+    #[request(fields(server = remove))]
     Remove {
         /// The server.
         remove: NodeId,
     },
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Any { read: AnyKey::Any }
-    }
-
-    fn examples() -> Vec<Self> {
-        let [first, last] = [NodeId(1), NodeId(2)];
-        [Self::Read { read: 1 }, Self::Remove { remove: first }, Self::Add { add: last }].into()
-    }
-
-    fn view(&self) -> RequestView {
-        match *self {
-            Self::Any { .. } => RequestView::new(request::ANY, &[]),
-            Self::Read { read } => RequestView::new(request::READ, &[read.into()]),
-            Self::Add { add } => RequestView::new(request::ADD, &[add.into()]),
-            Self::Remove { remove } => RequestView::new(request::REMOVE, &[remove.into()]),
-        }
-    }
+fn examples() -> Vec<Request> {
+    let [first, last] = [NodeId(1), NodeId(2)];
+    [Request::Read { read: 1 }, Request::Remove { remove: first }, Request::Add { add: last }]
+        .into()
 }
 
 /// Instead of the number of a key.
@@ -217,32 +188,19 @@ pub enum AnyKey {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The value of the key.
+    #[answer(done)]
     Found,
     /// No server has the key.
     Missing,
     /// The server has joined or left, and all keys are in their places.
+    #[answer(done)]
     Changed,
     /// Another change is under way, or there is nothing to change.
     Refused,
     /// The node is a server, and takes only requests from the router.
+    #[answer(redirect = ROUTER)]
     AskRouter,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Found => answer::FOUND,
-            Self::Missing => answer::MISSING,
-            Self::Changed => answer::CHANGED,
-            Self::Refused => answer::REFUSED,
-            Self::AskRouter => answer::ASK_ROUTER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::AskRouter).then_some(ROUTER)
-    }
 }

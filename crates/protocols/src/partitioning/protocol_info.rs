@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const ROUTING: &str = "Kleppmann 2017, chapter 6, request routing";
 const HASHING: &str = "Karger and others 1997, consistent hashing";
@@ -26,13 +19,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          2007.",
         "Martin Kleppmann, \"Designing data-intensive applications\", 2017.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Partitioning>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -40,21 +27,6 @@ table! { role: RoleKind {
     SERVER = role("server", RoleShape::Plain),
     BUSY = role("busy", RoleShape::Filled),
     OUTSIDE = role("outside", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    READ = message("read", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    REPLY = message("reply", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    CHANGE = message("change", MessageShape::Round, 'L', ExchangeRole::Request),
-    KEYS = message("keys", MessageShape::Square, 'K', ExchangeRole::Request),
-    STORED = message("stored", MessageShape::Square, 'K', ExchangeRole::Reply),
-    FINISHED = message("finished", MessageShape::Round, 'L', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: false },
-    CHURN = TimerKind { id: "churn", shown: false },
-    WORK = TimerKind { id: "work", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -71,21 +43,6 @@ table! { note: NoteKind {
     ASKS_FOR_LISTS = note("asks-for-lists", &[], ROUTING, Disturbance),
     LEARNS_LIST = note("learns-list", &["count"], ROUTING, Plain),
     HOLDS_ALL = note("holds-all", &["key"], ROUTING, Plain),
-} }
-
-table! { request: RequestKind {
-    READ = request("read", &["key"]),
-    ANY = request("any", &[]),
-    ADD = request("add", &["server"]),
-    REMOVE = request("remove", &["server"]),
-} }
-
-table! { answer: AnswerKind {
-    FOUND = AnswerKind { id: "found", done: true },
-    MISSING = AnswerKind { id: "missing", done: false },
-    CHANGED = AnswerKind { id: "changed", done: true },
-    REFUSED = AnswerKind { id: "refused", done: false },
-    ASK_ROUTER = AnswerKind { id: "ask-router", done: false },
 } }
 
 table! { property: PropertyKind {

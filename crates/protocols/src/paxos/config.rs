@@ -1,42 +1,72 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use super::role_assignment::RoleAssignment;
 use crate::shared::consensus::quorum::Quorum;
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// Which node plays which role.
+    #[knob(
+        count, id = "proposers", 1..=PROPOSERS_MAX, default = 2, random = [2, 2, 3],
+        extreme = [1, 4],
+    )]
+    #[knob(
+        count, id = "acceptors", 1..=ACCEPTORS_MAX, default = 3, random = [3, 4, 5],
+        extreme = [1, 2],
+    )]
+    #[knob(count, id = "learners", 0..=LEARNERS_MAX, default = 1, extreme = [0, 2])]
+    #[knob(switch, id = "shared", extreme = [true])]
+    #[computed(RoleAssignment {
+        proposers, acceptors, learners, shared, elects_leader: leader_ms != Span::ZERO
+    })]
     pub roles: RoleAssignment,
     /// How many promises a proposer needs for phase 2.
+    #[knob(count, 0..=ACCEPTORS_MAX, default = 0, random = [0, 2, 3], extreme = [1])]
+    #[computed(
+        Quorum::of_knob(phase1_quorum, acceptors).ok_or("phase1_quorum is above acceptors")?
+    )]
     pub phase1_quorum: Quorum,
     /// How many acceptors choose a value by accepting it.
+    #[knob(count, 0..=ACCEPTORS_MAX, default = 0, random = [0, 2])]
+    #[computed(
+        Quorum::of_knob(phase2_quorum, acceptors).ok_or("phase2_quorum is above acceptors")?
+    )]
     pub phase2_quorum: Quorum,
     /// How long a proposer waits for a quorum before it starts another ballot.
+    #[knob(millis, 1..=60_000, default = 200, extreme = [20, 60])]
     pub retry: Span,
     /// The longest random time that is added to [`Config::retry`], and the longest random wait
     /// after a refusal.
+    #[knob(millis, 0..=60_000, default = 100, random = [100, 200, 20], extreme = [0, 400])]
     pub backoff: Span,
     /// How long a proposer waits for a heartbeat before it takes the sender to have crashed.
     /// Without it there is no leader, and every proposer with a client starts ballots.
+    #[knob(millis, id = "leader_ms", 0..=60_000, default = 0, random = [0, 0, 100])]
     pub leader_timeout: Option<Span>,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// An acceptor that restarts does not read its promise from disk.
+    #[knob(breaks = property::id::PROMISE_KEPT)]
     pub forget_promise: bool,
     /// A proposer proposes its own value even if acceptors reported another one.
+    #[knob(breaks = property::id::LATER_BALLOTS_AGREE)]
     pub ignore_accepted: bool,
     /// Quorums of phase 1 and phase 2 may be so small that they do not intersect.
+    #[knob(breaks = property::id::ONE_VALUE_CHOSEN)]
     pub quorums_may_miss: bool,
     /// All proposers use the same ballot numbers.
+    #[knob(breaks = property::id::ONE_VALUE_PER_BALLOT)]
     pub share_ballots: bool,
 }
 
@@ -47,84 +77,19 @@ const ACCEPTORS_MAX: u64 = 25;
 const LEARNERS_MAX: u64 = 9;
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("proposers", 1, 2, PROPOSERS_MAX),
-        Knob::count("acceptors", 1, 3, ACCEPTORS_MAX),
-        Knob::count("learners", 0, 1, LEARNERS_MAX),
-        Knob::switch("shared"),
-        Knob::count("phase1_quorum", 0, 0, ACCEPTORS_MAX),
-        Knob::count("phase2_quorum", 0, 0, ACCEPTORS_MAX),
-        Knob::millis("retry_ms", 1, 200, 60_000),
-        Knob::millis("backoff_ms", 0, 100, 60_000),
-        Knob::millis("leader_ms", 0, 0, 60_000),
-        Knob::sabotage("forget_promise", "promise-kept"),
-        Knob::sabotage("ignore_accepted", "later-ballots-agree"),
-        Knob::sabotage("quorums_may_miss", "one-value-chosen"),
-        Knob::sabotage("share_ballots", "one-value-per-ballot"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("proposers", &[2, 2, 3]),
-        ("acceptors", &[3, 4, 5]),
-        ("phase1_quorum", &[0, 2, 3]),
-        ("phase2_quorum", &[0, 2]),
-        ("backoff_ms", &[100, 200, 20]),
-        ("leader_ms", &[0, 0, 100]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("proposers", &[1, 4]),
-        ("acceptors", &[1, 2]),
-        ("learners", &[0, 2]),
-        ("shared", &[1]),
-        ("phase1_quorum", &[1]),
-        ("retry_ms", &[20, 60]),
-        ("backoff_ms", &[0, 400]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let acceptors = knobs.count("acceptors");
-        let quorum = |id| knobs.quorum(id, acceptors);
-        let config = Self {
-            roles: RoleAssignment {
-                proposers: knobs.count("proposers"),
-                acceptors,
-                learners: knobs.count("learners"),
-                shared: knobs.is_on("shared"),
-                elects_leader: knobs.is_on("leader_ms"),
-            },
-            phase1_quorum: quorum("phase1_quorum").ok_or("phase1_quorum is above acceptors")?,
-            phase2_quorum: quorum("phase2_quorum").ok_or("phase2_quorum is above acceptors")?,
-            retry: knobs.millis("retry_ms"),
-            backoff: knobs.millis("backoff_ms"),
-            leader_timeout: knobs.optional_millis("leader_ms"),
-            sabotage: Sabotage {
-                forget_promise: knobs.is_on("forget_promise"),
-                ignore_accepted: knobs.is_on("ignore_accepted"),
-                quorums_may_miss: knobs.is_on("quorums_may_miss"),
-                share_ballots: knobs.is_on("share_ballots"),
-            },
-        };
-        match config.phase1_quorum.intersects(config.phase2_quorum)
-            || config.sabotage.quorums_may_miss
-        {
-            true => Ok(config),
-            false => Err("phase1_quorum and phase2_quorum together are not above acceptors"),
-        }
-    }
+    derived_knobs!();
 
     /// An acceptor must remember its promise and its vote, and a proposer its last ballot (Paxos
     /// made simple §2.5).
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         /// The first two depend on acceptors alone, the last one on proposers alone.
         const ALL: &[&str] = &[
-            "promise-only-rises",
-            "promise-kept",
-            "one-value-chosen",
-            "votes-are-safe",
-            "later-ballots-agree",
-            "one-value-per-ballot",
+            property::id::PROMISE_ONLY_RISES,
+            property::id::PROMISE_KEPT,
+            property::id::ONE_VALUE_CHOSEN,
+            property::id::VOTES_ARE_SAFE,
+            property::id::LATER_BALLOTS_AGREE,
+            property::id::ONE_VALUE_PER_BALLOT,
         ];
         match (self.roles.accepts(node), self.roles.proposes(node)) {
             (true, true) => ALL,
@@ -137,6 +102,14 @@ impl ProtocolConfig for Config {
     fn members(&self) -> Vec<NodeSpec> {
         self.roles.members()
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    let meet = config.phase1_quorum.intersects(config.phase2_quorum);
+    require(
+        meet || config.sabotage.quorums_may_miss,
+        "phase1_quorum and phase2_quorum together are not above acceptors",
+    )
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! The messages.
 
-use super::protocol_info::message;
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use faultline_kernel::{MessageView, ProtocolMessage};
 
@@ -47,14 +46,18 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 /// ```
 ///
 /// Roles that share a node also communicate through messages.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
+#[message(view)]
 pub enum Message {
     /// Phase 1a: a proposer asks for a promise.
+    #[message(Diamond, 'P', Request)]
     Prepare {
         /// The proposer's ballot.
         ballot: Ballot,
     },
     /// Phase 1b: the acceptor will accept nothing in a lower ballot.
+    #[message(Diamond, 'P', Reply, when = { accepted: None, .. })]
+    #[message(Triangle, 'R', Reply, id = "report")]
     Promise {
         /// The proposer's ballot.
         ballot: Ballot,
@@ -62,6 +65,7 @@ pub enum Message {
         accepted: Option<Vote>,
     },
     /// Answer to `Prepare` if the acceptor has promised a higher ballot.
+    #[message(Diamond, 'P', Refusal)]
     PrepareRefused {
         /// The proposer's ballot.
         ballot: Ballot,
@@ -69,16 +73,19 @@ pub enum Message {
         promised: Ballot,
     },
     /// Phase 2a: a proposer asks acceptors to accept its value.
+    #[message(Square, 'A', Request)]
     Accept(
         /// The proposer's ballot and the value.
         Vote,
     ),
     /// Phase 2b, to the proposer and every learner: the acceptor has accepted the value.
+    #[message(Square, 'A', Reply)]
     Accepted(
         /// The proposer's ballot and the value.
         Vote,
     ),
     /// Answer to `Accept` if the acceptor has promised a higher ballot.
+    #[message(Square, 'A', Refusal)]
     AcceptRefused {
         /// The proposer's ballot.
         ballot: Ballot,
@@ -86,15 +93,19 @@ pub enum Message {
         promised: Ballot,
     },
     /// This value is chosen.
+    #[message(Round, 'C', Request)]
     Chosen(
         /// A ballot in which it was chosen, and the value.
         Vote,
     ),
     /// A learner that may have missed messages asks what has been accepted or chosen.
+    #[message(Round, 'Q', Request, id = "ask")]
     CatchUp,
     /// The proposer is up.
+    #[message(Round, 'L', Request, routine, id = "alive")]
     Heartbeat,
     /// A proposer that is not the leader asks it to propose a value.
+    #[message(Triangle, 'V', Request)]
     Forward {
         /// The value.
         value: Decree,
@@ -129,41 +140,26 @@ impl Message {
     }
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Prepare { .. } => message::PREPARE,
-            Self::Promise { accepted: None, .. } => message::PROMISE,
-            Self::Promise { accepted: Some(_), .. } => message::PROMISE_WITH_VOTE,
-            Self::PrepareRefused { .. } => message::PREPARE_REFUSED,
-            Self::Accept(_) => message::ACCEPT,
-            Self::Accepted(_) => message::ACCEPTED,
-            Self::AcceptRefused { .. } => message::ACCEPT_REFUSED,
-            Self::Chosen(_) => message::CHOSEN,
-            Self::CatchUp => message::CATCH_UP,
-            Self::Heartbeat => message::HEARTBEAT,
-            Self::Forward { .. } => message::FORWARD,
+fn view(message: &Message) -> MessageView {
+    let mut fields = MessageView::new();
+    if message.ballot() != Ballot::NONE {
+        fields.push(("ballot", message.ballot().into()));
+    }
+    match message {
+        Message::Prepare { .. } | Message::CatchUp | Message::Heartbeat => {}
+        Message::Promise { accepted, .. } => {
+            fields.push(("accepted-value", message.value().into()));
+            fields.push(("accepted-ballot", accepted.map(|vote| vote.ballot).into()));
+        }
+        Message::PrepareRefused { promised, .. } | Message::AcceptRefused { promised, .. } => {
+            fields.push(("promised", (*promised).into()));
+        }
+        Message::Accept(_)
+        | Message::Accepted(_)
+        | Message::Chosen(_)
+        | Message::Forward { .. } => {
+            fields.push(("value", message.value().into()));
         }
     }
-
-    fn view(&self) -> MessageView {
-        let mut fields = MessageView::new();
-        if self.ballot() != Ballot::NONE {
-            fields.push(("ballot", self.ballot().into()));
-        }
-        match self {
-            Self::Prepare { .. } | Self::CatchUp | Self::Heartbeat => {}
-            Self::Promise { accepted, .. } => {
-                fields.push(("accepted-value", self.value().into()));
-                fields.push(("accepted-ballot", accepted.map(|vote| vote.ballot).into()));
-            }
-            Self::PrepareRefused { promised, .. } | Self::AcceptRefused { promised, .. } => {
-                fields.push(("promised", (*promised).into()));
-            }
-            Self::Accept(_) | Self::Accepted(_) | Self::Chosen(_) | Self::Forward { .. } => {
-                fields.push(("value", self.value().into()));
-            }
-        }
-        fields
-    }
+    fields
 }

@@ -1,15 +1,14 @@
 //! What a node keeps in memory, how it starts, its timers, and what clients can ask.
 
 use super::disk::Disk;
-use super::protocol_info::{answer, note, request, timer};
+use super::protocol_info::note;
 use super::{Paxos, leader, learn};
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use crate::shared::consensus::quorum::{Acceptors, Quorum};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Cx, NodeId, Note, Outcome, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time,
-    TimerName,
+    Cx, NodeId, Note, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -172,65 +171,46 @@ impl Learner {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// A proposer's wait for its ballot, or its wait after a refusal, is over.
+    #[timer(shown)]
     Retry,
     /// A learner has heard of a vote, but not of a quorum since.
+    #[timer(id = "ask")]
     CatchUp,
     /// The next heartbeat of a proposer is due.
+    #[timer(id = "speak")]
     Heartbeat,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Retry,
-            1 => Self::CatchUp,
-            _ => Self::Heartbeat,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-            Self::CatchUp => timer::CATCH_UP,
-            Self::Heartbeat => timer::HEARTBEAT,
-        }
-    }
-}
-
 /// A client asks a proposer to get a value chosen.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "propose", fields(value = propose))]
+#[request(sample = |count| Self { propose: Decree::sample(count) })]
 pub struct Request {
     /// The value.
     pub propose: Decree,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(count: u32) -> Self {
-        Self { propose: Decree::sample(count) }
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::PROPOSE, &[self.propose.into()])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The client's value is chosen.
+    #[answer(done, outcome = Found((*_0).into()))]
     Chosen(Decree),
     /// Another value is chosen: this one.
+    #[answer(id = "other", outcome = Found((*_0).into()))]
     OtherChosen(Decree),
     /// This node is not a proposer.
+    #[answer(redirect = hint, outcome = Refused)]
     NotProposer {
         /// A proposer.
         hint: NodeId,
     },
     /// Too many clients are waiting for this proposer.
+    #[answer(outcome = Refused)]
     Busy,
 }
 
@@ -238,31 +218,6 @@ impl ClientAnswer {
     /// The answer to a client that wanted `value`, now that `chosen` is chosen.
     pub(super) fn after_choice(value: Decree, chosen: Decree) -> Self {
         if value == chosen { Self::Chosen(chosen) } else { Self::OtherChosen(chosen) }
-    }
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Chosen(_) => answer::CHOSEN,
-            Self::OtherChosen(_) => answer::OTHER_CHOSEN,
-            Self::NotProposer { .. } => answer::NOT_PROPOSER,
-            Self::Busy => answer::BUSY,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::NotProposer { hint } => Some(*hint),
-            Self::Chosen(_) | Self::OtherChosen(_) | Self::Busy => None,
-        }
-    }
-
-    fn outcome(&self) -> Outcome {
-        match self {
-            Self::Chosen(value) | Self::OtherChosen(value) => Outcome::Found((*value).into()),
-            Self::NotProposer { .. } | Self::Busy => Outcome::Refused,
-        }
     }
 }
 

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const PHASE_1A: &str = "Paxos made simple §2.2, phase 1 (a)";
 const PHASE_1B: &str = "Paxos made simple §2.2, phase 1 (b)";
@@ -26,13 +19,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Heidi Howard, Dahlia Malkhi and Alexander Spiegelman, \"Flexible Paxos: quorum \
          intersection revisited\", 2016.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Paxos>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -44,26 +31,6 @@ table! { role: RoleKind {
     LEARNER = role("learner", RoleShape::Square),
     NODE = role("node", RoleShape::Plain),
     DEFERRING = role("deferring", RoleShape::Plain),
-} }
-
-table! { message: MessageKind {
-    PREPARE = message("prepare", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    PROMISE = message("promise", MessageShape::Diamond, 'P', ExchangeRole::Reply),
-    PROMISE_WITH_VOTE = message("report", MessageShape::Triangle, 'R', ExchangeRole::Reply),
-    PREPARE_REFUSED = message("prepare-refused", MessageShape::Diamond, 'P', ExchangeRole::Refusal),
-    ACCEPT = message("accept", MessageShape::Square, 'A', ExchangeRole::Request),
-    ACCEPTED = message("accepted", MessageShape::Square, 'A', ExchangeRole::Reply),
-    ACCEPT_REFUSED = message("accept-refused", MessageShape::Square, 'A', ExchangeRole::Refusal),
-    CHOSEN = message("chosen", MessageShape::Round, 'C', ExchangeRole::Request),
-    CATCH_UP = message("ask", MessageShape::Round, 'Q', ExchangeRole::Request),
-    HEARTBEAT = routine(message("alive", MessageShape::Round, 'L', ExchangeRole::Request)),
-    FORWARD = message("forward", MessageShape::Triangle, 'V', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: true },
-    CATCH_UP = TimerKind { id: "ask", shown: false },
-    HEARTBEAT = TimerKind { id: "speak", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -111,17 +78,6 @@ table! { note: NoteKind {
     ASKS = note("asks", &[], LEARNING, Detail),
     DEFERS = note("defers", &["leader", "value"], PROGRESS, Plain),
     TAKES_OVER = note("takes-over", &["leader"], PROGRESS, Disturbance),
-} }
-
-table! { request: RequestKind {
-    PROPOSE = request("propose", &["value"]),
-} }
-
-table! { answer: AnswerKind {
-    CHOSEN = AnswerKind { id: "chosen", done: true },
-    OTHER_CHOSEN = AnswerKind { id: "other", done: false },
-    NOT_PROPOSER = AnswerKind { id: "not-proposer", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
 } }
 
 table! { property: PropertyKind {

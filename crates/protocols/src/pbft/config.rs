@@ -1,43 +1,66 @@
 //! The knobs, and which node is which: the replicas, then the clients.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use crate::shared::declare::traitors::traitors;
 use crate::shared::kv::kv_store::CLIENTS_MAX;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{
+    KnobSet, LINEARIZABLE, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require,
+};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// With how many faulty replicas the protocol copes: the paper's f. There are 3f + 1 replicas.
+    #[knob(count, 1..=F_MAX, default = 1, random = [1, 1, 2])]
     pub f: u32,
     /// How many clients there are.
+    #[knob(count, 1..=CLIENTS_MAX, default = 2, extreme = [1, 4])]
     pub clients: u32,
     /// The traitors among the replicas.
+    #[knob(
+        count, id = "traitor", 0..=REPLICAS_MAX, default = 0, random = [1, 0, 2, 3],
+        extreme = [0, 4],
+    )]
+    #[knob(count, id = "second_traitor", 0..=REPLICAS_MAX, default = 0, random = [0, 2, 5])]
+    #[computed(
+        traitors([traitor, second_traitor], 3 * f + 1)
+            .ok_or("traitor and second_traitor are at most 3 f + 1")?
+    )]
     pub traitors: Vec<NodeId>,
     /// How long a replica waits until a request is executed before it wants another primary.
+    #[knob(millis, 1..=60_000, default = 250, extreme = [20, 120])]
     pub patience: Span,
     /// After how long replicas and clients repeat what may have been lost.
+    #[knob(millis, 1..=60_000, default = 150, extreme = [40, 400])]
     pub retry: Span,
     /// After how many requests a replica takes a checkpoint: the paper's K.
+    #[knob(count, 1..=1_000, default = 4, random = [4, 1, 10], extreme = [1, 2, 100])]
     pub checkpoint_every: u64,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// There may be more than f traitors.
+    #[knob(breaks = property::id::SAME_ORDER)]
     pub too_many_traitors: bool,
     /// A quorum has only 2f replicas.
+    #[knob(breaks = property::id::SAME_ORDER)]
     pub small_quorums: bool,
     /// A replica executes what it has prepared, before it is committed.
+    #[knob(breaks = property::id::SAME_ORDER)]
     pub execute_early: bool,
     /// A client believes the first reply.
+    #[knob(breaks = property::id::RIGHT_ANSWERS)]
     pub believe_first: bool,
     /// No replica ever wants another primary.
+    #[knob(breaks = property::id::ANSWERED_IN_TIME)]
     pub keep_primary: bool,
 }
 
@@ -45,61 +68,7 @@ const F_MAX: u64 = 3;
 const REPLICAS_MAX: u64 = 3 * F_MAX + 1;
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("f", 1, 1, F_MAX),
-        Knob::count("clients", 1, 2, CLIENTS_MAX as u64),
-        Knob::count("traitor", 0, 0, REPLICAS_MAX),
-        Knob::count("second_traitor", 0, 0, REPLICAS_MAX),
-        Knob::millis("patience_ms", 1, 250, 60_000),
-        Knob::millis("retry_ms", 1, 150, 60_000),
-        Knob::count("checkpoint_every", 1, 4, 1_000),
-        Knob::sabotage("too_many_traitors", "same-order"),
-        Knob::sabotage("small_quorums", "same-order"),
-        Knob::sabotage("execute_early", "same-order"),
-        Knob::sabotage("believe_first", "right-answers"),
-        Knob::sabotage("keep_primary", "answered-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("f", &[1, 1, 2]),
-        ("traitor", &[1, 0, 2, 3]),
-        ("second_traitor", &[0, 2, 5]),
-        ("checkpoint_every", &[4, 1, 10]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("clients", &[1, 4]),
-        ("traitor", &[0, 4]),
-        ("patience_ms", &[20, 120]),
-        ("retry_ms", &[40, 400]),
-        ("checkpoint_every", &[1, 2, 100]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let f = knobs.count("f");
-        let traitors =
-            traitors(knobs, 3 * f + 1).ok_or("traitor and second_traitor are at most 3 f + 1")?;
-        let sabotage = Sabotage {
-            too_many_traitors: knobs.is_on("too_many_traitors"),
-            small_quorums: knobs.is_on("small_quorums"),
-            execute_early: knobs.is_on("execute_early"),
-            believe_first: knobs.is_on("believe_first"),
-            keep_primary: knobs.is_on("keep_primary"),
-        };
-        if traitors.len() > f as usize && !sabotage.too_many_traitors {
-            return Err("traitor and second_traitor are more than f");
-        }
-        Ok(Self {
-            f,
-            clients: knobs.count("clients"),
-            traitors,
-            patience: knobs.millis("patience_ms"),
-            retry: knobs.millis("retry_ms"),
-            checkpoint_every: knobs.number("checkpoint_every"),
-            sabotage,
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let replicas = 0..self.replicas();
@@ -114,7 +83,12 @@ impl ProtocolConfig for Config {
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         let is_correct = self.is_replica(node) && !self.is_traitor(node);
         match is_correct && self.traitors.len() >= self.f as usize {
-            true => &["same-order", "right-answers", "answered-in-time", "linearizable"],
+            true => &[
+                property::id::SAME_ORDER,
+                property::id::RIGHT_ANSWERS,
+                property::id::ANSWERED_IN_TIME,
+                LINEARIZABLE,
+            ],
             false => &[],
         }
     }
@@ -122,6 +96,11 @@ impl ProtocolConfig for Config {
     fn is_linearizable(&self) -> bool {
         self.sabotage == Sabotage::default()
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    let copes = config.sabotage.too_many_traitors || config.traitors.len() <= config.f as usize;
+    require(copes, "traitor and second_traitor are more than f")
 }
 
 /// How often replicas double the time that they wait, while faulty primaries can explain the delay.

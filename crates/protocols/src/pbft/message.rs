@@ -1,10 +1,9 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::show::result;
 use crate::shared::kv::kv_store::{Command, CommandId, KvStore, Outcome};
 use alloc::rc::Rc;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Value};
+use faultline_kernel::{NodeId, ProtocolMessage, Value};
 
 /// The messages.
 ///
@@ -32,17 +31,24 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage, Value};
 /// All messages are signed, and nobody can forge a signature. So a message may contain signed ones
 /// as a proof, and nothing here has to check them: `traitor.rs` sends no false proof. A request is
 /// short, so it is sent where the paper sends its digest.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+///
+/// The numbers drawn on messages are those of the phases.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// A client wants this to be executed; or a replica passes its request on.
+    #[message(Round, 'R', Request, fields(command = _0.value()))]
     Request(Command),
     /// Phase 1: the primary gives a request a number.
+    #[message(Square, '1', Request, fields(..assignment_fields(*_0)))]
     PrePrepare(Assignment),
     /// Phase 2: that is what the primary has told the sender.
+    #[message(Square, '2', Request, fields(..assignment_fields(*_0)))]
     Prepare(Assignment),
     /// Phase 3: the sender has prepared it: a quorum says the same.
+    #[message(Square, '3', Request, fields(..assignment_fields(*_0)))]
     Commit(Assignment),
     /// The result of a request.
+    #[message(Round, 'R', Reply, fields(view, result = result(*outcome)))]
     Reply {
         /// The view of the sender, from which the client learns who is the primary.
         view: u64,
@@ -52,10 +58,19 @@ pub enum Message {
         outcome: Outcome,
     },
     /// The sender has this state.
+    #[message(Triangle, 'C', Request, fields(number = _0.number, variables = _0.store.label()))]
     Checkpoint(Checkpoint),
     /// The sender wants another primary.
+    #[message(
+        Diamond, 'V', Request,
+        fields(
+            view = _0.view, stable = _0.stable.number,
+            .._0.prepared.iter().copied().flat_map(assignment_fields),
+        ),
+    )]
     ViewChange(ViewChange),
     /// A new primary begins its view.
+    #[message(Diamond, 'N', Reply, fields(view))]
     NewView {
         /// The view.
         view: u64,
@@ -63,6 +78,7 @@ pub enum Message {
         changes: Rc<[ViewChange]>,
     },
     /// The sender waits for something.
+    #[message(Round, 'S', Request, routine)]
     Status {
         /// Its view.
         view: u64,
@@ -72,8 +88,10 @@ pub enum Message {
         stable: u64,
     },
     /// This is committed. The proof is a quorum of commits.
+    #[message(Square, '3', Reply, fields(..assignment_fields(*_0)))]
     Committed(Assignment),
     /// This checkpoint is stable. The proof is a quorum of checkpoints.
+    #[message(Triangle, 'C', Reply, fields(number = _0.number, variables = _0.store.label()))]
     StableCheckpoint(Checkpoint),
 }
 
@@ -114,54 +132,6 @@ impl Message {
     /// Whether the sender must still know after a crash that it has said this.
     pub(super) fn binds(&self) -> bool {
         !matches!(self, Self::Request(_) | Self::Status { .. })
-    }
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Request(_) => message::REQUEST,
-            Self::PrePrepare(_) => message::PRE_PREPARE,
-            Self::Prepare(_) => message::PREPARE,
-            Self::Commit(_) => message::COMMIT,
-            Self::Reply { .. } => message::REPLY,
-            Self::Checkpoint(_) => message::CHECKPOINT,
-            Self::ViewChange(_) => message::VIEW_CHANGE,
-            Self::NewView { .. } => message::NEW_VIEW,
-            Self::Status { .. } => message::STATUS,
-            Self::Committed(_) => message::COMMITTED,
-            Self::StableCheckpoint(_) => message::STABLE_CHECKPOINT,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Request(command) => [("command", command.value())].into(),
-            Self::PrePrepare(assignment)
-            | Self::Prepare(assignment)
-            | Self::Commit(assignment)
-            | Self::Committed(assignment) => assignment_fields(*assignment).into(),
-            Self::Reply { view, outcome, .. } => {
-                [("view", (*view).into()), ("result", result(*outcome))].into()
-            }
-            Self::Checkpoint(checkpoint) | Self::StableCheckpoint(checkpoint) => [
-                ("number", checkpoint.number.into()),
-                ("variables", checkpoint.store.label().into()),
-            ]
-            .into(),
-            Self::ViewChange(change) => {
-                let first = [("view", change.view.into()), ("stable", change.stable.number.into())];
-                let prepared = change.prepared.iter().flat_map(|it| assignment_fields(*it));
-                first.into_iter().chain(prepared).collect()
-            }
-            Self::NewView { view, .. } => [("view", (*view).into())].into(),
-            Self::Status { view, executed, stable } => [
-                ("view", (*view).into()),
-                ("executed", (*executed).into()),
-                ("stable", (*stable).into()),
-            ]
-            .into(),
-        }
     }
 }
 

@@ -1,7 +1,6 @@
 //! What a node remembers, what is on its disk, its timers, and what it answers.
 
 use super::message::{Assignment, Checkpoint, Message, ViewChange};
-use super::protocol_info::{answer, timer};
 use super::{Config, Pbft};
 use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::{Command, KvStore, Operation, Outcome};
@@ -9,7 +8,7 @@ use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{
-    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
+    Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestKind, RequestView, TimerName,
 };
 use serde::{Deserialize, Serialize};
 
@@ -148,25 +147,13 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// A replica waits until a request is executed, or until a view begins.
+    #[timer(shown)]
     Patience,
     /// A replica or a client waits before it repeats what may have been lost.
     Retry,
-}
-
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        if key == 0 { Self::Patience } else { Self::Retry }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Patience => timer::PATIENCE,
-            Self::Retry => timer::RETRY,
-        }
-    }
 }
 
 /// What a user asks a client for. A scenario writes it like a [`Command`]; the client numbers it.
@@ -187,6 +174,8 @@ impl From<Request> for Command {
 }
 
 impl ProtocolRequest for Request {
+    const KINDS: &'static [RequestKind] = Command::KINDS;
+
     fn sample(count: u32) -> Self {
         Command::sample(count).into()
     }
@@ -209,39 +198,25 @@ impl ProtocolRequest for Request {
 }
 
 /// The answer to a user.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
+#[answer(outcome)]
 pub enum ClientAnswer {
     /// The result of the request.
+    #[answer(done, id = "done", when = (Outcome::Done))]
+    #[answer(done, id = "read", when = (Outcome::Read(_)))]
+    #[answer(done, id = "swapped", when = (Outcome::Swapped))]
+    #[answer(done, id = "differs", when = (Outcome::Mismatch(_)))]
     Result(Outcome),
     /// Too many requests are waiting.
     Busy,
     /// Replicas take requests from clients only. This is one.
+    #[answer(redirect = _0)]
     AskClient(NodeId),
 }
 
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Result(Outcome::Done) => answer::DONE,
-            Self::Result(Outcome::Read(_)) => answer::READ,
-            Self::Result(Outcome::Swapped) => answer::SWAPPED,
-            Self::Result(Outcome::Mismatch(_)) => answer::MISMATCH,
-            Self::Busy => answer::BUSY,
-            Self::AskClient(_) => answer::ASK_CLIENT,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::AskClient(client) => Some(*client),
-            Self::Result(_) | Self::Busy => None,
-        }
-    }
-
-    fn outcome(&self) -> faultline_kernel::Outcome {
-        match self {
-            Self::Result(outcome) => kv_requests::outcome(*outcome),
-            Self::Busy | Self::AskClient(_) => faultline_kernel::Outcome::Refused,
-        }
+fn outcome(answer: &ClientAnswer) -> faultline_kernel::Outcome {
+    match answer {
+        ClientAnswer::Result(outcome) => kv_requests::outcome(*outcome),
+        ClientAnswer::Busy | ClientAnswer::AskClient(_) => faultline_kernel::Outcome::Refused,
     }
 }

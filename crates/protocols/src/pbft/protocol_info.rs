@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const CLIENT: &str = "Castro and Liskov 1999 §4.1";
 const PHASES: &str = "Castro and Liskov 1999 §4.2";
@@ -20,13 +13,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "pbft",
     version: 2,
     sources: &["Miguel Castro and Barbara Liskov, \"Practical Byzantine fault tolerance\", 1999."],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: crate::shared::kv::kv_requests::request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Pbft>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -36,27 +23,6 @@ table! { role: RoleKind {
     CHANGING = role("changing", RoleShape::Dashed),
     TRAITOR = role("traitor", RoleShape::Diamond),
     CLIENT = role("client", RoleShape::Square),
-} }
-
-// The numbers are those of the phases.
-table! { message: MessageKind {
-    REQUEST = message("request", MessageShape::Round, 'R', ExchangeRole::Request),
-    PRE_PREPARE = message("pre-prepare", MessageShape::Square, '1', ExchangeRole::Request),
-    PREPARE = message("prepare", MessageShape::Square, '2', ExchangeRole::Request),
-    COMMIT = message("commit", MessageShape::Square, '3', ExchangeRole::Request),
-    REPLY = message("reply", MessageShape::Round, 'R', ExchangeRole::Reply),
-    CHECKPOINT = message("checkpoint", MessageShape::Triangle, 'C', ExchangeRole::Request),
-    VIEW_CHANGE = message("view-change", MessageShape::Diamond, 'V', ExchangeRole::Request),
-    NEW_VIEW = message("new-view", MessageShape::Diamond, 'N', ExchangeRole::Reply),
-    STATUS = routine(message("status", MessageShape::Round, 'S', ExchangeRole::Request)),
-    COMMITTED = message("committed", MessageShape::Square, '3', ExchangeRole::Reply),
-    STABLE_CHECKPOINT =
-        message("stable-checkpoint", MessageShape::Triangle, 'C', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    PATIENCE = TimerKind { id: "patience", shown: true },
-    RETRY = TimerKind { id: "retry", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -87,15 +53,6 @@ table! { note: NoteKind {
     LIES_ABOUT_NUMBER = note("lies-about-number", &["whom", "command", "number"], TRAITORS, Plain),
     CONFIRMS = note("confirms", &["whom", "command", "number"], TRAITORS, Detail),
     LIES_TO_CLIENT = note("lies-to-client", &["whom", "value"], TRAITORS, Plain),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    READ = AnswerKind { id: "read", done: true },
-    SWAPPED = AnswerKind { id: "swapped", done: true },
-    MISMATCH = AnswerKind { id: "differs", done: true },
-    BUSY = AnswerKind { id: "busy", done: false },
-    ASK_CLIENT = AnswerKind { id: "ask-client", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,10 +1,9 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::{ServerStatus, Update, UpdateLog, View};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
-use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
+use faultline_kernel::{NodeId, ProtocolMessage, RequestId, Value};
 
 /// A message between two servers, or between a server and the view service.
 ///
@@ -26,9 +25,10 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage, RequestId};
 ///
 /// A server that has heard of a newer view answers [`Message::Refuse`]. So an old primary learns
 /// that it has been replaced.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The server runs.
+    #[message(Round, 'P', Request, routine, fields(view))]
     Ping {
         /// The last view that it knows.
         view: u64,
@@ -36,8 +36,10 @@ pub enum Message {
         status: ServerStatus,
     },
     /// A view has begun.
+    #[message(Triangle, 'V', Request, fields(..view_fields(_0)))]
     NewView(View),
     /// All updates that the primary has at the beginning of its view.
+    #[message(Square, 'C', Request, fields(view, updates = log.len()))]
     Copy {
         /// The view.
         view: u64,
@@ -45,6 +47,7 @@ pub enum Message {
         log: UpdateLog,
     },
     /// An update.
+    #[message(Square, 'U', Request, fields(update = update.command.value(), number, view))]
     Update {
         /// The view.
         view: u64,
@@ -54,6 +57,7 @@ pub enum Message {
         update: Update,
     },
     /// The backup has all updates up to this number on disk.
+    #[message(Square, 'U', Reply, fields(updates = number, view))]
     Confirm {
         /// The view.
         view: u64,
@@ -61,6 +65,7 @@ pub enum Message {
         number: u64,
     },
     /// A client wants to read. Does the backup obey another primary by now?
+    #[message(Diamond, 'R', Request, fields(view))]
     AskBackup {
         /// The view.
         view: u64,
@@ -68,6 +73,7 @@ pub enum Message {
         read: RequestId,
     },
     /// The backup still obeys this primary.
+    #[message(Diamond, 'R', Reply, fields(view))]
     Agree {
         /// The view.
         view: u64,
@@ -75,44 +81,12 @@ pub enum Message {
         read: RequestId,
     },
     /// The backup is in this view, which is newer than that of the sender.
+    #[message(Triangle, 'V', Refusal, fields(..view_fields(_0)))]
     Refuse(View),
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Ping { .. } => message::PING,
-            Self::NewView(_) => message::NEW_VIEW,
-            Self::Copy { .. } => message::COPY,
-            Self::Update { .. } => message::UPDATE,
-            Self::Confirm { .. } => message::CONFIRM,
-            Self::AskBackup { .. } => message::ASK_BACKUP,
-            Self::Agree { .. } => message::AGREE,
-            Self::Refuse(_) => message::REFUSE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match self {
-            Self::Ping { view, .. } | Self::AskBackup { view, .. } | Self::Agree { view, .. } => {
-                [("view", (*view).into())].into()
-            }
-            Self::NewView(view) | Self::Refuse(view) => {
-                let servers: Vec<NodeId> = view.servers().collect();
-                let backups = names(servers.get(1..).unwrap_or_default());
-                let primary = ("primary", view.first().into());
-                [("view", view.number.into()), primary, ("backups", backups.into())].into()
-            }
-            Self::Copy { view, log } => {
-                [("view", (*view).into()), ("updates", log.len().into())].into()
-            }
-            Self::Update { view, number, update } => {
-                let update = ("update", update.command.value());
-                [update, ("number", (*number).into()), ("view", (*view).into())].into()
-            }
-            Self::Confirm { view, number } => {
-                [("updates", (*number).into()), ("view", (*view).into())].into()
-            }
-        }
-    }
+fn view_fields(view: &View) -> [(&'static str, Value); 3] {
+    let servers: Vec<NodeId> = view.servers().collect();
+    let backups = names(servers.get(1..).unwrap_or_default());
+    [("view", view.number.into()), ("primary", view.first().into()), ("backups", backups.into())]
 }

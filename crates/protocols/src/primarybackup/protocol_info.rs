@@ -1,15 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, role, routine, table,
-};
-use crate::shared::kv::kv_requests::request;
-use crate::shared::replication::replica_group::{answer, timer};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition, NoteKind,
-    PropertyKind, ProtocolInfo, RoleKind, RoleShape,
-};
+use faultline_kernel::tables::*;
 
 const UPDATES: &str = "Alsberg and Day 1976, n-host resiliency";
 const LAZY: &str = "Gray and others 1996, lazy master replication";
@@ -37,13 +28,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Leslie Lamport, Dahlia Malkhi and Lidong Zhou, \"Vertical Paxos and primary-backup \
          replication\", 2009.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::PrimaryBackup>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -52,17 +37,6 @@ table! { role: RoleKind {
     BEHIND = role("behind", RoleShape::Dashed),
     OUTSIDE = role("outside", RoleShape::Dashed),
     VIEW_SERVICE = role("view-service", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    PING = routine(message("ping", MessageShape::Round, 'P', ExchangeRole::Request)),
-    NEW_VIEW = message("new-view", MessageShape::Triangle, 'V', ExchangeRole::Request),
-    COPY = message("copy", MessageShape::Square, 'C', ExchangeRole::Request),
-    UPDATE = message("update", MessageShape::Square, 'U', ExchangeRole::Request),
-    CONFIRM = message("confirm", MessageShape::Square, 'U', ExchangeRole::Reply),
-    ASK_BACKUP = message("ask-backup", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    AGREE = message("agree", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    REFUSE = message("refuse", MessageShape::Triangle, 'V', ExchangeRole::Refusal),
 } }
 
 table! { note: NoteKind {

@@ -1,112 +1,75 @@
 //! The knobs, and which node is which: the publisher, the broker, the subscribers.
 
 use super::Filter;
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use crate::shared::delivery::DeliveryLevel;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How often a subscriber may process an event.
+    #[knob(
+        choice, default = AtLeastOnce, names = ["at-most-once", "at-least-once", "exactly-once"],
+        random = [AtMostOnce, AtLeastOnce, AtLeastOnce, EffectivelyOnce, EffectivelyOnce],
+    )]
     pub level: DeliveryLevel,
     /// How many subscribers there are.
+    #[knob(count, 1..=20, default = 3, random = [1, 3, 4], extreme = [1, 6])]
     pub subscribers: u32,
     /// How long a subscriber works on an event.
+    #[knob(millis, 1..=60_000, default = 10, random = [2, 10], extreme = [1, 150, 500])]
     pub work: Span,
     /// How many times as long the last subscriber works on it.
+    #[knob(count, 1..=100, default = 1, random = [1, 1, 20])]
     pub slow: u32,
     /// After how long the last subscriber subscribes.
+    #[knob(millis, 0..=60_000, default = 0, random = [0, 0, 500], extreme = [2000])]
     pub late: Span,
     /// How long a node waits for an acknowledgement before it sends a message again.
+    #[knob(millis, 1..=60_000, default = 100, random = [40, 100], extreme = [15, 300])]
     pub retry: Span,
+    /// The rules that are broken on purpose.
+    #[knob(flatten)]
+    pub sabotage: Sabotage,
     /// Whether the acknowledgement of an event is followed by a release and its confirmation. Only
     /// on the highest level.
+    #[knob(switch, extreme = [true])]
+    #[computed(second_handshake && level.recognises())]
     pub second_handshake: bool,
-    /// The rules that are broken on purpose.
-    pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The broker acknowledges an event before it is on disk.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub confirm_early: bool,
     /// Subscribers acknowledge an event before they have processed it.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub acknowledge_early: bool,
     /// Subscribers keep the numbers of their events only in memory.
+    #[knob(breaks = property::id::PROCESSED_ONCE)]
     pub forget_numbers: bool,
     /// The broker delivers every event to every subscriber.
+    #[knob(breaks = property::id::ONLY_SUBSCRIBED)]
     pub ignore_filters: bool,
     /// The broker sends each event to a subscriber only once.
+    #[knob(breaks = property::id::ARRIVES_IN_TIME)]
     pub send_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("level", &["at-most-once", "at-least-once", "exactly-once"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("level", 0, 1, 2),
-        Knob::count("subscribers", 1, 3, 20),
-        Knob::millis("work_ms", 1, 10, 60_000),
-        Knob::count("slow", 1, 1, 100),
-        Knob::millis("late_ms", 0, 0, 60_000),
-        Knob::millis("retry_ms", 1, 100, 60_000),
-        Knob::sabotage("confirm_early", "nothing-lost"),
-        Knob::sabotage("acknowledge_early", "nothing-lost"),
-        Knob::sabotage("forget_numbers", "processed-once"),
-        Knob::sabotage("ignore_filters", "only-subscribed"),
-        Knob::sabotage("send_once", "arrives-in-time"),
-        Knob::switch("second_handshake"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("level", &[0, 1, 1, 2, 2]),
-        ("subscribers", &[1, 3, 4]),
-        ("work_ms", &[2, 10]),
-        ("slow", &[1, 1, 20]),
-        ("late_ms", &[0, 0, 500]),
-        ("retry_ms", &[40, 100]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("subscribers", &[1, 6]),
-        ("work_ms", &[1, 150, 500]),
-        ("late_ms", &[2000]),
-        ("retry_ms", &[15, 300]),
-        ("second_handshake", &[1]),
-    ];
+    derived_knobs!();
 
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         match node {
             PUBLISHER => &[],
-            BROKER => &["nothing-lost", "order-kept"],
-            _ => &["order-kept"],
+            BROKER => &[property::id::NOTHING_LOST, property::id::ORDER_KEPT],
+            _ => &[property::id::ORDER_KEPT],
         }
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let level = DeliveryLevel::from_number(knobs.number("level"));
-        Ok(Self {
-            level,
-            subscribers: knobs.count("subscribers"),
-            work: knobs.millis("work_ms"),
-            slow: knobs.count("slow"),
-            late: knobs.millis("late_ms"),
-            retry: knobs.millis("retry_ms"),
-            second_handshake: knobs.is_on("second_handshake") && level.recognises(),
-            sabotage: Sabotage {
-                confirm_early: knobs.is_on("confirm_early"),
-                acknowledge_early: knobs.is_on("acknowledge_early"),
-                forget_numbers: knobs.is_on("forget_numbers"),
-                ignore_filters: knobs.is_on("ignore_filters"),
-                send_once: knobs.is_on("send_once"),
-            },
-        })
     }
 
     fn members(&self) -> Vec<NodeSpec> {

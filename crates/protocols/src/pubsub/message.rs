@@ -1,9 +1,7 @@
 //! The messages.
 
-use super::protocol_info::message;
 use super::{Filter, Place, Topic};
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 use serde::{Deserialize, Serialize};
 
 /// The messages.
@@ -29,63 +27,41 @@ use serde::{Deserialize, Serialize};
 /// ```
 ///
 /// Where several events are on their way at once, each has its [`Place`] with it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The subscriber wants the events whose topics match this filter.
+    #[message(Round, 'S', Request, fields(filter = _0))]
     Subscribe(Filter),
     /// The subscriber will get them.
+    #[message(Round, 'S', Reply)]
     Subscribed,
     /// The broker is to pass on this event.
+    #[message(Square, 'E', Request, fields(event = _0.number, topic = _0.topic))]
     Publish(Event),
     /// The broker has stored the event.
+    #[message(Square, 'A', Reply, fields(event = _0.number, topic = _0.topic))]
     Stored(Event),
     /// An event for a subscriber.
+    #[message(Diamond, 'E', Request, fields(event = _0.number, topic = _0.topic))]
     Deliver(Event),
     /// The subscriber has processed the event.
+    #[message(Diamond, 'A', Reply, fields(event = _0.number, topic = _0.topic))]
     Acknowledge(Event),
     /// `Publish`, for an event that has to wait for its turn.
+    #[message(same_as = Publish)]
     PublishInOrder(Event, Place),
     /// `Deliver`, for an event that has to wait for its turn.
+    #[message(same_as = Deliver)]
     DeliverInOrder(Event, Place),
     /// The broker has restarted, and has no subscription of the receiver.
+    #[message(Round, 'S', Refusal)]
     NoSession,
     /// The sender has the acknowledgement, and will not send the event again.
+    #[message(Triangle, 'R', Request, fields(event = _0.number, topic = _0.topic))]
     Release(Event),
     /// The receiver knows that.
+    #[message(Triangle, 'C', Reply, fields(event = _0.number, topic = _0.topic))]
     Complete(Event),
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Subscribe(_) => message::SUBSCRIBE,
-            Self::Subscribed => message::SUBSCRIBED,
-            Self::Publish(_) | Self::PublishInOrder(..) => message::PUBLISH,
-            Self::Stored(_) => message::STORED,
-            Self::Deliver(_) | Self::DeliverInOrder(..) => message::DELIVER,
-            Self::Acknowledge(_) => message::ACKNOWLEDGE,
-            Self::NoSession => message::NO_SESSION,
-            Self::Release(_) => message::RELEASE,
-            Self::Complete(_) => message::COMPLETE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Subscribe(filter) => [("filter", filter.into())].into(),
-            Self::Subscribed | Self::NoSession => Vec::new(),
-            Self::Publish(event)
-            | Self::Stored(event)
-            | Self::Deliver(event)
-            | Self::Acknowledge(event)
-            | Self::PublishInOrder(event, _)
-            | Self::DeliverInOrder(event, _)
-            | Self::Release(event)
-            | Self::Complete(event) => {
-                [("event", event.number.into()), ("topic", event.topic.into())].into()
-            }
-        }
-    }
 }
 
 /// An event: something has happened.

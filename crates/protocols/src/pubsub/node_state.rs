@@ -1,12 +1,9 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::config::PUBLISHER;
-use super::protocol_info::{answer, request, timer};
 use super::{Broker, BrokerRecord, BrokerWrite, Event, Publisher, Subscriber, Topic};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
-};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestId, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -49,38 +46,22 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The publisher or the broker has waited long enough for an acknowledgement, or a receiver for
     /// an earlier event.
     Retry,
     /// A subscriber has processed an event.
+    #[timer(shown)]
     Work,
     /// A subscriber subscribes, for the first time or again; the broker asks for subscriptions.
     Subscribe,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Retry,
-            1 => Self::Work,
-            _ => Self::Subscribe,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-            Self::Work => timer::WORK,
-            Self::Subscribe => timer::SUBSCRIBE,
-        }
-    }
-}
-
 /// What a client does.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
+#[request(sample = |count| Self::ALL[count as usize % Self::ALL.len()])]
 pub enum Request {
     /// It orders something.
     Order,
@@ -104,46 +85,16 @@ impl Request {
     }
 }
 
-impl ProtocolRequest for Request {
-    fn sample(count: u32) -> Self {
-        Self::ALL[count as usize % Self::ALL.len()]
-    }
-
-    fn examples() -> Vec<Self> {
-        Self::ALL.into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = match self {
-            Self::Order => request::ORDER,
-            Self::Pay => request::PAY,
-            Self::SetPrice => request::SET_PRICE,
-        };
-        RequestView::new(kind, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The broker has stored the event.
+    #[answer(done)]
     Accepted,
     /// The event is on its way to the broker. It may be lost.
+    #[answer(done)]
     Sent,
     /// Only the publisher takes requests.
+    #[answer(redirect = PUBLISHER)]
     AskPublisher,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Accepted => answer::ACCEPTED,
-            Self::Sent => answer::SENT,
-            Self::AskPublisher => answer::ASK_PUBLISHER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::AskPublisher).then_some(PUBLISHER)
-    }
 }

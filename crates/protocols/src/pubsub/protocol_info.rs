@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const DECOUPLING: &str = "Eugster and others 2003, the basic interaction scheme";
 const LEVELS: &str = "MQTT 5.0 §4.3";
@@ -28,13 +21,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          2019.",
         "IBM and Eurotech, \"MQTT V3.1 protocol specification\", 2010.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::PubSub>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -43,24 +30,6 @@ table! { role: RoleKind {
     UNKNOWN = role("not-subscribed", RoleShape::Dashed),
     IDLE = role("idle", RoleShape::Plain),
     BUSY = role("busy", RoleShape::Filled),
-} }
-
-table! { message: MessageKind {
-    SUBSCRIBE = message("subscribe", MessageShape::Round, 'S', ExchangeRole::Request),
-    SUBSCRIBED = message("subscribed", MessageShape::Round, 'S', ExchangeRole::Reply),
-    PUBLISH = message("publish", MessageShape::Square, 'E', ExchangeRole::Request),
-    STORED = message("stored", MessageShape::Square, 'A', ExchangeRole::Reply),
-    DELIVER = message("deliver", MessageShape::Diamond, 'E', ExchangeRole::Request),
-    ACKNOWLEDGE = message("acknowledge", MessageShape::Diamond, 'A', ExchangeRole::Reply),
-    NO_SESSION = message("no-session", MessageShape::Round, 'S', ExchangeRole::Refusal),
-    RELEASE = message("release", MessageShape::Triangle, 'R', ExchangeRole::Request),
-    COMPLETE = message("complete", MessageShape::Triangle, 'C', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: false },
-    WORK = TimerKind { id: "work", shown: true },
-    SUBSCRIBE = TimerKind { id: "subscribe", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -81,18 +50,6 @@ table! { note: NoteKind {
     SUBSCRIBES_AGAIN = note("subscribes-again", &["broker"], SESSIONS, Disturbance),
     RELEASES = note("releases", &["receiver", "event"], HANDSHAKE, Plain),
     RELEASES_AGAIN = note("releases-again", &["receiver", "event", "waited"], HANDSHAKE, Plain),
-} }
-
-table! { request: RequestKind {
-    ORDER = request("order", &[]),
-    PAY = request("pay", &[]),
-    SET_PRICE = request("set-price", &[]),
-} }
-
-table! { answer: AnswerKind {
-    ACCEPTED = AnswerKind { id: "accepted", done: true },
-    SENT = AnswerKind { id: "sent", done: true },
-    ASK_PUBLISHER = AnswerKind { id: "ask-publisher", done: false },
 } }
 
 table! { property: PropertyKind {

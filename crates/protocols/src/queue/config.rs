@@ -1,119 +1,77 @@
 //! The knobs, and which node is which: the producer, the broker, the consumers, the ledger.
 
 use super::Account;
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::add_group;
 use crate::shared::delivery::DeliveryLevel;
 use alloc::vec::Vec;
 use core::ops::Range;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How often a payment may take effect.
+    #[knob(
+        choice, default = AtLeastOnce,
+        random = [AtMostOnce, AtLeastOnce, AtLeastOnce, EffectivelyOnce, EffectivelyOnce],
+    )]
     pub level: DeliveryLevel,
     /// How many consumers there are.
+    #[knob(count, 1..=20, default = 2, random = [1, 2, 4], extreme = [1, 6])]
     pub consumers: u32,
     /// Into how many partitions the queue is divided.
+    #[knob(count, 1..=4, default = 4, random = [1, 2, 4])]
     pub partitions: u32,
     /// How long a consumer works on a payment.
+    #[knob(millis, 1..=60_000, default = 20, random = [2, 10], extreme = [1, 150, 500])]
     pub work: Span,
     /// How many times as long the last consumer works on it.
+    #[knob(count, 1..=100, default = 1, random = [1, 1, 20])]
     pub slow: u32,
     /// How long a delivered payment is hidden from the other consumers.
+    #[knob(millis, 1..=600_000, default = 200, random = [60, 200], extreme = [10, 1000])]
     pub visibility: Span,
     /// After how many deliveries without an acknowledgement a payment goes to the dead letters;
     /// `None` if it never does.
+    #[knob(count, 0..=100, default = 0, random = [0, 3, 5], extreme = [1, 2])]
     pub deliveries_max: Option<u32>,
     /// How many payments the queue can hold; `None` if there is no limit.
+    #[knob(count, 0..=10_000, default = 0, random = [0, 0, 20], extreme = [1, 2])]
     pub capacity: Option<u32>,
     /// How long producer and consumers wait for a reply.
+    #[knob(millis, 1..=60_000, default = 100, extreme = [20, 300])]
     pub retry: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The broker confirms a payment before it is on disk.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub confirm_early: bool,
     /// Consumers acknowledge a payment before they work on it.
+    #[knob(breaks = property::id::NOTHING_LOST)]
     pub acknowledge_early: bool,
     /// The ledger keeps the numbers of its payments only in memory.
+    #[knob(breaks = property::id::RECORDED_ONCE)]
     pub forget_numbers: bool,
     /// The broker delivers a payment while an earlier one of its partition is not done.
+    #[knob(breaks = property::id::ORDER_KEPT)]
     pub ignore_partitions: bool,
     /// The broker never delivers a payment again.
+    #[knob(breaks = property::id::DONE_IN_TIME)]
     pub deliver_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("level", &["at-most-once", "at-least-once", "effectively-once"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("level", 0, 1, 2),
-        Knob::count("consumers", 1, 2, 20),
-        Knob::count("partitions", 1, 4, 4),
-        Knob::millis("work_ms", 1, 20, 60_000),
-        Knob::count("slow", 1, 1, 100),
-        Knob::millis("visibility_ms", 1, 200, 600_000),
-        Knob::count("deliveries_max", 0, 0, 100),
-        Knob::count("capacity", 0, 0, 10_000),
-        Knob::millis("retry_ms", 1, 100, 60_000),
-        Knob::sabotage("confirm_early", "nothing-lost"),
-        Knob::sabotage("acknowledge_early", "nothing-lost"),
-        Knob::sabotage("forget_numbers", "recorded-once"),
-        Knob::sabotage("ignore_partitions", "order-kept"),
-        Knob::sabotage("deliver_once", "done-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("level", &[0, 1, 1, 2, 2]),
-        ("consumers", &[1, 2, 4]),
-        ("partitions", &[1, 2, 4]),
-        ("work_ms", &[2, 10]),
-        ("slow", &[1, 1, 20]),
-        ("visibility_ms", &[60, 200]),
-        ("deliveries_max", &[0, 3, 5]),
-        ("capacity", &[0, 0, 20]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("consumers", &[1, 6]),
-        ("work_ms", &[1, 150, 500]),
-        ("visibility_ms", &[10, 1000]),
-        ("deliveries_max", &[1, 2]),
-        ("capacity", &[1, 2]),
-        ("retry_ms", &[20, 300]),
-    ];
+    derived_knobs!();
 
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
-        if node == BROKER || node == self.ledger() { &["nothing-lost"] } else { &[] }
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            level: DeliveryLevel::from_number(knobs.number("level")),
-            consumers: knobs.count("consumers"),
-            partitions: knobs.count("partitions"),
-            work: knobs.millis("work_ms"),
-            slow: knobs.count("slow"),
-            visibility: knobs.millis("visibility_ms"),
-            deliveries_max: knobs.is_on("deliveries_max").then(|| knobs.count("deliveries_max")),
-            capacity: knobs.is_on("capacity").then(|| knobs.count("capacity")),
-            retry: knobs.millis("retry_ms"),
-            sabotage: Sabotage {
-                confirm_early: knobs.is_on("confirm_early"),
-                acknowledge_early: knobs.is_on("acknowledge_early"),
-                forget_numbers: knobs.is_on("forget_numbers"),
-                ignore_partitions: knobs.is_on("ignore_partitions"),
-                deliver_once: knobs.is_on("deliver_once"),
-            },
-        })
+        if node == BROKER || node == self.ledger() { &[property::id::NOTHING_LOST] } else { &[] }
     }
 
     fn members(&self) -> Vec<NodeSpec> {

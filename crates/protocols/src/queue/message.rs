@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage, ShortText, Time};
+use faultline_kernel::{ProtocolMessage, ShortText, Time};
 use serde::{Deserialize, Serialize};
 
 /// The messages.
@@ -21,54 +20,35 @@ use serde::{Deserialize, Serialize};
 /// ```
 ///
 /// With delivery at most once there is no `Stored` and no `Acknowledge`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The payment is to be stored in the queue.
+    #[message(Square, 'P', Request, fields(payment = _0.label()))]
     Put(Payment),
     /// The payment is in the queue.
+    #[message(Square, 'P', Reply, fields(payment = _0.label()))]
     Stored(Payment),
     /// The queue is full, and the payment is not in it.
+    #[message(Square, 'P', Refusal, fields(payment = _0.label()))]
     Full(Payment),
     /// The consumer is free, and asks for the next payment.
+    #[message(Round, 'F', Request, routine, fields())]
     Fetch {
         /// Since when, by its own clock. So the broker recognises a request that it has served.
         free_since: Time,
     },
     /// The consumer is to work on this payment.
+    #[message(Diamond, 'D', Request, fields(payment = _0.payment.label()))]
     Deliver(QueuedPayment),
     /// The consumer has done its work on this payment.
+    #[message(Diamond, 'A', Reply, fields(payment = _0.payment.label()))]
     Acknowledge(QueuedPayment),
     /// The payment is checked, and is to be recorded.
+    #[message(Triangle, 'R', Request, fields(payment = _0.payment.label()))]
     Record(QueuedPayment),
     /// The payment is recorded.
+    #[message(Triangle, 'R', Reply, fields(payment = _0.payment.label()))]
     Recorded(QueuedPayment),
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Put(_) => message::PUT,
-            Self::Stored(_) => message::STORED,
-            Self::Full(_) => message::FULL,
-            Self::Fetch { .. } => message::FETCH,
-            Self::Deliver(_) => message::DELIVER,
-            Self::Acknowledge(_) => message::ACKNOWLEDGE,
-            Self::Record(_) => message::RECORD,
-            Self::Recorded(_) => message::RECORDED,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let payment = match *self {
-            Self::Put(payment) | Self::Stored(payment) | Self::Full(payment) => payment,
-            Self::Deliver(queued)
-            | Self::Acknowledge(queued)
-            | Self::Record(queued)
-            | Self::Recorded(queued) => queued.payment,
-            Self::Fetch { .. } => return MessageView::new(),
-        };
-        [("payment", payment.label().into())].into()
-    }
 }
 
 /// A payment.

@@ -2,12 +2,9 @@
 
 use super::broker::{Broker, BrokerRecord, BrokerWrite};
 use super::config::PRODUCER;
-use super::protocol_info::{answer, request, timer};
 use super::{Account, Consumer, Ledger, Payment, Producer, QueuedPayment};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, ShortText, TimerName,
-};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestId, ShortText, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -54,47 +51,37 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The producer or a consumer has waited long enough for a reply.
     Retry,
     /// A consumer has done its work.
+    #[timer(shown)]
     Work,
     /// A payment in the queue can be seen by all consumers again.
+    #[timer(shown)]
     Visibility,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Retry,
-            1 => Self::Work,
-            _ => Self::Visibility,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-            Self::Work => timer::WORK,
-            Self::Visibility => timer::VISIBILITY,
-        }
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
+#[request(sample, examples = || [Self::AccountA, Self::Faulty].into())]
 pub enum Request {
     /// A payment of account A.
+    #[request(id = "pay", fields(account = account_name(self)))]
     AccountA,
     /// A payment of account B.
+    #[request(same_as = AccountA)]
     AccountB,
     /// A payment of account C.
+    #[request(same_as = AccountA)]
     AccountC,
     /// A payment of account D.
+    #[request(same_as = AccountA)]
     AccountD,
     /// A payment of account A at which every consumer fails.
+    #[request(fields(account = account_name(self)))]
     Faulty,
 }
 
@@ -118,47 +105,27 @@ impl Request {
     }
 }
 
-impl ProtocolRequest for Request {
-    /// The accounts in turn.
-    fn sample(count: u32) -> Self {
-        [Self::AccountA, Self::AccountB, Self::AccountC, Self::AccountD][count as usize % 4]
-    }
+/// The accounts in turn.
+fn sample(count: u32) -> Request {
+    [Request::AccountA, Request::AccountB, Request::AccountC, Request::AccountD][count as usize % 4]
+}
 
-    fn examples() -> Vec<Self> {
-        [Self::AccountA, Self::Faulty].into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = if *self == Self::Faulty { request::FAULTY } else { request::PAY };
-        let account = ShortText::format(format_args!("{:?}", self.account()));
-        RequestView::new(kind, &[account.into()])
-    }
+fn account_name(request: &Request) -> ShortText {
+    ShortText::format(format_args!("{:?}", request.account()))
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The payment is in the queue.
+    #[answer(done)]
     Accepted,
     /// The payment is on its way to the queue. It may be lost.
+    #[answer(done)]
     Sent,
     /// The queue is full.
     TryLater,
     /// Only the producer takes payments.
+    #[answer(redirect = PRODUCER)]
     AskProducer,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Accepted => answer::ACCEPTED,
-            Self::Sent => answer::SENT,
-            Self::TryLater => answer::TRY_LATER,
-            Self::AskProducer => answer::ASK_PRODUCER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::AskProducer).then_some(PRODUCER)
-    }
 }

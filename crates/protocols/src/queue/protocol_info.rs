@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const KAFKA: &str = "Kreps and others 2011, delivery guarantees";
 const VISIBILITY: &str = "Amazon SQS, visibility timeout";
@@ -29,13 +22,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "AMQP Working Group, \"Advanced Message Queuing Protocol, version 0-9-1\", 2008.",
         "RabbitMQ, \"Consumer acknowledgements and publisher confirms\".",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::MessageQueue>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -44,23 +31,6 @@ table! { role: RoleKind {
     IDLE = role("idle", RoleShape::Plain),
     BUSY = role("busy", RoleShape::Filled),
     LEDGER = role("ledger", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    PUT = message("put", MessageShape::Square, 'P', ExchangeRole::Request),
-    STORED = message("stored", MessageShape::Square, 'P', ExchangeRole::Reply),
-    FULL = message("full", MessageShape::Square, 'P', ExchangeRole::Refusal),
-    FETCH = routine(message("fetch", MessageShape::Round, 'F', ExchangeRole::Request)),
-    DELIVER = message("deliver", MessageShape::Diamond, 'D', ExchangeRole::Request),
-    ACKNOWLEDGE = message("acknowledge", MessageShape::Diamond, 'A', ExchangeRole::Reply),
-    RECORD = message("record", MessageShape::Triangle, 'R', ExchangeRole::Request),
-    RECORDED = message("recorded", MessageShape::Triangle, 'R', ExchangeRole::Reply),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: false },
-    WORK = TimerKind { id: "work", shown: true },
-    VISIBILITY = TimerKind { id: "visibility", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -85,18 +55,6 @@ table! { note: NoteKind {
     HAD_PAYMENT = note("had-payment", &["payment"], DEDUPLICATION, Plain),
     REFUSES_AGAIN = note("refuses-again", &["payment"], "", Plain),
     HAS_LATE_RECEIPT = note("has-late-receipt", &["payment"], CONFIRM, Plain),
-} }
-
-table! { request: RequestKind {
-    PAY = request("pay", &["account"]),
-    FAULTY = request("faulty", &["account"]),
-} }
-
-table! { answer: AnswerKind {
-    ACCEPTED = AnswerKind { id: "accepted", done: true },
-    SENT = AnswerKind { id: "sent", done: true },
-    TRY_LATER = AnswerKind { id: "try-later", done: false },
-    ASK_PRODUCER = AnswerKind { id: "ask-producer", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,15 +1,15 @@
 //! What clients can ask, and what they are answered.
 
 use super::entry::{Command, CommandId, Key};
-use super::protocol_info::{answer, request};
 use super::quorum::ServerSet;
 use super::scenario_commands::RawCommand;
 use super::server_set_names::server_names;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
+use faultline_kernel::tables::{request, table};
 use faultline_kernel::{
-    NodeId, OpKind, Operation, Outcome, ProtocolAnswer, ProtocolRequest, RequestView, ShortText,
-    Value,
+    NodeId, OpKind, Operation, Outcome, ProtocolAnswer, ProtocolRequest, RequestKind, RequestView,
+    ShortText, Value,
 };
 use serde::{Deserialize, Serialize};
 
@@ -59,11 +59,14 @@ pub enum MembershipChange {
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, ProtocolAnswer)]
+#[answer(outcome)]
 pub enum ClientAnswer {
     /// The command is committed and applied.
+    #[answer(done)]
     Done,
     /// The server is not the leader.
+    #[answer(redirect = hint)]
     NotLeader {
         /// The leader, if it is known.
         hint: Option<NodeId>,
@@ -71,9 +74,11 @@ pub enum ClientAnswer {
     /// Too many clients wait; nothing was done.
     Busy,
     /// The value that was read; `None` if the variable was never set.
+    #[answer(done)]
     Value(Option<u32>),
     /// Nothing was changed. The variable has this value, which is not the expected one, or has no
     /// space for more digits.
+    #[answer(done, id = "differs")]
     Mismatch(Option<u32>),
     /// The session is closed, or has a later command already. This request has changed nothing.
     NoSession,
@@ -81,42 +86,18 @@ pub enum ClientAnswer {
     Refused,
 }
 
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Done => answer::DONE,
-            Self::NotLeader { .. } => answer::NOT_LEADER,
-            Self::Busy => answer::BUSY,
-            Self::Value(_) => answer::VALUE,
-            Self::Mismatch(_) => answer::MISMATCH,
-            Self::NoSession => answer::NO_SESSION,
-            Self::Refused => answer::REFUSED,
+fn outcome(answer: &ClientAnswer) -> Outcome {
+    match *answer {
+        ClientAnswer::Done => Outcome::Done,
+        ClientAnswer::Value(found) => Outcome::Found(found.into()),
+        ClientAnswer::Mismatch(_) => Outcome::Mismatch,
+        // Nothing was appended. A leader that steps down does not answer the clients that wait
+        // for an entry, because the next leader may still commit it.
+        ClientAnswer::NotLeader { .. } | ClientAnswer::Busy | ClientAnswer::Refused => {
+            Outcome::Refused
         }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::NotLeader { hint } => *hint,
-            Self::Done
-            | Self::Busy
-            | Self::Value(_)
-            | Self::Mismatch(_)
-            | Self::NoSession
-            | Self::Refused => None,
-        }
-    }
-
-    fn outcome(&self) -> Outcome {
-        match *self {
-            Self::Done => Outcome::Done,
-            Self::Value(found) => Outcome::Found(found.into()),
-            Self::Mismatch(_) => Outcome::Mismatch,
-            // Nothing was appended. A leader that steps down does not answer the clients that wait
-            // for an entry, because the next leader may still commit it.
-            Self::NotLeader { .. } | Self::Busy | Self::Refused => Outcome::Refused,
-            // An earlier copy of the request may have been applied.
-            Self::NoSession => Outcome::Unknown,
-        }
+        // An earlier copy of the request may have been applied.
+        ClientAnswer::NoSession => Outcome::Unknown,
     }
 }
 
@@ -142,7 +123,23 @@ impl MembershipChange {
     }
 }
 
+// These kinds follow the commands and the changes inside the variants, so they are not derived.
+table! { request: RequestKind {
+    WRITE = request("write", &["key", "value", "session"]),
+    READ = request("read", &["key"]),
+    COMPARE_AND_SET = request("compare-and-set", &["key", "expected", "value"]),
+    APPEND = request("append", &["key", "value", "session"]),
+    REGISTER = request("register", &["session"]),
+    ADD = request("add", &["server"]),
+    REMOVE = request("remove", &["server"]),
+    LEARN = request("learn", &["server"]),
+    CHANGE_VOTERS = request("voters", &["voters"]),
+    TRANSFER = request("transfer", &["server"]),
+} }
+
 impl ProtocolRequest for Request {
+    const KINDS: &'static [RequestKind] = request::ROWS;
+
     fn sample(count: u32) -> Self {
         let command = Command::Put { key: Key::sample(count), value: count.saturating_add(1) };
         Self::Execute { command, command_id: None }

@@ -1,193 +1,148 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use super::quorum::SERVERS_MAX;
 use super::reads::ReadMode;
-use crate::shared::declare::knob_values::KnobValues;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange};
+use faultline_kernel::{
+    KnobSet, LINEARIZABLE, NodeId, NodeSpec, ProtocolConfig, Span, SpanRange, derived_knobs,
+    require,
+};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+// The order of the knobs is released, and that of the random ones decides which run a seed gives.
+#[knobs(
+    check,
+    order(
+        servers,
+        election_min_ms,
+        election_max_ms,
+        heartbeat_ms,
+        batch,
+        window,
+        forget_vote,
+        commit_older_terms,
+        skip_up_to_date,
+        skip_consistency,
+        answer_before_saving,
+        truncate_always,
+        apply_duplicates,
+        stale_reads,
+        read_mode,
+        clock_bound_percent,
+    ),
+    random(batch, window, group, pre_vote, check_quorum),
+    extreme(servers, batch, window, pre_vote, snapshot_every, clock_bound_percent)
+)]
 pub struct Config {
     /// The number of servers.
+    #[knob(count, 1..=SERVERS_MAX, default = 5, extreme = [1, 2, 3, 3, 7])]
     pub servers: u32,
     /// How long a follower waits for a message of a leader before it starts an election.
+    #[knob(millis, id = "election_min_ms", 1..=60_000, default = 150)]
+    #[knob(millis, id = "election_max_ms", 1..=60_000, default = 300)]
+    #[computed(election_timeout(election_min_ms, election_max_ms)?)]
     pub election_timeout: SpanRange,
     /// The time between heartbeats. Candidates repeat unanswered requests at the same times.
+    #[knob(millis, 1..=60_000, default = 50, extreme = [20, 100])]
     pub heartbeat: Span,
     /// How many entries one AppendEntries carries at most.
+    #[knob(count, 1..=64, default = 8, random = [8, 1, 1], extreme = [2, 64])]
     pub batch: u32,
     /// How many AppendEntries may be unacknowledged by one follower.
+    #[knob(count, 1..=16, default = 1, random = [1, 4], extreme = [16])]
     pub window: u32,
+    /// The rules that are broken on purpose.
+    #[knob(flatten)]
+    pub sabotage: Sabotage,
+    /// How reads are answered.
+    #[knob(choice, default = Log, random = [Log, Index, Lease])]
+    pub read_mode: ReadMode,
+    /// How much faster than another a clock may run without harm to leases, in percent.
+    #[knob(count, 0..=100, default = 10, extreme = [0, 100])]
+    pub clock_bound_percent: u32,
     /// How many servers are in the first configuration; the others may be added later.
+    #[knob(count, 0..=SERVERS_MAX, default = 0, random = [0, 3, 4, 4, 4, 4, 4, 4])]
+    #[computed(if group == 0 { servers } else { group })]
     pub group: u32,
     /// Whether a server asks whether it would be elected before it starts an election.
+    #[knob(switch, random = [false, false, false, true], extreme = [true])]
     pub pre_vote: bool,
     /// Whether a leader steps down if it does not hear from a majority, and servers that hear from
     /// a leader ignore candidates. [`Config::checks_quorum`] also counts leases.
+    #[knob(switch, random = [false, false, true])]
     pub check_quorum: bool,
     /// The number of entries after which a server takes a snapshot; 0: never.
+    #[knob(count, 0..=10_000, default = 0, random = [0, 6], extreme = [1, 2])]
     pub snapshot_every: u32,
-    /// Whether a new server must have the log before it gets a vote.
-    pub catch_up: bool,
-    /// How many records of a snapshot one message carries; 0: all.
-    pub chunk: u32,
     /// Whether the configuration changes through joint consensus, by any number of servers at once.
+    #[knob(switch, random = [false, false, false, true])]
     pub joint: bool,
-    /// How reads are answered.
-    pub read_mode: ReadMode,
-    /// How much faster than another a clock may run without harm to leases, in percent.
-    pub clock_bound_percent: u32,
+    /// How many records of a snapshot one message carries; 0: all.
+    #[knob(count, 0..=64, default = 0, random = [0, 1, 2])]
+    pub chunk: u32,
+    /// Whether a new server must have the log before it gets a vote.
+    #[knob(switch, random = [false, false, true])]
+    pub catch_up: bool,
     /// Whether a leader sends entries and heartbeats while it writes to its own disk.
+    #[knob(switch, random = [false, false, true])]
     pub parallel_writes: bool,
-    /// The rules that are broken on purpose.
-    pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A server that restarts does not read its vote from disk.
+    #[knob(breaks = property::id::ELECTION_SAFETY)]
     pub forget_vote: bool,
     /// A leader commits entries of older terms by counting copies.
+    #[knob(breaks = property::id::LEADER_COMPLETENESS)]
     pub commit_older_terms: bool,
     /// A voter does not compare its log with the candidate's.
+    #[knob(breaks = property::id::LEADER_COMPLETENESS)]
     pub skip_up_to_date: bool,
     /// A follower does not check the entry before the new ones.
+    #[knob(breaks = property::id::LOG_MATCHING)]
     pub skip_consistency: bool,
     /// A server replies before it writes to disk.
+    #[knob(breaks = property::id::COMMITTED_DURABLE)]
     pub answer_before_saving: bool,
     /// A follower deletes every entry after those that it is sent, even if nothing conflicts.
+    #[knob(breaks = property::id::COMMITTED_DURABLE)]
     pub truncate_always: bool,
     /// A command that a client repeats is applied again.
+    #[knob(breaks = property::id::APPLIED_ONCE)]
     pub apply_duplicates: bool,
     /// A leader answers reads without checking that it is still the leader.
+    #[knob(breaks = property::id::READS_FRESH)]
     pub stale_reads: bool,
     /// A leader that is no longer in the configuration counts its own copy.
+    #[knob(breaks = property::id::COMMITTED_DURABLE)]
     pub count_removed: bool,
     /// A leader changes the configuration before it has committed an entry of its own term.
+    #[knob(breaks = property::id::LEADER_COMPLETENESS)]
     pub early_change: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("read_mode", &["log", "read-index", "lease"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("servers", 1, 5, SERVERS_MAX as u64),
-        Knob::millis("election_min_ms", 1, 150, 60_000),
-        Knob::millis("election_max_ms", 1, 300, 60_000),
-        Knob::millis("heartbeat_ms", 1, 50, 60_000),
-        Knob::count("batch", 1, 8, 64),
-        Knob::count("window", 1, 1, 16),
-        Knob::sabotage("forget_vote", "election-safety"),
-        Knob::sabotage("commit_older_terms", "leader-completeness"),
-        Knob::sabotage("skip_up_to_date", "leader-completeness"),
-        Knob::sabotage("skip_consistency", "log-matching"),
-        Knob::sabotage("answer_before_saving", "committed-durable"),
-        Knob::sabotage("truncate_always", "committed-durable"),
-        Knob::sabotage("apply_duplicates", "applied-once"),
-        Knob::sabotage("stale_reads", "reads-fresh"),
-        Knob::count("read_mode", 0, 0, 2),
-        Knob::count("clock_bound_percent", 0, 10, 100),
-        Knob::sabotage("count_removed", "committed-durable"),
-        Knob::sabotage("early_change", "leader-completeness"),
-        Knob::count("group", 0, 0, SERVERS_MAX as u64),
-        Knob::switch("pre_vote"),
-        Knob::switch("check_quorum"),
-        Knob::count("snapshot_every", 0, 0, 10_000),
-        Knob::switch("joint"),
-        Knob::count("chunk", 0, 0, 64),
-        Knob::switch("catch_up"),
-        Knob::switch("parallel_writes"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("batch", &[8, 1, 1]),
-        ("window", &[1, 4]),
-        ("group", &[0, 3, 4, 4, 4, 4, 4, 4]),
-        ("pre_vote", &[0, 0, 0, 1]),
-        ("check_quorum", &[0, 0, 1]),
-        ("read_mode", &[0, 1, 2]),
-        ("snapshot_every", &[0, 6]),
-        ("joint", &[0, 0, 0, 1]),
-        ("chunk", &[0, 1, 2]),
-        ("catch_up", &[0, 0, 1]),
-        ("parallel_writes", &[0, 0, 1]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("servers", &[1, 2, 3, 3, 7]),
-        ("batch", &[2, 64]),
-        ("window", &[16]),
-        ("pre_vote", &[1]),
-        ("snapshot_every", &[1, 2]),
-        ("clock_bound_percent", &[0, 100]),
-        ("heartbeat_ms", &[20, 100]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        let (min, max) = (knobs.millis("election_min_ms"), knobs.millis("election_max_ms"));
-        if min > max {
-            return Err("election_max_ms is below election_min_ms");
-        }
-        let servers = knobs.count("servers");
-        let group = match knobs.count("group") {
-            0 => servers,
-            group if group > servers => return Err("group is above servers"),
-            group => group,
-        };
-        Ok(Self {
-            servers,
-            election_timeout: SpanRange::new(min, max),
-            heartbeat: knobs.millis("heartbeat_ms"),
-            batch: knobs.count("batch"),
-            window: knobs.count("window"),
-            group,
-            pre_vote: knobs.is_on("pre_vote"),
-            check_quorum: knobs.is_on("check_quorum"),
-            snapshot_every: knobs.count("snapshot_every"),
-            catch_up: knobs.is_on("catch_up"),
-            chunk: knobs.count("chunk"),
-            joint: knobs.is_on("joint"),
-            read_mode: match knobs.number("read_mode") {
-                0 => ReadMode::Log,
-                1 => ReadMode::Index,
-                _ => ReadMode::Lease,
-            },
-            clock_bound_percent: knobs.count("clock_bound_percent"),
-            parallel_writes: knobs.is_on("parallel_writes"),
-            sabotage: Sabotage {
-                forget_vote: knobs.is_on("forget_vote"),
-                commit_older_terms: knobs.is_on("commit_older_terms"),
-                skip_up_to_date: knobs.is_on("skip_up_to_date"),
-                skip_consistency: knobs.is_on("skip_consistency"),
-                answer_before_saving: knobs.is_on("answer_before_saving"),
-                truncate_always: knobs.is_on("truncate_always"),
-                apply_duplicates: knobs.is_on("apply_duplicates"),
-                stale_reads: knobs.is_on("stale_reads"),
-                count_removed: knobs.is_on("count_removed"),
-                early_change: knobs.is_on("early_change"),
-            },
-        })
-    }
+    derived_knobs!();
 
     /// Term, vote and log are on stable storage (Figure 2). A server that has lost them has to join
     /// as a new one (diss. §3.8).
     fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
         &[
-            "election-safety",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "term-monotone",
-            "vote-once",
-            "committed-durable",
-            "applied-once",
-            "reads-fresh",
-            "one-change",
-            "linearizable",
+            property::id::ELECTION_SAFETY,
+            property::id::LOG_MATCHING,
+            property::id::LEADER_COMPLETENESS,
+            property::id::STATE_MACHINE_SAFETY,
+            property::id::TERM_MONOTONE,
+            property::id::VOTE_ONCE,
+            property::id::COMMITTED_DURABLE,
+            property::id::APPLIED_ONCE,
+            property::id::READS_FRESH,
+            property::id::ONE_CHANGE,
+            LINEARIZABLE,
         ]
     }
 
@@ -207,6 +162,15 @@ impl ProtocolConfig for Config {
             ReadMode::Log | ReadMode::Index => (500_000, 2_000_000),
         }
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(config.group <= config.servers, "group is above servers")
+}
+
+fn election_timeout(min: Span, max: Span) -> Result<SpanRange, &'static str> {
+    require(min <= max, "election_max_ms is below election_min_ms")?;
+    Ok(SpanRange::new(min, max))
 }
 
 impl Config {

@@ -2,7 +2,6 @@
 
 use super::Chunk;
 use super::entry::Entries;
-use super::protocol_info::message as kind;
 use alloc::rc::Rc;
 use faultline_kernel::{MessageView, ProtocolMessage};
 
@@ -51,9 +50,11 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///
 /// An `AppendEntries` without entries is a heartbeat. `round` counts the leader's heartbeats, and
 /// replies return it: `heartbeat_rounds.rs` says what that proves.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
+#[message(view)]
 pub enum Message {
     /// A candidate asks for a vote.
+    #[message(Diamond, 'V', Request)]
     RequestVote {
         /// The candidate's term.
         term: u32,
@@ -66,6 +67,8 @@ pub enum Message {
         transfer: bool,
     },
     /// The reply to `RequestVote`.
+    #[message(Diamond, 'V', Reply, when = { granted: true, .. })]
+    #[message(Diamond, 'V', Refusal, id = "vote-refused")]
     Vote {
         /// The voter's term.
         term: u32,
@@ -73,6 +76,8 @@ pub enum Message {
         granted: bool,
     },
     /// A leader sends entries, or a heartbeat.
+    #[message(Square, 'A', Request, when = { entries, .. } if !entries.is_empty())]
+    #[message(Round, 'H', Request, routine, id = "heartbeat")]
     AppendEntries {
         /// The leader's term.
         term: u32,
@@ -88,6 +93,7 @@ pub enum Message {
         round: u64,
     },
     /// The follower's log matches the leader's up to `match_index`, on disk.
+    #[message(Square, 'A', Reply, routine)]
     AppendAccepted {
         /// The follower's term.
         term: u32,
@@ -97,6 +103,7 @@ pub enum Message {
         round: u64,
     },
     /// The follower does not have the entry before the new ones.
+    #[message(Square, 'A', Refusal)]
     AppendRefused {
         /// The follower's term.
         term: u32,
@@ -108,6 +115,7 @@ pub enum Message {
         round: u64,
     },
     /// A server asks whether it would get a vote in the next term.
+    #[message(Diamond, 'P', Request)]
     PreVote {
         /// The current term of the sender, which it keeps for now.
         term: u32,
@@ -117,6 +125,8 @@ pub enum Message {
         last_log_term: u32,
     },
     /// The reply to `PreVote`.
+    #[message(Diamond, 'P', Reply, id = "pre-vote-yes", when = { granted: true, .. })]
+    #[message(Diamond, 'P', Refusal, id = "pre-vote-no")]
     PreVoteAnswer {
         /// The higher one of the terms of the two servers.
         term: u32,
@@ -124,6 +134,7 @@ pub enum Message {
         granted: bool,
     },
     /// A leader sends its snapshot in place of entries that it has deleted.
+    #[message(Square, 'S', Request)]
     InstallSnapshot {
         /// The leader's term.
         term: u32,
@@ -133,6 +144,8 @@ pub enum Message {
         round: u64,
     },
     /// The reply to a chunk, while the snapshot is incomplete.
+    #[message(Square, 'S', Reply, when = { offset, stored, .. } if stored > offset)]
+    #[message(Square, 'S', Refusal, id = "snapshot-refused")]
     SnapshotStored {
         /// The follower's term.
         term: u32,
@@ -146,6 +159,7 @@ pub enum Message {
         round: u64,
     },
     /// A leader tells a follower to start an election at once.
+    #[message(Triangle, 'T', Request, row = 11)]
     TimeoutNow {
         /// The leader's term.
         term: u32,
@@ -180,69 +194,48 @@ impl Message {
     }
 }
 
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::RequestVote { .. } => kind::REQUEST_VOTE,
-            Self::Vote { granted: true, .. } => kind::VOTE_GRANTED,
-            Self::Vote { granted: false, .. } => kind::VOTE_REFUSED,
-            Self::AppendEntries { entries, .. } if !entries.is_empty() => kind::APPEND_ENTRIES,
-            Self::AppendEntries { .. } => kind::HEARTBEAT,
-            Self::AppendAccepted { .. } => kind::APPEND_ACCEPTED,
-            Self::AppendRefused { .. } => kind::APPEND_REFUSED,
-            Self::PreVote { .. } => kind::PRE_VOTE,
-            Self::PreVoteAnswer { granted: true, .. } => kind::PRE_VOTE_GRANTED,
-            Self::PreVoteAnswer { granted: false, .. } => kind::PRE_VOTE_REFUSED,
-            Self::InstallSnapshot { .. } => kind::INSTALL_SNAPSHOT,
-            Self::TimeoutNow { .. } => kind::TIMEOUT_NOW,
-            Self::SnapshotStored { offset, stored, .. } if stored > offset => kind::CHUNK_STORED,
-            Self::SnapshotStored { .. } => kind::CHUNK_REFUSED,
+fn view(message: &Message) -> MessageView {
+    let mut fields = MessageView::from([("term", message.term().into())]);
+    match message {
+        Message::RequestVote { last_log_index, last_log_term, .. }
+        | Message::PreVote { last_log_index, last_log_term, .. } => {
+            fields.push(("last-log-index", (*last_log_index).into()));
+            fields.push(("last-log-term", (*last_log_term).into()));
         }
-    }
-
-    fn view(&self) -> MessageView {
-        let mut fields = MessageView::from([("term", self.term().into())]);
-        match self {
-            Self::RequestVote { last_log_index, last_log_term, .. }
-            | Self::PreVote { last_log_index, last_log_term, .. } => {
-                fields.push(("last-log-index", (*last_log_index).into()));
-                fields.push(("last-log-term", (*last_log_term).into()));
-            }
-            Self::Vote { .. } | Self::PreVoteAnswer { .. } | Self::TimeoutNow { .. } => {}
-            Self::InstallSnapshot { chunk, .. } => {
-                fields.push(("snapshot-index", chunk.last.index.into()));
-                fields.push(("snapshot-term", chunk.last.term.into()));
-                if !chunk.is_whole() {
-                    fields.push(("offset", chunk.offset.into()));
-                    let records = chunk.records.iter();
-                    fields.extend(records.map(|record| ("record", record.label().into())));
-                }
-            }
-            Self::SnapshotStored { index, offset, stored, .. } => {
-                fields.push(("snapshot-index", (*index).into()));
-                fields.push(("offset", (*offset).into()));
-                fields.push(("records-there", (*stored).into()));
-            }
-            Self::AppendEntries {
-                prev_log_index, prev_log_term, entries, leader_commit, ..
-            } => {
-                fields.push(("prev-log-index", (*prev_log_index).into()));
-                fields.push(("prev-log-term", (*prev_log_term).into()));
-                fields.push(("entries", entries.count().into()));
-                for entry in entries.as_slice() {
-                    fields.push(("entry", entry.label().into()));
-                }
-                fields.push(("leader-commit", (*leader_commit).into()));
-            }
-            Self::AppendAccepted { match_index, .. } => {
-                fields.push(("match-index", (*match_index).into()));
-            }
-            Self::AppendRefused { prev_log_index, conflict, .. } => {
-                fields.push(("prev-log-index", (*prev_log_index).into()));
-                fields.push(("conflict-term", conflict.term.into()));
-                fields.push(("conflict-index", conflict.index.into()));
+        Message::Vote { .. } | Message::PreVoteAnswer { .. } | Message::TimeoutNow { .. } => {}
+        Message::InstallSnapshot { chunk, .. } => {
+            fields.push(("snapshot-index", chunk.last.index.into()));
+            fields.push(("snapshot-term", chunk.last.term.into()));
+            if !chunk.is_whole() {
+                fields.push(("offset", chunk.offset.into()));
+                let records = chunk.records.iter();
+                fields.extend(records.map(|record| ("record", record.label().into())));
             }
         }
-        fields
+        Message::SnapshotStored { index, offset, stored, .. } => {
+            fields.push(("snapshot-index", (*index).into()));
+            fields.push(("offset", (*offset).into()));
+            fields.push(("records-there", (*stored).into()));
+        }
+        Message::AppendEntries {
+            prev_log_index, prev_log_term, entries, leader_commit, ..
+        } => {
+            fields.push(("prev-log-index", (*prev_log_index).into()));
+            fields.push(("prev-log-term", (*prev_log_term).into()));
+            fields.push(("entries", entries.count().into()));
+            for entry in entries.as_slice() {
+                fields.push(("entry", entry.label().into()));
+            }
+            fields.push(("leader-commit", (*leader_commit).into()));
+        }
+        Message::AppendAccepted { match_index, .. } => {
+            fields.push(("match-index", (*match_index).into()));
+        }
+        Message::AppendRefused { prev_log_index, conflict, .. } => {
+            fields.push(("prev-log-index", (*prev_log_index).into()));
+            fields.push(("conflict-term", conflict.term.into()));
+            fields.push(("conflict-index", conflict.index.into()));
+        }
     }
+    fields
 }

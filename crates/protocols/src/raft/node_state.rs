@@ -7,7 +7,7 @@ use super::heartbeat_rounds::HeartbeatRounds;
 use super::leadership_transfer::LeadershipTransfer;
 use super::log::Log;
 use super::new_server_catch_up::WaitingChange;
-use super::protocol_info::{role, timer};
+use super::protocol_info::role;
 use super::quorum::ServerSet;
 use super::reads::LeaderReads;
 use super::snapshot::Snapshot;
@@ -199,30 +199,13 @@ impl Role {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// Runs out when a follower has not heard from a leader, or a candidate has not won.
+    #[timer(shown)]
     Election,
     /// Runs out when a leader has to send heartbeats.
     Heartbeat,
     /// Runs out when a candidate repeats its requests.
     Retry,
-}
-
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Election,
-            1 => Self::Heartbeat,
-            _ => Self::Retry,
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Election => timer::ELECTION,
-            Self::Heartbeat => timer::HEARTBEAT,
-            Self::Retry => timer::RETRY,
-        }
-    }
 }

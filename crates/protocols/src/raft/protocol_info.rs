@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const TERMS: &str = "Raft §5.1";
 const ELECTION: &str = "Raft §5.2";
@@ -32,13 +25,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
          (extended version)\", 2014.",
         "Diego Ongaro, \"Consensus: bridging theory and practice\", dissertation, 2014.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Raft>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -48,31 +35,6 @@ table! { role: RoleKind {
     PRE_CANDIDATE = role("asking", RoleShape::Dashed),
     LEARNER = role("learner", RoleShape::Square),
     OUTSIDE = role("outside", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    REQUEST_VOTE = message("request-vote", MessageShape::Diamond, 'V', ExchangeRole::Request),
-    VOTE_GRANTED = message("vote", MessageShape::Diamond, 'V', ExchangeRole::Reply),
-    VOTE_REFUSED = message("vote-refused", MessageShape::Diamond, 'V', ExchangeRole::Refusal),
-    APPEND_ENTRIES = message("append-entries", MessageShape::Square, 'A', ExchangeRole::Request),
-    HEARTBEAT = routine(message("heartbeat", MessageShape::Round, 'H', ExchangeRole::Request)),
-    APPEND_ACCEPTED =
-        routine(message("append-accepted", MessageShape::Square, 'A', ExchangeRole::Reply)),
-    APPEND_REFUSED = message("append-refused", MessageShape::Square, 'A', ExchangeRole::Refusal),
-    PRE_VOTE = message("pre-vote", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    PRE_VOTE_GRANTED = message("pre-vote-yes", MessageShape::Diamond, 'P', ExchangeRole::Reply),
-    PRE_VOTE_REFUSED = message("pre-vote-no", MessageShape::Diamond, 'P', ExchangeRole::Refusal),
-    INSTALL_SNAPSHOT =
-        message("install-snapshot", MessageShape::Square, 'S', ExchangeRole::Request),
-    TIMEOUT_NOW = message("timeout-now", MessageShape::Triangle, 'T', ExchangeRole::Request),
-    CHUNK_STORED = message("snapshot-stored", MessageShape::Square, 'S', ExchangeRole::Reply),
-    CHUNK_REFUSED = message("snapshot-refused", MessageShape::Square, 'S', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    ELECTION = TimerKind { id: "election", shown: true },
-    HEARTBEAT = TimerKind { id: "heartbeat", shown: false },
-    RETRY = TimerKind { id: "retry", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -150,29 +112,6 @@ table! { note: NoteKind {
     SENDS_LATER = note("sends-later", &[], "", Plain),
     COMMITS_OLD_TERM =
         note("commits-old-term", &["index", "old", "term"], "Raft §5.4.2", Decision),
-} }
-
-table! { request: RequestKind {
-    WRITE = request("write", &["key", "value", "session"]),
-    READ = request("read", &["key"]),
-    COMPARE_AND_SET = request("compare-and-set", &["key", "expected", "value"]),
-    APPEND = request("append", &["key", "value", "session"]),
-    REGISTER = request("register", &["session"]),
-    ADD = request("add", &["server"]),
-    REMOVE = request("remove", &["server"]),
-    LEARN = request("learn", &["server"]),
-    CHANGE_VOTERS = request("voters", &["voters"]),
-    TRANSFER = request("transfer", &["server"]),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    NOT_LEADER = AnswerKind { id: "not-leader", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
-    VALUE = AnswerKind { id: "value", done: true },
-    MISMATCH = AnswerKind { id: "differs", done: true },
-    NO_SESSION = AnswerKind { id: "no-session", done: false },
-    REFUSED = AnswerKind { id: "refused", done: false },
 } }
 
 table! { property: PropertyKind {

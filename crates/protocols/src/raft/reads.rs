@@ -13,14 +13,15 @@ use super::durable_sends::answer_client;
 use super::entry::{Command, Key};
 use super::{ClientAnswer, Node, Raft, heartbeat_rounds, note, replication_by_leader, request};
 use alloc::collections::VecDeque;
-use faultline_kernel::{Cx, Note, RequestId, ShortText};
+use faultline_kernel::{Choice, Cx, Note, RequestId, ShortText};
 
 /// How reads are answered.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum ReadMode {
     /// Through the log, as commands are.
     Log,
     /// By read index, after a round of heartbeats (diss. §6.4).
+    #[choice(name = "read-index")]
     Index,
     /// At once while the leader holds a lease, otherwise by read index (diss. §6.4.1).
     Lease,

@@ -1,103 +1,64 @@
 //! The knobs, and which node is which: the callers, then the server.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many callers there are.
+    #[knob(count, 1..=100, default = 1, random = [1, 2, 4], extreme = [1, 8])]
     pub callers: u32,
     /// How long the server works on a call.
+    #[knob(millis, 1..=60_000, default = 10, random = [2, 10], extreme = [1, 60, 300])]
     pub work: Span,
     /// How many calls the server takes at once; it refuses the others. `None` for all.
+    #[knob(count, 0..=1_000, default = 0, random = [0, 0, 3], extreme = [1])]
     pub queue_max: Option<u32>,
     /// How long a caller waits for a reply before it calls again.
+    #[knob(millis, 1..=60_000, default = 100, random = [40, 100], extreme = [20, 1000])]
     pub timeout: Span,
     /// Whether a caller pauses before it calls again, twice as long after each attempt.
+    #[knob(switch, random = [false, true])]
     pub back_off: bool,
     /// Whether that pause has a random length.
+    #[knob(switch, random = [false, true])]
     pub jitter: bool,
     /// Whether the server recognises calls by their keys.
+    #[knob(switch, random = [false, true, true])]
     pub keys: bool,
     /// After how long a caller gives up; `None` if it never does.
+    #[knob(millis, 0..=600_000, default = 0, random = [0, 0, 300], extreme = [15, 2000])]
     pub deadline: Option<Span>,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// The server keeps the keys only in memory.
+    #[knob(breaks = property::id::PAID_ONCE)]
     pub forget_keys: bool,
     /// Each attempt has a key of its own.
+    #[knob(breaks = property::id::PAID_ONCE)]
     pub change_key: bool,
     /// The server replies before the payment is on disk.
+    #[knob(breaks = property::id::PAID_IF_ANSWERED)]
     pub reply_early: bool,
     /// A caller calls once, and then waits for ever.
+    #[knob(breaks = property::id::ANSWERED_IN_TIME)]
     pub call_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("callers", 1, 1, 100),
-        Knob::millis("work_ms", 1, 10, 60_000),
-        Knob::count("queue_max", 0, 0, 1_000),
-        Knob::millis("timeout_ms", 1, 100, 60_000),
-        Knob::switch("back_off"),
-        Knob::switch("jitter"),
-        Knob::switch("keys"),
-        Knob::millis("deadline_ms", 0, 0, 600_000),
-        Knob::sabotage("forget_keys", "paid-once"),
-        Knob::sabotage("change_key", "paid-once"),
-        Knob::sabotage("reply_early", "paid-if-answered"),
-        Knob::sabotage("call_once", "answered-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("callers", &[1, 2, 4]),
-        ("work_ms", &[2, 10]),
-        ("queue_max", &[0, 0, 3]),
-        ("timeout_ms", &[40, 100]),
-        ("back_off", &[0, 1]),
-        ("jitter", &[0, 1]),
-        ("keys", &[0, 1, 1]),
-        ("deadline_ms", &[0, 0, 300]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("callers", &[1, 8]),
-        ("work_ms", &[1, 60, 300]),
-        ("queue_max", &[1]),
-        ("timeout_ms", &[20, 1000]),
-        ("deadline_ms", &[15, 2000]),
-    ];
+    derived_knobs!();
 
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
-        if node == self.server() { &["paid-if-answered"] } else { &[] }
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            callers: knobs.count("callers"),
-            work: knobs.millis("work_ms"),
-            queue_max: knobs.is_on("queue_max").then(|| knobs.count("queue_max")),
-            timeout: knobs.millis("timeout_ms"),
-            back_off: knobs.is_on("back_off"),
-            jitter: knobs.is_on("jitter"),
-            keys: knobs.is_on("keys"),
-            deadline: knobs.optional_millis("deadline_ms"),
-            sabotage: Sabotage {
-                forget_keys: knobs.is_on("forget_keys"),
-                change_key: knobs.is_on("change_key"),
-                reply_early: knobs.is_on("reply_early"),
-                call_once: knobs.is_on("call_once"),
-            },
-        })
+        if node == self.server() { &[property::id::PAID_IF_ANSWERED] } else { &[] }
     }
 
     fn members(&self) -> Vec<NodeSpec> {

@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Span};
+use faultline_kernel::{ProtocolMessage, RequestId, Span};
 use serde::{Deserialize, Serialize};
 
 /// The messages.
@@ -17,9 +16,10 @@ use serde::{Deserialize, Serialize};
 /// ```
 ///
 /// If no reply comes in time, the caller calls again.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The server is to pay for an order.
+    #[message(Diamond, 'C', Request, fields(order = key.order, time_left))]
     Call {
         /// By this the server recognises a call that it has had before.
         key: Key,
@@ -27,34 +27,17 @@ pub enum Message {
         time_left: Option<Span>,
     },
     /// The order is paid.
+    #[message(Diamond, 'R', Reply)]
     Reply {
         /// The number of the order.
         order: u32,
     },
     /// The server has too much to do. It has not paid.
+    #[message(Diamond, 'F', Refusal)]
     Refuse {
         /// The number of the order.
         order: u32,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Call { .. } => message::CALL,
-            Self::Reply { .. } => message::REPLY,
-            Self::Refuse { .. } => message::REFUSE,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Call { key, time_left } => {
-                [("order", key.order.into()), ("time-left", time_left.into())].into()
-            }
-            Self::Reply { order } | Self::Refuse { order } => [("order", order.into())].into(),
-        }
-    }
 }
 
 /// An idempotency key: the same in all calls for the same order.

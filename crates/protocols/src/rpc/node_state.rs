@@ -1,12 +1,9 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::Key;
-use super::protocol_info::{answer, request, timer};
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -79,77 +76,46 @@ impl Disk {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
+#[timer(key, from_key)]
 pub enum Timer {
     /// The server has done its work on a call.
+    #[timer(shown)]
     Work,
     /// A caller has waited long enough for the reply about this order.
+    #[timer(shown)]
     Retry(u32),
 }
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::Work => 0,
-            // Orders are counted from 1.
-            Self::Retry(order) => order,
-        }
-    }
-
-    fn from_key(key: u32) -> Self {
-        if key == 0 { Self::Work } else { Self::Retry(key) }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Work => timer::WORK,
-            Self::Retry(_) => timer::RETRY,
-        }
+fn key(timer: Timer) -> u32 {
+    match timer {
+        Timer::Work => 0,
+        // Orders are counted from 1.
+        Timer::Retry(order) => order,
     }
 }
 
+fn from_key(key: u32) -> Timer {
+    if key == 0 { Timer::Work } else { Timer::Retry(key) }
+}
+
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// An order that is to be paid.
     Pay,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Pay
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(request::PAY, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The order is paid.
+    #[answer(done)]
     Paid,
     /// No reply came until the deadline. The order may be paid or not.
     GivenUp,
     /// The node is the server, and takes only calls.
+    #[answer(redirect = NodeId(0))]
     AskCaller,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Paid => answer::PAID,
-            Self::GivenUp => answer::GIVEN_UP,
-            Self::AskCaller => answer::ASK_CALLER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::Paid | Self::GivenUp => None,
-            Self::AskCaller => Some(NodeId(0)),
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const EXCHANGE: &str = "Birrell and Nelson 1984, the packet-level transport protocol";
 const RETRIES: &str = "Brooker 2015";
@@ -24,30 +17,13 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Nathan Bronson, Abutalib Aghayev, Aleksey Charapko and Timothy Zhu, \"Metastable failures \
          in distributed systems\", 2021.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::RemoteCalls>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
     IDLE = role("idle", RoleShape::Plain),
     WAITING = role("waiting", RoleShape::Dashed),
     SERVER = role("server", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    CALL = message("call", MessageShape::Diamond, 'C', ExchangeRole::Request),
-    REPLY = message("reply", MessageShape::Diamond, 'R', ExchangeRole::Reply),
-    REFUSE = message("refuse", MessageShape::Diamond, 'F', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    WORK = TimerKind { id: "work", shown: true },
-    RETRY = TimerKind { id: "retry", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -62,16 +38,6 @@ table! { note: NoteKind {
     RECOGNISES = note("recognises", &["order"], KEYS, Plain),
     HAS_CALL = note("has-call", &["order"], KEYS, Detail),
     FORGETS_KEYS = note("forgets-keys", &[], KEYS, Disturbance),
-} }
-
-table! { request: RequestKind {
-    PAY = request("pay", &[]),
-} }
-
-table! { answer: AnswerKind {
-    PAID = AnswerKind { id: "paid", done: true },
-    GIVEN_UP = AnswerKind { id: "given-up", done: false },
-    ASK_CALLER = AnswerKind { id: "ask-caller", done: false },
 } }
 
 table! { property: PropertyKind {

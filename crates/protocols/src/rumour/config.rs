@@ -1,41 +1,57 @@
 //! The knobs.
 
 use super::node_state::UNNECESSARY_CONTACTS_MAX;
+use super::protocol_info::property;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check, extreme(nodes, pull))]
 pub struct Config {
     /// How many sites there are.
+    #[knob(
+        count, 2..=NODES_MAX, default = 16, max_in_swarm = NODES_MAX_IN_SWARM, extreme = [2, 3, 5],
+    )]
     pub nodes: u32,
     /// Whether infective sites push the rumour to a partner.
+    #[knob(switch, default = true, extreme = [false])]
     pub push: bool,
     /// Whether all sites pull: ask a partner for the rumour.
+    #[knob(switch, extreme = [true])]
     pub pull: bool,
     /// Whether a site loses interest without regard to what its partners knew.
+    #[knob(switch, extreme = [true])]
     pub blind: bool,
     /// Whether a site loses interest by coin, and not by counter.
+    #[knob(switch, extreme = [true])]
     pub coin: bool,
     /// After how many unnecessary contacts a site loses interest; with a coin, 1/k is the
     /// probability for each of them.
+    #[knob(count, 1..=UNNECESSARY_CONTACTS_MAX, default = 2, extreme = [1, 5])]
     pub k: u32,
     /// How many partners a site contacts in a round.
+    #[knob(count, 1..=8, default = 1, extreme = [3])]
     pub fanout: u32,
     /// The length of a round.
+    #[knob(millis, 1..=ROUND_MAX_MS, default = 100)]
     pub round: Span,
     /// The limit on a random addition to that length.
+    #[knob(millis, 0..=ROUND_MAX_MS, default = 50, extreme = [0])]
     pub jitter: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show what each of them is for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A site never loses interest.
+    #[knob(breaks = property::id::INTEREST_ENDS)]
     pub keep_interest: bool,
     /// A site that restarts ignores its disk.
+    #[knob(breaks = property::id::NEVER_FORGETS)]
     pub forget: bool,
 }
 
@@ -80,50 +96,7 @@ const NODES_MAX_IN_SWARM: u64 = 1_000_000;
 const ROUND_MAX_MS: u64 = 2_000;
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("nodes", 2, 16, NODES_MAX).in_swarm(NODES_MAX_IN_SWARM),
-        Knob { default: 1, ..Knob::switch("push") },
-        Knob::switch("pull"),
-        Knob::switch("blind"),
-        Knob::switch("coin"),
-        Knob::count("k", 1, 2, UNNECESSARY_CONTACTS_MAX as u64),
-        Knob::count("fanout", 1, 1, 8),
-        Knob::millis("round_ms", 1, 100, ROUND_MAX_MS),
-        Knob::millis("jitter_ms", 0, 50, ROUND_MAX_MS),
-        Knob::sabotage("keep_interest", "interest-ends"),
-        Knob::sabotage("forget", "never-forgets"),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("nodes", &[2, 3, 5]),
-        ("pull", &[1]),
-        ("push", &[0]),
-        ("blind", &[1]),
-        ("coin", &[1]),
-        ("k", &[1, 5]),
-        ("fanout", &[3]),
-        ("jitter_ms", &[0]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
-        let on = |place: usize| values[place] != 0;
-        if !on(1) && !on(2) {
-            return Err("push and pull are both off");
-        }
-        Ok(Self {
-            nodes: small(0)?,
-            push: on(1),
-            pull: on(2),
-            blind: on(3),
-            coin: on(4),
-            k: small(5)?,
-            fanout: small(6)?,
-            round: Span::millis(values[7]),
-            jitter: Span::millis(values[8]),
-            sabotage: Sabotage { keep_interest: on(9), forget: on(10) },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.nodes, "site")
@@ -135,6 +108,10 @@ impl ProtocolConfig for Config {
 
     /// The site is susceptible again, and the epidemic may be over.
     fn needs_disk(&self, _node: NodeId) -> &'static [&'static str] {
-        &["never-forgets"]
+        &[property::id::NEVER_FORGETS]
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(config.push || config.pull, "push and pull are both off")
 }

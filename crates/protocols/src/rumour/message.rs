@@ -1,6 +1,6 @@
 //! The messages between sites.
 
-use faultline_kernel::{MessageView, ProtocolMessage};
+use faultline_kernel::ProtocolMessage;
 
 /// The messages. There is only one rumour, so no message has to name it.
 ///
@@ -22,28 +22,22 @@ use faultline_kernel::{MessageView, ProtocolMessage};
 ///
 /// `WasNew` and `WasKnown` are the feedback, which a blind epidemic does without.
 /// The numbers are the indices in [`super::protocol_info::INFO`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 #[repr(u8)]
 pub enum Message {
     /// The rumour.
+    #[message(Round, 'R', Request)]
     Push = 0,
     /// Asks for the rumour.
+    #[message(Diamond, '?', Request, routine)]
     Pull = 1,
     /// The rumour, as the answer to a pull.
+    #[message(Round, 'R', Reply, id = "tell")]
     PullReply = 2,
     /// Feedback: the rumour was new to the sender.
+    #[message(Triangle, 'N', Reply, id = "new")]
     WasNew = 3,
     /// Feedback: the sender knew the rumour already.
+    #[message(Triangle, 'K', Refusal, id = "knew")]
     WasKnown = 4,
-}
-
-impl ProtocolMessage for Message {
-    #[inline]
-    fn kind(&self) -> u8 {
-        *self as u8
-    }
-
-    fn view(&self) -> MessageView {
-        MessageView::new()
-    }
 }

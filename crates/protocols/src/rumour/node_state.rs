@@ -1,6 +1,6 @@
 //! What a site keeps in memory and on disk, its timer, and what clients may ask.
 
-use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestView, Time, TimerName};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// The state of a site (Demers §1.4, in the terms of epidemiology).
@@ -168,52 +168,29 @@ pub struct Disk {
 pub struct DiskWrite;
 
 /// The only timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The next round begins.
+    #[timer(shown)]
     Round,
 }
 
-impl TimerName for Timer {
-    fn from_key(_key: u32) -> Self {
-        Self::Round
-    }
-
-    #[inline]
-    fn kind(self) -> u8 {
-        0
-    }
-}
-
 /// What a client asks for: it tells the site the rumour.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(deny_unknown_fields)]
+#[request(id = "tell")]
 pub struct Request {}
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self {}
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(0, &[])
-    }
-}
-
 /// The answer to a client. The numbers are the indices in [`super::protocol_info::INFO`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 #[repr(u8)]
 pub enum ClientAnswer {
     /// The rumour was new to the site, which will spread it.
+    #[answer(done)]
     Spreading = 0,
     /// The site knew the rumour already.
+    #[answer(done)]
     Known = 1,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        *self as u8
-    }
 }
 
 #[cfg(test)]

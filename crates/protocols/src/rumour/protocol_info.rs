@@ -1,13 +1,7 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Leadership, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageShape, Metric, MetricDefinition, NoteKind,
-    PropertyKind, ProtocolInfo, RoleShape, SwarmMeasure, SwarmMetric, TimerKind,
-};
+use faultline_kernel::tables::*;
+use faultline_kernel::{SwarmMeasure, SwarmMetric};
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "rumour",
@@ -19,25 +13,15 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Richard Karp, Christian Schindelhauer, Scott Shenker and Berthold Vöcking, \"Randomized \
          rumor spreading\", 2000.",
     ],
-    // In the order of `State`.
-    roles: &[
-        role("susceptible", RoleShape::Plain),
-        role("infective", RoleShape::Filled),
-        role("removed", RoleShape::Square),
-    ],
-    messages: &[
-        message("push", MessageShape::Round, 'R', ExchangeRole::Request),
-        routine(message("pull", MessageShape::Diamond, '?', ExchangeRole::Request)),
-        message("tell", MessageShape::Round, 'R', ExchangeRole::Reply),
-        message("new", MessageShape::Triangle, 'N', ExchangeRole::Reply),
-        message("knew", MessageShape::Triangle, 'K', ExchangeRole::Refusal),
-    ],
-    timers: &[TimerKind { id: "round", shown: true }],
-    notes: note::ROWS,
-    requests: &[request("tell", &[])],
-    answers: &[AnswerKind { id: "spreading", done: true }, AnswerKind { id: "known", done: true }],
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Rumour>(ROLES, note::ROWS, property::ROWS)
 };
+
+/// In the order of `State`.
+const ROLES: &[RoleKind] = &[
+    role("susceptible", RoleShape::Plain),
+    role("infective", RoleShape::Filled),
+    role("removed", RoleShape::Square),
+];
 
 table! { note: NoteKind {
     BEGINS = note("begins", &[], "Demers §1.4", Leadership),
@@ -61,20 +45,26 @@ table! { property: PropertyKind {
     INTEREST_ENDS = property("interest-ends", "Demers §1.4, counter"),
 } }
 
+/// The messages that carry the rumour.
+const WITH_RUMOUR: &[u8] = &[INFO.message_kind("push"), INFO.message_kind("tell")];
+
+/// The knob that is the unit of times in the metrics.
+const ROUND: &str = knob_id::<super::Config>("round_ms");
+
 /// What is counted of a run, beside what is counted for every protocol.
 pub(super) const METRICS: &[Metric] = &[
     metric("residue", MetricDefinition::RoleShare(0)),
-    metric("traffic", MetricDefinition::MessagesPerNode(&[0, 2])),
-    metric("t_last", MetricDefinition::TimeToLast(note::BEGINS, note::LEARNS, "round_ms")),
-    metric("t_ave", MetricDefinition::MeanTime(note::BEGINS, note::LEARNS, "round_ms")),
+    metric("traffic", MetricDefinition::MessagesPerNode(WITH_RUMOUR)),
+    metric("t_last", MetricDefinition::TimeToLast(note::BEGINS, note::LEARNS, ROUND)),
+    metric("t_ave", MetricDefinition::MeanTime(note::BEGINS, note::LEARNS, ROUND)),
 ];
 
 /// The same for a swarm. A site becomes infective when it hears the rumour, and only then.
 pub(super) const SWARM_METRICS: &[SwarmMetric] = &[
     of_swarm("residue", SwarmMeasure::RoleShare(0)),
-    of_swarm("traffic", SwarmMeasure::MessagesPerNode(&[0, 2])),
-    of_swarm("t_last", SwarmMeasure::TimeToLast(1, "round_ms")),
-    of_swarm("t_ave", SwarmMeasure::MeanTime(1, "round_ms")),
+    of_swarm("traffic", SwarmMeasure::MessagesPerNode(WITH_RUMOUR)),
+    of_swarm("t_last", SwarmMeasure::TimeToLast(1, ROUND)),
+    of_swarm("t_ave", SwarmMeasure::MeanTime(1, ROUND)),
 ];
 
 const fn of_swarm(id: &'static str, measure: SwarmMeasure) -> SwarmMetric {

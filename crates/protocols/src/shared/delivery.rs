@@ -3,11 +3,11 @@
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{Choice, NodeId, Span, Time};
 
 /// How often a message may take effect. If no acknowledgement comes, the message was lost, or the
 /// acknowledgement was, or the receiver is slow or down. The sender cannot tell which.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 #[expect(clippy::enum_variant_names, reason = "this is what the levels are called")]
 pub enum DeliveryLevel {
     /// The sender sends each message once, and waits for no acknowledgement. It may be lost.
@@ -19,15 +19,6 @@ pub enum DeliveryLevel {
 }
 
 impl DeliveryLevel {
-    /// The level with this number.
-    pub(crate) fn from_number(number: u64) -> Self {
-        match number {
-            0 => Self::AtMostOnce,
-            1 => Self::AtLeastOnce,
-            _ => Self::EffectivelyOnce,
-        }
-    }
-
     /// Whether receivers acknowledge messages, and senders send them again if they do not.
     pub(crate) fn acknowledges(self) -> bool {
         self != Self::AtMostOnce

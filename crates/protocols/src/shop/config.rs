@@ -1,10 +1,10 @@
 //! The knobs, and which node is which.
 
 use super::message::Step;
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use crate::shared::declare::role_groups::add_group;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The gateway, which all customers ask.
 pub(super) const GATEWAY: NodeId = NodeId(0);
@@ -20,84 +20,55 @@ pub(super) const PAYMENT: NodeId = NodeId(4);
 pub(super) const DATABASE: NodeId = NodeId(5);
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many requests the gateway works on at the same time.
+    #[knob(count, 1..=1_000, default = 4, random = [4, 1, 20], extreme = [1, 2])]
     pub workers: usize,
     /// How many items there are.
+    #[knob(count, 1..=10_000, default = 100, random = [100, 5], extreme = [1, 2])]
     pub items: usize,
     /// How long a service waits for a reply.
+    #[knob(millis, 1..=60_000, default = 300, random = [300, 60, 20], extreme = [10, 1000])]
     pub timeout: Span,
     /// After how many calls in a row without a reply the circuit breaker opens; `None` if there is
     /// no breaker.
+    #[knob(count, 0..=100, default = 0, random = [0, 2], extreme = [1, 5])]
     pub breaker: Option<u32>,
     /// How long the breaker remains open before a call may try again.
+    #[knob(
+        millis, id = "breaker_ms", 1..=60_000, default = 1_000, random = [100, 500],
+        extreme = [10, 2000],
+    )]
     pub breaker_pause: Span,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// If the payment service does not reply, the order counts as paid.
+    #[knob(breaks = property::id::ORDERS_ARE_PAID)]
     pub assume_paid: bool,
     /// If the payment service does not reply, the money is not returned.
+    #[knob(breaks = property::id::CANCELLED_IS_FREE)]
     pub skip_refund: bool,
     /// After a crash, the order service does not know which orders were open.
+    #[knob(breaks = property::id::SETTLED_IN_TIME)]
     pub forget_orders: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("workers", 1, 4, 1_000),
-        Knob::count("items", 1, 100, 10_000),
-        Knob::millis("timeout_ms", 1, 300, 60_000),
-        Knob::count("breaker", 0, 0, 100),
-        Knob::millis("breaker_ms", 1, 1_000, 60_000),
-        Knob::sabotage("assume_paid", "orders-are-paid"),
-        Knob::sabotage("skip_refund", "cancelled-is-free"),
-        Knob::sabotage("forget_orders", "settled-in-time"),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[4, 1, 20]),
-        ("items", &[100, 5]),
-        ("timeout_ms", &[300, 60, 20]),
-        ("breaker", &[0, 2]),
-        ("breaker_ms", &[100, 500]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[1, 2]),
-        ("items", &[1, 2]),
-        ("timeout_ms", &[10, 1000]),
-        ("breaker", &[1, 5]),
-        ("breaker_ms", &[10, 2000]),
-    ];
+    derived_knobs!();
 
     fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         match node {
-            PAYMENT => &["orders-are-paid"],
-            ORDERS | DATABASE => &["cancelled-is-free", "settled-in-time"],
+            PAYMENT => &[property::id::ORDERS_ARE_PAID],
+            ORDERS | DATABASE => &[property::id::CANCELLED_IS_FREE, property::id::SETTLED_IN_TIME],
             _ => &[],
         }
-    }
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            workers: knobs.count("workers") as usize,
-            items: knobs.count("items") as usize,
-            timeout: knobs.millis("timeout_ms"),
-            breaker: knobs.is_on("breaker").then(|| knobs.count("breaker")),
-            breaker_pause: knobs.millis("breaker_ms"),
-            sabotage: Sabotage {
-                assume_paid: knobs.is_on("assume_paid"),
-                skip_refund: knobs.is_on("skip_refund"),
-                forget_orders: knobs.is_on("forget_orders"),
-            },
-        })
     }
 
     fn members(&self) -> Vec<NodeSpec> {

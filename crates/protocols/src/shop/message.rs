@@ -1,7 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId};
+use faultline_kernel::{ProtocolMessage, RequestId};
 use serde::{Deserialize, Serialize};
 
 /// The messages: calls between services, and their replies.
@@ -25,34 +24,26 @@ use serde::{Deserialize, Serialize};
 /// ```
 ///
 /// A customer who only looks at the goods needs the catalogue, and that asks the database.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The receiver is to do this.
+    #[message(
+        Round, 'L', Request, id = "login",
+        when = (Step::Login, _),
+        fields(number = _1.number),
+    )]
+    #[message(Round, 'G', Request, id = "look", when = (Step::Look, _))]
+    #[message(Square, 'O', Request, id = "order", when = (Step::Order, _))]
+    #[message(Diamond, 'R', Request, id = "reserve", when = (Step::Reserve, _))]
+    #[message(Diamond, 'P', Request, id = "charge", when = (Step::Charge, _))]
+    #[message(Diamond, 'C', Request, id = "finish", when = (Step::Finish, _))]
+    #[message(Triangle, 'X', Request, id = "cancel", when = (Step::Cancel, _))]
+    #[message(Triangle, 'M', Request, id = "refund", when = (Step::Refund, _))]
     Call(Step, Purchase),
     /// The receiver's call has this result.
+    #[message(Round, 'Y', Reply, id = "yes", when = (_, _, true), fields(number = _1.number))]
+    #[message(Round, 'N', Refusal, id = "no")]
     Reply(Step, Purchase, bool),
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Call(Step::Login, _) => message::LOGIN,
-            Self::Call(Step::Look, _) => message::LOOK,
-            Self::Call(Step::Order, _) => message::ORDER,
-            Self::Call(Step::Reserve, _) => message::RESERVE,
-            Self::Call(Step::Charge, _) => message::CHARGE,
-            Self::Call(Step::Finish, _) => message::FINISH,
-            Self::Call(Step::Cancel, _) => message::CANCEL,
-            Self::Call(Step::Refund, _) => message::REFUND,
-            Self::Reply(_, _, true) => message::YES,
-            Self::Reply(_, _, false) => message::NO,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let (Self::Call(_, purchase) | Self::Reply(_, purchase, _)) = self;
-        [("number", purchase.number.into())].into()
-    }
 }
 
 /// What a service can do.

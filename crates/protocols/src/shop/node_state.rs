@@ -2,12 +2,8 @@
 
 use super::config::GATEWAY;
 use super::message::{Purchase, Step};
-use super::protocol_info::{answer, request, timer};
 use alloc::collections::{BTreeMap, VecDeque};
-use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, Time, TimerName,
-};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestId, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -147,26 +143,14 @@ impl Disk {
 }
 
 /// The only timer: a service waits for the reply to a call, about the request of this number.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
+#[timer(id = "reply")]
 pub struct Timer(pub u32);
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        self.0
-    }
-
-    fn from_key(key: u32) -> Self {
-        Self(key)
-    }
-
-    fn kind(self) -> u8 {
-        timer::REPLY
-    }
-}
-
 /// What a customer asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
+#[request(sample)]
 pub enum Request {
     /// To see the goods.
     Look,
@@ -176,55 +160,27 @@ pub enum Request {
     OrderWithoutMoney,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(count: u32) -> Self {
-        if count.is_multiple_of(2) { Self::Order } else { Self::Look }
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::Look, Self::Order, Self::OrderWithoutMoney].into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = match self {
-            Self::Look => request::LOOK,
-            Self::Order => request::ORDER,
-            Self::OrderWithoutMoney => request::ORDER_WITHOUT_MONEY,
-        };
-        RequestView::new(kind, &[])
-    }
+fn sample(count: u32) -> Request {
+    if count.is_multiple_of(2) { Request::Order } else { Request::Look }
 }
 
 /// The answer to a customer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The goods.
+    #[answer(done)]
     Goods,
     /// The order is complete.
+    #[answer(done)]
     Receipt,
     /// The order is cancelled. If the card was charged, the money comes back.
+    #[answer(done)]
     Cancelled,
     /// A service does not reply.
     Sorry,
     /// Too many customers are waiting.
     Busy,
     /// The node is not the gateway.
+    #[answer(redirect = GATEWAY)]
     AskGateway,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Goods => answer::GOODS,
-            Self::Receipt => answer::RECEIPT,
-            Self::Cancelled => answer::CANCELLED,
-            Self::Sorry => answer::SORRY,
-            Self::Busy => answer::BUSY,
-            Self::AskGateway => answer::ASK_GATEWAY,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        (*self == Self::AskGateway).then_some(GATEWAY)
-    }
 }

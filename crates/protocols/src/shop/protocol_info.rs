@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Decision, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const SERVICES: &str = "Newman 2021";
 const SAGAS: &str = "Garcia-Molina and Salem 1987";
@@ -23,13 +16,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Michael T. Nygard, \"Release it!\", 2007.",
         "Sam Newman, \"Building microservices\", 2nd edition, 2021.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Shop>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -41,23 +28,6 @@ table! { role: RoleKind {
     BREAKER_OPEN = role("breaker-open", RoleShape::Dashed),
     PAYMENT = role("payment", RoleShape::Plain),
     DATABASE = role("database", RoleShape::Hexagon),
-} }
-
-table! { message: MessageKind {
-    LOGIN = message("login", MessageShape::Round, 'L', ExchangeRole::Request),
-    LOOK = message("look", MessageShape::Round, 'G', ExchangeRole::Request),
-    ORDER = message("order", MessageShape::Square, 'O', ExchangeRole::Request),
-    RESERVE = message("reserve", MessageShape::Diamond, 'R', ExchangeRole::Request),
-    CHARGE = message("charge", MessageShape::Diamond, 'P', ExchangeRole::Request),
-    FINISH = message("finish", MessageShape::Diamond, 'C', ExchangeRole::Request),
-    CANCEL = message("cancel", MessageShape::Triangle, 'X', ExchangeRole::Request),
-    REFUND = message("refund", MessageShape::Triangle, 'M', ExchangeRole::Request),
-    YES = message("yes", MessageShape::Round, 'Y', ExchangeRole::Reply),
-    NO = message("no", MessageShape::Round, 'N', ExchangeRole::Refusal),
-} }
-
-table! { timer: TimerKind {
-    REPLY = TimerKind { id: "reply", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -86,21 +56,6 @@ table! { note: NoteKind {
     TRIES_AGAIN = note("tries-again", &["service"], BREAKER, Plain),
     CLOSES_BREAKER = note("closes-breaker", &["service"], BREAKER, Plain),
     IS_SOLD_OUT = note("is-sold-out", &["number"], SAGAS, Plain),
-} }
-
-table! { request: RequestKind {
-    LOOK = request("look", &[]),
-    ORDER = request("order", &[]),
-    ORDER_WITHOUT_MONEY = request("order-without-money", &[]),
-} }
-
-table! { answer: AnswerKind {
-    GOODS = AnswerKind { id: "goods", done: true },
-    RECEIPT = AnswerKind { id: "receipt", done: true },
-    CANCELLED = AnswerKind { id: "cancelled", done: true },
-    SORRY = AnswerKind { id: "sorry", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
-    ASK_GATEWAY = AnswerKind { id: "ask-gateway", done: false },
 } }
 
 table! { property: PropertyKind {

@@ -1,35 +1,44 @@
 //! The knobs, and the tree: the top supervisor, the supervisor below it, and its workers.
 
-use crate::shared::declare::knob_values::KnobValues;
+use super::protocol_info::property;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeId, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{Choice, KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
 pub struct Config {
     /// How many workers there are.
+    #[knob(count, 1..=7, default = 3, random = [1, 3, 4], extreme = [1, 7])]
     pub workers: u32,
     /// Which actors a supervisor restarts when one of them has failed.
+    #[knob(choice, default = OneForOne, random = [OneForOne, OneForAll, RestForOne])]
     pub strategy: Strategy,
     /// How many times a supervisor restarts actors within a period, before it gives up.
+    #[knob(count, 0..=1_000, default = 3, random = [3, 30, 1_000], extreme = [0, 1])]
     pub restarts_max: u32,
     /// The length of that period.
+    #[knob(millis, 1..=600_000, default = 5_000, random = [500, 5_000], extreme = [20, 60_000])]
     pub period: Span,
     /// How long a worker works on an order.
+    #[knob(millis, 1..=60_000, default = 10, random = [2, 10], extreme = [150, 500])]
     pub work: Span,
     /// How long a node waits for a reply before it sends a message again.
+    #[knob(millis, 1..=60_000, default = 100, random = [40, 100], extreme = [10, 300])]
     pub retry: Span,
+    /// The rules that are broken on purpose.
+    #[knob(flatten)]
+    pub sabotage: Sabotage,
     /// How long a supervisor waits for a worker to stop before it kills it; `None` if it waits as
     /// long as it takes.
+    #[knob(millis, 0..=600_000, default = 0, extreme = [10, 100, 400])]
     pub shutdown: Option<Span>,
     /// How long a worker needs to stop; `None` if it stops at once.
+    #[knob(millis, 0..=60_000, default = 0, extreme = [30, 250])]
     pub cleanup: Option<Span>,
-    /// The rules that are broken on purpose.
-    pub sabotage: Sabotage,
 }
 
 /// Which actors a supervisor restarts when one of them has failed, in the order of the knob.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub enum Strategy {
     /// Only that one.
     OneForOne,
@@ -40,75 +49,21 @@ pub enum Strategy {
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A supervisor restarts only the actor that has failed, whatever the strategy says.
+    #[knob(breaks = property::id::STRATEGY_KEPT)]
     pub restart_one: bool,
     /// A supervisor never gives up.
+    #[knob(breaks = property::id::GIVES_UP)]
     pub never_give_up: bool,
     /// An actor that has failed tells its supervisor only once.
+    #[knob(breaks = property::id::RESTARTED_IN_TIME)]
     pub report_once: bool,
 }
 
 impl ProtocolConfig for Config {
-    const CHOICES: &'static [(&'static str, &'static [&'static str])] =
-        &[("strategy", &["one-for-one", "one-for-all", "rest-for-one"])];
-
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("workers", 1, 3, 7),
-        Knob::count("strategy", 0, 0, 2),
-        Knob::count("restarts_max", 0, 3, 1_000),
-        Knob::millis("period_ms", 1, 5_000, 600_000),
-        Knob::millis("work_ms", 1, 10, 60_000),
-        Knob::millis("retry_ms", 1, 100, 60_000),
-        Knob::sabotage("restart_one", "strategy-kept"),
-        Knob::sabotage("never_give_up", "gives-up"),
-        Knob::sabotage("report_once", "restarted-in-time"),
-        Knob::millis("shutdown_ms", 0, 0, 600_000),
-        Knob::millis("cleanup_ms", 0, 0, 60_000),
-    ];
-
-    const RANDOMIZED: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[1, 3, 4]),
-        ("strategy", &[0, 1, 2]),
-        ("restarts_max", &[3, 30, 1_000]),
-        ("period_ms", &[500, 5_000]),
-        ("work_ms", &[2, 10]),
-        ("retry_ms", &[40, 100]),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("workers", &[1, 7]),
-        ("restarts_max", &[0, 1]),
-        ("period_ms", &[20, 60000]),
-        ("work_ms", &[150, 500]),
-        ("retry_ms", &[10, 300]),
-        ("shutdown_ms", &[10, 100, 400]),
-        ("cleanup_ms", &[30, 250]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let knobs = KnobValues::of::<Self>(values);
-        Ok(Self {
-            workers: knobs.count("workers"),
-            strategy: match knobs.number("strategy") {
-                0 => Strategy::OneForOne,
-                1 => Strategy::OneForAll,
-                _ => Strategy::RestForOne,
-            },
-            restarts_max: knobs.count("restarts_max"),
-            period: knobs.millis("period_ms"),
-            work: knobs.millis("work_ms"),
-            retry: knobs.millis("retry_ms"),
-            shutdown: knobs.optional_millis("shutdown_ms"),
-            cleanup: knobs.optional_millis("cleanup_ms"),
-            sabotage: Sabotage {
-                restart_one: knobs.is_on("restart_one"),
-                never_give_up: knobs.is_on("never_give_up"),
-                report_once: knobs.is_on("report_once"),
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         let workers = self.children(SUPERVISOR);

@@ -1,8 +1,6 @@
 //! The messages.
 
-use super::protocol_info::message;
-use alloc::vec::Vec;
-use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Time};
+use faultline_kernel::{ProtocolMessage, RequestId, Time};
 
 /// The messages.
 ///
@@ -26,9 +24,10 @@ use faultline_kernel::{MessageView, ProtocolMessage, RequestId, Time};
 /// ```
 ///
 /// Each time an actor starts, it gets a new address. Messages to an older one are lost.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 pub enum Message {
     /// The actor is to begin in its initial state.
+    #[message(Round, 'S', Request, fields())]
     Start {
         /// Its new address.
         address: Address,
@@ -36,26 +35,31 @@ pub enum Message {
         uses: Option<Address>,
     },
     /// The actor runs.
+    #[message(Round, 'S', Reply, fields())]
     Started {
         /// Its address.
         address: Address,
     },
     /// The actor is to stop.
+    #[message(Square, 'T', Request, fields())]
     Stop {
         /// Its address.
         address: Address,
     },
     /// The actor has stopped.
+    #[message(Square, 'T', Reply, fields())]
     Stopped {
         /// Its address.
         address: Address,
     },
     /// The actor has ended without having been told to.
+    #[message(Triangle, 'X', Refusal, fields())]
     Exited {
         /// The address that it had.
         address: Address,
     },
     /// An order is passed on to the next actor.
+    #[message(Diamond, 'O', Request, fields(order = order.number()))]
     Pass {
         /// The address to which it is sent.
         address: Address,
@@ -63,43 +67,17 @@ pub enum Message {
         order: Order,
     },
     /// The actor has reported an end without an address. This is the one that it should have.
+    #[message(Triangle, 'A', Request, fields())]
     Remind {
         /// Its address.
         address: Address,
     },
     /// The actor is to end at once. The supervisor does not wait for it any more.
+    #[message(Square, 'K', Request, fields())]
     Kill {
         /// Its address.
         address: Address,
     },
-}
-
-impl ProtocolMessage for Message {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Start { .. } => message::START,
-            Self::Started { .. } => message::STARTED,
-            Self::Stop { .. } => message::STOP,
-            Self::Stopped { .. } => message::STOPPED,
-            Self::Exited { .. } => message::EXITED,
-            Self::Pass { .. } => message::PASS,
-            Self::Remind { .. } => message::REMIND,
-            Self::Kill { .. } => message::KILL,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        match *self {
-            Self::Pass { order, .. } => [("order", order.number().into())].into(),
-            Self::Start { .. }
-            | Self::Started { .. }
-            | Self::Stop { .. }
-            | Self::Stopped { .. }
-            | Self::Exited { .. }
-            | Self::Remind { .. }
-            | Self::Kill { .. } => Vec::new(),
-        }
-    }
 }
 
 /// An address: when the supervisor has started the actor, by its own clock. A later one is higher.

@@ -1,11 +1,7 @@
 //! What a node keeps in memory and on disk, its timers, and what clients may ask.
 
-use super::protocol_info::{answer, request, timer};
 use super::{Address, Order, Supervisor, Worker};
-use alloc::vec::Vec;
-use faultline_kernel::{
-    NodeId, ProtocolAnswer, ProtocolRequest, RequestId, RequestView, TimerName,
-};
+use faultline_kernel::{ProtocolAnswer, ProtocolRequest, RequestId, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// Memory.
@@ -82,29 +78,17 @@ impl Node {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The node has waited long enough for a reply.
     Retry,
     /// A worker has done its work on an order.
+    #[timer(shown)]
     Work,
 }
 
-impl TimerName for Timer {
-    fn from_key(key: u32) -> Self {
-        if key == 0 { Self::Retry } else { Self::Work }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Retry => timer::RETRY,
-            Self::Work => timer::WORK,
-        }
-    }
-}
-
 /// What a client asks for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 pub enum Request {
     /// An order.
@@ -119,45 +103,13 @@ impl Request {
     }
 }
 
-impl ProtocolRequest for Request {
-    fn sample(_: u32) -> Self {
-        Self::Order
-    }
-
-    fn examples() -> Vec<Self> {
-        [Self::Order, Self::Faulty].into()
-    }
-
-    fn view(&self) -> RequestView {
-        let kind = match self {
-            Self::Order => request::ORDER,
-            Self::Faulty => request::FAULTY,
-        };
-        RequestView::new(kind, &[])
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The order is done.
+    #[answer(done)]
     Done,
     /// Supervisors take no orders.
+    #[answer(redirect = _0)]
     AskWorker(faultline_kernel::NodeId),
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Done => answer::DONE,
-            Self::AskWorker(_) => answer::ASK_WORKER,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::Done => None,
-            Self::AskWorker(worker) => Some(*worker),
-        }
-    }
 }

@@ -1,13 +1,6 @@
 //! The tables with which the protocol describes itself.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, table,
-};
-use Importance::{Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const ACTORS: &str = "Hewitt, Bishop and Steiger 1973";
 const STRATEGY: &str = "OTP design principles, restart strategy";
@@ -29,13 +22,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Richard D. Schlichting and Fred B. Schneider, \"Fail-stop processors: an approach to \
          designing fault-tolerant computing systems\", 1983.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: request::ROWS,
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Supervision>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -44,22 +31,6 @@ table! { role: RoleKind {
     BUSY = role("busy", RoleShape::Filled),
     FAILED = role("failed", RoleShape::Dashed),
     STOPPED = role("stopped", RoleShape::Dashed),
-} }
-
-table! { message: MessageKind {
-    START = message("start", MessageShape::Round, 'S', ExchangeRole::Request),
-    STARTED = message("started", MessageShape::Round, 'S', ExchangeRole::Reply),
-    STOP = message("stop", MessageShape::Square, 'T', ExchangeRole::Request),
-    STOPPED = message("stopped", MessageShape::Square, 'T', ExchangeRole::Reply),
-    EXITED = message("exited", MessageShape::Triangle, 'X', ExchangeRole::Refusal),
-    PASS = message("pass", MessageShape::Diamond, 'O', ExchangeRole::Request),
-    REMIND = message("remind", MessageShape::Triangle, 'A', ExchangeRole::Request),
-    KILL = message("kill", MessageShape::Square, 'K', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    RETRY = TimerKind { id: "retry", shown: false },
-    WORK = TimerKind { id: "work", shown: true },
 } }
 
 table! { note: NoteKind {
@@ -80,16 +51,6 @@ table! { note: NoteKind {
     CLEANS_UP = note("cleans-up", &["cleanup"], SHUTDOWN, Plain),
     KILLS = note("kills", &["actor", "waited"], SHUTDOWN, Disturbance),
     IS_KILLED = note("is-killed", &[], SHUTDOWN, Disturbance),
-} }
-
-table! { request: RequestKind {
-    ORDER = request("order", &[]),
-    FAULTY = request("faulty", &[]),
-} }
-
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    ASK_WORKER = AnswerKind { id: "ask-worker", done: false },
 } }
 
 table! { property: PropertyKind {

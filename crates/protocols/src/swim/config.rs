@@ -1,7 +1,8 @@
 //! The knobs.
 
+use super::protocol_info::property;
 use alloc::vec::Vec;
-use faultline_kernel::{Knob, NodeSpec, ProtocolConfig, Span};
+use faultline_kernel::{KnobSet, NodeSpec, ProtocolConfig, Span, derived_knobs, require};
 
 /// The limit on members.
 pub(super) const MEMBERS_MAX: u64 = 1_000;
@@ -9,107 +10,73 @@ pub(super) const MEMBERS_MAX: u64 = 1_000;
 pub(super) const INDIRECT_MAX: u64 = 8;
 
 /// The knobs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct Config {
     /// How many processes there are, including those that join later.
+    #[knob(count, 2..=MEMBERS_MAX, default = 5, extreme = [2, 3, 8])]
     pub members: u32,
     /// How many of them form the group at the start, and know one another.
+    #[knob(count, 0..=MEMBERS_MAX, default = 0, extreme = [1, 2])]
+    #[computed(if founders == 0 { members } else { founders })]
     pub founders: u32,
     /// The protocol period.
+    #[knob(millis, 1..=60_000, default = 200)]
     pub period: Span,
     /// How long to wait for an ack before other members are asked to ping.
+    #[knob(millis, 1..=60_000, default = 50)]
     pub ping_timeout: Span,
     /// How many members are asked: the paper's k.
+    #[knob(count, 0..=INDIRECT_MAX, default = 2, extreme = [0, 1])]
     pub indirect: u32,
     /// Whether a member is suspected before it is confirmed as faulty.
+    #[knob(switch, default = true, extreme = [false])]
     pub suspicion: bool,
     /// The time to refute a suspicion, in periods, before it is scaled with the size of the group.
+    #[knob(count, 1..=20, default = 4, extreme = [1])]
     pub suspicion_multiplier: u32,
     /// How often an update is sent, before that is scaled with the size of the group.
+    #[knob(count, 1..=20, default = 4, extreme = [1])]
     pub retransmit_multiplier: u32,
     /// Whether each ping target is chosen at random, instead of by round robin.
+    #[knob(switch, extreme = [true])]
     pub random_probes: bool,
     /// After how many periods a faulty member gets a join request; 0 is never.
+    #[knob(count, 0..=1_000, default = 5, extreme = [0, 1])]
     pub knock_periods: u32,
     /// Whether members use Lifeguard.
+    #[knob(switch, extreme = [true])]
     pub lifeguard: bool,
     /// The rules that are broken on purpose.
+    #[knob(flatten)]
     pub sabotage: Sabotage,
 }
 
 /// Rules that can be broken on purpose, to show what each of them is for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, KnobSet)]
 pub struct Sabotage {
     /// A member that learns of a suspicion refutes it for the suspected one.
+    #[knob(breaks = property::id::OWN_INCARNATION)]
     pub others_raise: bool,
     /// A member that learns that it is suspected does not refute that.
+    #[knob(breaks = property::id::SUSPICION_REFUTED)]
     pub no_refutation: bool,
     /// A member that receives no ack sends no ping-req.
+    #[knob(breaks = property::id::INDIRECT_PROBES_FIRST)]
     pub no_indirect: bool,
 }
 
 impl ProtocolConfig for Config {
-    const KNOBS: &'static [Knob] = &[
-        Knob::count("members", 2, 5, MEMBERS_MAX),
-        Knob::count("founders", 0, 0, MEMBERS_MAX),
-        Knob::millis("period_ms", 1, 200, 60_000),
-        Knob::millis("ping_timeout_ms", 1, 50, 60_000),
-        Knob::count("indirect", 0, 2, INDIRECT_MAX),
-        Knob { default: 1, ..Knob::switch("suspicion") },
-        Knob::count("suspicion_multiplier", 1, 4, 20),
-        Knob::count("retransmit_multiplier", 1, 4, 20),
-        Knob::switch("random_probes"),
-        Knob::count("knock_periods", 0, 5, 1_000),
-        Knob::switch("lifeguard"),
-        Knob::sabotage("others_raise", "own-incarnation"),
-        Knob::sabotage("no_refutation", "suspicion-answered"),
-        Knob::sabotage("no_indirect", "second-opinion"),
-    ];
-
-    const EXTREMES: &'static [(&'static str, &'static [u64])] = &[
-        ("members", &[2, 3, 8]),
-        ("founders", &[1, 2]),
-        ("indirect", &[0, 1]),
-        ("suspicion", &[0]),
-        ("suspicion_multiplier", &[1]),
-        ("retransmit_multiplier", &[1]),
-        ("random_probes", &[1]),
-        ("knock_periods", &[0, 1]),
-        ("lifeguard", &[1]),
-    ];
-
-    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        let small = |place: usize| u32::try_from(values[place]).map_err(|_| Self::KNOBS[place].id);
-        let members = small(0)?;
-        if values[1] > values[0] {
-            return Err("founders is above members");
-        }
-        if values[3] >= values[2] {
-            return Err("ping_timeout_ms is not below period_ms");
-        }
-        Ok(Self {
-            members,
-            founders: if values[1] == 0 { members } else { small(1)? },
-            period: Span::millis(values[2]),
-            ping_timeout: Span::millis(values[3]),
-            indirect: small(4)?,
-            suspicion: values[5] != 0,
-            suspicion_multiplier: small(6)?,
-            retransmit_multiplier: small(7)?,
-            random_probes: values[8] != 0,
-            knock_periods: small(9)?,
-            lifeguard: values[10] != 0,
-            sabotage: Sabotage {
-                others_raise: values[11] != 0,
-                no_refutation: values[12] != 0,
-                no_indirect: values[13] != 0,
-            },
-        })
-    }
+    derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
         NodeSpec::peers(self.members, "member")
     }
+}
+
+fn check(config: &Config) -> Result<(), &'static str> {
+    require(config.founders <= config.members, "founders is above members")?;
+    require(config.ping_timeout < config.period, "ping_timeout_ms is not below period_ms")
 }
 
 #[cfg(test)]

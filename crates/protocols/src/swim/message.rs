@@ -1,7 +1,6 @@
 //! The messages between members.
 
 use super::opinion::{Opinion, Update};
-use super::protocol_info::message;
 use super::show::{incarnation, word};
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
@@ -36,7 +35,25 @@ use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 /// ```
 ///
 /// All other updates are piggybacked on these messages (SWIM §4.1).
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+///
+/// Pings and acks that carry updates have kinds of their own, because they are worth following.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
+#[message(
+    Round, 'P', Request, routine, id = "ping",
+    when = { body: Body::Ping { .. }, updates, .. } if updates.is_empty(),
+)]
+#[message(Square, 'P', Request, id = "ping-news", when = { body: Body::Ping { .. }, .. })]
+#[message(
+    Round, 'P', Reply, routine, id = "ack",
+    when = { body: Body::Ack { .. }, updates, .. } if updates.is_empty(),
+)]
+#[message(Square, 'P', Reply, id = "ack-news", when = { body: Body::Ack { .. }, .. })]
+#[message(Triangle, 'R', Request, id = "ping-req", when = { body: Body::PingReq { .. }, .. })]
+#[message(Triangle, 'R', Refusal, id = "nack", when = { body: Body::Nack { .. }, .. })]
+#[message(Diamond, 'J', Request, id = "join", when = { body: Body::Join, .. })]
+#[message(Diamond, 'J', Reply, id = "sync", when = { body: Body::MemberList, .. })]
+#[message(Square, 'N', Request, id = "notice", when = { body: Body::StatusNotice, .. })]
+#[message(view)]
 pub struct Message {
     /// The message itself.
     pub body: Body,
@@ -46,50 +63,33 @@ pub struct Message {
     pub updates: Vec<Update>,
 }
 
-impl ProtocolMessage for Message {
-    /// Pings and acks that carry updates have kinds of their own, because they are worth following.
-    fn kind(&self) -> u8 {
-        match self.body {
-            Body::Ping { .. } if self.updates.is_empty() => message::PING,
-            Body::Ping { .. } => message::PING_WITH_UPDATES,
-            Body::Ack { .. } if self.updates.is_empty() => message::ACK,
-            Body::Ack { .. } => message::ACK_WITH_UPDATES,
-            Body::PingReq { .. } => message::PING_REQ,
-            Body::Nack { .. } => message::NACK,
-            Body::Join => message::JOIN,
-            Body::MemberList => message::MEMBER_LIST,
-            Body::StatusNotice => message::STATUS_NOTICE,
+fn view(message: &Message) -> MessageView {
+    let mut fields = MessageView::new();
+    match message.body {
+        Body::Ping { probe_number, origin } => {
+            fields.push(("number", probe_number.into()));
+            fields.push(("origin", origin.into()));
         }
+        Body::PingReq { probe_number, target } => {
+            fields.push(("number", probe_number.into()));
+            fields.push(("target", target.into()));
+        }
+        Body::Ack { probe_number, target, origin } => {
+            fields.push(("number", probe_number.into()));
+            fields.push(("target", target.into()));
+            fields.push(("origin", origin.into()));
+        }
+        Body::Nack { probe_number } => fields.push(("number", probe_number.into())),
+        Body::Join | Body::MemberList | Body::StatusNotice => {}
     }
-
-    fn view(&self) -> MessageView {
-        let mut fields = MessageView::new();
-        match self.body {
-            Body::Ping { probe_number, origin } => {
-                fields.push(("number", probe_number.into()));
-                fields.push(("origin", origin.into()));
-            }
-            Body::PingReq { probe_number, target } => {
-                fields.push(("number", probe_number.into()));
-                fields.push(("target", target.into()));
-            }
-            Body::Ack { probe_number, target, origin } => {
-                fields.push(("number", probe_number.into()));
-                fields.push(("target", target.into()));
-                fields.push(("origin", origin.into()));
-            }
-            Body::Nack { probe_number } => fields.push(("number", probe_number.into())),
-            Body::Join | Body::MemberList | Body::StatusNotice => {}
-        }
-        fields.push(("life", self.own.generation.into()));
-        fields.push(("incarnation", incarnation(self.own).into()));
-        for update in &self.updates {
-            fields.push(("rumour-about", update.about.into()));
-            fields.push(("rumour", word(update.opinion)));
-            fields.push(("incarnation-of", incarnation(update.opinion).into()));
-        }
-        fields
+    fields.push(("life", message.own.generation.into()));
+    fields.push(("incarnation", incarnation(message.own).into()));
+    for update in &message.updates {
+        fields.push(("rumour-about", update.about.into()));
+        fields.push(("rumour", word(update.opinion)));
+        fields.push(("incarnation-of", incarnation(update.opinion).into()));
     }
+    fields
 }
 
 /// The kinds of message.

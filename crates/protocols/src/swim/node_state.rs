@@ -1,10 +1,9 @@
 //! What a member keeps in memory and on disk, its timers, and what clients may ask.
 
 use super::opinion::{Opinion, State, Update};
-use super::protocol_info::{answer, timer};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, RequestView, Time, TimerName};
+use faultline_kernel::{NodeId, ProtocolAnswer, ProtocolRequest, Time, TimerName};
 use serde::{Deserialize, Serialize};
 
 /// The limit on updates that are piggybacked on one message.
@@ -166,57 +165,23 @@ pub struct DiskWrite {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The end of the protocol period.
     Period,
     /// The ping timeout: no ack has come, so other members are asked to ping.
     Ping,
     /// The suspicion timeout: this member has not refuted the suspicion.
+    #[timer(shown)]
     Suspicion(NodeId),
     /// No ack has come for the probe on behalf of this member, so it gets a nack (Lifeguard).
     Nack(NodeId),
 }
 
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::Period => 0,
-            Self::Ping => 1,
-            Self::Suspicion(about) => 2 + about.0 * 2,
-            Self::Nack(about) => 3 + about.0 * 2,
-        }
-    }
-
-    fn from_key(key: u32) -> Self {
-        match key {
-            0 => Self::Period,
-            1 => Self::Ping,
-            _ if key.is_multiple_of(2) => Self::Suspicion(NodeId(key / 2 - 1)),
-            _ => Self::Nack(NodeId(key / 2 - 1)),
-        }
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Period => timer::PERIOD,
-            Self::Ping => timer::PING,
-            Self::Suspicion(_) => timer::SUSPICION,
-            Self::Nack(_) => timer::NACK,
-        }
-    }
-
-    fn about(self) -> Option<NodeId> {
-        match self {
-            Self::Period | Self::Ping => None,
-            Self::Suspicion(about) | Self::Nack(about) => Some(about),
-        }
-    }
-}
-
 /// What a client may ask of a process.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
+#[request(sample, examples = || alloc::vec![Self::Leave, Self::Join])]
 pub enum Request {
     /// Join the group.
     Join,
@@ -224,43 +189,27 @@ pub enum Request {
     Leave,
     /// Leave the group if it is a member, otherwise join it.
     #[serde(rename = "change")]
+    #[request(id = "change")]
     Toggle,
 }
 
-impl ProtocolRequest for Request {
-    fn sample(count: u32) -> Self {
-        // Members leave now and then and soon join again, so that most of the group stays.
-        if count.is_multiple_of(4) { Self::Toggle } else { Self::Join }
-    }
-
-    fn examples() -> Vec<Self> {
-        alloc::vec![Self::Leave, Self::Join]
-    }
-
-    fn view(&self) -> RequestView {
-        RequestView::new(*self as u8, &[])
-    }
+fn sample(count: u32) -> Request {
+    // Members leave now and then and soon join again, so that most of the group stays.
+    if count.is_multiple_of(4) { Request::Toggle } else { Request::Join }
 }
 
 /// The answer to a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 pub enum ClientAnswer {
     /// The process begins to join.
+    #[answer(done)]
     Joins,
     /// The process has left.
+    #[answer(done)]
     Left,
     /// It was a member already, or none already.
+    #[answer(done, id = "already")]
     NothingToDo,
-}
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Joins => answer::JOINS,
-            Self::Left => answer::LEFT,
-            Self::NothingToDo => answer::NOTHING_TO_DO,
-        }
-    }
 }
 
 #[cfg(test)]

@@ -1,13 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
-use crate::shared::declare::protocol_info_rows::{
-    message, metric, note, property, request, role, routine, table,
-};
-use Importance::{Decision, Detail, Disturbance, Plain};
-use faultline_kernel::{
-    AnswerKind, ExchangeRole, Importance, MessageKind, MessageShape, Metric, MetricDefinition,
-    NoteKind, PropertyKind, ProtocolInfo, RoleKind, RoleShape, TimerKind,
-};
+use faultline_kernel::tables::*;
 
 const SUSPICION: &str = "SWIM §4.2";
 const UPDATES: &str = "SWIM §4.1, §4.2";
@@ -21,13 +14,7 @@ pub(super) const INFO: ProtocolInfo = ProtocolInfo {
         "Armon Dadgar, James Phillips and Jon Currey, \"Lifeguard: local health awareness for \
          more accurate failure detection\", 2018.",
     ],
-    roles: role::ROWS,
-    messages: message::ROWS,
-    timers: timer::ROWS,
-    notes: note::ROWS,
-    requests: &[request("join", &[]), request("leave", &[]), request("change", &[])],
-    answers: answer::ROWS,
-    properties: property::ROWS,
+    ..ProtocolInfo::tables_of::<super::Swim>(role::ROWS, note::ROWS, property::ROWS)
 };
 
 table! { role: RoleKind {
@@ -35,25 +22,6 @@ table! { role: RoleKind {
     SUSPICIOUS = role("suspicious", RoleShape::Dashed),
     ALONE = role("alone", RoleShape::Dashed),
     OUTSIDE = role("outside", RoleShape::Square),
-} }
-
-table! { message: MessageKind {
-    PING = routine(message("ping", MessageShape::Round, 'P', ExchangeRole::Request)),
-    PING_WITH_UPDATES = message("ping-news", MessageShape::Square, 'P', ExchangeRole::Request),
-    ACK = routine(message("ack", MessageShape::Round, 'P', ExchangeRole::Reply)),
-    ACK_WITH_UPDATES = message("ack-news", MessageShape::Square, 'P', ExchangeRole::Reply),
-    PING_REQ = message("ping-req", MessageShape::Triangle, 'R', ExchangeRole::Request),
-    NACK = message("nack", MessageShape::Triangle, 'R', ExchangeRole::Refusal),
-    JOIN = message("join", MessageShape::Diamond, 'J', ExchangeRole::Request),
-    MEMBER_LIST = message("sync", MessageShape::Diamond, 'J', ExchangeRole::Reply),
-    STATUS_NOTICE = message("notice", MessageShape::Square, 'N', ExchangeRole::Request),
-} }
-
-table! { timer: TimerKind {
-    PERIOD = TimerKind { id: "period", shown: false },
-    PING = TimerKind { id: "ping", shown: false },
-    SUSPICION = TimerKind { id: "suspicion", shown: true },
-    NACK = TimerKind { id: "nack", shown: false },
 } }
 
 table! { note: NoteKind {
@@ -83,12 +51,6 @@ table! { note: NoteKind {
     RELAYS_ACK = note("relays-ack", &["about", "origin"], "SWIM §3.1", Plain),
 } }
 
-table! { answer: AnswerKind {
-    JOINS = AnswerKind { id: "joins", done: true },
-    LEFT = AnswerKind { id: "left", done: true },
-    NOTHING_TO_DO = AnswerKind { id: "already", done: true },
-} }
-
 table! { property: PropertyKind {
     OWN_INCARNATION = property("own-incarnation", SUSPICION),
     OVERRIDE_ORDER = property("opinions-rise", SUSPICION),
@@ -98,6 +60,9 @@ table! { property: PropertyKind {
     CRASH_DETECTED = property("crash-noticed", "SWIM §4.3, time-bounded completeness"),
 } }
 
+/// The knob that is the unit of times in the metrics.
+const PERIOD: &str = knob_id::<super::Config>("period_ms");
+
 /// What is counted of a run, beside what is counted for every protocol.
 ///
 /// The paper counts the periods until the first ping to the crashed member (§3.1): that is
@@ -105,16 +70,16 @@ table! { property: PropertyKind {
 pub(super) const METRICS: &[Metric] = &[
     metric(
         "first_detection",
-        MetricDefinition::DetectionTime(&[note::SUSPECTS, note::CONFIRMS_AT_ONCE], "period_ms"),
+        MetricDefinition::DetectionTime(&[note::SUSPECTS, note::CONFIRMS_AT_ONCE], PERIOD),
     ),
     metric(
         "first_failed_ping",
         MetricDefinition::PeriodOfFirstLoss(
-            &[message::PING, message::PING_WITH_UPDATES],
-            "period_ms",
+            &[INFO.message_kind("ping"), INFO.message_kind("ping-news")],
+            PERIOD,
         ),
     ),
-    metric("load", MetricDefinition::MessagesPerPeriod("period_ms")),
+    metric("load", MetricDefinition::MessagesPerPeriod(PERIOD)),
     metric(
         "false_suspicions",
         MetricDefinition::FalsePositives(&[note::SUSPECTS, note::CONFIRMS_AT_ONCE]),

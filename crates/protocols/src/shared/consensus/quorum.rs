@@ -20,6 +20,12 @@ pub struct Quorum {
 }
 
 impl Quorum {
+    /// As a knob says it: 0 means a majority. `None` if there are not so many acceptors.
+    pub(crate) fn of_knob(enough: u32, of: u32) -> Option<Self> {
+        let enough = if enough == 0 { majority(of) } else { enough };
+        (enough <= of).then_some(Self { enough, of })
+    }
+
     /// Whether every quorum of this size intersects every quorum of the other size.
     pub(crate) fn intersects(self, other: Self) -> bool {
         self.enough + other.enough > self.of

@@ -1,9 +1,9 @@
 //! The requests of clients that read and write variables, as the event list and the linearizability
 //! checker need them.
 
-use crate::shared::declare::protocol_info_rows::{request, table};
 use crate::shared::kv::kv_store::{CLIENTS_MAX, Command, CommandId, Key, Operation, Outcome};
 use alloc::vec::Vec;
+use faultline_kernel::tables::{request, table};
 use faultline_kernel::{
     self as kernel, KeyedRng, OpKind, ProtocolRequest, RequestKind, RequestView, ShortText, Value,
 };
@@ -16,6 +16,8 @@ table! { request: RequestKind {
 } }
 
 impl ProtocolRequest for Command {
+    const KINDS: &'static [RequestKind] = request::ROWS;
+
     /// Two of eight are reads, and the last one repeats the one before, as a client does that got
     /// no answer.
     fn sample(count: u32) -> Self {

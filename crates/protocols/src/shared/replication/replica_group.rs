@@ -5,8 +5,6 @@
 //! decides on it: see `view_service.rs`. A server obeys only the view with the highest number that
 //! it has heard of. What it keeps is in `replica.rs`.
 
-use crate::shared::declare::knob_values::KnobValues;
-use crate::shared::declare::protocol_info_rows::table;
 use crate::shared::declare::role_groups::{add_group, nodes};
 use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::Outcome;
@@ -15,8 +13,8 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::fmt::Write;
 use faultline_kernel::{
-    AnswerKind, Cx, Knob, NodeId, NodeSpec, Note, Protocol, ProtocolAnswer, ShortText, Span, Time,
-    TimerKind, TimerName,
+    Cx, KnobSet, LINEARIZABLE, NodeId, NodeSpec, Note, Protocol, ProtocolAnswer, ShortText, Span,
+    Time, TimerName, require,
 };
 use serde::{Deserialize, Serialize};
 
@@ -170,29 +168,25 @@ pub(crate) fn names(servers: &[NodeId]) -> Option<ShortText> {
 }
 
 /// The knobs of a group.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, KnobSet)]
+#[knobs(check)]
 pub struct GroupConfig {
     /// How many servers there are.
+    #[knob(count, 1..=5, default = 3, extreme = [1, 2, 5])]
     pub servers: u32,
     /// The time between two pings of a server. What was not confirmed is sent again then.
+    #[knob(millis, 1..=60_000, default = 100, random = [100, 30], extreme = [250])]
     pub ping: Span,
     /// After so much silence the view service takes a server to have crashed.
+    #[knob(millis, 2..=600_000, default = 350, extreme = [350, 700])]
     pub timeout: Span,
 }
 
-pub(crate) const SERVERS: Knob = Knob::count("servers", 1, 3, 5);
-pub(crate) const PING: Knob = Knob::millis("ping_ms", 1, 100, 60_000);
-pub(crate) const TIMEOUT: Knob = Knob::millis("timeout_ms", 2, 350, 600_000);
+fn check(group: &GroupConfig) -> Result<(), &'static str> {
+    require(group.timeout > group.ping, "timeout_ms is not above ping_ms")
+}
 
 impl GroupConfig {
-    pub(crate) fn from_knobs(knobs: KnobValues<'_>) -> Result<Self, &'static str> {
-        let (ping, timeout) = (knobs.millis("ping_ms"), knobs.millis("timeout_ms"));
-        match timeout > ping {
-            true => Ok(Self { servers: knobs.count("servers"), ping, timeout }),
-            false => Err("timeout_ms is not above ping_ms"),
-        }
-    }
-
     pub(crate) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         nodes(0..self.servers)
     }
@@ -214,7 +208,7 @@ impl GroupConfig {
     /// The properties that break if this node loses its disk: the only server has the only copy.
     pub(crate) fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
         match self.servers == 1 && node != self.view_service() {
-            true => &["writes-survive", "fresh-reads", "linearizable"],
+            true => &["writes-survive", "fresh-reads", LINEARIZABLE],
             false => &[],
         }
     }
@@ -226,7 +220,7 @@ impl GroupConfig {
 }
 
 /// The timers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// A server is to show that it runs.
     Ping,
@@ -234,44 +228,18 @@ pub enum Timer {
     Silence(NodeId),
 }
 
-table! { timer: TimerKind {
-    PING = TimerKind { id: "ping", shown: false },
-    SILENCE = TimerKind { id: "silence", shown: false },
-} }
-
-impl TimerName for Timer {
-    fn key(self) -> u32 {
-        match self {
-            Self::Ping => 0,
-            Self::Silence(server) => 1 + server.0,
-        }
-    }
-
-    fn from_key(key: u32) -> Self {
-        key.checked_sub(1).map_or(Self::Ping, |server| Self::Silence(NodeId(server)))
-    }
-
-    fn kind(self) -> u8 {
-        match self {
-            Self::Ping => timer::PING,
-            Self::Silence(_) => timer::SILENCE,
-        }
-    }
-
-    fn about(self) -> Option<NodeId> {
-        match self {
-            Self::Ping => None,
-            Self::Silence(server) => Some(server),
-        }
-    }
-}
-
 /// The answer to a client.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, ProtocolAnswer)]
+#[answer(outcome)]
 pub enum ClientAnswer {
     /// The command was carried out, with this outcome.
+    #[answer(done, id = "done", when = (Outcome::Done))]
+    #[answer(done, id = "read", when = (Outcome::Read(_)))]
+    #[answer(done, id = "swapped", when = (Outcome::Swapped))]
+    #[answer(done, id = "differs", when = (Outcome::Mismatch(_)))]
     Applied(Outcome),
     /// Another server is in charge.
+    #[answer(redirect = hint)]
     Elsewhere {
         /// That server, as far as this one knows.
         hint: Option<NodeId>,
@@ -280,41 +248,12 @@ pub enum ClientAnswer {
     Busy,
 }
 
-table! { answer: AnswerKind {
-    DONE = AnswerKind { id: "done", done: true },
-    READ = AnswerKind { id: "read", done: true },
-    SWAPPED = AnswerKind { id: "swapped", done: true },
-    MISMATCH = AnswerKind { id: "differs", done: true },
-    ELSEWHERE = AnswerKind { id: "elsewhere", done: false },
-    BUSY = AnswerKind { id: "busy", done: false },
-} }
-
-impl ProtocolAnswer for ClientAnswer {
-    fn kind(&self) -> u8 {
-        match self {
-            Self::Applied(Outcome::Done) => answer::DONE,
-            Self::Applied(Outcome::Read(_)) => answer::READ,
-            Self::Applied(Outcome::Swapped) => answer::SWAPPED,
-            Self::Applied(Outcome::Mismatch(_)) => answer::MISMATCH,
-            Self::Elsewhere { .. } => answer::ELSEWHERE,
-            Self::Busy => answer::BUSY,
-        }
-    }
-
-    fn redirect(&self) -> Option<NodeId> {
-        match self {
-            Self::Elsewhere { hint } => *hint,
-            Self::Applied(_) | Self::Busy => None,
-        }
-    }
-
-    fn outcome(&self) -> faultline_kernel::Outcome {
-        match self {
-            Self::Applied(outcome) => kv_requests::outcome(*outcome),
-            // Nothing was done. A server that is replaced gives no answer to the clients whose
-            // updates it has, because the next one may have them, too.
-            Self::Elsewhere { .. } | Self::Busy => faultline_kernel::Outcome::Refused,
-        }
+fn outcome(answer: &ClientAnswer) -> faultline_kernel::Outcome {
+    match answer {
+        ClientAnswer::Applied(outcome) => kv_requests::outcome(*outcome),
+        // Nothing was done. A server that is replaced gives no answer to the clients whose
+        // updates it has, because the next one may have them, too.
+        ClientAnswer::Elsewhere { .. } | ClientAnswer::Busy => faultline_kernel::Outcome::Refused,
     }
 }
 
