@@ -2,9 +2,10 @@
 
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use faultline_lab::metrics::MetricDescription;
-use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, listing};
+use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, choices, listing};
 use lexopt::{Arg, Parser};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 const HELP: &str = "\
 faultline list [--json]
@@ -12,7 +13,8 @@ faultline list [--json]
 Prints the protocols with their scenarios, their knobs with units, ranges and defaults, the metrics
 that a sweep can measure, with their units, and the properties that are checked. A protocol that can
 run as a swarm of up to a million nodes has metrics for that as well.
-A knob that breaks a rule on purpose names the property that breaks with it.
+A knob that breaks a rule on purpose names the property that breaks with it. A choice lists the
+names of its values, which stand for the numbers from 0.
 
   --json              the same as a JSON object, under `protocols` and once more under `rooms`
 ";
@@ -20,10 +22,18 @@ A knob that breaks a rule on purpose names the property that breaks with it.
 /// The output of `--json`.
 #[derive(Serialize)]
 struct ListJson<'a> {
-    protocols: &'a [ProtocolListing],
+    protocols: &'a [ProtocolJson<'a>],
     /// The same, under the key that programs written for an earlier release read.
     #[serde(rename = "rooms")]
-    former_key: &'a [ProtocolListing],
+    former_key: &'a [ProtocolJson<'a>],
+}
+
+#[derive(Serialize)]
+struct ProtocolJson<'a> {
+    #[serde(flatten)]
+    listing: &'a ProtocolListing,
+    /// For each knob that is a choice, the names of its values from 0 up.
+    choices: BTreeMap<&'static str, &'static [&'static str]>,
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -37,6 +47,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let protocols = listing();
     if json {
+        let with_choices = protocols.iter().map(|listing| ProtocolJson {
+            listing,
+            choices: choices(listing.id).iter().copied().collect(),
+        });
+        let protocols: Vec<_> = with_choices.collect();
         let list = ListJson { protocols: &protocols, former_key: &protocols };
         let text = serde_json::to_string_pretty(&list);
         out.line(&text.expect("a listing can be written as JSON"))?;
@@ -61,7 +76,7 @@ fn write_protocol(protocol: &ProtocolListing, out: &mut Out) -> Result<(), CliEr
     write_rows(&rows.collect::<Vec<_>>(), out)?;
     out.line("\n  knobs")?;
     let rows =
-        protocol.knobs.iter().map(|knob| [knob.id.to_owned(), knob.name.clone(), range(knob)]);
+        protocol.knobs.iter().map(|knob| [knob.id.to_owned(), knob.name.clone(), range(id, knob)]);
     write_rows(&rows.collect::<Vec<_>>(), out)?;
     out.line("\n  metrics")?;
     write_metrics(&protocol.metrics, out)?;
@@ -83,8 +98,12 @@ fn write_metrics(metrics: &[MetricDescription], out: &mut Out) -> Result<(), Cli
     write_rows(&metrics.iter().map(row).collect::<Vec<_>>(), out)
 }
 
-fn range(knob: &KnobListing) -> String {
+fn range(protocol: &str, knob: &KnobListing) -> String {
     let KnobListing { min, default, max, unit, .. } = knob;
+    if let Some((_, names)) = choices(protocol).iter().find(|(id, _)| *id == knob.id) {
+        let default = usize::try_from(*default).expect("a choice has few names");
+        return format!("{} ({min} to {max}), default {}", names.join(", "), names[default]);
+    }
     if let Some(max_in_swarm) = knob.max_in_swarm {
         return format!("{min} to {max}, in a swarm to {max_in_swarm}, default {default}");
     }

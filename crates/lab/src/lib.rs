@@ -80,8 +80,9 @@ pub use session::run_until::StopCondition;
 pub use session::scene_clients::{RequestRow, RequestState, SceneClient};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use sources::library::{
-    find as find_scenario, first as default_scenario, missing_protocol, missing_protocol_in_json,
-    protocol_title, protocols, rows as library, scenario as library_scenario,
+    choices, find as find_scenario, first as default_scenario, missing_protocol,
+    missing_protocol_in_json, protocol_title, protocols, rows as library,
+    scenario as library_scenario,
 };
 pub use sources::scenario_file::ScenarioFile;
 pub use sources::scenario_file::values::{read_knob, read_span};

@@ -4,7 +4,7 @@
 //! `until_us`, and its `[[expect]]` must come true. A table `[case]` says what else must hold; see
 //! [`Demands`].
 
-use faultline_lab::{HeadlessRun, Scenario, protocols};
+use faultline_lab::{HeadlessRun, Scenario, ScenarioFile, protocols};
 use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -38,7 +38,8 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 fn read(file: &Path) -> Result<(Scenario, Demands), Box<dyn std::error::Error>> {
     let mut keys: toml::Table = toml::from_str(&fs::read_to_string(file)?)?;
     let demands = keys.remove("case").map(toml::Value::try_into).transpose()?;
-    let scenario = Scenario::from_value(&serde_json::to_value(keys)?);
+    let file = ScenarioFile::from_bytes(&serde_json::to_vec(&keys)?);
+    let scenario = file.and_then(|file| file.scenario());
     Ok((scenario.map_err(|error| error.to_string())?, demands.unwrap_or_default()))
 }
 

@@ -2,6 +2,7 @@
 //! It never knows the rules of one protocol.
 
 mod cases;
+mod choices;
 pub(crate) mod goldens;
 mod injected_bugs;
 mod protocol_declarations;

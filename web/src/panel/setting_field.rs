@@ -1,9 +1,9 @@
-//! The field of one setting: a switch, or a number with a slider, and why a value was refused.
+//! The field of one setting: a switch, a choice or a number, and why a value was refused.
 
 use crate::base::words;
-use faultline_lab::settings::{Setting, SettingRow, SettingUnit};
+use faultline_lab::settings::{Setting, SettingChoice, SettingRow, SettingUnit};
 use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The positions of a slider.
@@ -15,6 +15,9 @@ const SEEDS: f64 = 1_000_000.0;
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct SettingFieldProps {
     pub(crate) row: SettingRow,
+    /// The names of its values, if it is a choice.
+    #[prop_or_default]
+    pub(crate) choice: Option<SettingChoice>,
     /// Why the last value was refused; empty if it was not.
     #[prop_or_default]
     pub(crate) refused: String,
@@ -33,8 +36,9 @@ pub(crate) fn SettingField(props: &SettingFieldProps) -> Html {
         .breaks
         .clone()
         .map(|property| words::say("page-settings-breaks", &[("property", property.into())]));
-    let field = match row.unit {
-        SettingUnit::Switch => switch(props),
+    let field = match (row.unit, &props.choice) {
+        (_, Some(choice)) => select(props, choice),
+        (SettingUnit::Switch, None) => switch(props),
         _ => number(props),
     };
     let changed = (row.value != row.default && row.setting != Setting::Seed).then_some("changed");
@@ -58,6 +62,29 @@ fn switch(props: &SettingFieldProps) -> Html {
         <label>
             <span>{ name }</span>
             <input type="checkbox" role="switch" {checked} {onchange} />
+        </label>
+    }
+}
+
+fn select(props: &SettingFieldProps, choice: &SettingChoice) -> Html {
+    let (row, change) = (props.row.clone(), props.change.clone());
+    let onchange = Callback::from(move |event: Event| {
+        let select = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok());
+        if let Some(number) = select.and_then(|it| u64::try_from(it.selected_index()).ok()) {
+            change.emit((row.clone(), number));
+        }
+    });
+    let option = |(name, number): (&String, u64)| {
+        // An option that the user has touched ignores `selected`; with another key it is a new one.
+        let selected = number == props.row.value;
+        html! { <option key={2 * number + u64::from(selected)} {selected}>{ name }</option> }
+    };
+    html! {
+        <label>
+            <span>{ &choice.name }</span>
+            <select {onchange}>
+                { for choice.options.iter().zip(0..).map(option) }
+            </select>
         </label>
     }
 }

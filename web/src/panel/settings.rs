@@ -242,7 +242,8 @@ impl Settings {
             _ if row.breaks.is_some() && row.value != 0 => view_search(ctx.props()),
             _ => Html::default(),
         };
-        html! { <SettingField {row} {refused} {change}>{ remove }</SettingField> }
+        let choice = ctx.props().lab.read(|session| session.setting_choice(row.setting));
+        html! { <SettingField {row} {choice} {refused} {change}>{ remove }</SettingField> }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The protocols without their types, and the texts that come with them and with the lab.
 //! It never knows a scenario or a run.
 
+pub(crate) mod choices;
 pub(crate) mod protocol_catalogue;
 pub(crate) mod protocol_entry;
 pub mod words;

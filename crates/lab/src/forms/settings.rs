@@ -66,6 +66,16 @@ pub struct SettingRow {
     pub breaks: Option<String>,
 }
 
+/// A setting that chooses one of several variants.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct SettingChoice {
+    /// Its name, without the list of its values.
+    pub name: String,
+    /// What its values are called, from 0 up.
+    pub options: Vec<String>,
+}
+
 /// The unit of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SettingUnit {
@@ -85,6 +95,20 @@ impl Session {
     #[must_use]
     pub fn knob_settings(&self) -> [Vec<SettingRow>; 2] {
         self.opened_scenario().knob_rows(self.protocol_entry())
+    }
+
+    /// The values of a setting by their names, if it is a choice. They are the words in the knob's
+    /// label; without those, the names that scenario files have.
+    #[must_use]
+    pub fn setting_choice(&self, setting: Setting) -> Option<SettingChoice> {
+        let Setting::Knob(knob) = setting else { return None };
+        let names = self.protocol.choice_names(knob)?;
+        let (name, in_label) = self.protocol.label_and_values(knob);
+        let option = |(own, number): (&&str, u64)| {
+            let in_label = in_label.iter().find(|(_, of)| *of == number);
+            in_label.map_or(*own, |(words, _)| words).to_owned()
+        };
+        Some(SettingChoice { name, options: names.iter().zip(0..).map(option).collect() })
     }
 
     /// The names of all settings.

@@ -92,6 +92,13 @@ pub fn protocols() -> impl Iterator<Item = (&'static ProtocolInfo, &'static [Kno
     protocol_catalogue::protocols().map(|protocol| (protocol.about, protocol.knobs))
 }
 
+/// The knobs of a protocol that choose one of several variants, each with the names of its values
+/// from 0 up. It has none if the protocol does not exist or is not loaded.
+#[must_use]
+pub fn choices(protocol: &str) -> &'static [(&'static str, &'static [&'static str])] {
+    protocol_catalogue::protocol(protocol).map_or(&[], |protocol| protocol.choices)
+}
+
 /// The title of a protocol.
 #[must_use]
 pub fn protocol_title(protocol: &str) -> String {
@@ -109,7 +116,9 @@ pub fn scenario(protocol: &str, id: &str) -> Result<Scenario, Error> {
         let ids = nearest_first(id, &ids);
         Error::new(format!("{protocol} has no scenario “{id}”; it has {ids}"))
     })?;
-    let mut scenario = Scenario::from_json(found.json)?;
+    let mut written = crate::base::read_json::parse(found.json)?;
+    protocol_catalogue::protocol(protocol)?.number_choices(&mut written)?;
+    let mut scenario = Scenario::from_value(&written)?;
     scenario.library_id = id.to_owned();
     Ok(scenario)
 }

@@ -1,8 +1,9 @@
 //! Links: a scenario in the fragment of an address, the part after the `#`.
 //!
 //! `p=raft&scene=figure-8-lost&n=5&seed=42` is a *library link*: it opens the newest version of
-//! that scenario. `s1=…` is a *record*: the JSON of a scenario, compressed with raw deflate and
-//! encoded as base64url. It opens exactly this run.
+//! that scenario, and may set the protocol's choices, as in `algorithm=maekawa`. `s1=…` is a
+//! *record*: the JSON of a scenario, compressed with raw deflate and encoded as base64url. It opens
+//! exactly this run.
 //!
 //! Links are read as they arrive by mail or from a course system: see [`clean`].
 
@@ -12,6 +13,7 @@ mod unescape;
 pub use clean::{clean, clean_query, is_in};
 
 use crate::base::scene::Moment;
+use crate::catalogue::choices::read_choice;
 use crate::catalogue::words;
 use crate::sources::library;
 use crate::{Error, Scenario};
@@ -161,14 +163,20 @@ fn check_names_a_run(fragment: &str) -> Result<(), Error> {
 #[must_use]
 pub fn unknown_param(fragment: &str) -> Option<&str> {
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-    let known =
-        if fragment.starts_with(RECORD_PREFIX) { &PARAMETERS[..2] } else { &PARAMETERS[1..] };
     let parts = || fragment.split('&').filter(|part| !part.is_empty());
+    let protocol = parts().find_map(|part| part.strip_prefix("p="));
+    let (known, choices) = match fragment.starts_with(RECORD_PREFIX) {
+        true => (&PARAMETERS[..2], &[][..]),
+        false => {
+            (&PARAMETERS[1..], library::choices(protocol.unwrap_or(library::first_protocol())))
+        }
+    };
     let has_time = parts().any(|part| part.starts_with("t="));
-    let mut seen = 0_u32;
+    let mut seen = 0_u64;
     parts().find(|part| {
         let name = part.split_once('=').map(|(name, _)| name);
-        let place = known.iter().position(|known| name == Some(known));
+        let mut known = known.iter().chain(choices.iter().map(|(id, _)| id));
+        let place = known.position(|known| name == Some(known));
         let before = seen;
         seen |= place.map_or(0, |place| 1 << place);
         seen == before || matches!(name, Some("e" | "steps")) && !has_time
@@ -213,7 +221,8 @@ fn inflate(record: &str) -> Result<String, Error> {
 }
 
 /// Reads `p=raft&scene=figure-8-lost&n=5&seed=42&t=900000&e=120` (t in microseconds, e in events;
-/// in place of e, `steps` counts steps). Other parameters are ignored: see [`unknown_param`].
+/// in place of e, `steps` counts steps), and the choices of the protocol by their ids. Other
+/// parameters are ignored: see [`unknown_param`].
 fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
     let part = |name: &str| {
         fragment.split('&').filter_map(|part| part.split_once('=')).find(|part| part.0 == name)
@@ -255,6 +264,12 @@ fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
     }
     if let Some(size) = number("n")? {
         scenario.config.insert(protocol.knobs[0].id.to_owned(), size);
+    }
+    for (id, names) in protocol.choices {
+        if let Some((_, text)) = part(id) {
+            let number = read_choice(names, text).map_err(|error| error.within(*id))?;
+            scenario.config.insert((*id).to_owned(), number);
+        }
     }
     if before != (scenario.seed, protocol.values(&scenario)?) {
         scenario.adapt_to_settings()?;

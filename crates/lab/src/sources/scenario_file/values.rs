@@ -2,8 +2,9 @@
 
 use crate::base::error::quoted;
 use crate::base::typography::{find_name, is_same_name};
+use crate::catalogue::choices::unknown_choice;
+use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
-use crate::catalogue::{protocol_catalogue, words};
 use crate::{Error, Span};
 use faultline_kernel::{Knob, Unit};
 
@@ -60,12 +61,11 @@ pub fn read_knob(protocol: &str, name: &str, value: &str) -> Result<(String, u64
     };
     let chosen = || choices.iter().find(|(name, _)| is_same_name(name, text)).map(|it| it.1);
     let read = whole_number(text).or(read).or_else(chosen).ok_or_else(|| {
-        let names = protocol.choices.iter().find(|(id, _)| *id == knob.id);
-        let expected = match (knob.unit, names) {
-            (_, Some((_, names))) => format!("one of {}, or its number from 0", names.join(", ")),
-            (Unit::Millis, _) => "a whole number of milliseconds, such as 350 or 350ms".to_owned(),
-            (Unit::Switch, _) => "on or off, true or false, 1 or 0".to_owned(),
-            (Unit::Count, _) => "a whole number from 0 up".to_owned(),
+        let expected = match (knob.unit, protocol.choice_names(knob.id)) {
+            (_, Some(names)) => return unknown_choice(names, text),
+            (Unit::Millis, _) => "a whole number of milliseconds, such as 350 or 350ms",
+            (Unit::Switch, _) => "on or off, true or false, 1 or 0",
+            (Unit::Count, _) => "a whole number from 0 up",
         };
         Error::new(format!("the text “{}” is not {expected}", quoted(text)))
     })?;
@@ -82,19 +82,9 @@ fn find_knob(protocol: &ProtocolEntry, name: &str) -> Option<&'static Knob> {
 /// The names of a knob's values: its own, and those in its label on the page, which ends as in
 /// `(0: ring, 1: bully)`.
 fn choices(protocol: &ProtocolEntry, knob: &Knob) -> Vec<(String, u64)> {
-    let own = protocol.choices.iter().filter(|(id, _)| *id == knob.id);
-    let own = own.flat_map(|(_, names)| names.iter().map(|name| (*name).to_owned()).zip(0..));
-    let label = words::word(&[protocol.about.id, "knob", knob.id]);
-    let list = label.rsplit_once('(').map_or("", |(_, list)| list.trim_end_matches(')'));
-    let pieces: Vec<&str> = list.split(": ").collect();
-    // Each piece but the last ends with the number of the next.
-    let shown = pieces.windows(2).enumerate().filter_map(|(place, pair)| {
-        let number = whole_number(pair[0].rsplit(' ').next()?)?;
-        let is_last = place + 2 == pieces.len();
-        let name = if is_last { pair[1] } else { pair[1].rsplit_once([',', ';'])?.0 };
-        Some((name.to_owned(), number))
-    });
-    own.chain(shown).collect()
+    let own = protocol.choice_names(knob.id).unwrap_or_default();
+    let own = own.iter().map(|name| (*name).to_owned()).zip(0..);
+    own.chain(protocol.label_and_values(knob.id).1).collect()
 }
 
 /// The error for a number under a key that names no unit.
