@@ -57,6 +57,20 @@ for (const size of SIZES) {
   });
 }
 
+test("a choice is offered by its names, and follows the way back", async (t) => {
+  const user = await openSettings(t, SIZES[0]);
+  const choice = user.page.getByRole("combobox", { name: /^how reads are answered/ });
+  const names = await choice.locator("option").allTextContents();
+  assert.deepEqual(names, ["through the log", "by read index", "by lease"]);
+  await choice.selectOption("by lease");
+  await user.page.locator(".setting.changed select").waitFor();
+  assert.equal(await choice.inputValue(), "by lease");
+  await user.page.getByRole("button", { name: "Back to the run as it was" }).click();
+  await user.page.locator(".setting.changed select").waitFor({ state: "detached" });
+  assert.equal(await choice.inputValue(), "through the log");
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("a node that is selected can be slow alone", async (t) => {
   const user = await openSettings(t, SIZES[0]);
   await user.node("n3").click();
