@@ -50,8 +50,8 @@
 ///
 /// | kind | type of the field | needs |
 /// |---|---|---|
-/// | `count` | an unsigned integer, or an `Option` of one, which is `None` for 0 | range, `default` |
-/// | `millis` | [`crate::Span`], or an `Option` of it, which is `None` for 0 | range, `default` |
+/// | `count` | an unsigned integer, or an `Option` of one: `None` for 0 | range, `default` |
+/// | `millis` | [`crate::Span`], or an `Option` of it: `None` for 0 | range, `default` |
 /// | `switch` | `bool` | |
 /// | `breaks = ID` | `bool`: a switch for a bug that violates the property with this id | |
 /// | `choice` | an enum that derives [`crate::Choice`] | |
@@ -72,7 +72,7 @@
 ///
 /// # `#[computed(…)]` on a field
 ///
-/// The field is the value of an expression, and may have any number of `#[knob(…)]`, or none. In the
+/// The field is the value of an expression, and has any number of `#[knob(…)]`, or none. In the
 /// expression each knob that is declared on a field of this struct is a variable with the name of
 /// its id: a `u32`, a `Span`, a `bool` or the enum. `?` refuses the values with a `&'static str`.
 ///
@@ -80,7 +80,7 @@
 ///
 /// | key | meaning |
 /// |---|---|
-/// | `check`, `check = f` | A `fn(&Self) -> Result<(), &'static str>` that refuses contradictions. |
+/// | `check`, `check = f` | A `fn(&Self) -> Result<(), &'static str>` for contradictions. |
 /// | `order(b, a)` | These knobs come first. The others follow in the order of the fields. |
 /// | `random(b, a = [1, 2])` | These come first in `RANDOMIZED`; `a` gets other values there. |
 /// | `extreme(b, a = [1, 2])` | The same for `EXTREMES`. |
@@ -179,7 +179,7 @@ pub use faultline_derive::Choice;
 /// | `routine` | It is repeated without news, as a heartbeat is. |
 /// | `fields(a, b = expression, ..pairs)` | What it shows. Without it: all its named fields. |
 /// | `id = "alive"` | Without it: the name of the variant in kebab case. |
-/// | `when = { yes: true, .. }` | For one of several kinds of a variant: a pattern, with any guard. |
+/// | `when = { yes: true, .. }` | For one of a variant's kinds: a pattern, with any guard. |
 /// | `same_as = Publish` | It is of the first kind of this earlier variant. |
 /// | `row = 3` | Its number. Without it kinds are numbered in their order. |
 ///
@@ -264,9 +264,9 @@ pub use faultline_derive::TimerName;
 ///
 /// # `#[request(…)]` on a variant
 ///
-/// `id`, `fields`, `when`, `same_as` and `row` are as for a [`crate::ProtocolMessage`]. The sentence
-/// of a request is `request-<id>` in the protocol's texts, and its fields are the arguments there:
-/// at most [`crate::REQUEST_ARGS`], and no `..pairs`.
+/// `id`, `fields`, `when`, `same_as` and `row` are as for a [`crate::ProtocolMessage`]. The
+/// sentence of a request is `request-<id>` in the protocol's texts, and its fields are the
+/// arguments there: at most [`crate::REQUEST_ARGS`], and no `..pairs`.
 ///
 /// # `#[request(…)]` on the type
 ///

@@ -1,4 +1,4 @@
-//! Knobs that are declared on the fields of a struct, and the lists that the compiler makes of them.
+//! Knobs that are declared on the fields of a struct, and the lists that follow from them.
 
 use crate::{Knob, ProtocolConfig, Span};
 

@@ -73,7 +73,7 @@ pub trait Protocol: Sized + 'static {
     /// A timer has run out. It is no longer set. Only a protocol with [`crate::NoTimer`] may leave
     /// this out.
     fn on_timer(_node: &mut Self::Node, _timer: Self::Timer, _cx: &mut impl Cx<Self>) {
-        const { assert!(Self::INFO.timers.is_empty(), "a protocol with timers needs `on_timer`") }
+        const { assert!(Self::INFO.timers.is_empty(), "timers need `on_timer`") }
     }
 
     /// A client has sent a request. The node may answer at any later time with [`Cx::answer`].
@@ -84,7 +84,7 @@ pub trait Protocol: Sized + 'static {
         _request: Self::Request,
         _cx: &mut impl Cx<Self>,
     ) {
-        const { assert!(Self::INFO.answers.is_empty(), "a protocol that answers needs `on_request`") }
+        const { assert!(Self::INFO.answers.is_empty(), "answers need `on_request`") }
     }
 
     /// Applies a write to the disk. The simulator calls this when the write is durable, never

@@ -1,7 +1,7 @@
 //! Every knob that chooses a variant has names for its values, and they hold wherever a user meets
 //! the knob.
 
-use crate::engine::random_sessions::open;
+use crate::support::random_commands::open;
 use faultline_lab::settings::Setting;
 use faultline_lab::{Scenario, ScenarioFile, choices, link, protocols, read_knob};
 use std::fs;
