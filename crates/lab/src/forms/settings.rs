@@ -102,8 +102,8 @@ impl Session {
     #[must_use]
     pub fn setting_choice(&self, setting: Setting) -> Option<SettingChoice> {
         let Setting::Knob(knob) = setting else { return None };
-        let names = self.protocol.choice_names(knob)?;
-        let (name, in_label) = self.protocol.label_and_values(knob);
+        let names = self.protocol_entry().choice_names(knob)?;
+        let (name, in_label) = self.protocol_entry().label_and_values(knob);
         let option = |(own, number): (&&str, u64)| {
             let in_label = in_label.iter().find(|(_, of)| *of == number);
             in_label.map_or(*own, |(words, _)| words).to_owned()
