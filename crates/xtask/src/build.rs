@@ -76,7 +76,9 @@ fn fingerprint_of_sources(debug_names: bool) -> Result<u64> {
 /// What the page is built from, without the lock file.
 fn sources() -> Result<Vec<PathBuf>> {
     let mut files: Vec<PathBuf> =
-        ["Cargo.toml", "Trunk.toml", "index.html"].map(paths::in_repo).to_vec();
+        ["Cargo.toml", "Trunk.toml", "index.html", "docs/scenario.schema.json"]
+            .map(paths::in_repo)
+            .to_vec();
     files.extend(build_fingerprint::files_under(&paths::in_repo("web"))?);
     files.extend(
         build_fingerprint::files_under(&paths::in_repo("crates"))?

@@ -82,6 +82,11 @@ impl PageBuilder {
                 self.styles.push_str(&without_comments(&String::from_utf8(read()?)?));
                 String::new()
             }
+            // Other sites and files name it, so it gets no hash.
+            Some("copy-file") => {
+                fs::write(paths::dist().join(file_name), read()?).context("a copy for dist/")?;
+                String::new()
+            }
             Some("icon") | None => {
                 let name = add_file(file_name, &read()?)?;
                 asset.text.replace(" data-trunk", "").replace(path, &format!("./{name}"))

@@ -9,34 +9,19 @@ mod nodes;
 mod page;
 mod requests;
 
+use super::pages::in_repo;
 use faultline_catalogue::Catalogue;
 use faultline_kernel::Protocol;
-use std::path::PathBuf;
-use std::{env, fs};
+use std::fs;
 
 const INDEX: &str = "README.md";
-
-fn in_repo(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
-}
 
 fn catalogue() -> Catalogue {
     Catalogue::read(&in_repo("crates/protocols")).expect("the build has read it")
 }
 
-/// Compares a page with what it should be, or rewrites it.
-fn assert_current(file: &str, wanted: &str) {
-    let path = in_repo("docs/protocols").join(file);
-    if env::var_os("FAULTLINE_UPDATE").is_some() {
-        assert!(env::var_os("CI").is_none(), "a test cannot check what it rewrites");
-        return fs::write(path, wanted).expect("the folder is there");
-    }
-    let found = fs::read_to_string(path).unwrap_or_default();
-    let first = found.lines().zip(wanted.lines()).find(|(found, wanted)| found != wanted);
-    assert!(
-        found == wanted,
-        "docs/protocols/{file} is stale (FAULTLINE_UPDATE=1 rewrites it): {first:#?}"
-    );
+fn assert_current(page: &str, wanted: &str) {
+    super::generated::assert_current(&format!("docs/protocols/{page}"), wanted);
 }
 
 #[test]

@@ -1,0 +1,129 @@
+//! The tables of the manual list what the code has, no more and no less.
+
+use super::pages::{blocks, read};
+use super::sources::{constants, number, source_of, strings};
+use super::tables::{code_in, names, row, rows_under, set, tables, tables_under};
+use faultline_lab::{Session, link};
+use faultline_wasm::host_message::{self, HostFieldValue, MessageToHost};
+use faultline_wasm::host_message_handler::{self as handler, FEATURES};
+use serde_json::{Value, json};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+const EMBEDDING: &str = "docs/embedding.md";
+
+#[test]
+fn every_option_of_the_address_is_listed() {
+    let (web, listed) = (source_of("web"), &tables_under(EMBEDDING, "Options of the address")[0]);
+    assert_eq!(names(listed), set(strings(&web, "NAMES")));
+    assert_eq!(set(code_in(&row(listed, "theme")[1])), set(strings(&web, "THEMES")));
+}
+
+#[test]
+fn every_key_of_the_fragment_is_listed() {
+    let lab = source_of("lab");
+    let of_concepts = ["c", "map"];
+    let keys = strings(&lab, "PARAMETERS").into_iter().chain(of_concepts);
+    assert_eq!(names(&rows_under(EMBEDDING, "Keys of the fragment")), set(keys));
+}
+
+#[test]
+fn every_request_of_a_host_is_listed_with_its_fields_and_its_answer() {
+    let listed = rows_under(EMBEDDING, "From the host");
+    assert_eq!(names(&listed), set(FEATURES));
+    let read_fields = RefCell::new(BTreeSet::new());
+    for kind in FEATURES {
+        let (row, mut session) = (row(&listed, kind), session());
+        let mut message = json!({ "app": "faultline", "v": 1, "type": kind });
+        if let Some(field) = code_in(&row[1]).next() {
+            message[field] = if field == "link" { json!("p=echo") } else { json!(1) };
+        }
+        let look = |name: &str| {
+            read_fields.borrow_mut().insert(name.to_owned());
+            HostFieldValue::of_json(&message, name)
+        };
+        let (_, request) = host_message::read(&look).expect(kind);
+        let answer = json!(handler::execute(&mut session, request));
+        assert_eq!(answer["type"].as_str(), code_in(&row[2]).next(), "{kind}");
+    }
+    let mut fields = names(&rows_under(EMBEDDING, "Messages"));
+    fields.extend(set(listed.iter().flat_map(|row| code_in(&row[1]))));
+    assert_eq!(fields, read_fields.into_inner());
+}
+
+#[test]
+fn every_message_to_a_host_is_listed_with_its_fields() {
+    let listed = &tables_under(EMBEDDING, "To the host")[0];
+    let messages = one_message_of_each_type();
+    assert_eq!(names(listed), set(messages.iter().filter_map(|it| it["type"].as_str())));
+    for message in &messages {
+        let keys = |value: &Value| set(value.as_object().into_iter().flat_map(|it| it.keys()));
+        let row = row(listed, message["type"].as_str().expect("it has a type"));
+        assert_eq!(set(code_in(&row[1]).chain(["type"])), keys(message));
+        assert!(keys(&message["nodes"][0]).is_subset(&set(code_in(&row[2]))), "{message}");
+    }
+}
+
+fn session() -> Session {
+    Session::open(link::decode("p=echo").expect("it is in the library")).expect("it is valid")
+}
+
+fn one_message_of_each_type() -> Vec<Value> {
+    // A new variant stops this from compiling until it has its place in the chain.
+    let next = |message: &MessageToHost| match message {
+        MessageToHost::Ready { .. } => Some(MessageToHost::Reply),
+        MessageToHost::Reply => Some(MessageToHost::State(handler::state(&session()))),
+        MessageToHost::State(_) => Some(MessageToHost::Link { link: String::new() }),
+        MessageToHost::Link { .. } => Some(handler::tick(&session())),
+        MessageToHost::Tick { .. } => {
+            Some(MessageToHost::Event { kind: "", text: String::new(), time_us: 0 })
+        }
+        MessageToHost::Event { .. } => {
+            Some(MessageToHost::Error { code: "", message: String::new() })
+        }
+        MessageToHost::Error { .. } => None,
+    };
+    std::iter::successors(Some(handler::ready()), next).map(|message| json!(message)).collect()
+}
+
+#[test]
+fn every_flag_is_listed_under_its_command() {
+    let cli = source_of("cli");
+    for command in strings(&cli, "COMMANDS").into_iter().filter(|command| *command != "help") {
+        let source = read(&format!("crates/cli/src/{command}.rs"));
+        let parsed = source.split("Arg::Long(\"").skip(1).filter_map(|it| it.split('"').next());
+        let listed = names(&rows_under("docs/terminal.md", command));
+        let listed = listed.iter().filter_map(|flag| flag.strip_prefix("--")?.split(' ').next());
+        assert_eq!(set(listed.chain(["help"])), set(parsed), "{command}");
+    }
+}
+
+#[test]
+fn every_shortcut_is_listed() {
+    let web = source_of("web");
+    let start = web.find("pub(crate) const SHORTCUTS:").expect("the page of runs has them");
+    let table = web[start..].split_inclusive("];\n").next().expect("the table ends");
+    let keys = strings(table, "SHORTCUTS").into_iter().step_by(2).flat_map(|it| it.split(" / "));
+    assert_eq!(names(&rows_under("docs/page.md", "Keyboard")), set(keys));
+}
+
+#[test]
+fn every_limit_has_the_value_of_its_constant() {
+    let rows = tables(read("docs/limits.md").lines()).concat();
+    let limits: Vec<_> = rows.iter().filter(|row| row.len() == 3).collect();
+    assert!(limits.len() > 30, "the tables have other columns");
+    for row in limits {
+        let [name, owner] = code_in(&row[2]).collect::<Vec<_>>()[..] else { panic!("{row:?}") };
+        let listed = number(&row[1].replace(' ', "").replace("MiB", " << 20"));
+        let source = source_of(owner);
+        let values: Vec<u64> = constants(&source, name).into_iter().filter_map(number).collect();
+        assert!(listed.is_some_and(|it| values.contains(&it)), "{row:?}: it is {values:?}");
+    }
+}
+
+#[test]
+fn the_content_security_policy_is_that_of_the_page() {
+    let policy = blocks("docs/hosting.md").into_iter().find(|block| block.info == "text");
+    let policy = policy.expect("the policy is quoted").text;
+    assert!(read("index.html").contains(&format!("content=\"{}\"", policy.trim())), "{policy}");
+}
