@@ -20,7 +20,7 @@ mod protocols;
 mod swarm;
 #[cfg(all(test, not(feature = "selection")))]
 mod hostile_input;
-#[cfg(all(test, not(feature = "selection")))]
+#[cfg(test)]
 mod manual;
 
 pub use nightly::{extreme_runs, nightly_runs};
