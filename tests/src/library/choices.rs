@@ -15,6 +15,7 @@ fn all() -> Vec<(&'static str, &'static str, &'static [&'static str])> {
 
 #[test]
 fn a_name_is_read_in_files_options_and_links_and_written_as_its_number() {
+    #[cfg(not(feature = "selection"))]
     assert!(all().contains(&("election", "algorithm", &["ring", "bully"])));
     for (protocol, knob, names) in all() {
         let version = Scenario::plain(protocol, 1).expect("it exists").version;
@@ -36,6 +37,7 @@ fn a_name_is_read_in_files_options_and_links_and_written_as_its_number() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn an_unknown_name_is_told_the_known_ones() {
     for (protocol, knob, names) in all() {
         let in_link = link::decode(&format!("p={protocol}&{knob}=chess")).expect_err(knob);
@@ -84,5 +86,6 @@ fn the_library_and_the_cases_write_choices_by_their_names() {
             found += 1;
         }
     }
+    #[cfg(not(feature = "selection"))]
     assert!(found > 0, "no file sets a choice");
 }
