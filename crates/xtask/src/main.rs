@@ -19,6 +19,7 @@ mod stderr_summary;
 mod new_protocol_check;
 mod page_files;
 mod paths;
+mod protocol_guide;
 mod new_protocol;
 mod protocol_test;
 mod script_lint;

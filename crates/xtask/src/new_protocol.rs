@@ -137,6 +137,13 @@ fn rename_echo(text: &str, name: &ProtocolName) -> String {
     result + rest
 }
 
+/// Gives the example of the guide, `ping`, the name `id`.
+pub(crate) fn rename_example(code: &str, id: &str) -> Result<String> {
+    let name = ProtocolName::of(id)?;
+    let code = code.replace("\"ping\"", &format!("\"{id}\"")).replace("ping-", &format!("{id}-"));
+    Ok(code.replace("Ping", &name.type_name))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,8 +1,9 @@
 //! Checks that adding a protocol takes one folder and one entry: in a copy of the checkout, a copy
 //! of the smallest protocol must build, and its scenarios must produce the logs of the original.
+//! The copy also gets the knob of the guide, which is off in those, and the guide's scenario.
 
 use crate::test::{self, TestCounts};
-use crate::{build_fingerprint, new_protocol, paths, shell};
+use crate::{build_fingerprint, new_protocol, paths, protocol_guide, shell};
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,6 +11,8 @@ use std::path::{Path, PathBuf};
 
 /// The name of the copy.
 const COPY_NAME: &str = "trial_copy";
+/// The scenario that the guide adds.
+const GUIDE_SCENARIO: &str = "no-reply";
 /// The crates whose code depends on the protocols, which are compiled for the copy.
 const REBUILT: [&str; 4] = ["protocols", "swarms", "lab", "cli"];
 
@@ -28,7 +31,11 @@ pub(crate) fn check() -> Result<TestCounts> {
         files.insert(file, text);
     }
     let mut goldens = Vec::new();
-    for (file, text) in new_protocol::plan_files(paths::root(), COPY_NAME)? {
+    let mut planned = new_protocol::plan_files(paths::root(), COPY_NAME)?;
+    let guide = fs::read_to_string(paths::in_repo(protocol_guide::GUIDE))?;
+    let folder = paths::in_repo(new_protocol::PROTOCOLS_CRATE).join("src").join(COPY_NAME);
+    protocol_guide::follow(&guide, COPY_NAME, &folder, &mut planned)?;
+    for (file, text) in planned {
         if file.extension().is_some_and(|extension| extension == "log") {
             let scene = file.file_stem().context("a log has a name")?;
             goldens.push((scene.to_string_lossy().into_owned(), text.clone()));
@@ -52,6 +59,10 @@ pub(crate) fn check() -> Result<TestCounts> {
     if goldens.is_empty() {
         bail!("the copied protocol has no golden");
     }
+    // The program fails if an expectation does not come true, or a property is violated.
+    run_scenario(GUIDE_SCENARIO)?;
+    println!("ok   {COPY_NAME}/{GUIDE_SCENARIO} ends as the guide expects");
+    count.add(TestCounts::one(true));
     Ok(count)
 }
 
