@@ -13,10 +13,11 @@ use super::{Generals, Node};
 use crate::shared::declare::progress_deadlines::stable_period;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
-/// What the checker remembers: the plan on which each general has last decided.
+/// What the checker remembers: the plan on which each general has last decided, and last attacked.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
     decided: [Option<Time>; 2],
+    attacked: [Option<Time>; 2],
 }
 
 impl PropertyChecker<Generals> for CheckerState {
@@ -31,6 +32,7 @@ impl PropertyChecker<Generals> for CheckerState {
         if self.decided[changed.index()].replace(plan.attack_at) == Some(plan.attack_at) {
             return;
         }
+        self.attacked[changed.index()] = attacked.then_some(plan.attack_at);
         let config = cluster.config;
         let planned_at = plan.attack_at - config.attack_after;
         let other = NodeId(1 - changed.0);
@@ -38,11 +40,13 @@ impl PropertyChecker<Generals> for CheckerState {
         let running = [changed, other].map(|general| cluster.node(general).filter(has_run));
         let [Some(_), Some(other_node)] = running else { return };
         if attacked {
-            // Both decide at the same time, so the other one may be about to.
+            // Both decide at the same time, so the other one may be about to. Or he has attacked,
+            // and has made his next plan in the same instant.
+            let has_attacked = self.attacked[other.index()] == Some(plan.attack_at);
             let same_plan = other_node.plan.filter(|known| known.attack_at == plan.attack_at);
             let joins =
                 |known: KnownPlan| known.attacked.unwrap_or(known.is_confirmed_for(other, config));
-            if !same_plan.is_some_and(joins) {
+            if !has_attacked && !same_plan.is_some_and(joins) {
                 violations.report(
                     property::BOTH_OR_NEITHER,
                     plan.attack_at.0,

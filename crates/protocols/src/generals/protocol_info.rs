@@ -6,7 +6,7 @@ const PARADOX: &str = "Gray 1978, the generals paradox";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "generals",
-    version: 1,
+    version: 2,
     sources: &[
         "Eralp A. Akkoyunlu, Kattamuri Ekanadham and Richard V. Huber, \"Some constraints and \
          tradeoffs in the design of network communications\", 1975.",

@@ -101,7 +101,7 @@ pubsub-property-processed-once-says = No subscriber processes an event twice. Th
 pubsub-property-only-subscribed = Only what was asked for
 pubsub-property-only-subscribed-says = A subscriber gets only events whose topics match its filter.
 pubsub-property-arrives-in-time = Arrives in time
-pubsub-property-arrives-in-time-says = Once all nodes are up and no message is lost, each subscriber processes the first event that waits for it soon after those that it has already received.
+pubsub-property-arrives-in-time-says = Once all nodes are up and no message is lost, each subscriber processes the first event that waits for it on the broker’s disk soon after those that it has already received.
 pubsub-property-order-kept = The order is kept
 pubsub-property-order-kept-says = A subscriber never processes an event after one that was published later on the same topic. This is not promised if the broker or the subscriber loses its disk, nor on the level “at most once” across a restart of the subscriber.
 

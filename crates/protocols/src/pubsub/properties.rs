@@ -204,7 +204,8 @@ fn check_processed(
 }
 
 /// If some event never arrives, it becomes the first in the queue of its subscriber at some time,
-/// and remains it. If its copies follow it, the time begins again for each of them.
+/// and remains it. If its copies follow it, the time begins again for each of them. It begins when
+/// the event is the first on disk too: until then the broker's message waits for the disk.
 fn check_first_event(
     state: &mut CheckerState,
     session: &Session,
@@ -212,7 +213,10 @@ fn check_first_event(
     violations: &mut Violations,
 ) {
     let Some(seen) = state.subscribers.get_mut(session.subscriber.index()) else { return };
-    seen.first = session.queue.first().map(|first| {
+    let sessions = &cluster.disk(BROKER).broker.sessions;
+    let on_disk = sessions.iter().find(|stored| stored.subscriber == session.subscriber);
+    let is_first_on_disk = |event: &&Event| on_disk.and_then(|it| it.queue.first()) == Some(event);
+    seen.first = session.queue.first().filter(is_first_on_disk).map(|first| {
         let copies = session.queue.iter().take_while(|event| *event == first).count();
         let known = seen.first.filter(|(event, before, _)| event == first && *before <= copies);
         (*first, copies, known.map_or(cluster.now, |(.., since)| since))

@@ -69,8 +69,11 @@ pub(super) fn on_reply(caller: &mut Caller, order: u32, cx: &mut impl Cx<RemoteC
 }
 
 /// The server has too much to do. The caller pauses, and calls again.
+///
+/// Without back-off it waits for its timeout. A refusal does not say which attempt it answers: if
+/// each caused a call at once, each duplicate of a message would add a series of calls for good.
 pub(super) fn on_refuse(caller: &mut Caller, order: u32, cx: &mut impl Cx<RemoteCalls>) {
-    if let Some(open) = caller.open.get(&order).copied() {
+    if let Some(open) = caller.open.get(&order).copied().filter(|_| cx.config().back_off) {
         let pause = pause(open, cx);
         wait(open, order, pause, cx);
     }

@@ -9,7 +9,7 @@ const OVERLOAD: &str = "Bronson and others 2021, retries";
 
 pub(super) const INFO: ProtocolInfo = ProtocolInfo {
     id: "rpc",
-    version: 1,
+    version: 2,
     sources: &[
         "Andrew D. Birrell and Bruce Jay Nelson, \"Implementing remote procedure calls\", 1984.",
         "Marc Brooker, \"Exponential backoff and jitter\", 2015.",
