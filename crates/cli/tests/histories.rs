@@ -49,7 +49,7 @@ fn a_long_check_reports_its_progress() {
     let check = ["linearize", "--model", "register", "-", "--steps"];
     let said = faultline_with(&[&check[..], &["6000000"]].concat(), &swaps());
     assert_eq!(said.code, 3);
-    assert!(said.stdout.starts_with("undecided after 5"), "{}", said.stdout);
+    assert_eq!(said.stdout, "undecided after 6000000 steps\n");
     let progress = "2097152 of at most 6000000 steps\n4194304 of at most 6000000 steps\n";
     assert_eq!(said.stderr, progress);
     let said = faultline_with(&[&check[..], &["1000000"]].concat(), &swaps());
