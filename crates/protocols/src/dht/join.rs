@@ -31,7 +31,9 @@ pub(super) fn on_join_request(node: &mut Node, client: RequestId, cx: &mut impl 
 
 /// Looks for the place of this node.
 pub(super) fn join(node: &mut Node, cx: &mut impl Cx<Dht>) {
-    node.stage = Stage::Joining(0);
+    // The first node begins in its second and last round, so that it can be set back too.
+    let tries = if cx.me() == FIRST { cx.config().nodes - 1 } else { 0 };
+    node.stage = Stage::Joining(tries);
     node.predecessor = None;
     node.asked_successor = None;
     for lookup in core::mem::take(&mut node.lookups).into_values() {
@@ -39,7 +41,7 @@ pub(super) fn join(node: &mut Node, cx: &mut impl Cx<Dht>) {
             cx.answer(client, ClientAnswer::NotInRing);
         }
     }
-    ask_contact(node, 0, cx);
+    ask_contact(node, tries, cx);
 }
 
 /// Asks one of the nodes whose addresses it has. If it is in the ring, it answers.
@@ -58,8 +60,8 @@ pub(super) fn try_next_contact(node: &mut Node, cx: &mut impl Cx<Dht>) {
     let Stage::Joining(tries) = node.stage else { return };
     let tries = tries + 1;
     node.stage = Stage::Joining(tries);
-    let rounds = if cx.me() == FIRST { 1 } else { ROUNDS };
-    if tries >= rounds * cx.config().nodes {
+    let nodes = cx.config().nodes;
+    if tries >= if cx.me() == FIRST { 2 * nodes - 1 } else { ROUNDS * nodes } {
         cx.note(|| Note::new(note::STARTS_RING, &[]));
         node.stage = Stage::Member;
         node.successors.clear();
@@ -71,8 +73,7 @@ pub(super) fn try_next_contact(node: &mut Node, cx: &mut impl Cx<Dht>) {
 /// There is a ring, or a lower node that will start one. So a node that joins starts none for now.
 pub(super) fn defer_own_ring(node: &mut Node, cx: &impl Cx<Dht>) {
     if let Stage::Joining(tries) = &mut node.stage {
-        // The first node has only one round, and needs all of it to ask that ring again.
-        *tries = if cx.me() == FIRST { 0 } else { *tries % (cx.config().nodes - 1) };
+        *tries %= cx.config().nodes - 1;
     }
 }
 
