@@ -11,6 +11,8 @@ use crate::{
 use anyhow::{Result, ensure};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Instant;
 
 /// A fingerprint of what the page was built from, beside the page. Another checkout may share the
@@ -20,6 +22,9 @@ const FINGERPRINT: &str = ".built-from";
 
 /// Our wasm-bindgen. It is not optimised: compiling it takes longer than all that it does.
 pub(crate) const BINDGEN: &str = "faultline-bindgen";
+
+/// It writes the files with the texts about concepts.
+const CONCEPTS: &str = "faultline-concepts";
 
 /// The crate of the page.
 const PAGE: &str = "faultline-web";
@@ -60,9 +65,7 @@ pub(crate) fn ensure_built(debug_names: bool) -> Result<()> {
 
 /// Writes the files with the texts about concepts, as the hook in `Trunk.toml` does.
 fn write_concepts() -> Result<()> {
-    let mut cargo = shell::command("cargo");
-    cargo.args(["run", "--quiet", "--package", "faultline-concepts", "--features", "files", "--"]);
-    shell::run_quietly(cargo.arg(paths::dist()), "faultline-concepts")
+    run_tool(CONCEPTS, &[paths::dist().as_os_str()])
 }
 
 /// Of all that the page is built from, and of the page itself.
@@ -96,15 +99,18 @@ fn sources() -> Result<Vec<PathBuf>> {
 fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
     // Linking the page keeps one core busy for a minute: the other one compiles wasm-bindgen.
     let compiled = std::thread::scope(|scope| {
-        let bindgen = scope.spawn(|| run_bindgen(&[]));
+        let tools = scope.spawn(build_tools);
         let compiled = compile(PAGE, |cargo| {
             cargo.args(["--bin", PAGE, "--features", "chunks"]);
         });
-        bindgen.join().expect("it does not panic")?;
+        tools.join().expect("it does not panic")?;
         compiled
     })?;
     let folder = paths::target().join("page");
-    run_bindgen(&[compiled.as_os_str(), folder.as_os_str(), "page".as_ref(), "--chunks".as_ref()])?;
+    run_tool(
+        BINDGEN,
+        &[compiled.as_os_str(), folder.as_os_str(), "page".as_ref(), "--chunks".as_ref()],
+    )?;
     let mut files = WasmProgramFiles::of(&folder, "page");
     files.chunks = chunk_loader::in_folder(&folder)?;
     chunk_loader::add_loader(&folder, &files)?;
@@ -116,10 +122,7 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
 }
 
 /// Compiles one of our packages to WebAssembly, as the page is; gives the file.
-pub(crate) fn compile(
-    package: &str,
-    arguments: impl FnOnce(&mut std::process::Command),
-) -> Result<PathBuf> {
+pub(crate) fn compile(package: &str, arguments: impl FnOnce(&mut Command)) -> Result<PathBuf> {
     eprintln!("Compiling {package} to WebAssembly (one to three minutes)");
     let mut cargo = shell::command("cargo");
     cargo.args(["build", "--profile", "web", "--target", setup::WASM_TARGET]);
@@ -135,17 +138,31 @@ pub(crate) fn compile(
 
 /// Runs wasm-bindgen: JavaScript can load what it leaves in `folder`.
 pub(crate) fn bind(compiled: &Path, folder: &Path, name: &str) -> Result<WasmProgramFiles> {
-    run_bindgen(&[compiled.as_os_str(), folder.as_os_str(), OsStr::new(name)])?;
+    build_tools()?;
+    run_tool(BINDGEN, &[compiled.as_os_str(), folder.as_os_str(), OsStr::new(name)])?;
     Ok(WasmProgramFiles::of(folder, name))
 }
 
-/// Compiles our wasm-bindgen if it is not there yet; without arguments that is all.
-fn run_bindgen(arguments: &[&OsStr]) -> Result<()> {
+/// A command of cargo for the tools with which the page is built.
+pub(crate) fn cargo_for_tools(command: &str) -> Command {
     let mut cargo = shell::command("cargo");
-    let command = if arguments.is_empty() { "build" } else { "run" };
-    cargo.args([command, "--package", BINDGEN]);
-    if !arguments.is_empty() {
-        cargo.args(["--quiet", "--"]).args(arguments);
+    cargo.args([command, "--profile", "dev", "--package", BINDGEN, "--package", CONCEPTS]);
+    cargo.args(["--features", "faultline-concepts/files"]);
+    cargo
+}
+
+/// Compiles the tools, unless this process has done so. They are then run without cargo, which
+/// would wait for as long as the tests are compiled in the same folder.
+fn build_tools() -> Result<()> {
+    static IS_BUILT: AtomicBool = AtomicBool::new(false);
+    if !IS_BUILT.load(Ordering::Relaxed) {
+        shell::run_quietly(&mut cargo_for_tools("build"), "wasm-bindgen")?;
+        IS_BUILT.store(true, Ordering::Relaxed);
     }
-    shell::run_quietly(&mut cargo, "wasm-bindgen")
+    Ok(())
+}
+
+fn run_tool(name: &str, arguments: &[&OsStr]) -> Result<()> {
+    let mut tool = Command::new(paths::target().join("debug").join(name));
+    shell::run_quietly(tool.current_dir(paths::root()).args(arguments), name)
 }

@@ -175,8 +175,8 @@ pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
 
 fn unit(filters: &[String]) -> Result<TestCounts> {
     // Tested as the page's build compiles it, so that its dependencies are compiled once.
-    let mut bindgen = shell::command("cargo");
-    bindgen.args(["test", "--profile", "dev", "--package", build::BINDGEN]);
+    let mut bindgen = build::cargo_for_tools("test");
+    bindgen.args(["--bin", build::BINDGEN]);
     let mut count = TestCounts::default();
     for mut cargo in [cargo_as_for_tests("test"), bindgen] {
         cargo.args(["--no-fail-fast", "--"]).args(filters);
