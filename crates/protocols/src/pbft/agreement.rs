@@ -47,14 +47,19 @@ pub(super) fn propose(replica: &mut Replica, cx: &mut impl Cx<Pbft>) {
     if replica.changing || cx.config().primary(replica.view) != cx.me() {
         return;
     }
-    let waiting: Vec<Command> = replica.waiting.values().copied().collect();
-    for command in waiting {
-        let mut proposals = replica.log.iter().filter(|(_, slot)| slot.proposal.is_some());
-        if proposals.clone().any(|(_, slot)| slot.proposal == Some(command)) {
-            continue;
-        }
-        let last = proposals.next_back().map_or(0, |(number, _)| *number);
-        let number = last.max(replica.executed).max(replica.stable.number) + 1;
+    let proposals = replica.log.iter().filter_map(|(number, slot)| Some((*number, slot.proposal?)));
+    let is_new = |command: &Command| proposals.clone().all(|(_, other)| other != *command);
+    let mut waiting: Vec<Command> = replica.waiting.values().copied().filter(is_new).collect();
+    let last = proposals.clone().next_back();
+    let taken = last.map_or(0, |it| it.0).max(replica.executed).max(replica.stable.number);
+    if !replica.is_in_window(taken + waiting.len() as u64, cx.config()) {
+        // There are not enough numbers for all. The clients take turns, so that none starves.
+        let client = |command: &Command| command.command_id.map(|id| id.client);
+        let served = last.and_then(|(_, command)| client(&command));
+        let had_their_turn = waiting.partition_point(|command| client(command) <= served);
+        waiting.rotate_left(had_their_turn);
+    }
+    for (number, command) in (taken + 1..).zip(waiting) {
         if !replica.is_in_window(number, cx.config()) {
             return;
         }

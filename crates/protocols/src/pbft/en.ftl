@@ -137,7 +137,7 @@ pbft-answer-busy = busy, too many requests are waiting
 pbft-answer-ask-client = { $node } is a replica, and takes requests only from clients such as { $value }
 
 pbft-property-same-order = Correct replicas execute the same
-pbft-property-same-order-says = No two correct replicas execute different requests as the same number. This is promised if at most f replicas are traitors or have lost their disks.
+pbft-property-same-order-says = No two correct replicas execute different requests as the same number. An execution counts once the replica has its own vote on disk: before that, nothing leaves it. This is promised if at most f replicas are traitors or have lost their disks.
 pbft-property-right-answers = Clients believe no lies
 pbft-property-right-answers-says = A client believes a result only if it is what a correct replica would reply. This is promised if at most f replicas are traitors or have lost their disks.
 pbft-property-answered-in-time = Answered in time

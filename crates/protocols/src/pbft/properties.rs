@@ -1,7 +1,7 @@
 //! What must hold at every moment, checked whenever a node has changed. It is promised if at most f
 //! replicas are traitors, and the checker looks at the others only.
 
-use super::node_state::{Client, Replica};
+use super::node_state::{Client, Disk, Replica, Slot};
 use super::protocol_info::property;
 use super::{Config, Node, Pbft};
 use crate::shared::declare::progress_deadlines::{is_late, stable_period};
@@ -43,7 +43,7 @@ impl PropertyChecker<Pbft> for CheckerState {
         self.changes.resize(cluster.storages.len(), 0);
         match cluster.node(changed) {
             Some(Node::Replica(replica)) if !cluster.config.is_traitor(changed) => {
-                compare_order(self, changed, replica, violations);
+                compare_order(self, changed, replica, cluster.disk(changed), violations);
                 forget_old_requests(self, cluster);
             }
             Some(Node::Client(client)) => {
@@ -60,6 +60,7 @@ fn compare_order(
     state: &mut CheckerState,
     changed: NodeId,
     replica: &Replica,
+    disk: &Disk,
     violations: &mut Violations,
 ) {
     let compared = &mut state.compared[changed.index()];
@@ -68,6 +69,10 @@ fn compare_order(
     *compared = replica.executed;
     for (number, slot) in replica.log.range(first..=replica.executed.max(first)) {
         let Some(command) = slot.executed else { continue };
+        if awaits_own_vote(*number, slot, disk) {
+            *compared = number - 1;
+            return;
+        }
         let Some(place) = number.checked_sub(state.forgotten + 1) else { continue };
         let place = usize::try_from(place).unwrap_or(usize::MAX);
         match state.executed.get(place) {
@@ -82,6 +87,16 @@ fn compare_order(
             None => {}
         }
     }
+}
+
+/// Whether a replica has counted a vote of its own that is still on the way to its disk. Nothing
+/// leaves the replica before that, and a crash undoes the execution with the vote.
+fn awaits_own_vote(number: u64, slot: &Slot, disk: &Disk) -> bool {
+    let Some(decided) = slot.committed.or(slot.prepared) else { return false };
+    let has_vote = |slot: &Slot| slot.prepared.is_some_and(|own| own.view >= decided.view);
+    let is_saved =
+        |saved: &Replica| saved.executed >= number || saved.log.get(&number).is_some_and(has_vote);
+    has_vote(slot) && !disk.replica.as_deref().is_some_and(is_saved)
 }
 
 /// No replica executes again what is before the stable checkpoint on its disk.
