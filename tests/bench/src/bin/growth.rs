@@ -12,8 +12,8 @@ use std::process::ExitCode;
 const SHORT: Time = Time(30_000_000);
 const LONG: Time = Time(300_000_000);
 const RATIO_MAX: f64 = 15.0;
-/// The quickest of so many runs counts.
-const REPEATS: usize = 3;
+/// The quickest of so many measurements counts.
+const REPEATS: usize = 5;
 
 /// What a run costs.
 struct Cost {
@@ -57,13 +57,20 @@ fn under_steady_load(protocol: &str) -> Scenario {
 
 fn cost(scenario: &Scenario, until: Time) -> Cost {
     let begin = || HeadlessRun::begin(scenario, true).expect("the scenario is sound");
+    // Short runs are timed together and kept, so that they too need memory that is new to the
+    // process: alone, one would fit into what the last has freed, and into the caches.
+    let count = u32::try_from(LONG.0 / until.0).expect("a small number");
+    let play = |_| {
+        let mut run = begin();
+        assert!(run.play_until(until), "{} reaches the limit of a run", scenario.protocol);
+        run
+    };
     let (mut seconds, mut events) = (f64::INFINITY, 0);
     for _ in 0..REPEATS {
         let started = ThreadTime::now();
-        let mut run = begin();
-        assert!(run.play_until(until), "{} reaches the limit of a run", scenario.protocol);
-        seconds = seconds.min(started.elapsed().as_secs_f64());
-        events = run.log().len();
+        let runs: Vec<HeadlessRun> = (0..count).map(play).collect();
+        seconds = seconds.min(started.elapsed().as_secs_f64() / f64::from(count));
+        events = runs[0].log().len();
     }
     let mut without_log = begin();
     let held = allocation_counter::measure(|| without_log.play_unrecorded_until(until));
