@@ -1,7 +1,7 @@
 //! `cargo xtask fuzz`: coverage-guided fuzzing of every parser.
 
 use crate::{paths, setup, shell};
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The parsers, as `tests/fuzz/targets` has them.
@@ -14,7 +14,6 @@ const MEMORY_LIMIT_FLAG: &str = "-rss_limit_mb=1024";
 /// Runs one target or all of them, each for the given number of seconds.
 pub(crate) fn run(arguments: &[String]) -> Result<()> {
     let (targets, seconds) = parse_arguments(arguments)?;
-    check_nightly_toolchain()?;
     setup::install_for_fuzz()?;
     let corpus = paths::target().join("fuzz/corpus");
     let mut seeds = shell::command("cargo");
@@ -50,12 +49,10 @@ fn fuzz_target(target: &str, seconds: u64) -> Result<()> {
     bail!("{target}: the input that failed is the newest in {}", paths::relative_path(&found));
 }
 
-/// `cargo fuzz` with the nightly compiler, without a sanitizer, because our code is safe Rust.
+/// `cargo fuzz` without a sanitizer, because our code is safe Rust. So the stable compiler does.
 fn cargo_fuzz(command: &str) -> Command {
-    let mut fuzz = shell::command("rustup");
-    // The toolchain that runs xtask must not override the nightly one.
-    fuzz.env_remove("CARGO").env_remove("RUSTUP_TOOLCHAIN").env_remove("RUSTC");
-    fuzz.args(["run", "nightly", "cargo-fuzz", command, "--sanitizer", "none", "--fuzz-dir"])
+    let mut fuzz = shell::command("cargo-fuzz");
+    fuzz.args([command, "--sanitizer", "none", "--fuzz-dir"])
         .arg(paths::in_repo("tests/fuzz"))
         .arg("--target-dir")
         .arg(paths::target().join("fuzz/build"));
@@ -72,18 +69,6 @@ fn parse_arguments(arguments: &[String]) -> Result<(Vec<&'static str>, u64)> {
         }
     }
     Ok((if targets.is_empty() { TARGETS.to_vec() } else { targets }, seconds))
-}
-
-fn check_nightly_toolchain() -> Result<()> {
-    let list = shell::stdout_of(shell::command("rustup").args(["toolchain", "list"]));
-    let list = list.context("fuzzing needs rustup")?;
-    if list.lines().any(|line| line.starts_with("nightly-")) {
-        return Ok(());
-    }
-    bail!(
-        "fuzzing needs a nightly compiler: \
-         run `rustup toolchain install nightly --profile minimal`, then this again"
-    )
 }
 
 #[cfg(test)]

@@ -40,7 +40,7 @@ pub(crate) fn install_for_page() -> Result<()> {
     install_node_packages()
 }
 
-/// Installs what fuzzing needs, except a nightly compiler.
+/// Installs what fuzzing needs.
 pub(crate) fn install_for_fuzz() -> Result<()> {
     install_cargo_tool("cargo-fuzz", "cargo-fuzz", CARGO_FUZZ_VERSION, &["--locked"])
 }
