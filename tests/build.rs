@@ -1,4 +1,5 @@
-//! Generates a list of all protocols as types, so that a test over all of them misses none.
+//! Generates a list of all protocols as types, so that a test over all of them misses none, and
+//! one of their worlds.
 
 use faultline_catalogue::{Catalogue, Entry};
 use std::path::PathBuf;
@@ -12,4 +13,7 @@ fn main() {
         |entry: &Entry| format!("law::<faultline_protocols::{}::ThisProtocol>();\n", entry.id);
     let source = format!("{{\n{}}}\n", catalogue.selected().map(visit).collect::<String>());
     fs::write(out.join("protocols.rs"), source).expect("the output folder is writable");
+    let pair = |Entry { id, .. }: &Entry| format!("({id:?}, faultline_worlds::{id}),\n");
+    let source = format!("&[\n{}]\n", catalogue.selected().map(pair).collect::<String>());
+    fs::write(out.join("worlds.rs"), source).expect("the output folder is writable");
 }

@@ -2,9 +2,13 @@
 
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RngVersion, Span, SpanRange, Time};
 use faultline_sim::{
-    Input, NetworkConfig, Recipe, Run, ScheduledInput, SimConfig, Workload, World,
+    ErasedValue, Input, NetworkConfig, Run, ScheduledInput, SimConfig, Workload, World,
 };
+use faultline_worlds::{WorldConfig, WorldFactory};
+use std::rc::Rc;
 
+/// `World::new` would compile every protocol once more.
+const WORLDS: &[(&str, WorldFactory)] = include!(concat!(env!("OUT_DIR"), "/worlds.rs"));
 const SEEDS: u64 = 20;
 /// When a node crashes, at the earliest; each seed has a moment of its own.
 const CRASH_EARLIEST: Time = Time(600_000);
@@ -45,16 +49,14 @@ fn world<P: Protocol>(
         check_properties: true,
         ..SimConfig::default()
     };
-    let config = P::Config::from_values(&P::Config::defaults());
-    let Ok(config) = config else { panic!("the defaults go together") };
-    World::new(Recipe::<P> { setup, config, disks })
+    let erased = |disk| Some(Rc::new(disk) as ErasedValue);
+    let disks: Vec<_> = disks.into_iter().map(erased).collect();
+    let (_, factory) = WORLDS.iter().find(|(id, _)| *id == P::INFO.id).expect("it is listed");
+    let start = WorldConfig { setup, knobs: &P::Config::defaults(), disks: &disks };
+    factory(start).expect("the defaults go together").0
 }
 
-fn inputs(
-    node: NodeId,
-    crash: Time,
-    restart: Time,
-) -> Vec<ScheduledInput<faultline_sim::ErasedValue>> {
+fn inputs(node: NodeId, crash: Time, restart: Time) -> Vec<ScheduledInput<ErasedValue>> {
     let positioned = |at, input| ScheduledInput { at, after: None, input };
     vec![positioned(crash, Input::Crash { node }), positioned(restart, Input::Restart { node })]
 }

@@ -1,15 +1,16 @@
 //! A protocol without its types: tables and a few function pointers.
 //!
-//! This and the simulator's `DynProtocol` are all that is compiled once for each protocol.
+//! This and its function in `worlds` are all that is compiled once for each protocol.
 
 use crate::base::error::NO_FORM_FITS;
 use crate::base::read_json::read;
 use crate::{Error, Input};
 use faultline_kernel::{
-    EarlierOperation, Knob, Metric, OpKind, Operation, Protocol, ProtocolConfig, ProtocolInfo,
-    ProtocolRequest, RequestView,
+    Knob, Metric, OpKind, Operation, Protocol, ProtocolConfig, ProtocolInfo, ProtocolRequest,
+    RequestView,
 };
-use faultline_sim::{ErasedValue, Recipe, ScheduledInput, SimConfig, World};
+use faultline_sim::{ErasedValue, ScheduledInput};
+use faultline_worlds::WorldFactory;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::rc::Rc;
@@ -25,9 +26,7 @@ pub(crate) struct ProtocolEntry {
     pub(crate) metrics: &'static [Metric],
     /// How many nodes there are with these knobs, or how the knobs contradict each other.
     pub(crate) members: fn(&[u64]) -> Result<usize, &'static str>,
-    /// Makes a world with these knobs, and says what its disks hold of shared data. A node without
-    /// a disk here gets an empty one.
-    pub(crate) world: MakeWorld,
+    pub(crate) world: WorldFactory,
     pub(crate) decode_disk: fn(&Value) -> Result<ErasedValue, Error>,
     decode_request: fn(&Value) -> Result<ErasedValue, Error>,
     encode_request: fn(&ErasedValue) -> Value,
@@ -41,12 +40,8 @@ pub(crate) struct ProtocolEntry {
     pub(crate) sample_reads: fn() -> Option<u64>,
 }
 
-type MakeWorld = fn(SimConfig, &[u64], &[Option<ErasedValue>]) -> Result<NewWorld, &'static str>;
-
-type NewWorld = (World, Vec<EarlierOperation>);
-
 impl ProtocolEntry {
-    pub(crate) const fn of<P: Protocol>() -> Self {
+    pub(crate) const fn of<P: Protocol>(world: WorldFactory) -> Self {
         Self {
             about: const { &P::INFO },
             knobs: P::Config::KNOBS,
@@ -54,7 +49,7 @@ impl ProtocolEntry {
             retired_knobs: P::Config::RETIRED,
             metrics: P::METRICS,
             members: members::<P>,
-            world: world::<P>,
+            world,
             decode_disk: decode::<P::Disk>,
             decode_request: decode::<P::Request>,
             encode_request: |request| {
@@ -164,20 +159,6 @@ fn sample_reads<P: Protocol>() -> Option<u64> {
     let read = Operation { kind: OpKind::Read, name: None, ..*operations.first()? };
     P::Request::for_operation(&read)?;
     Some(operations.iter().filter(|it| it.kind == OpKind::Read).count() as u64)
-}
-
-fn world<P: Protocol>(
-    setup: SimConfig,
-    values: &[u64],
-    disks: &[Option<ErasedValue>],
-) -> Result<NewWorld, &'static str> {
-    let config = P::Config::from_values(values)?;
-    let disk = |disk: &Option<ErasedValue>| {
-        disk.as_ref().and_then(|disk| disk.downcast_ref()).cloned().unwrap_or_default()
-    };
-    let disks: Vec<P::Disk> = disks.iter().map(disk).collect();
-    let earlier = P::earlier_operations(&config, &disks);
-    Ok((World::new(Recipe::<P> { setup, config, disks }), earlier))
 }
 
 fn decode<T: DeserializeOwned + 'static>(value: &Value) -> Result<ErasedValue, Error> {

@@ -12,6 +12,7 @@ use faultline_sim::{
     Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, SimConfig,
     TimerView, World,
 };
+use faultline_worlds::WorldConfig;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -66,7 +67,8 @@ impl ScenarioRun {
         };
         let inputs = protocol.decode_inputs(&scenario.inputs, members);
         let inputs = inputs.map_err(|error| error.within("inputs"))?;
-        let (world, earlier) = (protocol.world)(setup, &values, &disks).map_err(invalid_config)?;
+        let start = WorldConfig { setup, knobs: &values, disks: &disks };
+        let (world, earlier) = (protocol.world)(start).map_err(invalid_config)?;
         let world = world.with_counting(scenario.counting, first_late_note(protocol.about.id));
         Ok(Self {
             run: Run::new(world, inputs),
