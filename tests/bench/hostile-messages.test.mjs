@@ -1,6 +1,6 @@
 // Whatever value of JavaScript is sent to the class `Lab` is obeyed or refused: this is the way by
 // which messages of a host really come: as values, and not through text.
-// 100 000 mutations of valid messages, always the same ones; `FAULTLINE_MUTATIONS` asks for more.
+// 20 000 mutations of valid messages, always the same ones; `FAULTLINE_MUTATIONS` asks for more.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { before, test } from "node:test";
 
 const FOLDER = process.env.FAULTLINE_MODULE;
-const MUTATIONS = Math.max(100_000, Number(process.env.FAULTLINE_MUTATIONS ?? 0));
+const MUTATIONS = Math.max(20_000, Number(process.env.FAULTLINE_MUTATIONS ?? 0));
 /** How much memory the module may have taken after all of them. It never gives any back. */
 const BYTES_MOST = 32 * 2 ** 20;
 /** How much processor time one message may take. */

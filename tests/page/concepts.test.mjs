@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
+import { NIGHTLY, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { holdTimers } from "./timing.mjs";
 
@@ -64,6 +64,9 @@ async function readConcept(page, user) {
   return title;
 }
 
+/** How many pages of the course, and how many beside it, are read. */
+const PAGES_READ = NIGHTLY ? Infinity : 6;
+
 test("links lead through the course, and back to it from the concepts beside it", async (t) => {
   const { page, pageErrors, user } = await open(t, "c=distributed-systems");
   const next = page.getByRole("link", { name: /^Next · \d+ of \d+/ });
@@ -73,17 +76,17 @@ test("links lead through the course, and back to it from the concepts beside it"
     const title = await readConcept(page, user);
     assert.ok(!seen.has(title), title);
     seen.add(title);
-    if ((await next.count()) === 0) break;
+    if (seen.size === PAGES_READ || (await next.count()) === 0) break;
     const name = (await next.locator("b").innerText());
     await next.click();
     await heading(page, name).waitFor();
   }
-  assert.equal(seen.size, Number(count));
+  assert.equal(seen.size, Math.min(Number(count), PAGES_READ));
   const goToMap = () => page.getByRole("link", { name: "Map", exact: true }).click();
   await goToMap();
-  await page.getByText(new RegExp(`You have read ${count} of \\d+\\.`)).waitFor();
+  await page.getByText(new RegExp(`You have read ${seen.size} of \\d+\\.`)).waitFor();
   const unread = map(page).locator(".band .concept:not(.read)");
-  while ((await unread.count()) > 0) {
+  for (let read = 0; read < PAGES_READ && (await unread.count()) > 0; read += 1) {
     const name = await unread.first().evaluate((link) => link.firstChild.textContent);
     await unread.first().click();
     await heading(page, name).waitFor();

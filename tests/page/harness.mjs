@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { extname, join, normalize } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 
 export const DIST = new URL("../../dist/", import.meta.url).pathname;
@@ -26,6 +27,13 @@ const FLAGS = [
   // Chromium refuses to run its own sandbox as root, as most containers do.
   "--no-sandbox",
 ];
+
+/** Whether `cargo xtask nightly` runs the tests. Then the long ones are not cut short. */
+export const NIGHTLY = Boolean(process.env.FAULTLINE_NIGHTLY);
+/** What the page loads on demand: all but the files that every visit begins with. */
+const ON_DEMAND = /^(?!page|boot|index|faultline_bench).*\.(wasm|json)$/;
+/** At night these arrive late, so that a test which does not wait for them fails every time. */
+const LATE_MS = 400;
 
 /** Starts a server that stops with its test: otherwise a failed test would never end. */
 async function listen(t, handler) {
@@ -52,6 +60,7 @@ export function serveFolders(t, folders, headers = { "Access-Control-Allow-Origi
     const name = normalize(pathname.slice(prefix?.length)) || "index.html";
     const path = prefix && join(folders[prefix], name === "." ? "index.html" : name);
     const body = path && (await readFile(path).catch(() => null));
+    if (NIGHTLY && ON_DEMAND.test(name)) await sleep(LATE_MS);
     const type = CONTENT_TYPES[extname(path ?? "")] ?? "application/octet-stream";
     response.setHeader("Content-Type", type);
     response.writeHead(body ? 200 : 404).end(body || "");

@@ -14,7 +14,11 @@ const FRAGMENT = `${scenarioFragment("first-leader")}&t=200000`;
 const editor = (user) => user.page.getByRole("region", { name: "Story", exact: true });
 const title = (user) => editor(user).getByLabel("Title");
 const drafts = (user) => user.page.getByRole("region", { name: "Your drafts" });
-const draftTitles = (user) => drafts(user).locator("b").allInnerTexts();
+
+async function draftTitles(user) {
+  await drafts(user).waitFor();
+  return drafts(user).locator("b").allInnerTexts();
+}
 
 async function open(t, prepare) {
   const site = await servePage(t);

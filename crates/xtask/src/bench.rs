@@ -71,24 +71,33 @@ pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
 }
 
 /// The nightly test: more seeds than `cargo xtask test` has time for, optimised but with
-/// assertions. Fails if a property was violated.
+/// assertions, and the long tests at full length. Fails if a property was violated or a test fails.
 pub(crate) fn nightly(arguments: &[String]) -> Result<ExitCode> {
+    let passed = match arguments {
+        [] => random_runs(arguments)? & test::at_full_length()?,
+        [name] if name == "tests" => test::at_full_length()?,
+        _ => random_runs(arguments)?,
+    };
+    Ok(if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn random_runs(arguments: &[String]) -> Result<bool> {
     let mut cargo = shell::command("cargo");
     cargo.args(["run", "--quiet", "--profile", "nightly", "--package", "faultline-tests"]);
     cargo.args(["--bin", "nightly", "--"]).args(arguments);
-    Ok(if shell::run(&mut cargo)?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(shell::run(&mut cargo)?.success())
 }
 
 /// The same benchmark in WebAssembly, in Node.
 fn node() -> Result<()> {
-    let module = module()?;
+    let module = module(true)?;
     let script = paths::in_repo("tests/bench/node.mjs");
     run_or_fail("the benchmark in Node", shell::command("node").arg(script).arg(module))
 }
 
 /// The same benchmark in WebAssembly, in Chromium.
 fn chromium() -> Result<()> {
-    let module = module()?;
+    let module = module(true)?;
     let mut node = shell::command("node");
     node.arg(paths::in_repo("tests/bench/chromium.mjs"))
         .arg(module)
@@ -113,8 +122,9 @@ pub(crate) fn native_logs() -> Result<PathBuf> {
 }
 
 /// The benchmark as a JavaScript module, compiled like the page but without chunks; returns its
-/// folder. The tests begin to build it while others run, and it is built once.
-pub(crate) fn module() -> Result<PathBuf> {
+/// folder. The tests begin to build it while others run, and it is built once. Binaryen takes
+/// minutes for it, so only measurements and the nightly tests ask for that.
+pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     static BUILT: Mutex<Option<PathBuf>> = Mutex::new(None);
     let mut built = BUILT.lock().expect("building returns errors, and does not panic");
     if let Some(folder) = &*built {
@@ -126,7 +136,9 @@ pub(crate) fn module() -> Result<PathBuf> {
     let name = BENCH_PACKAGE.replace('-', "_");
     let folder = paths::target().join("modules").join(&name);
     let wasm = build::bind(&compiled, &folder, &name)?.program;
-    wasm_opt::optimise([&wasm], false)?;
+    if with_binaryen {
+        wasm_opt::optimise([&wasm], false)?;
+    }
     Ok(built.insert(folder).clone())
 }
 

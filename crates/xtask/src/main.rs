@@ -53,7 +53,8 @@ cargo xtask <command>
                          random and extreme faults under ten thousand seeds, or this many, with
                          linearizability wherever it is promised. A name is a protocol, `protocols`
                          (all of them) or `consensus` (more runs of Raft and Paxos); without one,
-                         everything
+                         all of these
+  nightly tests          the long tests at full length; `nightly` alone runs these, too
   tidy                   check the rules for the repository
   lint-scripts           lint JavaScript and Python and check their types, as the stage lint does
   new-protocol NAME      copy the protocol echo under another name

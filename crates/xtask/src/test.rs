@@ -75,13 +75,33 @@ const NEED_CHROMIUM: [&str; 2] = ["wasm", "browser"];
 /// These stages run what [`build_early`] builds.
 const NEED_EARLY_BUILDS: [&str; 3] = ["wasm", "page", "browser"];
 
+/// Set while [`at_full_length`] runs the tests.
+const NIGHTLY_VARIABLE: &str = "FAULTLINE_NIGHTLY";
+
+/// Whether what takes long is done, too.
+pub(crate) fn is_nightly() -> bool {
+    std::env::var_os(NIGHTLY_VARIABLE).is_some()
+}
+
+/// Runs the stages that have long tests, and cuts none of them short.
+pub(crate) fn at_full_length() -> Result<bool> {
+    let mut xtask = Command::new(std::env::current_exe()?);
+    xtask.args(["test", "unit", "wasm", "page", "browser"]).env(NIGHTLY_VARIABLE, "1");
+    for (variable, count) in [("FAULTLINE_MUTATIONS", "100000"), ("FAULTLINE_JOURNEYS", "40")] {
+        if std::env::var_os(variable).is_none() {
+            xtask.env(variable, count);
+        }
+    }
+    Ok(shell::run(&mut xtask)?.success())
+}
+
 /// Begins to build the page and the benchmark for WebAssembly. Both end with steps that use one
 /// processor: the other one runs tests meanwhile. What fails here fails again in its stage, which
 /// says so.
 fn build_early() -> JoinHandle<()> {
     thread::spawn(|| {
         if build::ensure_built(false).is_ok() {
-            let _ = bench::module();
+            let _ = bench::module(is_nightly());
         }
     })
 }
@@ -208,7 +228,7 @@ fn wasm(filters: &[String]) -> Result<TestCounts> {
     setup::install_for_page()?;
     let logs = bench::native_logs()?;
     let mut node = node_tests("tests/bench", filters)?;
-    node.env("FAULTLINE_LOGS", logs).env("FAULTLINE_MODULE", bench::module()?);
+    node.env("FAULTLINE_LOGS", logs).env("FAULTLINE_MODULE", bench::module(is_nightly())?);
     run_and_count(&mut node, parse_tap_summary)
 }
 
@@ -221,8 +241,8 @@ fn browser_tests(filters: &[String]) -> Result<TestCounts> {
     run_and_count(&mut node_tests("tests/page", filters)?, parse_tap_summary)
 }
 
-/// Node's test runner for the `*.test.mjs` of a folder, two files at a time: a test of the page
-/// waits for most of its time.
+/// Node's test runner for the `*.test.mjs` of a folder, three files at a time: a test of the
+/// page waits for much of its time.
 fn node_tests(folder: &str, filters: &[String]) -> Result<Command> {
     let mut files: Vec<String> = Vec::new();
     for entry in std::fs::read_dir(paths::in_repo(folder))? {
@@ -233,7 +253,7 @@ fn node_tests(folder: &str, filters: &[String]) -> Result<Command> {
     }
     files.sort();
     let mut node = shell::command("node");
-    node.args(["--test", "--test-reporter=tap", "--test-concurrency=2", "--test-timeout=600000"])
+    node.args(["--test", "--test-reporter=tap", "--test-concurrency=3", "--test-timeout=600000"])
         .args(filters.iter().map(|filter| format!("--test-name-pattern={filter}")))
         .args(files)
         .env("CHROMIUM", browser::find_or_install()?);

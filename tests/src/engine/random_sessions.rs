@@ -12,7 +12,7 @@ use faultline_lab::{Command, Scenario, Session, link};
 
 /// How many random sessions each scenario gets; `FAULTLINE_JOURNEYS` asks for more.
 fn session_count() -> u64 {
-    iterations("FAULTLINE_JOURNEYS", 40)
+    iterations("FAULTLINE_JOURNEYS", 10)
 }
 
 /// What was done, apart from how far it was played since and the user's position.

@@ -1,7 +1,7 @@
 //! Whatever comes from outside is read or refused, in bounded time and memory, without a panic;
 //! and what is read can be opened and played.
 //!
-//! Every parser takes 100 000 mutations of valid input from a fixed seed.
+//! Every parser takes 20 000 mutations of valid input from a fixed seed, and 100 000 at night.
 //! `FAULTLINE_MUTATIONS=10000000 cargo test -p faultline-tests hostile -- --nocapture` goes on for
 //! longer in the same way; `cargo xtask fuzz` goes on guided by coverage.
 
@@ -30,7 +30,7 @@ const READ_BYTES_MAX: u64 = 1 << 20;
 const PLAY_BYTES_MAX: u64 = 64 << 20;
 
 fn mutations() -> u64 {
-    iterations("FAULTLINE_MUTATIONS", 100_000)
+    iterations("FAULTLINE_MUTATIONS", 20_000)
 }
 
 /// What became of the mutations of one kind.
