@@ -92,9 +92,8 @@ impl<T: Clone, const CHUNK: usize> CowVec<T, CHUNK> {
 
     /// The elements from index `start` on, in order.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &T> + '_ {
-        let first = (start / CHUNK).min(self.chunks);
-        let chunks = (first..self.chunks).filter_map(|index| self.chunk(index));
-        chunks.flat_map(|chunk| chunk.iter()).chain(self.tail.iter()).skip(start - first * CHUNK)
+        // Chained iterators over the chunks are slower wherever they are compiled for size.
+        (start..self.len()).map(|index| self.get(index).expect("it is below the length"))
     }
 
     /// All elements, in order.
@@ -112,6 +111,7 @@ impl<T: Clone, const CHUNK: usize> CowVec<T, CHUNK> {
         (own, self.chunks * (CHUNK * size_of::<T>() + size_of::<Rc<[T]>>()))
     }
 
+    #[inline(always)]
     fn chunk(&self, index: usize) -> Option<&Rc<[T]>> {
         self.pages.get(index / PAGE)?.get(index % PAGE)
     }

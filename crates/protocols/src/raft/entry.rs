@@ -128,8 +128,16 @@ impl Entries {
 
 impl FromIterator<Entry> for Entries {
     fn from_iter<I: IntoIterator<Item = Entry>>(entries: I) -> Self {
-        let entries: Vec<Entry> = entries.into_iter().collect();
-        Self((!entries.is_empty()).then(|| entries.into()))
+        // Most messages have one entry, which needs one allocation.
+        let mut entries = entries.into_iter();
+        Self(entries.next().map(|first| match entries.next() {
+            None => Rc::from([first]) as Rc<[Entry]>,
+            Some(second) => {
+                let mut all = Vec::from([first, second]);
+                all.extend(entries);
+                all.into()
+            }
+        }))
     }
 }
 

@@ -19,7 +19,7 @@ pub struct ServerSet(u128);
 impl ServerSet {
     /// The first `count` servers.
     pub(super) fn first(count: u32) -> Self {
-        (0..count).map(NodeId).collect()
+        Self(bit(NodeId(count)).wrapping_sub(1))
     }
 
     pub(super) fn only(server: NodeId) -> Self {
@@ -69,8 +69,15 @@ impl ServerSet {
 }
 
 /// The bit of a server. A client may name a server that does not exist; no set contains it.
+#[inline(always)]
 fn bit(server: NodeId) -> u128 {
-    1_u128.checked_shl(server.0).unwrap_or(0)
+    // In WebAssembly a shift of 128 bits is a call.
+    let in_half = u128::from(1_u64 << (server.0 % 64));
+    match server.0 / 64 {
+        0 => in_half,
+        1 => in_half << 64,
+        _ => 0,
+    }
 }
 
 impl Serialize for ServerSet {
@@ -167,6 +174,9 @@ mod tests {
         let mut voters = ServerSet::default();
         [100, 3, 3].into_iter().for_each(|index| voters.insert(NodeId(index)));
         assert_eq!(voters.count(), 2);
+        for count in [0, 5, 63, 64, 65, SERVERS_MAX] {
+            assert!(ServerSet::first(count).iter().eq((0..count).map(NodeId)), "{count}");
+        }
         assert!(!voters.contains(NodeId(500)) && ServerSet::only(NodeId(500)).is_empty());
         assert!(voters.iter().eq([NodeId(3), NodeId(100)]));
     }
