@@ -68,7 +68,8 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
         let name = id.to_uppercase();
         statics += &format!(
             "static {name}_PROTOCOL: ProtocolEntry = \
-             ProtocolEntry::of::<faultline_protocols::{id}::ThisProtocol>(faultline_worlds::{id});\n\
+             ProtocolEntry::of::<faultline_protocols::{id}::ThisProtocol>(\
+             faultline_worlds::{id});\n\
              static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
              table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"))));\n"
         );

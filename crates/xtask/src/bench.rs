@@ -66,6 +66,8 @@ fn run_native(program: &str) -> Result<()> {
 pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
     let mut cargo = shell::command("cargo");
     cargo.args(["run", "--quiet", "--profile", "test", "--package", "faultline-tests"]);
+    // Its experiments compile handlers of their own.
+    cargo.arg("--config=profile.test.package.faultline-tests.opt-level=2");
     cargo.args(["--bin", "reproduce", "--"]).args(arguments);
     run_or_fail("the report", &mut cargo)
 }

@@ -5,8 +5,11 @@ use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 use std::process::Command;
 
-const CHROMIUM_PROGRAMS: [&str; 4] =
-    ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
+/// Chromium without its windows. With it the tests of the page take half the time.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+/// The best first.
+const CHROMIUM_PROGRAMS: [&str; 5] =
+    [HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 /// What to run where apt-get exists, but may not be used without a password.
 const INSTALL_HINT: &str = "run `sudo apt-get update && sudo apt-get install --yes chromium`, \
                     or let CHROMIUM name one that is there";
@@ -30,6 +33,10 @@ pub(crate) fn find_or_install() -> Result<PathBuf> {
         bail!("Chromium is missing: {INSTALL_HINT}");
     }
     install(run)?;
+    // Not every distribution has it, and the tests pass without.
+    if let Err(error) = run(&mut apt(&["install", "--yes", HEADLESS_SHELL]), "apt-get install") {
+        eprintln!("Going on without {HEADLESS_SHELL}: {error:#}");
+    }
     match on_path() {
         Some(found) => Ok(found),
         None => bail!("apt-get installed Chromium, but it is not on the path: set CHROMIUM"),
@@ -64,9 +71,8 @@ fn apt(arguments: &[&str]) -> Command {
 
 fn on_path() -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
-    std::env::split_paths(&path)
-        .flat_map(|folder| CHROMIUM_PROGRAMS.map(|name| folder.join(name)))
-        .find(|candidate| candidate.is_file())
+    let places = |name| std::env::split_paths(&path).map(move |folder| folder.join(name));
+    CHROMIUM_PROGRAMS.into_iter().flat_map(places).find(|candidate| candidate.is_file())
 }
 
 fn has_apt() -> bool {

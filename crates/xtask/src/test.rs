@@ -193,12 +193,20 @@ pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
     cargo
 }
 
+/// The package whose unit tests are compiled apart from the others.
+pub(crate) const PROTOCOLS: &str = "faultline-protocols";
+
 fn unit(filters: &[String]) -> Result<TestCounts> {
     // Tested as the page's build compiles it, so that its dependencies are compiled once.
     let mut bindgen = build::cargo_for_tools("test");
     bindgen.args(["--bin", build::BINDGEN]);
+    // Their unit tests take a second, and optimising them a minute.
+    let mut protocols = shell::command("cargo");
+    protocols.args(["test", "--profile", "dev", "--package", PROTOCOLS]);
+    let mut others = cargo_as_for_tests("test");
+    others.args(["--exclude", PROTOCOLS]);
     let mut count = TestCounts::default();
-    for mut cargo in [cargo_as_for_tests("test"), bindgen] {
+    for mut cargo in [protocols, others, bindgen] {
         cargo.args(["--no-fail-fast", "--"]).args(filters);
         count.add(run_and_count(&mut cargo, parse_cargo_summary)?);
     }
