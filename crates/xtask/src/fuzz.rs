@@ -1,6 +1,6 @@
 //! `cargo xtask fuzz`: coverage-guided fuzzing of every parser.
 
-use crate::{paths, setup, shell};
+use crate::{paths, setup, shell, test};
 use anyhow::{Result, bail};
 use std::process::Command;
 
@@ -16,10 +16,11 @@ pub(crate) fn run(arguments: &[String]) -> Result<()> {
     let (targets, seconds) = parse_arguments(arguments)?;
     setup::install_for_fuzz()?;
     let corpus = paths::target().join("fuzz/corpus");
-    let mut seeds = shell::command("cargo");
-    seeds.args(["run", "--quiet", "--profile", "test", "--package", "faultline-bench"]);
-    seeds.args(["--bin", "fuzz_corpus", "--"]).arg(&corpus);
-    if !shell::run(&mut seeds)?.success() {
+    // With an example cargo chooses features as it does for the tests, and builds nothing anew.
+    let mut build = test::cargo_as_for_tests("build");
+    build.args(["--quiet", "--bin", "fuzz_corpus", "--example", "benchmark"]);
+    let mut seeds = Command::new(paths::target().join("debug/fuzz_corpus"));
+    if !shell::run(&mut build)?.success() || !shell::run(seeds.arg(&corpus))?.success() {
         bail!("the corpus could not be written; the reason is above");
     }
     for target in targets {

@@ -202,7 +202,8 @@ fn unit(filters: &[String]) -> Result<TestCounts> {
     bindgen.args(["--bin", build::BINDGEN]);
     // Their unit tests take a second, and optimising them a minute.
     let mut protocols = shell::command("cargo");
-    protocols.args(["test", "--profile", "dev", "--package", PROTOCOLS]);
+    protocols.args(["test", "--profile", "dev", "--lib", "--package", PROTOCOLS]);
+    protocols.arg(format!("--config=profile.dev.package.{PROTOCOLS}.debug=false"));
     let mut others = cargo_as_for_tests("test");
     others.args(["--exclude", PROTOCOLS]);
     let mut count = TestCounts::default();
