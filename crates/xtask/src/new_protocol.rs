@@ -119,7 +119,8 @@ fn has_word(text: &str, word: &str) -> bool {
 }
 
 /// Replaces the protocol's type, its id in quotes, and its id at the start of message ids.
-/// Names such as `Echoed` stay: the author of the new protocol replaces them.
+/// Names such as `Echoed`, and the title of a source, stay:
+/// the author of the new protocol replaces them.
 fn rename_echo(text: &str, name: &ProtocolName) -> String {
     let text = text
         .replace("\"echo\"", &format!("\"{}\"", name.id))
@@ -129,9 +130,9 @@ fn rename_echo(text: &str, name: &ProtocolName) -> String {
     while let Some(start) = rest.find("Echo") {
         let (before, found) = rest.split_at(start);
         let (word, after) = found.split_at("Echo".len());
-        let longer = after.starts_with(is_ident_char);
+        let stays = after.starts_with(is_ident_char) || before.ends_with('"');
         result.push_str(before);
-        result.push_str(if longer { word } else { &name.type_name });
+        result.push_str(if stays { word } else { &name.type_name });
         rest = after;
     }
     result + rest
@@ -179,6 +180,7 @@ mod tests {
         assert!(
             has("mod.rs") && has("protocol_info.rs") && has("en.ftl") && has("there-and-back.toml")
         );
+        assert!(inside.iter().any(|(_, text)| text.contains("Postel, \\\"Echo protocol")));
         let added = |(path, after): &PlannedFile| {
             let before = fs::read_to_string(path).expect("it is there");
             let mut before = before.lines().peekable();
