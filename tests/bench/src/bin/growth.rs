@@ -12,12 +12,11 @@ use std::process::ExitCode;
 const SHORT: Time = Time(30_000_000);
 const LONG: Time = Time(300_000_000);
 const RATIO_MAX: f64 = 15.0;
-/// The quickest of so many measurements counts.
-const REPEATS: usize = 5;
+/// Short and long runs take turns so often, since a machine's speed drifts. The median pair counts.
+const REPEATS: usize = 7;
 
-/// What a run costs.
+/// What a run costs beside time.
 struct Cost {
-    seconds: f64,
     events: u32,
     /// What the nodes, their disks, the network and the checker hold at the end.
     state_bytes: i64,
@@ -30,10 +29,11 @@ fn main() -> ExitCode {
     for protocol in ids.filter(|id| named.is_empty() || named.iter().any(|name| name == id)) {
         let scenario = under_steady_load(protocol);
         let [short, long] = [SHORT, LONG].map(|until| cost(&scenario, until));
-        let ratio = long.seconds / short.seconds;
+        let seconds = median_seconds(&scenario);
+        let ratio = seconds[1] / seconds[0];
         let line = json!({
             "measure": "growth", "protocol": protocol, "ratio": (ratio * 10.0).round() / 10.0,
-            "seconds": [short.seconds, long.seconds], "events": [short.events, long.events],
+            "seconds": seconds, "events": [short.events, long.events],
             "state_bytes": [short.state_bytes, long.state_bytes],
         });
         println!("{line}");
@@ -55,24 +55,34 @@ fn under_steady_load(protocol: &str) -> Scenario {
     Scenario { workload, ..Scenario::plain(protocol, 1).expect("the protocol is there") }
 }
 
-fn cost(scenario: &Scenario, until: Time) -> Cost {
-    let begin = || HeadlessRun::begin(scenario, true).expect("the scenario is sound");
-    // Short runs are timed together and kept, so that they too need memory that is new to the
-    // process: alone, one would fit into what the last has freed, and into the caches.
+fn begin(scenario: &Scenario) -> HeadlessRun {
+    HeadlessRun::begin(scenario, true).expect("the scenario is sound")
+}
+
+fn play(scenario: &Scenario, until: Time) -> HeadlessRun {
+    let mut run = begin(scenario);
+    assert!(run.play_until(until), "{} reaches the limit of a run", scenario.protocol);
+    run
+}
+
+/// The processor time of a short run and of a long one.
+fn median_seconds(scenario: &Scenario) -> [f64; 2] {
+    let mut pairs = [(); REPEATS].map(|()| [SHORT, LONG].map(|until| seconds(scenario, until)));
+    pairs.sort_by(|one, other| (one[1] / one[0]).total_cmp(&(other[1] / other[0])));
+    pairs[REPEATS / 2]
+}
+
+/// Short runs are timed together and kept, so that they too need memory that is new to the process:
+/// alone, one would fit into what the last has freed, and into the caches.
+fn seconds(scenario: &Scenario, until: Time) -> f64 {
     let count = u32::try_from(LONG.0 / until.0).expect("a small number");
-    let play = |_| {
-        let mut run = begin();
-        assert!(run.play_until(until), "{} reaches the limit of a run", scenario.protocol);
-        run
-    };
-    let (mut seconds, mut events) = (f64::INFINITY, 0);
-    for _ in 0..REPEATS {
-        let started = ThreadTime::now();
-        let runs: Vec<HeadlessRun> = (0..count).map(play).collect();
-        seconds = seconds.min(started.elapsed().as_secs_f64() / f64::from(count));
-        events = runs[0].log().len();
-    }
-    let mut without_log = begin();
+    let started = ThreadTime::now();
+    let _runs: Vec<HeadlessRun> = (0..count).map(|_| play(scenario, until)).collect();
+    started.elapsed().as_secs_f64() / f64::from(count)
+}
+
+fn cost(scenario: &Scenario, until: Time) -> Cost {
+    let mut without_log = begin(scenario);
     let held = allocation_counter::measure(|| without_log.play_unrecorded_until(until));
-    Cost { seconds, events, state_bytes: held.bytes_current }
+    Cost { events: play(scenario, until).log().len(), state_bytes: held.bytes_current }
 }
