@@ -27,6 +27,7 @@ mod digest;
 mod exponential;
 mod rng;
 mod id;
+pub mod illustration;
 mod knob;
 mod knob_set;
 mod short_text;

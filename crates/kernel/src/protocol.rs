@@ -1,5 +1,6 @@
 //! The trait that every protocol implements, and the trait through which its nodes act.
 
+use crate::illustration::{Illustrated, Illustration};
 use crate::{
     EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView, Note,
     Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
@@ -108,6 +109,12 @@ pub trait Protocol: Sized + 'static {
     /// All cells of [`NodeView::strip`], if that shows only the last of them; otherwise none.
     fn full_strip(_node: Option<&Self::Node>, _disk: &Self::Disk) -> Vec<StripCell> {
         Vec::new()
+    }
+
+    /// What the picture of a moment shows. The default has a card for each [`NodeView`], and no
+    /// figure.
+    fn illustrate(_moment: &Illustrated<'_, Self>) -> Illustration {
+        Illustration::default()
     }
 
     /// The request of this number in a random run. `mood` is a random number that all requests of a

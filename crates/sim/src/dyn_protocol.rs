@@ -5,6 +5,7 @@
 
 use crate::erased_cx::ErasedCx;
 use crate::world::Environment;
+use faultline_kernel::illustration::{Illustration, PastNotes};
 use faultline_kernel::{
     MessageView, NodeId, NodeSpec, NodeView, Operation, ProtocolInfo, RequestId, RequestView,
     StripCell, Violations,
@@ -66,6 +67,8 @@ pub(crate) trait DynProtocol: Any {
     fn operation(&self, place: usize) -> Option<Operation>;
     /// How a node is shown.
     fn node_view(&self, member: &NodeSpec) -> NodeView;
+    /// What the picture of this moment shows.
+    fn illustrate(&self, members: &[NodeSpec], past: PastNotes<'_>) -> Illustration;
     /// All cells of its strip.
     fn full_strip(&self, node: NodeId) -> Vec<StripCell>;
     /// The contents of the message in this slot.

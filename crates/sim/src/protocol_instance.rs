@@ -7,6 +7,7 @@ use crate::dyn_protocol::{DynProtocol, ErasedValue};
 use crate::erased_cx::ErasedCx;
 use crate::node_cx::NodeCx;
 use crate::world::Environment;
+use faultline_kernel::illustration::{Illustrated, Illustration, PastNotes};
 use faultline_kernel::{
     ClusterState, Connectivity, MessageView, NodeId, NodeSpec, NodeStorage, NodeView, OpKind,
     Operation, PropertyChecker, Protocol, ProtocolInfo, ProtocolMessage, ProtocolRequest,
@@ -267,6 +268,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
     fn node_view(&self, member: &NodeSpec) -> NodeView {
         let NodeStorage { node, disk } = &self.storages[member.id.index()];
         P::node_view(&*self.config, node.as_ref(), disk, member)
+    }
+
+    fn illustrate(&self, members: &[NodeSpec], past: PastNotes<'_>) -> Illustration {
+        P::illustrate(&Illustrated::new(&*self.config, members, &self.storages, past))
     }
 
     fn full_strip(&self, node: NodeId) -> Vec<StripCell> {

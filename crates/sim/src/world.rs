@@ -12,6 +12,7 @@ use crate::queue::{EntryKind, Queue, QueueEntry};
 use crate::recipe::{Recipe, SimConfig};
 use crate::requests::PendingRequest;
 use crate::stable_period::StablePeriods;
+use faultline_kernel::illustration::{Illustration, PastNotes};
 use faultline_kernel::{
     MessageView, NodeId, NodeSpec, NodeStorage, NodeView, Protocol, ProtocolConfig, ProtocolInfo,
     StripCell, Time,
@@ -184,6 +185,12 @@ impl World {
     #[must_use]
     pub fn node_view(&self, node: NodeId) -> NodeView {
         self.protocol.node_view(&self.state.members[node.index()])
+    }
+
+    /// What the protocol shows in the picture of this moment.
+    #[must_use]
+    pub fn illustrate(&self, past: PastNotes<'_>) -> Illustration {
+        self.protocol.illustrate(&self.state.members, past)
     }
 
     /// All cells of a node's strip, if [`NodeView::strip`] has only the last of them.

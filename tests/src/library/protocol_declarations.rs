@@ -31,9 +31,9 @@ fn ids(about: &ProtocolInfo, knobs: &[Knob]) -> BTreeSet<String> {
 
 fn protocol_text_ids(about: &ProtocolInfo) -> BTreeSet<String> {
     let prefix = format!("{}-", about.id);
-    // The article, the meaning and the event of a name are attributes of that name.
+    // The article, meaning, event and short form of a name are attributes of that name.
     let without_attribute = |id: &'static str| {
-        let attributes = ["-article", "-meaning", "-event"];
+        let attributes = ["-article", "-meaning", "-event", "-short"];
         attributes.iter().find_map(|attribute| id.strip_suffix(attribute)).unwrap_or(id)
     };
     words::ids()

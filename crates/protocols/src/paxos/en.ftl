@@ -31,32 +31,42 @@ paxos-mark-defers-to = leaves proposing to { $about }
 
 paxos-message-prepare = Prepare (1a)
     .meaning = A proposer asks for a promise to accept nothing in a lower ballot.
+    .short = Prepare { $ballot }
 paxos-message-promise = Promise (1b)
     .meaning = The acceptor will accept nothing in a lower ballot. It has no accepted value to report.
+    .short = Promise { $ballot }
 paxos-message-report = Promise (1b) with an accepted value
     .meaning =
         The acceptor will accept nothing in a lower ballot. It reports the last value it accepted.
+    .short = Promise { $ballot } ({ $accepted-ballot }: { $accepted-value })
 paxos-message-prepare-refused = refusal of Prepare
     .meaning = The acceptor has already promised a higher ballot.
     .article = a
+    .short = No, promised { $promised }
 paxos-message-accept = Accept (2a)
     .meaning = The proposer asks the acceptor to accept this value.
+    .short = Accept { $ballot }: { $value }
 paxos-message-accepted = Accepted (2b)
     .meaning = The acceptor has accepted the value. Once a quorum has, the value is chosen.
+    .short = Accepted { $ballot }: { $value }
 paxos-message-accept-refused = refusal of Accept
     .meaning = The acceptor does not accept the value, because it has promised a higher ballot.
     .article = a
+    .short = No, promised { $promised }
 paxos-message-chosen = Chosen
     .meaning = A quorum of acceptors has accepted this value, so the choice will not change.
+    .short = { $value } is chosen
 paxos-message-ask = request for accepted values
     .meaning = A learner that may have missed messages asks what was accepted or chosen.
     .article = a
+    .short = What did you accept?
 paxos-message-alive = heartbeat
     .meaning = The proposer shows that it is up, so that those with higher numbers do not compete.
     .article = a
 paxos-message-forward = forwarded value
     .meaning = A proposer that is not the leader asks the leader to propose this value.
     .article = a
+    .short = Propose { $value }
 paxos-timer-retry = retry
     .meaning = If it runs out before a value is known to be chosen, the proposer tries again.
 paxos-timer-ask = catch-up
@@ -113,6 +123,7 @@ paxos-note-takes-over = { $node } has received no heartbeat from { $leader } for
 paxos-note-refers = { $node } is not a proposer. It tells the client to ask { $proposer }.
 
 paxos-request-propose = { $client } asks { $node } to propose { $value }.
+    .short = propose { $value }
 
 paxos-answer-chosen = { $value } is chosen
 paxos-answer-other = { $value } is chosen instead
@@ -154,3 +165,28 @@ paxos-knob-share_ballots = proposers use the same ballot numbers
 
 paxos-badge = ballot { $number }
     .meaning = Each attempt to get a value chosen has its own number. Acceptors follow the highest.
+
+## The picture
+
+paxos-picture-proposer = Proposer { $letter }
+paxos-picture-acceptor = Acceptor { $number }
+paxos-picture-learner = Learner { $number }
+paxos-picture-wants = wants
+paxos-picture-chosen = learned
+paxos-picture-promised = promised
+paxos-picture-promises = promises
+paxos-picture-accepted = accepted
+paxos-picture-ballot = ballot { $ballot }
+paxos-picture-vote = { $ballot }: { $value }
+paxos-picture-prepares = prepares ballot { $ballot }
+paxos-picture-proposes = proposes { $ballot }: { $value }
+paxos-picture-preempted = ballot { $ballot } refused
+paxos-picture-is-free = has promised nothing
+paxos-picture-is-bound = refuses below { $ballot }
+paxos-picture-waits = is listening
+paxos-picture-knows = knows the value
+paxos-picture-defers = leaves it to { $to }
+paxos-picture-ballots = What each acceptor did, by ballot
+paxos-picture-has-accepted = accepted
+paxos-picture-has-promised = only promised
+paxos-picture-is-chosen = chosen

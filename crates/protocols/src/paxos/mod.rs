@@ -40,6 +40,7 @@ mod accept;
 mod request;
 mod retry;
 mod role_assignment;
+mod picture;
 mod show;
 #[cfg(test)]
 mod test_helpers;
@@ -55,6 +56,7 @@ pub use node_state::{Acceptor, ClientAnswer, Learner, Node, Phase, Proposer, Req
 pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -117,6 +119,10 @@ impl faultline_kernel::Protocol for Paxos {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(&write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

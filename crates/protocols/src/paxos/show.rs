@@ -59,7 +59,7 @@ fn highest_vote(learner: &Learner) -> Option<Vote> {
 }
 
 /// Promises for a proposer in phase 1; acceptances for a proposer in phase 2 and for a learner.
-fn vote_count(node: &Node) -> Option<VoteCount> {
+pub(super) fn vote_count(node: &Node) -> Option<VoteCount> {
     let (yes, quorum) = match node.proposer.as_ref().map(|proposer| &proposer.phase) {
         Some(Phase::Preparing { promised, quorum, .. }) => (*promised, *quorum),
         Some(Phase::Proposing { accepted, quorum, .. }) => (*accepted, *quorum),

@@ -26,40 +26,63 @@ raft-mark-hands-over = transfers leadership to { $about }
 
 raft-message-request-vote = RequestVote
     .meaning = A candidate asks for a vote.
+    .short = Vote for me, term { $term }?
 raft-message-vote = RequestVote reply (granted)
     .meaning = The server gives the candidate its vote.
     .article = a
+    .short = Yes, term { $term }
 raft-message-vote-refused = RequestVote reply (refused)
     .meaning = The server has already voted for another, or the candidate’s log or term is behind.
     .article = a
+    .short = No, term { $term }
 raft-message-append-entries = AppendEntries
     .meaning = The leader sends entries for the follower’s log.
+    .short = { $entries ->
+        [one] { $entry ->
+            [none] Append empty entry
+           *[other] Append { $entry }
+        }
+       *[other] Append { $entries } entries
+    }
 raft-message-heartbeat = AppendEntries (heartbeat)
     .meaning = The leader shows that it is up, so that no follower starts an election.
+    .short = heartbeat
 raft-message-append-accepted = AppendEntries reply (accepted)
     .meaning = The server confirms the leader’s log up to the index in this message.
     .article = an
+    .short = { $match-index ->
+        [0] OK
+       *[other] OK up to { $match-index }
+    }
 raft-message-append-refused = AppendEntries reply (refused)
     .meaning = The server lacks the leader’s previous entry, or is already in a higher term.
     .article = an
+    .short = Refused, term { $term }
 raft-message-pre-vote = PreVote
     .meaning = A pre-candidate asks whether it would get a vote in an election.
+    .short = Would you vote for me?
 raft-message-pre-vote-yes = PreVote reply (granted)
     .meaning = In an election, the server would vote for the pre-candidate.
     .article = a
+    .short = I would
 raft-message-pre-vote-no = PreVote reply (refused)
     .meaning = The server is a leader or hears from one, or the pre-candidate’s log or term is behind.
     .article = a
+    .short = I would not
 raft-message-install-snapshot = InstallSnapshot
     .meaning = The leader sends a snapshot of the data in place of entries that it has deleted.
+    .short = Snapshot up to { $snapshot-index }
 raft-message-timeout-now = TimeoutNow
     .meaning = The leader tells the follower to start an election at once and take over.
+    .short = Take over now
 raft-message-snapshot-stored = InstallSnapshot reply (stored)
     .meaning = The follower has received this part of the snapshot and needs the next one.
     .article = an
+    .short = Stored
 raft-message-snapshot-refused = InstallSnapshot reply (refused)
     .meaning = The follower is missing an earlier part of the snapshot, and needs that one first.
     .article = an
+    .short = Not stored
 raft-timer-election = election
     .meaning = If it runs out before a leader is heard from, the server starts an election.
 raft-timer-heartbeat = heartbeat
@@ -218,21 +241,31 @@ raft-request-write = { $client } asks { $node } to write { $key } = { $value }{ 
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = write { $key }={ $value }
 raft-request-read = { $client } asks { $node } to read { $key }.
+    .short = read { $key }
 raft-request-compare-and-set = { $client } asks { $node } to set { $key } = { $value }, on condition that { $key } { $expected ->
     [none] was never set
    *[other] is { $expected }
     }.
+    .short = set { $key }={ $value } if { $expected }
 raft-request-append = { $client } asks { $node } to append { $value } to { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = append { $value } to { $key }
 raft-request-register = { $client } asks { $node } to open a session, as client { $session }.
+    .short = open a session
 raft-request-add = { $client } asks { $node } to add { $server } to the configuration.
+    .short = add { $server }
 raft-request-remove = { $client } asks { $node } for a configuration without { $server }.
+    .short = remove { $server }
 raft-request-learn = { $client } asks { $node } to add { $server } to the configuration without a vote.
+    .short = add learner { $server }
 raft-request-voters = { $client } asks { $node } to change the configuration to { $voters }.
+    .short = voters { $voters }
 raft-request-transfer = { $client } asks { $node } to transfer the leadership to { $server }.
+    .short = let { $server } lead
 
 raft-answer-done = done
 raft-answer-not-leader = { $value ->
@@ -308,3 +341,20 @@ raft-knob-parallel_writes = leaders send entries and heartbeats while they write
 
 raft-badge = term { $number }
     .meaning = It rises with every election. The server rejects requests from lower terms.
+
+## The picture
+
+raft-picture-term = term { $term }
+raft-picture-votes = votes
+raft-picture-voted-for = voted for
+raft-picture-commit = commit
+raft-picture-index = index { $index }
+raft-picture-timeout = timeout
+raft-picture-logs = Logs, by index
+raft-picture-terms = Logs: the term of each entry
+raft-picture-is-committed = committed
+raft-picture-not-committed = not known to be committed
+raft-picture-values = values
+raft-picture-in-snapshot = snapshot
+raft-picture-no-op = empty
+raft-picture-reads = read { $key }

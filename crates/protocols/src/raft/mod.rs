@@ -63,6 +63,7 @@ mod reads;
 mod replication_by_leader;
 mod request;
 mod server_set_names;
+mod picture;
 mod show;
 mod snapshot;
 mod durable_sends;
@@ -95,6 +96,7 @@ pub use snapshot_chunk::{Chunk, PartialSnapshot, SnapshotRecord};
 pub use state_machine::{Session, StateMachine};
 
 use alloc::vec::Vec;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -193,6 +195,10 @@ impl faultline_kernel::Protocol for Raft {
 
     fn earlier_operations(_: &Config, disks: &[Disk]) -> Vec<faultline_kernel::EarlierOperation> {
         earlier_operations::on_disks(disks)
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -16,18 +16,23 @@ rumour-strip = rumour
 rumour-message-push = rumour (push)
     .article = the
     .meaning = A site that spreads the rumour sends it to a partner chosen at random.
+    .short = rumour
 rumour-message-pull = pull request
     .article = a
     .meaning = A site asks a partner, chosen at random, for the rumour.
+    .short = Any news?
 rumour-message-tell = rumour (pull)
     .article = the
     .meaning = A site that spreads the rumour answers a pull request with it.
+    .short = rumour
 rumour-message-new = feedback “new”
     .article = the
     .meaning = The receiver of the rumour replies that it did not know it before.
+    .short = New to me
 rumour-message-knew = feedback “known”
     .article = the
     .meaning = The receiver of the rumour replies that it knew it already.
+    .short = I knew it
 rumour-timer-round = round
     .meaning = When it runs out, the next round begins and the site contacts a random partner.
 
@@ -65,6 +70,7 @@ rumour-note-finds-it = { $node } has the rumour on its disk, but not whether it 
 rumour-note-forgets = { $node } has the rumour on its disk and ignores it. The rule is broken on purpose.
 
 rumour-request-tell = { $client } tells { $node } the rumour.
+    .short = a rumour
 
 rumour-answer-spreading = { $node } will spread the rumour
 rumour-answer-known = { $node } knew the rumour already
@@ -94,3 +100,8 @@ rumour-badge = { $number ->
 }
     .meaning =
         The site loses interest after k partners in a row that knew the rumour (if blind: k rounds).
+
+## The picture
+
+rumour-picture-heard = Sites that have heard it
+rumour-picture-trace = told

@@ -45,6 +45,7 @@ mod paper_tests;
 mod properties;
 mod learn_rumour;
 mod rounds;
+mod picture;
 mod show;
 #[cfg(test)]
 mod test_helpers;
@@ -58,6 +59,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
 };
@@ -122,6 +124,10 @@ impl faultline_kernel::Protocol for Rumour {
     #[inline]
     fn write(disk: &mut Disk, _write: DiskWrite) {
         disk.knows = true;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

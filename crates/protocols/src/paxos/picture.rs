@@ -1,0 +1,151 @@
+//! The picture: what each proposer wants and each acceptor has promised and accepted, and the
+//! table of all ballots.
+
+use super::disk::Disk;
+use super::node_state::{Node, Phase};
+use super::protocol_info::note;
+use super::{Paxos, show};
+use crate::shared::consensus::ballot::{Ballot, Decree};
+use crate::shared::declare::role_groups::nodes;
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign, Tint,
+};
+use faultline_kernel::{NodeId, NodeSpec, NodeStorage, ShortText, Value};
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Paxos>) -> Illustration {
+    let mut picture = Illustration::default();
+    for (member, NodeStorage { node, disk }) in moment.members.iter().zip(moment.storages) {
+        picture.cards.push(card(member, node.as_ref(), disk));
+    }
+    picture.figure = Some(Figure::Grid(ballots(moment)));
+    picture
+}
+
+fn card(member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
+    let proposer = node.and_then(|node| node.proposer.as_ref());
+    let wish = proposer.and_then(|proposer| proposer.client_value);
+    let chosen = Row::memory("chosen", value(node.and_then(|it| it.chosen).map(|it| it.value)));
+    let letter = char::from_u32(u32::from('A') + member.rank).unwrap_or('?');
+    let letter = ShortText::format(format_args!("{letter}"));
+    let named = |id| Some(Phrase::new(id).with("number", member.rank + 1).with("letter", letter));
+    let mut card = Card::default();
+    (card.sign, card.name, card.rows) = match member.class {
+        "proposer" => {
+            let rows = [Row::memory("wants", value(wish)), progress(node, chosen)];
+            (Some(Sign::Megaphone), named("proposer"), rows.into())
+        }
+        "acceptor" => (Some(Sign::Stamp), named("acceptor"), acceptor_rows(disk).into()),
+        "learner" => (Some(Sign::Book), named("learner"), [progress(node, chosen)].into()),
+        _ => {
+            let [promised, accepted] = acceptor_rows(disk);
+            (Some(Sign::Server), None, [promised, accepted, progress(node, chosen)].into())
+        }
+    };
+    card.status = node.and_then(|node| proposer_status(node).or_else(|| status(node)));
+    card.tint = Some(wish.map_or(Tint::Plain, |wish| Tint::Of(wish.into())));
+    card
+}
+
+fn value(decree: Option<Decree>) -> Content {
+    decree.map_or(Content::Nothing, |it| Content::Words(Phrase::of(it), Tint::Of(it.into())))
+}
+
+fn ballot_phrase(ballot: u64) -> Phrase {
+    Phrase::new("ballot").with("ballot", ballot)
+}
+
+fn acceptor_rows(disk: &Disk) -> [Row; 2] {
+    let promised = match disk.promised {
+        Ballot::NONE => Content::Nothing,
+        ballot => Content::Words(ballot_phrase(ballot.0), Tint::Plain),
+    };
+    let accepted = disk.accepted.map_or(Content::Nothing, |vote| {
+        let phrase = Phrase::new("vote").with("ballot", vote.ballot).with("value", vote.value);
+        Content::Words(phrase, Tint::Of(vote.value.into()))
+    });
+    [Row::disk("promised", promised), Row::disk("accepted", accepted)]
+}
+
+/// The replies that a node is counting, or else the chosen value.
+fn progress(node: Option<&Node>, chosen: Row) -> Row {
+    let Some(votes) = node.and_then(show::vote_count) else { return chosen };
+    let proposer = node.and_then(|node| node.proposer.as_ref());
+    let prepares = proposer.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
+    Row::memory(if prepares { "promises" } else { "accepted" }, Content::Votes(votes))
+}
+
+fn status(node: &Node) -> Option<Phrase> {
+    match (node.chosen, &node.acceptor, &node.learner) {
+        (Some(_), ..) => Some(Phrase::new("knows")),
+        (_, Some(it), _) if it.promised == Ballot::NONE => Some(Phrase::new("is-free")),
+        (_, Some(it), _) => Some(Phrase::new("is-bound").with("ballot", it.promised)),
+        (_, _, learner) => learner.as_ref().map(|_| Phrase::new("waits")),
+    }
+}
+
+fn proposer_status(node: &Node) -> Option<Phrase> {
+    let proposer = node.proposer.as_ref()?;
+    let phrase = match proposer.phase {
+        Phase::Idle => return None,
+        Phase::Preparing { .. } => Phrase::new("prepares"),
+        Phase::Proposing { value, .. } => Phrase::new("proposes").with("value", value),
+        Phase::Preempted { .. } => Phrase::new("preempted"),
+        Phase::Deferring { to } => Phrase::new("defers").with("to", to),
+    };
+    Some(phrase.with("ballot", proposer.tried))
+}
+
+/// By ballot and acceptor: the value that it accepted there, or `Nothing` if it only promised. An
+/// acceptor remembers only its last promise and vote, so the earlier ones come from the notes.
+fn history(moment: &Illustrated<'_, Paxos>) -> BTreeMap<u64, BTreeMap<NodeId, Value>> {
+    let mut ballots: BTreeMap<u64, BTreeMap<NodeId, Value>> = BTreeMap::new();
+    let mut add = |ballot: Value, acceptor: NodeId, accepted: Value| {
+        let Value::Number(ballot @ 1..) = ballot else { return };
+        let known = ballots.entry(ballot).or_default().entry(acceptor).or_default();
+        if accepted != Value::Nothing {
+            *known = accepted;
+        }
+    };
+    let kinds = [note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS, note::HAS_ACCEPTED];
+    for (_, acceptor, told) in moment.notes(&kinds) {
+        let [first, second, third, _] = told.args;
+        match told.kind {
+            note::ACCEPTS => add(first, acceptor, second),
+            note::HAS_ACCEPTED => add(third, acceptor, second),
+            _ => add(second, acceptor, Value::Nothing),
+        }
+    }
+    for (member, NodeStorage { disk, .. }) in moment.members.iter().zip(moment.storages) {
+        add(Value::Number(disk.promised.0), member.id, Value::Nothing);
+        if let Some(vote) = disk.accepted {
+            add(vote.ballot.into(), member.id, vote.value.into());
+        }
+    }
+    ballots
+}
+
+fn ballots(moment: &Illustrated<'_, Paxos>) -> Grid {
+    let acceptors: Vec<NodeId> = nodes(moment.config.roles.acceptors()).collect();
+    let key = ["has-accepted", "has-promised"].map(Phrase::new);
+    let mut grid = Grid::new(Phrase::new("ballots"), acceptors.clone(), key);
+    let quorum = moment.config.phase2_quorum;
+    for (ballot, votes) in history(moment) {
+        let votes: Vec<Option<Value>> = acceptors.iter().map(|it| votes.get(it).copied()).collect();
+        let cell = |vote: Value| match vote == Value::Nothing {
+            true => Cell::new(Phrase::new("promised"), Tint::Plain, false),
+            false => Cell::new(Phrase::of(vote), Tint::Of(vote), true),
+        };
+        let cells = votes.iter().map(|vote| vote.map(cell)).collect();
+        let mut column = Column::new(ballot_phrase(ballot), cells);
+        let rows_with = |value: &Value| -> Vec<usize> {
+            (0..votes.len()).filter(|row| votes[*row] == Some(*value)).collect()
+        };
+        let values = votes.iter().flatten().filter(|value| **value != Value::Nothing);
+        let chosen = values.map(rows_with).find(|rows| rows.len() >= quorum.enough as usize);
+        column.quorum = chosen.map(|rows| (rows, Phrase::new("is-chosen")));
+        grid.columns.push(column);
+    }
+    grid
+}

@@ -1,0 +1,103 @@
+//! The picture: each server with its term, vote and timer, and all logs aligned by index.
+
+use super::protocol_info::role;
+use super::{Command, Disk, Entry, Log, Node, Raft, show};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign, Tint,
+};
+use faultline_kernel::{NodeId, NodeStorage, ShortText};
+
+/// How many of the last indexes the grid has; no stage has space for more.
+const INDEXES_MAX: u64 = 24;
+/// A log of this many empty entries is about terms alone, as in Figure 7 of the paper.
+const ONLY_TERMS_MIN: u64 = 3;
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Raft>) -> Illustration {
+    let mut picture = Illustration::default();
+    for (member, NodeStorage { node, disk }) in moment.members.iter().zip(moment.storages) {
+        picture.cards.push(card(moment, member.id, node.as_ref(), disk));
+    }
+    picture.hue_field = Some("term");
+    picture.figure = Some(Figure::Grid(logs(moment)));
+    picture
+}
+
+fn card(moment: &Illustrated<'_, Raft>, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
+    let view = show::node_view(moment.config, node, disk, me);
+    let term = node.map_or(disk.current_term, |node| node.current_term);
+    let words = |phrase| Content::Words(phrase, Tint::Plain);
+    let voted_for = disk.voted_for.filter(|_| disk.current_term == term);
+    let vote = match view.vote_count {
+        Some(votes) => Row::memory("votes", Content::Votes(votes)),
+        None => Row::disk("voted-for", voted_for.map(Phrase::of).map(words).unwrap_or_default()),
+    };
+    let leader = node.filter(|_| view.role == role::LEADER);
+    let next = match leader.map(|node| node.commit_index) {
+        Some(0) => Row::memory("commit", Content::Nothing),
+        Some(index) => Row::memory("commit", words(Phrase::new("index").with("index", index))),
+        None => Row::memory("timeout", Content::Timer),
+    };
+    let mut card = Card::default();
+    card.sign = Some(if leader.is_some() { Sign::Crown } else { Sign::Server });
+    card.chip = Some((term_phrase(term), Tint::Hue(term.into())));
+    card.rows = Vec::from([vote, next]);
+    card
+}
+
+fn term_phrase(term: u32) -> Phrase {
+    Phrase::new("term").with("term", term)
+}
+
+/// The log of a server, and up to which index it knows it to be committed.
+fn log_of(storage: &NodeStorage<Raft>) -> (&Log, u64) {
+    storage.node.as_ref().map_or((&storage.disk.log, 0), |node| (&node.log, node.commit_index))
+}
+
+fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
+    let logs = || moment.storages.iter().map(log_of);
+    let last = logs().map(|(log, _)| log.last_index()).max().unwrap_or(0);
+    let first = last.saturating_sub(INDEXES_MAX) + 1;
+    let is_empty = |entry: Entry| entry.command == Command::NoOp;
+    let only_terms = last >= ONLY_TERMS_MIN
+        && logs().all(|(log, _)| log.before().index == 0 && log.iter_from(first).all(is_empty));
+    let title = Phrase::new(if only_terms { "terms" } else { "logs" });
+    let nodes = moment.members.iter().map(|member| member.id).collect();
+    let mut grid = Grid::new(title, nodes, ["is-committed", "not-committed"].map(Phrase::new));
+    for index in first..=last {
+        let cells = logs().map(|(log, committed)| cell(log, index, committed, only_terms));
+        grid.columns.push(Column::new(Phrase::of(index), cells.collect()));
+    }
+    let results: Vec<Vec<Phrase>> = moment.storages.iter().map(variables).collect();
+    if results.iter().any(|variables| !variables.is_empty()) {
+        grid.results = Some((Phrase::new("values"), results));
+    }
+    grid
+}
+
+fn cell(log: &Log, index: u64, committed: u64, only_terms: bool) -> Option<Cell> {
+    if index <= log.before().index {
+        return Some(Cell::new(Phrase::new("in-snapshot"), Tint::Plain, true));
+    }
+    let entry = log.iter_from(index).next()?;
+    let text = match entry.command {
+        _ if only_terms => Phrase::of(entry.term),
+        Command::NoOp => Phrase::new("no-op"),
+        Command::Get { key } => {
+            Phrase::new("reads").with("key", ShortText::format(format_args!("{key}")))
+        }
+        Command::Put { .. }
+        | Command::CompareAndSet { .. }
+        | Command::Append { .. }
+        | Command::Register { .. }
+        | Command::Configure(_) => Phrase::of(entry.label()),
+    };
+    let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), index <= committed);
+    cell.above = (!only_terms).then(|| term_phrase(entry.term));
+    Some(cell)
+}
+
+fn variables(storage: &NodeStorage<Raft>) -> Vec<Phrase> {
+    let variables = storage.node.iter().flat_map(|node| &node.machine.variables);
+    variables.map(|(key, it)| Phrase::of(ShortText::format(format_args!("{key}={it}")))).collect()
+}
