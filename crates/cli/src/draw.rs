@@ -4,7 +4,8 @@ use crate::network_option;
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::scenario_source::{self, ScenarioChanges};
-use faultline_lab::drawing::{PictureKind, draw};
+use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_stage};
+use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 
@@ -14,7 +15,7 @@ faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 Draws a moment of a scenario as SVG.
 
   --at 1.2s           the moment (10s, 1.5s, 250ms, 300us)
-  --view graph        the nodes in a ring and the messages between them (this is the default)
+  --view graph        nodes, messages and clients, and the protocol's figure (this is the default)
   --view spacetime    a line for each node, time to the right, messages as arrows; a cross marks a
                       lost message or a crash, a crown a new leader, a diamond a decision, a ring a
                       broken property
@@ -22,6 +23,8 @@ Draws a moment of a scenario as SVG.
                       protocol has no log
   --from 0.8s         the beginning of a space-time diagram; without it the last 60 messages are
                       drawn
+  --size 1000x600     the size of the graph in pixels; a smaller one shows less of each node
+  --dark              the graph in the dark theme
   --seed N            another seed
   --set knob=value    another value for a knob; may be repeated
   --network SETTINGS  another network; may be repeated
@@ -33,6 +36,7 @@ Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before t
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut at, mut from, mut seed) = (None, None, None, None);
     let (mut view, mut file, mut changes) = (PictureKind::Graph, None, ScenarioChanges::default());
+    let (mut size, mut theme) = (None, Theme::Light);
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -40,6 +44,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             }
             Arg::Long("at") => at = Some(time(parser, "--at")?),
             Arg::Long("from") => from = Some(time(parser, "--from")?),
+            Arg::Long("size") => size = Some(read_size(&text(parser)?)?),
+            Arg::Long("dark") => theme = Theme::Dark,
             Arg::Long("seed") => seed = Some(number(parser, "--seed")?),
             Arg::Long("set") => changes.add_knob(parser)?,
             Arg::Long("network") => changes.add_network(parser)?,
@@ -56,12 +62,19 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if from.is_some() && view != PictureKind::SpaceTime {
         return Err(CliError::bad_input("--from needs --view spacetime"));
     }
+    if (size.is_some() || theme != Theme::Light) && view != PictureKind::Graph {
+        return Err(CliError::bad_input("--size and --dark need --view graph"));
+    }
     let mut scenario = scenario_source::scenario(&name)?;
     changes.apply_to(&mut scenario)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
     scenario.check()?;
     scenario_source::not_a_swarm(&scenario)?;
-    let Some(picture) = draw(&scenario, at, from, view)? else {
+    let picture = match view {
+        PictureKind::Graph => draw_stage(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
+        PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
+    };
+    let Some(picture) = picture else {
         print_to_stderr(&format!(
             "the run reaches its maximum length before {at} s; nothing is drawn"
         ));
@@ -77,6 +90,20 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
     }
     Ok(ExitStatus::Success)
+}
+
+fn read_size(text: &str) -> Result<Point, CliError> {
+    let pixels = |text: &str, min: f32, max: f32| {
+        text.trim().parse::<u16>().ok().map(f32::from).filter(|it| (min..=max).contains(it))
+    };
+    let size = text.split_once(['x', 'X', '×']).and_then(|(width, height)| {
+        let width = pixels(width, SIZE_MIN.x, SIZE_MAX.x)?;
+        Some(Point::new(width, pixels(height, SIZE_MIN.y, SIZE_MAX.y)?))
+    });
+    size.ok_or_else(|| {
+        let [min, max] = [SIZE_MIN, SIZE_MAX].map(|Point { x, y }| format!("{x}x{y}"));
+        CliError::bad_input(format!("--size: “{text}” is no size from {min} to {max}"))
+    })
 }
 
 fn read_view(text: &str) -> Result<PictureKind, CliError> {

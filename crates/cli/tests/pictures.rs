@@ -57,3 +57,20 @@ fn a_file_that_is_named_like_another_format_is_said_to_be_svg() {
     assert!(said.code == 0 && said.stderr.contains("the picture is SVG"), "{}", said.stderr);
     std::fs::remove_file(&path).expect("it is written");
 }
+
+#[test]
+fn the_graph_has_the_size_and_the_theme_that_are_asked_for() {
+    let draw =
+        |more: &[&str]| faultline(&[&["draw", "raft", "--at", "1s", "-o", "-"], more].concat());
+    let (light, dark) = (draw(&[]).stdout, draw(&["--size", "390x560", "--dark"]).stdout);
+    assert!(light.contains(" width=\"1000\"") && light.contains("fill=\"#fbfcff\""));
+    assert!(dark.contains(" width=\"390\"") && dark.contains("fill=\"#0d1326\""));
+    for (more, cause) in [
+        (["--size", "10x10"], "is no size from 280x200 to 4000x4000"),
+        (["--size", "wide"], "is no size"),
+        (["--dark", "--view=log"], "need --view graph"),
+    ] {
+        let said = draw(&more);
+        assert!(said.code == 2 && said.stderr.contains(cause), "{}", said.stderr);
+    }
+}

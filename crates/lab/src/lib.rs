@@ -11,6 +11,7 @@ mod catalogue;
 pub mod scenario;
 mod sources;
 mod run;
+pub mod picture;
 mod session;
 mod forms;
 pub mod swarm;
@@ -69,15 +70,16 @@ pub use forms::story::editor::{Fact, StoryDraft};
 pub use run::broken_properties::BrokenProperty;
 pub use run::headless_run::HeadlessRun;
 pub use run::node_table::NodeTable;
+pub use run::scene_clients::{RequestState, SceneClient};
 pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
 pub use scenario::story::exercise::{Exercise, Goal};
 pub use scenario::story::{PossibleOutcome, Question, Step};
 pub use scenario::{Expectation, OpenView, Scenario};
 pub use search::shrink::Shrinker;
 pub use session::Session;
+pub use session::clients::RequestRow;
 pub use session::command::{Command, Tempo};
 pub use session::run_until::StopCondition;
-pub use session::scene_clients::{RequestRow, RequestState, SceneClient};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, missing_protocol,

@@ -5,5 +5,6 @@ mod cases;
 mod choices;
 pub(crate) mod goldens;
 mod injected_bugs;
+mod pictures;
 mod protocol_declarations;
 mod stories;

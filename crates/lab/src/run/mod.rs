@@ -14,4 +14,5 @@ pub(crate) mod node_table;
 mod positions;
 pub(crate) mod scenario_run;
 pub(crate) mod scene_builder;
+pub(crate) mod scene_clients;
 pub(crate) mod stored_values;

@@ -1,9 +1,9 @@
 //! What a run can bring about, as an exercise asks for it and as the run is played on to it.
 
 use super::Session;
-use super::scene_clients::RequestState;
 use crate::catalogue::words::{say, span, word};
 use crate::run::expectation_check::count_role;
+use crate::run::scene_clients::RequestState;
 use crate::scenario::story::exercise::Goal;
 use faultline_kernel::Time;
 use faultline_sim::Condition;

@@ -9,7 +9,7 @@ mod navigation;
 mod playback_clock;
 pub(crate) mod run_until;
 mod scenario_export;
-pub(crate) mod scene_clients;
+pub(crate) mod clients;
 mod session_link;
 mod session_views;
 pub(crate) mod story;

@@ -6,6 +6,7 @@ use crate::base::panels_and_rows::{
 };
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::words;
+use crate::picture::{self, Picture, Point};
 use crate::run::branch_run::BranchRun;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
@@ -35,6 +36,13 @@ impl Session {
         let witnesses: Vec<NodeId> =
             self.broken().into_iter().flat_map(|(_, broken)| broken.witnesses).collect();
         scene_builder::scene(self.protocol.about, &self.branch_run().play, self.cursor, &witnesses)
+    }
+
+    /// The picture of this moment on a stage of this size.
+    #[must_use]
+    pub fn picture(&self, size: Point) -> Picture {
+        let violation = self.broken().last().map(|(_, violation)| violation.event);
+        picture::lay_out(&self.branch_run().play, &self.scene(), violation, size)
     }
 
     /// The logs of all nodes, or their fields, in at most so many columns.

@@ -1,6 +1,6 @@
 //! Draws the logs of all nodes, one below the other, or their fields if the protocol has no log.
 
-use super::node_and_message::{badge, cell, status_text};
+use super::small_marks::{badge, cell, status_text};
 use super::svg::{INK, LINE, Paint, SOFT, Svg, TextStyle};
 use super::{DrawingInput, MARGIN, TOP, WIDTH};
 use crate::base::scene::SceneNode;

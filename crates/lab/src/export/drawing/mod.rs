@@ -1,21 +1,25 @@
-//! Pictures of a moment as SVG: the graph of the nodes, the space-time diagram, the logs.
+//! Pictures of a moment as SVG: the stage, the space-time diagram, the logs.
 //!
-//! They are drawn from the same scenes as the page, in the colours of its light theme.
+//! The stage is laid out by [`crate::picture`], and only painted here.
 
-mod graph;
-mod node_and_message;
+mod paint;
+mod small_marks;
 mod spacetime;
 mod svg;
 mod log_table;
 
 use crate::base::export_text::shortened;
 use crate::base::scene::{Moment, Scene};
+use crate::picture;
+use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::EventKind;
 use svg::{INK, Point, SOFT, Svg, TextStyle};
+
+pub use paint::{Theme, paint};
 
 // What commit 2356e37d calls them, for programs that were written against it.
 #[doc(hidden)]
@@ -24,7 +28,7 @@ pub use self::{NODES_MAX as NODES_MOST, PictureKind as View};
 /// The kind of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PictureKind {
-    /// The nodes in a ring, and the messages between them.
+    /// The stage: nodes, messages and clients, and the protocol's figure.
     Graph,
     /// A line for each node, time to the right, messages as arrows.
     SpaceTime,
@@ -34,6 +38,9 @@ pub enum PictureKind {
 
 /// How many nodes a picture has at most.
 pub const NODES_MAX: usize = 200;
+
+/// The size of the stage, unless another is asked for.
+pub const STAGE_SIZE: picture::Point = picture::Point::new(WIDTH, 600.0);
 
 /// The width of a picture and its margin, in pixels.
 const WIDTH: f32 = 1000.0;
@@ -62,6 +69,42 @@ pub fn draw(
     from: Option<Time>,
     view: PictureKind,
 ) -> Result<Option<String>, Error> {
+    let diagram: fn(&DrawingInput<'_>) -> Result<Svg, Error> = match view {
+        PictureKind::Graph => return draw_stage(scenario, at, STAGE_SIZE, Theme::Light),
+        PictureKind::SpaceTime => spacetime::draw,
+        PictureKind::Log => |subject| Ok(log_table::draw(subject)),
+    };
+    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+    let mut svg = diagram(&DrawingInput { recording: &recording, scene: &scene, from })?;
+    let title = title(scenario);
+    let heading = shortened(&title, TITLE_CHARS_MAX);
+    svg.text((MARGIN, 36.0), &heading, TextStyle::new(18.0, INK).start().bold());
+    let time = format!("{} s", seconds_text(at));
+    svg.text((WIDTH - MARGIN, 36.0), &time, TextStyle::new(16.0, SOFT).end());
+    Ok(Some(svg.finish(&format!("{title}, at {time}"))))
+}
+
+/// Draws the stage at a moment, as [`PictureKind::Graph`] does, in this size and theme. The title,
+/// the time and the last important event stand below it.
+///
+/// # Errors
+/// As of [`draw`].
+pub fn draw_stage(
+    scenario: &Scenario,
+    at: Time,
+    size: picture::Point,
+    theme: Theme,
+) -> Result<Option<String>, Error> {
+    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+    let violation = recording.broken(0..scene.moment.events).last().map(|broken| broken.event);
+    let heading = format!("{}, at {} s", title(scenario), seconds_text(at));
+    let sentence = last_marked_event(&recording).unwrap_or_default();
+    let picture = picture::lay_out(&recording.play, &scene, violation, size);
+    Ok(Some(paint(&picture.with_caption(&heading, &sentence), theme, &heading)))
+}
+
+/// The run and its scene at a moment, unless it reaches its maximum length before.
+fn play_to(scenario: &Scenario, at: Time) -> Result<Option<(HeadlessRun, Scene)>, Error> {
     let mut recording = HeadlessRun::begin(scenario, true)?;
     let nodes = recording.members().len();
     if nodes > NODES_MAX {
@@ -76,18 +119,7 @@ pub fn draw(
     let moment = Moment { events: recording.log().len(), time: at };
     let witnesses = witnesses(&recording);
     let scene = scene_builder::scene(recording.about, &recording.play, moment, &witnesses);
-    let subject = DrawingInput { recording: &recording, scene: &scene, from };
-    let mut svg = match view {
-        PictureKind::Graph => graph::draw(&subject),
-        PictureKind::SpaceTime => spacetime::draw(&subject)?,
-        PictureKind::Log => log_table::draw(&subject),
-    };
-    let title = title(scenario);
-    let heading = shortened(&title, TITLE_CHARS_MAX);
-    svg.text((MARGIN, 36.0), &heading, TextStyle::new(18.0, INK).start().bold());
-    let time = format!("{} s", seconds_text(at));
-    svg.text((WIDTH - MARGIN, 36.0), &time, TextStyle::new(16.0, SOFT).end());
-    Ok(Some(svg.finish(&format!("{title}, at {time}"))))
+    Ok(Some((recording, scene)))
 }
 
 fn title(scenario: &Scenario) -> String {
@@ -124,20 +156,19 @@ fn interpolate((x, y): Point, (to_x, to_y): Point, share: f32) -> Point {
     (x + (to_x - x) * share, y + (to_y - y) * share)
 }
 
-/// Writes a sentence in several lines, of which the last is at `bottom`.
-fn sentence(svg: &mut Svg, text: &str, bottom: f32) {
-    const LINE_CHARS: usize = 118;
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        let last = lines.last_mut().expect("there is always one");
-        if !last.is_empty() && last.chars().count() + word.chars().count() >= LINE_CHARS {
-            lines.push(word.to_owned());
-        } else {
-            last.push_str(if last.is_empty() { "" } else { " " });
-            last.push_str(word);
-        }
-    }
-    for (line, y) in lines.iter().rev().zip(0_u8..) {
-        svg.text((MARGIN, bottom - f32::from(y) * 19.0), line, TextStyle::new(14.5, INK).start());
-    }
+/// The last marked event as a sentence, or the last note if no event is marked.
+fn last_marked_event(recording: &HeadlessRun) -> Option<String> {
+    let log = recording.log();
+    let event_formatter = EventFormatter { about: recording.about, play: &recording.play };
+    let last = |marked: bool| {
+        (0..log.len()).rev().take(2_000).find(|event| {
+            log.get(*event).is_some_and(|record| match marked {
+                true => record.mark().is_some(),
+                false => record.kind() == EventKind::Note,
+            })
+        })
+    };
+    let event = last(true).or_else(|| last(false))?;
+    let row = event_formatter.row(event)?;
+    Some(format!("{} s: {}", seconds_text(row.time), row.text))
 }

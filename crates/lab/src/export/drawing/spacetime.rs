@@ -1,8 +1,7 @@
 //! The space-time diagram (Lamport, "Time, clocks, and the ordering of events", 1978): a line for
 //! each node, time to the right, messages as arrows.
 
-use super::graph::arrow;
-use super::node_and_message::{crown, status_text};
+use super::small_marks::{arrow, crown, status_text};
 use super::svg::{BAD, EDGE, GOOD, INK, LEAD, LINE, Paint, Point, SOFT, Svg, TextStyle, WARN};
 use super::{DrawingInput, MARGIN, TOP, WIDTH, interpolate};
 use crate::Error;

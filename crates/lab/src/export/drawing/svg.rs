@@ -9,7 +9,6 @@ pub(super) const SOFT: &str = "#4a577c";
 pub(super) const LINE: &str = "#d5dcef";
 pub(super) const EDGE: &str = "#7a88b2";
 pub(super) const LEAD: &str = "#6d28d9";
-pub(super) const MEMBER: &str = "#2563eb";
 pub(super) const GOOD: &str = "#047857";
 pub(super) const WARN: &str = "#b45309";
 pub(super) const BAD: &str = "#be123c";
@@ -126,11 +125,6 @@ impl Svg {
         );
     }
 
-    /// A path as SVG writes it.
-    pub(super) fn path(&mut self, data: &str, paint: Paint<'_>) {
-        self.shape(&format!("path d=\"{data}\""), paint);
-    }
-
     pub(super) fn cross(&mut self, (x, y): Point, half: f32, paint: Paint<'_>) {
         self.line((x - half, y - half), (x + half, y + half), paint);
         self.line((x - half, y + half), (x + half, y - half), paint);
@@ -175,7 +169,7 @@ impl Svg {
     }
 }
 
-fn escape(text: &str, into: &mut String) {
+pub(super) fn escape(text: &str, into: &mut String) {
     for letter in plain_line(text).chars() {
         match letter {
             '<' => into.push_str("&lt;"),

@@ -1,41 +1,8 @@
-//! The clients: what each of them asked last, and what came of it.
+//! The clients of a session, and their requests in words.
 
 use crate::run::event_text::EventFormatter;
+use crate::run::scene_clients::{RequestState, SceneClient, clients_at};
 use crate::session::Session;
-use faultline_kernel::{NodeId, Time};
-use faultline_sim::{AnswerFate, ClientId, EventKind, RequestFate};
-use std::collections::BTreeMap;
-
-/// How many events are searched for requests.
-const LOOKBACK: u32 = 2_000;
-
-/// A client that has asked something lately, or is waiting for an answer.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SceneClient {
-    /// Its name.
-    pub id: ClientId,
-    /// The node that it asked last.
-    pub node: NodeId,
-    /// When it asked.
-    pub asked_at: Time,
-    /// The event in which it asked.
-    pub request: u32,
-    /// What came of it.
-    pub state: RequestState,
-}
-
-/// What came of a request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RequestState {
-    /// The client is waiting for an answer.
-    Waiting,
-    /// It was answered in this event.
-    Answered(u32),
-    /// The node is down.
-    Refused,
-    /// The client has had no answer and has given the request up.
-    GivenUp,
-}
 
 /// A request in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -52,32 +19,7 @@ impl Session {
     /// The clients that have asked something lately, in the order of their names.
     #[must_use]
     pub fn clients(&self) -> Vec<SceneClient> {
-        let log = self.branch_run().play.run.log();
-        let events = self.event_count();
-        let mut clients: BTreeMap<ClientId, SceneClient> = BTreeMap::new();
-        let first = events.saturating_sub(LOOKBACK);
-        for (event, record) in (first..events).zip(log.iter_from(first)) {
-            let Some(id) = log.client(record) else { continue };
-            let (node, fate) = (NodeId(record.node), record.request_fate());
-            let changed = match record.kind() {
-                EventKind::Request if fate != RequestFate::Late => {
-                    let down = fate == RequestFate::NodeDown;
-                    let state = if down { RequestState::Refused } else { RequestState::Waiting };
-                    let (asked_at, request) = (record.time, event);
-                    clients.insert(id, SceneClient { id, node, asked_at, request, state });
-                    continue;
-                }
-                EventKind::Answer if record.answer_fate() == AnswerFate::Heard => {
-                    RequestState::Answered(event)
-                }
-                EventKind::ClientTimeout => RequestState::GivenUp,
-                _ => continue,
-            };
-            if let Some(client) = clients.get_mut(&id) {
-                client.state = changed;
-            }
-        }
-        clients.into_values().collect()
+        clients_at(self.branch_run().play.run.log(), self.event_count())
     }
 
     /// What the clients asked last, in words; the latest request first, and at most `most`.
@@ -111,6 +53,7 @@ impl Session {
 mod tests {
     use super::*;
     use crate::{Command, Input, Scenario};
+    use faultline_kernel::NodeId;
     use faultline_kernel::Time;
 
     #[test]

@@ -1,0 +1,122 @@
+//! Paints a picture as SVG, in the colours of the page's themes.
+
+use super::svg::escape;
+use crate::picture::{Colour, FONT_FAMILY, Font, Paint, Picture, Point, Rect, Shape};
+use std::fmt::Write;
+
+/// The colours of a picture.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Theme {
+    /// Dark on white.
+    #[default]
+    Light,
+    /// Light on dark blue.
+    Dark,
+}
+
+impl Theme {
+    fn pick(self, [light, dark]: [&'static str; 2]) -> &'static str {
+        if self == Self::Light { light } else { dark }
+    }
+
+    fn value(self, colour: Colour) -> &'static str {
+        const HUES: [[&str; 2]; 6] = [
+            ["#6f5d00", "#f1e3a0"],
+            ["#0e7490", "#67d5ea"],
+            ["#a8327f", "#f29ac7"],
+            ["#4d7c0f", "#b8d957"],
+            ["#57607a", "#c3cbdd"],
+            ["#8a4b2a", "#d39a76"],
+        ];
+        // The value "red" is a brick red, so that it is not taken for a violation.
+        const NAMED: [[&str; 2]; 6] = [
+            ["#1d4ed8", "#7db2ff"],
+            ["#c2381a", "#ff9470"],
+            ["#15803d", "#5fd68a"],
+            ["#a16207", "#fbbf24"],
+            ["#7e22ce", "#c99bff"],
+            ["#0f766e", "#4fd8c6"],
+        ];
+        self.pick(match colour {
+            Colour::Ink => ["#141b33", "#e8ecf8"],
+            Colour::Soft => ["#4a577c", "#a9b5d3"],
+            Colour::Rule => ["#d5dcef", "#2a3768"],
+            Colour::Quiet => ["#7d8cb5", "#6475ad"],
+            Colour::Paper => ["#ffffff", "#111933"],
+            Colour::Leader => ["#6d28d9", "#b39bff"],
+            Colour::Node => ["#2563eb", "#4a8df8"],
+            Colour::Good => ["#047857", "#10b981"],
+            Colour::Warning => ["#b45309", "#f59e0b"],
+            Colour::Violation => ["#be123c", "#fb5d78"],
+            Colour::Hue(index) => HUES[usize::from(index) % HUES.len()],
+            Colour::Named(index) => NAMED[usize::from(index) % NAMED.len()],
+        })
+    }
+}
+
+/// A picture as an SVG file, with a title for screen readers.
+#[must_use]
+pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
+    let (Point { x: width, y: height }, ground) =
+        (picture.size, theme.pick(["#fbfcff", "#0d1326"]));
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" \
+         width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" font-family=\"{FONT_FAMILY}\" \
+         stroke-linejoin=\"round\" stroke-linecap=\"round\">\n<title>"
+    );
+    escape(title, &mut svg);
+    let _ = writeln!(svg, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
+    for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
+        // Writing to a string cannot fail.
+        let _ = write_shape(&mut svg, shape, theme);
+    }
+    svg + "</svg>\n"
+}
+
+fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Result {
+    match shape {
+        Shape::Box(rect, radius, paint) => {
+            let (Rect { left, top, .. }, Point { x: width, y: height }) = (rect, rect.size());
+            write!(svg, "<rect x=\"{left:.1}\" y=\"{top:.1}\" width=\"{width:.1}\" ")?;
+            write!(svg, "height=\"{height:.1}\" rx=\"{radius:.1}\"")?;
+            write_paint(svg, *paint, theme)
+        }
+        Shape::Path(points, paint) => {
+            svg.push_str("<polyline points=\"");
+            points.iter().try_for_each(|Point { x, y }| write!(svg, "{x:.1},{y:.1} "))?;
+            svg.push('"');
+            write_paint(svg, *paint, theme)
+        }
+        Shape::Text(rect, text, Font { size, is_bold, .. }, colour) => {
+            let (left, baseline, width) = (rect.left, rect.centre().y + size * 0.35, rect.size().x);
+            write!(svg, "<text x=\"{left:.1}\" y=\"{baseline:.1}\" font-size=\"{size}\" ")?;
+            write!(svg, "textLength=\"{width:.1}\" lengthAdjust=\"spacingAndGlyphs\" ")?;
+            let weight = if *is_bold { " font-weight=\"bold\"" } else { "" };
+            write!(svg, "fill=\"{}\"{weight}>", theme.value(*colour))?;
+            escape(text, svg);
+            writeln!(svg, "</text>")
+        }
+        Shape::Sign(rect, elements, colour) => {
+            let (Rect { left, top, .. }, scale) = (rect, rect.size().x / 24.0);
+            write!(svg, "<g transform=\"translate({left:.1} {top:.1}) scale({scale:.3})\" ")?;
+            let stroke = theme.value(*colour);
+            writeln!(svg, "fill=\"none\" stroke=\"{stroke}\" stroke-width=\"2\">{elements}</g>")
+        }
+    }
+}
+
+/// Ends the element of a shape.
+fn write_paint(svg: &mut String, paint: Paint, theme: Theme) -> std::fmt::Result {
+    write!(svg, " fill=\"{}\"", paint.fill.map_or("none", |colour| theme.value(colour)))?;
+    if paint.is_faint {
+        svg.push_str(" fill-opacity=\"0.09\"");
+    }
+    if let Some((colour, width)) = paint.stroke {
+        write!(svg, " stroke=\"{}\" stroke-width=\"{width}\"", theme.value(colour))?;
+    }
+    if paint.is_dashed {
+        svg.push_str(" stroke-dasharray=\"4 5\"");
+    }
+    writeln!(svg, "/>")
+}

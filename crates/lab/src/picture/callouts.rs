@@ -1,0 +1,203 @@
+//! What stands beside a node: the property that broke there, and the client that asks it.
+
+use super::arrangement::Arrangement;
+use super::canvas::{Align, Canvas};
+use super::font::Font;
+use super::geometry::{Point, Rect, float};
+use super::shapes::{Colour, Paint, Subject};
+use super::view_of_run::ViewOfRun;
+use crate::catalogue::words::{self, plain, say};
+use crate::run::event_text::EventFormatter;
+use crate::run::scenario_run::mean_latency;
+use crate::run::scene_clients::{RequestState, SceneClient, clients_at};
+use faultline_kernel::{NodeId, Span, Value};
+
+/// The widths at which the text of a callout is wrapped, in the order in which they are tried.
+const WRAP_WIDTHS: [f32; 3] = [170.0, 110.0, 76.0];
+const PADDING: f32 = 7.0;
+const SIGN_WIDTH: f32 = 21.0;
+/// How far from its node a callout may stand, and in how many directions.
+const DISTANCES: [f32; 6] = [22.0, 12.0, 40.0, 64.0, 96.0, 140.0];
+const DIRECTIONS: u8 = 24;
+/// For how many latencies a client stays after its request has ended.
+const LINGER_LATENCIES: u64 = 6;
+/// How many nodes have their clients shown.
+const CLIENTS_MAX: usize = 6;
+
+/// A sign and a few lines in a box, with an arrow.
+struct Callout {
+    subject: Subject,
+    node: NodeId,
+    sign: &'static str,
+    heading: String,
+    text: String,
+    paint: Paint,
+    /// Whether the arrow comes from the node.
+    is_told: bool,
+}
+
+/// Says which property broke last, at the node where it did.
+pub(super) fn draw_violation(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    nodes: &Arrangement,
+    event: u32,
+) {
+    let Some(record) = run.play.run.log().get(event) else { return };
+    let Some(node) = record.node_id() else { return };
+    let property = run.about.properties[usize::from(record.subkind())].id;
+    let callout = Callout {
+        subject: Subject::Violation,
+        node,
+        sign: icondata_lu::LuTriangleAlert.data,
+        heading: plain("picture-violated"),
+        text: words::word(&[run.about.id, "property", property]),
+        paint: Paint::area(Colour::Violation),
+        is_told: false,
+    };
+    callout.draw(canvas, nodes);
+}
+
+/// At each node the client that has waited longest, or else the one that was answered last.
+pub(super) fn draw_clients(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement) {
+    let (log, moment) = (run.play.run.log(), run.scene.moment);
+    let linger = Span(mean_latency(run.play.network()).0.max(1_000) * LINGER_LATENCIES);
+    let records = (0..moment.events).rev().take(2_000).filter_map(|event| log.get(event));
+    let recent = records.take_while(|record| moment.time.since(record.time) <= linger);
+    let recent: Vec<_> = recent.filter_map(|record| log.client(record)).collect();
+    let clients = clients_at(log, moment.events);
+    let at_node = |node: NodeId| {
+        let here = || clients.iter().filter(move |client| client.node == node);
+        let waiting = || here().filter(|client| client.state == RequestState::Waiting);
+        let latest = || recent.iter().find_map(|id| here().find(|client| client.id == *id));
+        let client = waiting().min_by_key(|client| client.request).or_else(latest)?;
+        Some(client_callout(run, client, waiting().count()))
+    };
+    for callout in run.scene.nodes.iter().filter_map(|node| at_node(node.id)).take(CLIENTS_MAX) {
+        callout.draw(canvas, nodes);
+    }
+}
+
+fn client_callout(run: &ViewOfRun<'_>, client: &SceneClient, waiting: usize) -> Callout {
+    let log = run.play.run.log();
+    let request = log.get(client.request).and_then(|record| log.note(record)).and_then(|note| {
+        let kind = &run.about.requests[usize::from(note.kind)];
+        // The first argument is the number of the request.
+        let values: Vec<(&str, Value)> =
+            kind.args.iter().copied().zip(note.args[1..].iter().copied()).collect();
+        run.say_if_known(&[run.about.id, "request", kind.id, "short"], &values)
+    });
+    let name = ("client", client.id.to_string().into());
+    let heading = match request {
+        Some(request) => say("picture-client-asks", &[name, ("request", request.into())]),
+        None => say("picture-client", &[name]),
+    };
+    let (text, colour) = match client.state {
+        RequestState::Waiting => {
+            let time = words::span(run.scene.moment.time.since(client.asked_at));
+            let time = time.replace(' ', "\u{a0}");
+            let arguments = [("time", time.into()), ("others", (waiting - 1).into())];
+            (say("picture-waits", &arguments), Colour::Soft)
+        }
+        RequestState::Answered(event) => {
+            let record = log.get(event).expect("the answer is in the log");
+            let text = EventFormatter { about: run.about, play: run.play }.answer(event, record);
+            let is_done = run.about.answers[usize::from(record.subkind())].done;
+            (text, if is_done { Colour::Good } else { Colour::Warning })
+        }
+        RequestState::Refused => (plain("picture-unanswered"), Colour::Warning),
+        RequestState::GivenUp => (plain("picture-gave-up"), Colour::Warning),
+    };
+    Callout {
+        subject: Subject::Client(client.id),
+        node: client.node,
+        sign: icondata_lu::LuUser.data,
+        heading,
+        text,
+        paint: Paint::outline(colour, 1.4),
+        is_told: matches!(client.state, RequestState::Answered(_)),
+    }
+}
+
+impl Callout {
+    fn lines(&self, width: f32) -> Vec<(String, Font)> {
+        let wrapped = |text: &str, font: Font| {
+            font.wrap(text, width).into_iter().map(move |line| (line, font))
+        };
+        wrapped(&self.heading, Font::SMALL_BOLD).chain(wrapped(&self.text, Font::SMALL)).collect()
+    }
+
+    fn draw(&self, canvas: &mut Canvas, nodes: &Arrangement) {
+        let outline = nodes.outlines[self.node.index()];
+        let placed = WRAP_WIDTHS.iter().filter_map(|width| {
+            let lines = self.lines(*width);
+            let widest = lines.iter().map(|(line, font)| font.width(line)).fold(0.0, f32::max);
+            let height = float(lines.len()) * (Font::SMALL.line_height() + 1.0);
+            let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
+            let (cost, rect) = place(canvas, nodes, outline, size)?;
+            Some((cost + 8.0 * float(lines.len()), rect, lines))
+        });
+        let Some((_, rect, lines)) = placed.min_by(|one, other| one.0.total_cmp(&other.0)) else {
+            return canvas.picture.left_out.push([&self.heading, ": ", &self.text].concat());
+        };
+        let (line, ink) = match self.paint.stroke {
+            Some((colour, _)) => (colour, Colour::Ink),
+            None => (Colour::Violation, Colour::Paper),
+        };
+        canvas.begin(self.subject);
+        let mut ends = connector(rect, outline);
+        if self.is_told {
+            ends.reverse();
+        }
+        canvas.arrow(&ends, Paint::line(line, 1.6));
+        canvas.boxed(rect, 12.0, self.paint);
+        canvas.sign(Point::new(rect.left + PADDING + 8.0, rect.centre().y), 16.0, self.sign, ink);
+        for (place, (line, font)) in lines.iter().enumerate() {
+            let middle = rect.top + 4.5 + (float(place) + 0.5) * (font.line_height() + 1.0);
+            canvas.text(
+                Point::new(rect.left + PADDING + SIGN_WIDTH, middle),
+                Align::Left,
+                line,
+                *font,
+                ink,
+            );
+        }
+        canvas.taken.push(rect);
+    }
+}
+
+/// The shortest line from a callout to its node that avoids their round corners.
+fn connector(callout: Rect, node: Rect) -> [Point; 2] {
+    let inner = |rect: Rect| rect.grown(-(rect.size().y / 2.0).min(12.0));
+    let on_node = inner(node).nearest_to(callout.centre());
+    let on_callout = inner(callout).nearest_to(on_node);
+    let along = (on_node - on_callout).unit();
+    let inset = |rect: Rect| (rect.size().y / 2.0).min(12.0);
+    [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
+}
+
+/// The best free place beside a node, and its cost: near, and away from where messages pass.
+fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Option<(f32, Rect)> {
+    let outwards = (node.centre() - nodes.area.centre()).unit();
+    let others = || nodes.outlines.iter().filter(|other| **other != node).take(16);
+    let candidate = |distance: f32, turn: u8| {
+        let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
+        let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);
+        let scale = 1.0 / direction.x.abs().max(direction.y.abs());
+        let offset = Point::new(direction.x * reach.x, direction.y * reach.y) * scale;
+        let rect = Rect::around(node.centre() + offset, size).moved_into(nodes.area.grown(-1.0));
+        let [start, end] = connector(rect, node);
+        let is_reached = canvas.taken.iter().all(|it| *it == node || !it.is_crossed(start, end));
+        let is_fine = canvas.is_free(rect) && rect.gap_to(node) >= 11.0 && is_reached;
+        let covered = others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count();
+        let cost = ((end - start).length() - 20.0).abs() - 14.0 * direction.dot(outwards);
+        // Nearer to another node, it would seem to belong there.
+        let off = |other: &Rect| (rect.centre() - other.centre()).length();
+        let misleads = others().any(|other| off(other) < off(&node));
+        let cost = cost + 20.0 * float(covered) + if misleads { 80.0 } else { 0.0 };
+        (is_fine && nodes.area.encloses(rect)).then_some((cost, rect))
+    };
+    let all =
+        DISTANCES.iter().flat_map(|it| (0..DIRECTIONS).filter_map(|turn| candidate(*it, turn)));
+    all.min_by(|one, other| one.0.total_cmp(&other.0))
+}

@@ -1,0 +1,79 @@
+//! Nodes as discs in the colours of their roles, and the legend of these.
+
+use super::canvas::{Align, Canvas};
+use super::font::Font;
+use super::geometry::{Point, Rect};
+use super::node_contents::role_colour;
+use super::shapes::{Colour, Paint, Subject};
+use super::view_of_run::ViewOfRun;
+use crate::base::scene::{Condition, SceneNode};
+use crate::catalogue::words::plain;
+use faultline_kernel::{ProtocolInfo, RoleShape};
+
+/// The height that the legend takes.
+pub(super) const LEGEND_HEIGHT: f32 = 24.0;
+
+/// How a disc is painted, the share of its width that its corners take, and what it is called.
+fn look(about: &ProtocolInfo, node: &SceneNode) -> (Paint, f32, String) {
+    let shape = node.role.shape;
+    // Roles of one shape differ in their colour.
+    let alike = about.roles.iter().filter(|role| role.shape == shape);
+    let colour = match alike.take_while(|role| role.id != node.role.id).count() {
+        0 => role_colour(shape),
+        place => Colour::Hue(((place + 2) % 6) as u8),
+    };
+    let corners = if shape == RoleShape::Square { 0.2 } else { 0.5 };
+    let absent = |colour, word| (Paint::outline(colour, 1.8).dashed_if(true), 0.5, plain(word));
+    let paint = match (node.condition, shape) {
+        (Condition::Down, _) => return absent(Colour::Quiet, "picture-crashed"),
+        (Condition::Paused, _) => return absent(Colour::Warning, "picture-paused"),
+        (_, RoleShape::Crowned | RoleShape::Filled | RoleShape::Square) => Paint::area(colour),
+        (_, _) => Paint::outline(colour, 1.8),
+    };
+    (paint, corners, plain(node.role_word))
+}
+
+pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, outline: Rect) {
+    let (paint, corners, _) = look(run.about, node);
+    let width = outline.size().x;
+    canvas.boxed(outline, width * corners, paint);
+    if node.condition == Condition::Down {
+        canvas.sign(outline.centre(), width * 1.1, icondata_lu::LuX.data, Colour::Rule);
+    }
+    let (id, ink) = (node.id.to_string(), paint.stroke.map_or(Colour::Paper, |_| Colour::Ink));
+    if Font::SMALL_BOLD.width(&id) + 4.0 <= width && width >= 28.0 {
+        canvas.text(outline.centre(), Align::Middle, &id, Font::SMALL_BOLD, ink);
+    }
+}
+
+/// Each look that is on the stage, with its word, and the arrow of the traces.
+pub(super) fn legend(canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
+    canvas.begin(Subject::Legend);
+    let mut looks = Vec::new();
+    for role in run.about.roles {
+        for node in run.scene.nodes.iter().filter(|node| node.role.id == role.id) {
+            let look = look(run.about, node);
+            if !looks.contains(&look) {
+                looks.push(look);
+            }
+        }
+    }
+    let mut next = Point::new(area.left + 6.0, area.centre().y);
+    let mut entry = |canvas: &mut Canvas, word: &str, sample_width: f32| {
+        let start = next + Point::new(sample_width + 4.0, 0.0);
+        canvas.fits(word, Font::SMALL, area.right - start.x).then(|| {
+            canvas.text(start, Align::Left, word, Font::SMALL, Colour::Soft);
+            std::mem::replace(&mut next, start + Point::new(Font::SMALL.width(word) + 10.0, 0.0))
+        })
+    };
+    for (paint, corners, word) in looks {
+        if let Some(start) = entry(canvas, &word, 13.0) {
+            let sample = Rect::at(start - Point::new(0.0, 6.5), Point::new(13.0, 13.0));
+            canvas.boxed(sample, 13.0 * corners, paint);
+        }
+    }
+    let trace = run.say_if_known(&[run.about.id, "picture", "trace"], &[]);
+    if let Some(start) = trace.and_then(|word| entry(canvas, &word, 20.0)) {
+        canvas.arrow(&[start, start + Point::new(20.0, 0.0)], Paint::line(Colour::Good, 1.8));
+    }
+}

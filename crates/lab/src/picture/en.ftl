@@ -1,0 +1,19 @@
+# The words of pictures that all protocols share.
+
+picture-crashed = crashed
+picture-paused = paused
+picture-clock = clock { $rate }×
+picture-lost = lost
+picture-partition = partition
+picture-held = held: { $words }
+picture-votes = votes
+picture-count = { $count } of { $whole }
+picture-violated = Violated
+picture-client = Client { $client }
+picture-client-asks = { $client }: { $request }
+picture-waits = { $others ->
+    [0] waiting, { $time }
+   *[other] waiting, { $time }, with { $others } more
+}
+picture-unanswered = no answer
+picture-gave-up = gave up

@@ -1,0 +1,182 @@
+//! What lies behind the nodes: links, cuts, traces, and the sides of a partition.
+
+use super::arrangement::Arrangement;
+use super::canvas::{Canvas, pill_size};
+use super::geometry::{Point, Rect};
+use super::routes::Route;
+use super::shapes::{Colour, Paint, Subject};
+use super::view_of_run::ViewOfRun;
+use crate::base::scene::{CutLink, LinkKind, MessageId, MessageState, Scene};
+use crate::catalogue::words::plain;
+use faultline_kernel::NodeId;
+
+/// More plain links than these say only that all nodes are connected, and are left out.
+const PLAIN_LINKS_MAX: usize = 15;
+/// With more messages than these, none has an arrow.
+pub(super) const ARROWS_MAX: usize = 16;
+/// How many nodes are looked at for links.
+const LINKED_NODES_MAX: usize = 200;
+
+/// Returns the walls of the partition.
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    nodes: &Arrangement,
+) -> Vec<[Point; 2]> {
+    let scene = run.scene;
+    let walls = partition(canvas, scene, nodes);
+    match &run.illustration.traces {
+        None => links(canvas, scene, nodes),
+        Some(traces) => {
+            for &(from, to) in traces.iter().filter(|(from, to)| from != to) {
+                canvas.begin(Subject::Link(from, to));
+                let route = Route::between(nodes, from.index(), to.index());
+                canvas.arrow(&route.0, Paint::line(Colour::Good, 1.8));
+            }
+        }
+    }
+    for link in &scene.cut_links {
+        cut(canvas, link, nodes);
+    }
+    walls
+}
+
+fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {
+    let ids = || (0..).map(NodeId).take(scene.nodes.len().min(LINKED_NODES_MAX));
+    let pairs = ids().flat_map(|one| ids().filter(move |it| one < *it).map(move |it| (one, it)));
+    let plain = pairs.clone().filter(|(one, it)| scene.link_kind(*one, *it) == LinkKind::Plain);
+    let draws_plain = plain.count() <= PLAIN_LINKS_MAX;
+    for (one, other) in pairs {
+        let paint = match scene.link_kind(one, other) {
+            LinkKind::Plain if draws_plain => Paint::line(Colour::Rule, 1.5),
+            LinkKind::Weak => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
+            LinkKind::Strong => Paint::line(Colour::Quiet, 2.2),
+            LinkKind::Plain | LinkKind::None => continue,
+        };
+        let is_cut = scene.cut_links.iter().any(|link| (link.from, link.to) == (one, other));
+        // The arrow of a message stands for a plain link.
+        let is_used = paint.stroke.is_some_and(|(colour, _)| colour == Colour::Rule)
+            && scene.messages.len() <= ARROWS_MAX
+            && scene.messages.iter().any(|it| {
+                let MessageId { from, to, .. } = it.name;
+                it.fate == MessageState::Flying && (from.min(to), from.max(to)) == (one, other)
+            });
+        if !is_cut && !is_used && !scene.is_partitioned(one, other) {
+            canvas.begin(Subject::Link(one, other));
+            canvas.path(Route::between(nodes, one.index(), other.index()).0, paint);
+        }
+    }
+}
+
+/// A dashed link with a cross. If one direction still works, an arrow shows it.
+fn cut(canvas: &mut Canvas, link: &CutLink, nodes: &Arrangement) {
+    let (from, to) = if link.cut_forth { (link.to, link.from) } else { (link.from, link.to) };
+    let route = Route::between(nodes, from.index(), to.index());
+    let paint = Paint::line(Colour::Warning, 1.5).dashed_if(true);
+    canvas.begin(Subject::Link(from, to));
+    match link.cut_forth == link.cut_back {
+        true => canvas.path(route.0.clone(), paint),
+        false => canvas.arrow(&route.0, paint),
+    }
+    canvas.disc(route.at(0.5), 9.0, Paint::outline(Colour::Warning, 1.5));
+    canvas.sign(route.at(0.5), 13.0, icondata_lu::LuX.data, Colour::Warning);
+    canvas.taken.push(Rect::around(route.at(0.5), Point::new(14.0, 14.0)));
+}
+
+/// Each point of the stage belongs to the side of its nearest node, and walls stand where two sides
+/// meet. So any partition can be drawn without moving a node.
+fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Point; 2]> {
+    const SIDE_COLOURS: [Colour; 4] = [Colour::Node, Colour::Warning, Colour::Good, Colour::Hue(2)];
+    if scene.sides.is_empty() || scene.nodes.len() > LINKED_NODES_MAX {
+        return Vec::new();
+    }
+    let side = |node: usize| scene.sides.iter().position(|it| it.contains(&scene.nodes[node].id));
+    canvas.begin(Subject::Partition);
+    let mut walls = Vec::new();
+    for node in 0..scene.nodes.len() {
+        let cell = cell(node, &nodes.outlines, nodes.area);
+        let colour = SIDE_COLOURS[side(node).unwrap_or(0) % SIDE_COLOURS.len()];
+        canvas.path(cell.iter().map(|it| it.0).collect::<Vec<_>>(), Paint::faint(colour));
+        for (&(start, beyond), &(end, _)) in cell.iter().zip(cell.iter().cycle().skip(1)) {
+            if beyond.is_some_and(|other| node < other && side(node) != side(other)) {
+                walls.push([start, end]);
+            }
+        }
+    }
+    for wall in &walls {
+        canvas.path(*wall, Paint::line(Colour::Warning, 3.0));
+    }
+    walls
+}
+
+/// At which share of its way a message meets a cut or a wall, if it does.
+pub(super) fn obstacle(
+    scene: &Scene,
+    nodes: &Arrangement,
+    name: MessageId,
+    route: &Route,
+) -> Option<f32> {
+    let MessageId { from, to, .. } = name;
+    if scene.is_partitioned(from, to) {
+        let size = nodes.outlines[0].size();
+        let nearest = |point: Point| {
+            let distance = |node: &usize| {
+                let apart = nodes.outlines[*node].centre() - point;
+                Point::new(apart.x / size.x, apart.y / size.y).length()
+            };
+            (0..scene.nodes.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0)
+        };
+        let is_beyond =
+            |it: &f32| scene.is_partitioned(from, scene.nodes[nearest(route.at(*it))].id);
+        return (1..=40_u8).map(|step| f32::from(step) / 40.0).find(is_beyond).or(Some(0.5));
+    }
+    let cuts = |link: &CutLink| {
+        (link.cut_forth && (link.from, link.to) == (from, to))
+            || (link.cut_back && (link.to, link.from) == (from, to))
+    };
+    scene.cut_links.iter().any(cuts).then_some(0.5)
+}
+
+/// Says what the walls are, on the free place of them that is furthest out.
+pub(super) fn name_walls(canvas: &mut Canvas, walls: &[[Point; 2]], area: Rect) {
+    let word = plain("picture-partition");
+    let points = walls
+        .iter()
+        .flat_map(|[start, end]| (0..=8_u8).map(|step| start.towards(*end, f32::from(step) / 8.0)));
+    let places = points.map(|point| Rect::around(point, pill_size(&word)).moved_into(area));
+    let distance = |rect: &Rect| (rect.centre() - area.centre()).length();
+    let free = places.filter(|rect| canvas.is_free(*rect));
+    if let Some(rect) = free.max_by(|one, other| distance(one).total_cmp(&distance(other))) {
+        canvas.begin(Subject::Partition);
+        canvas.pill(rect, &word, Paint::area(Colour::Warning));
+        canvas.taken.push(rect);
+    }
+}
+
+/// A corner of a cell, and the node beyond the edge that begins there.
+type Corner = (Point, Option<usize>);
+
+/// The part of the area that is nearer to one node than to any other: its Voronoi cell. Distances
+/// are counted in widths and heights of a node, so that the edges pass between flat cards.
+fn cell(node: usize, outlines: &[Rect], area: Rect) -> Vec<Corner> {
+    let (own, size) = (outlines[node].centre(), outlines[0].size());
+    let mut corners: Vec<Corner> = area.corners().map(|corner| (corner, None)).into();
+    for (other, outline) in outlines.iter().enumerate().filter(|(other, _)| *other != node) {
+        let apart = outline.centre() - own;
+        let normal = Point::new(apart.x / (size.x * size.x), apart.y / (size.y * size.y));
+        let excess = |point: Point| (point - own.towards(outline.centre(), 0.5)).dot(normal);
+        let mut kept = Vec::new();
+        for (&(start, beyond), &(end, _)) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+            let (first, second) = (excess(start), excess(end));
+            if first <= 0.0 {
+                kept.push((start, beyond));
+            }
+            if (first <= 0.0) != (second <= 0.0) {
+                let crossing = start.towards(end, first / (first - second));
+                kept.push((crossing, if first <= 0.0 { Some(other) } else { beyond }));
+            }
+        }
+        corners = kept;
+    }
+    corners
+}

@@ -1,0 +1,157 @@
+//! The way from one node to another: straight, or bent around the nodes in between.
+
+use super::arrangement::{Arrangement, Detail};
+use super::geometry::{Point, Rect};
+
+/// With more nodes than this, all ways are straight.
+const BENT_NODES_MAX: usize = 64;
+/// With more nodes than this, no way has corners.
+const SQUEEZED_NODES_MAX: usize = 24;
+/// How much further out each bend is than the last one, and how many are tried on each side.
+const BEND_STEP: f32 = 14.0;
+const BENDS_MAX: u8 = 16;
+/// In how many straight pieces a bent way is drawn.
+const PIECES: u8 = 16;
+/// The gap between a way and its ends, and that to the nodes which it passes.
+const END_GAP: f32 = 3.0;
+const PASSING_GAP: f32 = 5.0;
+const SQUEEZED_GAP: f32 = 2.4;
+
+/// A way, as points from its start to its end.
+pub(super) struct Route(pub(super) Vec<Point>);
+
+impl Route {
+    /// The way between two nodes, from edge to edge. It is the same in both directions.
+    pub(super) fn between(nodes: &Arrangement, from: usize, to: usize) -> Self {
+        if from > to {
+            let mut route = Self::between(nodes, to, from);
+            route.0.reverse();
+            return route;
+        }
+        let straight = Self::bent(nodes, from, to, 0.0);
+        if nodes.outlines.len() > BENT_NODES_MAX || straight.is_clear(nodes, from, to) {
+            return straight;
+        }
+        let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());
+        let inwards = (end - start).turned().dot(nodes.area.centre() - start).signum();
+        let bends = (1..=BENDS_MAX).flat_map(|it| [1.0, -1.0].map(|side| f32::from(it) * side));
+        let mut routes = bends.map(|bend| Self::bent(nodes, from, to, bend * inwards * BEND_STEP));
+        let bent = routes.find(|route| route.is_clear(nodes, from, to));
+        bent.or_else(|| Self::squeezed(nodes, from, to)).unwrap_or(straight)
+    }
+
+    /// A way with corners, through gaps that are too narrow for an arc.
+    fn squeezed(nodes: &Arrangement, from: usize, to: usize) -> Option<Self> {
+        let is_few = nodes.outlines.len() <= SQUEEZED_NODES_MAX;
+        let mut way = is_few.then(|| along_corners(nodes, from, to))??;
+        let last = way.len() - 1;
+        (way[0], way[last]) =
+            (edge_towards(nodes, from, way[1]), edge_towards(nodes, to, way[last - 1]));
+        Some(Self(way))
+    }
+
+    /// An arc whose middle is `bend` beside the straight line.
+    fn bent(nodes: &Arrangement, from: usize, to: usize, bend: f32) -> Self {
+        let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());
+        let aside = (end - start).unit().turned() * bend;
+        let at = |share: f32| start.towards(end, share) + aside * (4.0 * share * (1.0 - share));
+        let (first, last) = (edge(nodes, from, at, (0.0, 1.0)), edge(nodes, to, at, (1.0, 0.0)));
+        let pieces = if bend == 0.0 { 1 } else { PIECES };
+        let share = |piece: u8| first + (last - first) * f32::from(piece) / f32::from(pieces);
+        Self((0..=pieces).map(|piece| at(share(piece))).collect())
+    }
+
+    fn is_clear(&self, nodes: &Arrangement, from: usize, to: usize) -> bool {
+        // The corners of the square around a disc are empty.
+        let gap = if let Detail::Disc(radius) = nodes.detail { radius / 8.0 } else { PASSING_GAP };
+        let mut others = nodes.outlines.iter().enumerate().filter(|it| ![from, to].contains(&it.0));
+        self.0.iter().all(|point| nodes.area.contains(*point))
+            && others.all(|(_, outline)| {
+                self.0.windows(2).all(|piece| !outline.grown(gap).is_crossed(piece[0], piece[1]))
+            })
+    }
+
+    /// The same way a little to its right, so that the two directions can be told apart.
+    pub(super) fn kept_right(self) -> Self {
+        let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * 3.0;
+        Self(self.0.into_iter().map(|point| point + aside).collect())
+    }
+
+    pub(super) fn length(&self) -> f32 {
+        self.0.windows(2).map(|piece| (piece[1] - piece[0]).length()).sum()
+    }
+
+    /// How many points lie before a share of the way, and the point there.
+    fn locate(&self, share: f32) -> (usize, Point) {
+        let mut left = share.clamp(0.0, 1.0) * self.length();
+        for (place, piece) in self.0.windows(2).enumerate() {
+            let length = (piece[1] - piece[0]).length();
+            if left <= length {
+                return (place + 1, piece[0].towards(piece[1], left / length.max(0.001)));
+            }
+            left -= length;
+        }
+        (self.0.len() - 1, self.0[self.0.len() - 1])
+    }
+
+    /// The point at a share of the way.
+    pub(super) fn at(&self, share: f32) -> Point {
+        self.locate(share).1
+    }
+
+    /// The way up to a share of it.
+    pub(super) fn until(&self, share: f32) -> Vec<Point> {
+        let (passed, end) = self.locate(share);
+        [&self.0[..passed], &[end]].concat()
+    }
+}
+
+/// The shortest way from the centre of one node to that of another, along the corners of the others
+/// (Dijkstra's algorithm on the corners that see each other).
+fn along_corners(nodes: &Arrangement, from: usize, to: usize) -> Option<Vec<Point>> {
+    let others = nodes.outlines.iter().enumerate().filter(|it| ![from, to].contains(&it.0));
+    let others: Vec<Rect> = others.map(|(_, outline)| *outline).collect();
+    let mut points = vec![nodes.outlines[from].centre(), nodes.outlines[to].centre()];
+    points.extend(others.iter().flat_map(|outline| outline.grown(SQUEEZED_GAP).corners()));
+    // For each point: the length of the best way to it, and the point before it on that way.
+    let mut best = vec![(f32::INFINITY, 0); points.len()];
+    best[0].0 = 0.0;
+    let mut open: Vec<usize> = (0..points.len()).collect();
+    while open.contains(&1) {
+        let nearest =
+            (0..open.len()).min_by(|a, b| best[open[*a]].0.total_cmp(&best[open[*b]].0))?;
+        let here = open.swap_remove(nearest);
+        for &next in &open {
+            let length = best[here].0 + (points[next] - points[here]).length();
+            let is_seen = || others.iter().all(|it| !it.is_crossed(points[here], points[next]));
+            if length < best[next].0 && is_seen() {
+                best[next] = (length, here);
+            }
+        }
+    }
+    let backwards = std::iter::successors(Some(1), |it| (*it != 0).then(|| best[*it].1));
+    let mut way: Vec<Point> = backwards.map(|place| points[place]).collect();
+    way.reverse();
+    best[1].0.is_finite().then_some(way)
+}
+
+/// Where the straight line from the centre of a node to a point leaves the node.
+fn edge_towards(nodes: &Arrangement, node: usize, point: Point) -> Point {
+    let at = |share| nodes.outlines[node].centre().towards(point, share);
+    at(edge(nodes, node, at, (0.0, 1.0)))
+}
+
+/// The share at which a line leaves a node, between one that is on it and one that is not.
+fn edge(
+    nodes: &Arrangement,
+    node: usize,
+    at: impl Fn(f32) -> Point,
+    (mut inside, mut outside): (f32, f32),
+) -> f32 {
+    for _ in 0..12 {
+        let middle = f32::midpoint(inside, outside);
+        let is_on = nodes.is_on(node, at(middle), END_GAP);
+        *(if is_on { &mut inside } else { &mut outside }) = middle;
+    }
+    outside
+}

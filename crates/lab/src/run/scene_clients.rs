@@ -1,0 +1,64 @@
+//! The clients: what each of them asked last, and what came of it.
+
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{AnswerFate, ClientId, EventKind, Log, RequestFate};
+use std::collections::BTreeMap;
+
+/// How many events are searched for requests.
+const LOOKBACK: u32 = 2_000;
+
+/// A client that has asked something lately, or is waiting for an answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SceneClient {
+    /// Its name.
+    pub id: ClientId,
+    /// The node that it asked last.
+    pub node: NodeId,
+    /// When it asked.
+    pub asked_at: Time,
+    /// The event in which it asked.
+    pub request: u32,
+    /// What came of it.
+    pub state: RequestState,
+}
+
+/// What came of a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RequestState {
+    /// The client is waiting for an answer.
+    Waiting,
+    /// It was answered in this event.
+    Answered(u32),
+    /// The node is down.
+    Refused,
+    /// The client has had no answer and has given the request up.
+    GivenUp,
+}
+
+/// The clients that have asked something shortly before this event, in the order of their names.
+pub(crate) fn clients_at(log: &Log, events: u32) -> Vec<SceneClient> {
+    let mut clients: BTreeMap<ClientId, SceneClient> = BTreeMap::new();
+    let first = events.saturating_sub(LOOKBACK);
+    for (event, record) in (first..events).zip(log.iter_from(first)) {
+        let Some(id) = log.client(record) else { continue };
+        let (node, fate) = (NodeId(record.node), record.request_fate());
+        let changed = match record.kind() {
+            EventKind::Request if fate != RequestFate::Late => {
+                let down = fate == RequestFate::NodeDown;
+                let state = if down { RequestState::Refused } else { RequestState::Waiting };
+                let (asked_at, request) = (record.time, event);
+                clients.insert(id, SceneClient { id, node, asked_at, request, state });
+                continue;
+            }
+            EventKind::Answer if record.answer_fate() == AnswerFate::Heard => {
+                RequestState::Answered(event)
+            }
+            EventKind::ClientTimeout => RequestState::GivenUp,
+            _ => continue,
+        };
+        if let Some(client) = clients.get_mut(&id) {
+            client.state = changed;
+        }
+    }
+    clients.into_values().collect()
+}

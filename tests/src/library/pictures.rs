@@ -1,0 +1,195 @@
+//! The picture of every step of every story can be read, on a laptop, in a frame and on a phone.
+
+use crate::parallel::on_all_cores;
+use crate::support::library_scenarios::scenarios;
+use crate::support::random_commands::{apply, open};
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Command, Scenario, Session, words};
+
+const LAPTOP: Point = Point::new(1_000.0, 600.0);
+const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 560.0)];
+const TEXT_SIZE_MIN: f32 = 12.0;
+
+fn shapes(picture: &Picture) -> impl Iterator<Item = (Subject, &Shape)> {
+    picture.marks.iter().flat_map(|mark| mark.shapes.iter().map(|shape| (mark.subject, shape)))
+}
+
+fn texts(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<&str> {
+    let shapes = shapes(picture).filter(|(of, _)| subject(*of));
+    let texts = shapes.filter_map(|(_, shape)| match shape {
+        Shape::Text(_, text, ..) => Some(text.as_str()),
+        _ => None,
+    });
+    texts.collect()
+}
+
+/// Each node with its outline, and the radius of its corners.
+fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
+    let outline = |mark: &faultline_lab::picture::Mark| match (mark.subject, mark.shapes.first()) {
+        (Subject::Node(node), Some(Shape::Box(rect, radius, _))) => Some((node, *rect, *radius)),
+        _ => None,
+    };
+    picture.marks.iter().filter_map(outline).collect()
+}
+
+/// Texts that are cut off, too small, unwritten, or under a later text or box.
+fn text_flaws(picture: &Picture) -> Vec<String> {
+    let stage = Rect::at(Point::default(), picture.size);
+    let shapes: Vec<&Shape> = shapes(picture).map(|(_, shape)| shape).collect();
+    let mut flaws = Vec::new();
+    for (place, shape) in shapes.iter().enumerate() {
+        let Shape::Text(rect, text, font, _) = shape else { continue };
+        let covers = |later: &&&Shape| match later {
+            Shape::Text(other, ..) | Shape::Box(other, _, Paint { fill: Some(_), .. }) => {
+                other.gap_to(*rect) < -0.5
+            }
+            Shape::Box(..) | Shape::Path(..) | Shape::Sign(..) => false,
+        };
+        let covered = shapes[place + 1..].iter().find(covers).map(|it| format!("is under {it:?}"));
+        let others = [
+            (!stage.encloses(*rect)).then_some("is cut off"),
+            (font.size < TEXT_SIZE_MIN).then_some("is too small"),
+            text.contains("-picture-").then_some("has no words"),
+        ];
+        let all = others.into_iter().flatten().map(str::to_owned).chain(covered);
+        flaws.extend(all.map(|flaw| format!("“{text}” {flaw}")));
+    }
+    flaws
+}
+
+/// Boxes outside the stage, and links through a node that they do not join.
+fn shape_flaws(picture: &Picture) -> Vec<String> {
+    let (stage, outlines) = (Rect::at(Point::default(), picture.size), outlines(picture));
+    let mut flaws = Vec::new();
+    for (subject, shape) in shapes(picture) {
+        match (subject, shape) {
+            (_, Shape::Box(rect, ..)) if !stage.encloses(*rect) => {
+                flaws.push(format!("{subject:?} is cut off"));
+            }
+            (Subject::Link(from, to), Shape::Path(points, Paint { fill: None, .. })) => {
+                // The square within a disc, or a card without its corners.
+                let is_crossed = |(node, rect, radius): &&(NodeId, Rect, f32)| {
+                    let crosses = |it: &[Point]| rect.grown(radius * -0.3).is_crossed(it[0], it[1]);
+                    ![from, to].contains(node) && points.windows(2).any(crosses)
+                };
+                let crossed = outlines.iter().filter(is_crossed);
+                flaws.extend(crossed.map(|it| format!("{from}–{to} leads through {}", it.0)));
+            }
+            _ => {}
+        }
+    }
+    flaws
+}
+
+/// The run of a scenario without its story, which would wait for a reader.
+fn without_story(scenario: &Scenario) -> Session {
+    open(&Scenario { steps: Vec::new(), ..scenario.clone() })
+}
+
+fn go_to(session: &mut Session, time: Time) {
+    let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
+    apply(session, command(time));
+}
+
+fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
+    let prefix = format!("{}-picture-", scenario.protocol);
+    let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
+    let (mut session, mut all) = (without_story(scenario), Vec::new());
+    let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
+    let first_places = STAGES.map(|size| places(&session.picture(size)));
+    for step in &scenario.steps {
+        go_to(&mut session, step.at_us);
+        for (size, first) in STAGES.iter().zip(&first_places) {
+            let picture = session.picture(*size);
+            let mut flaws = [text_flaws(&picture), shape_flaws(&picture)].concat();
+            flaws.extend((places(&picture) != *first).then(|| "a node has moved".to_owned()));
+            if has_own_picture && *size == LAPTOP {
+                flaws.extend(picture.left_out.iter().map(|text| format!("“{text}” is left out")));
+            }
+            let place = format!("{id} at {} on {}×{}", step.at_us, size.x, size.y);
+            all.extend(flaws.iter().map(|flaw| format!("{place}: {flaw}")));
+        }
+    }
+    all
+}
+
+#[test]
+fn the_picture_of_every_step_can_be_read_in_three_sizes() {
+    let stories = scenarios();
+    let flaws = on_all_cores(stories.len() as u64, |number| {
+        let (id, scenario) = &stories[usize::try_from(number).expect("there are few")];
+        flaws_of_story(id, scenario)
+    });
+    assert!(stories.iter().any(|(_, scenario)| !scenario.steps.is_empty()));
+    assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
+}
+
+#[cfg(not(feature = "selection"))]
+mod contents {
+    use super::*;
+
+    fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
+        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+        let mut session = without_story(&scenario);
+        go_to(&mut session, Time(time_us));
+        session.picture(LAPTOP)
+    }
+
+    #[test]
+    fn flaws_are_noticed() {
+        let mut picture = picture_at("raft", "first-leader", 0);
+        picture.marks.extend(picture.marks.clone());
+        assert!(text_flaws(&picture).iter().any(|flaw| flaw.starts_with("“n1” is under")));
+        picture.size.y /= 2.0;
+        assert!(text_flaws(&picture).iter().any(|flaw| flaw.ends_with("is cut off")));
+        assert!(shape_flaws(&picture).iter().any(|flaw| flaw.ends_with("is cut off")));
+        let [one, other] = [0, 1].map(|node| outlines(&picture)[node].1.centre());
+        let link =
+            picture.marks.iter_mut().find(|it| it.subject == Subject::Link(NodeId(3), NodeId(4)));
+        link.expect("all are linked").shapes =
+            vec![Shape::Path(vec![one, other], Paint::default())];
+        assert!(shape_flaws(&picture).contains(&"n4–n5 leads through n2".to_owned()));
+    }
+
+    #[test]
+    fn paxos_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
+        let before = picture_at("paxos", "adopted-value", 167_000);
+        let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
+        assert!(messages.contains(&"Promise 2 (1: blue)"), "{messages:?}");
+        let acceptor = texts(&before, |it| it == Subject::Node(NodeId(2)));
+        assert_eq!(
+            acceptor,
+            ["n3", "Acceptor 1", "refuses below 2", "promised", "ballot 2", "accepted", "1: blue"]
+        );
+        let count = |picture: &Picture, word: &str| {
+            texts(picture, |it| it == Subject::Figure).iter().filter(|it| **it == word).count()
+        };
+        assert_eq!([count(&before, "blue"), count(&before, "chosen")], [1, 0]);
+        let after = picture_at("paxos", "adopted-value", 196_000);
+        assert_eq!([count(&after, "blue"), count(&after, "chosen")], [4, 1]);
+    }
+
+    #[test]
+    fn the_arrows_of_a_rumour_are_a_tree_of_all_that_have_heard_it() {
+        let picture = picture_at("rumour", "spreads", 20_000_000);
+        let told = picture.marks.iter().filter_map(|mark| match mark.subject {
+            Subject::Link(_, to) => Some(to),
+            _ => None,
+        });
+        let told: Vec<NodeId> = told.collect();
+        assert!(told.len() > 4 && told.iter().enumerate().all(|(n, it)| !told[..n].contains(it)));
+        let count = format!("{} of {}", told.len() + 1, outlines(&picture).len());
+        assert!(texts(&picture, |it| it == Subject::Figure).contains(&count.as_str()), "{count}");
+    }
+
+    #[test]
+    fn a_violation_is_named_beside_its_node() {
+        let named = |time_us| {
+            let picture = picture_at("raft", "forgotten-vote", time_us);
+            texts(&picture, |it| it == Subject::Violation).join(" ")
+        };
+        assert_eq!(named(0), "");
+        assert_eq!(named(84_900), "Violated Election safety");
+    }
+}
