@@ -24,6 +24,8 @@ pub struct CheckerState {
     store: KvStore,
     /// Up to which number each replica was compared with that.
     compared: Vec<u64>,
+    /// For each replica what it has executed and does not count yet.
+    unsaved: Vec<VecDeque<Execution>>,
     /// For each client the first request of its queue, and since when that has been the first.
     first_requests: Vec<Option<(RequestId, Time)>>,
     /// For each client the most changes of the view in a row that a replica had behind it when the
@@ -39,6 +41,7 @@ impl PropertyChecker<Pbft> for CheckerState {
         violations: &mut Violations,
     ) {
         self.compared.resize(cluster.storages.len(), 0);
+        self.unsaved.resize(cluster.storages.len(), VecDeque::new());
         self.first_requests.resize(cluster.storages.len(), None);
         self.changes.resize(cluster.storages.len(), 0);
         match cluster.node(changed) {
@@ -63,21 +66,20 @@ fn compare_order(
     disk: &Disk,
     violations: &mut Violations,
 ) {
-    let compared = &mut state.compared[changed.index()];
+    let (compared, unsaved) =
+        (&mut state.compared[changed.index()], &mut state.unsaved[changed.index()]);
     // After a crash it may execute the last ones again.
     let first = replica.executed.min(*compared) + 1;
     *compared = replica.executed;
-    for (number, slot) in replica.log.range(first..=replica.executed.max(first)) {
-        let Some(command) = slot.executed else { continue };
-        if awaits_own_vote(*number, slot, disk) {
-            *compared = number - 1;
-            return;
-        }
+    unsaved.retain(|execution| execution.number < first);
+    let slots = replica.log.range(first..=replica.executed.max(first));
+    unsaved.extend(slots.filter_map(|(number, slot)| Execution::of(*number, slot)));
+    while let Some(Execution { number, command, .. }) = unsaved.pop_front_if(|it| it.counts(disk)) {
         let Some(place) = number.checked_sub(state.forgotten + 1) else { continue };
         let place = usize::try_from(place).unwrap_or(usize::MAX);
         match state.executed.get(place) {
             Some((other, node)) if *other != command => {
-                violations.report(property::SAME_ORDER, *number, changed, Some(*node));
+                violations.report(property::SAME_ORDER, number, changed, Some(*node));
             }
             Some(_) => {}
             None if place == state.executed.len() => {
@@ -89,14 +91,35 @@ fn compare_order(
     }
 }
 
-/// Whether a replica has counted a vote of its own that is still on the way to its disk. Nothing
-/// leaves the replica before that, and a crash undoes the execution with the vote.
-fn awaits_own_vote(number: u64, slot: &Slot, disk: &Disk) -> bool {
-    let Some(decided) = slot.committed.or(slot.prepared) else { return false };
-    let has_vote = |slot: &Slot| slot.prepared.is_some_and(|own| own.view >= decided.view);
-    let is_saved =
-        |saved: &Replica| saved.executed >= number || saved.log.get(&number).is_some_and(has_vote);
-    has_vote(slot) && !disk.replica.as_deref().is_some_and(is_saved)
+/// A request that a replica has executed.
+#[derive(Clone, Hash, Debug)]
+struct Execution {
+    number: u64,
+    command: Command,
+    /// The view of the replica's own vote, if it has counted one.
+    own_vote: Option<u64>,
+}
+
+impl Execution {
+    fn of(number: u64, slot: &Slot) -> Option<Self> {
+        let view = slot.committed.or(slot.prepared).map(|decided| decided.view);
+        let own_vote = view.filter(|view| has_vote(slot, *view));
+        Some(Self { number, command: slot.executed?, own_vote })
+    }
+
+    /// Not while the replica's own vote is on the way to its disk. Nothing leaves the replica
+    /// before that, and a crash undoes the execution with the vote.
+    fn counts(&self, disk: &Disk) -> bool {
+        let Some(view) = self.own_vote else { return true };
+        disk.replica.as_deref().is_some_and(|saved| {
+            saved.executed >= self.number
+                || saved.log.get(&self.number).is_some_and(|slot| has_vote(slot, view))
+        })
+    }
+}
+
+fn has_vote(slot: &Slot, view: u64) -> bool {
+    slot.prepared.is_some_and(|own| own.view >= view)
 }
 
 /// No replica executes again what is before the stable checkpoint on its disk.
@@ -169,4 +192,46 @@ fn deadline(config: &Config, changes: u32, period: StablePeriod) -> Option<Span>
     let is_long_enough =
         config.usual_patience_max().0 > 2 * config.retry.0 + MESSAGES * period.max_delay.0;
     is_long_enough.then_some(Span(view * u64::from(config.f + 1)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Assignment;
+    use super::super::{Key, Operation};
+    use super::*;
+    use alloc::rc::Rc;
+    use alloc::vec;
+
+    fn having_executed(command: Command) -> Replica {
+        let prepared = Some(Assignment { view: 0, number: 1, command });
+        let slot = Slot { prepared, executed: Some(command), ..Slot::default() };
+        Replica { executed: 1, log: [(1, slot)].into(), ..Replica::default() }
+    }
+
+    /// Whether it is a violation that n1 executes a request before its vote is saved, n2 another
+    /// one, and then n1 has this memory and disk.
+    fn violates(memory: &Replica, saved: Option<Replica>) -> bool {
+        let mut state = CheckerState {
+            compared: vec![0; 2],
+            unsaved: vec![VecDeque::new(); 2],
+            ..CheckerState::default()
+        };
+        let disk = |saved: Option<Replica>| Disk { replica: saved.map(Rc::new), serial: 0 };
+        let read = Operation::Get { key: Key::sample(0) };
+        let other = having_executed(Command { operation: read, command_id: None });
+        let mut violations = Violations::default();
+        let own = having_executed(Command::NO_OP);
+        compare_order(&mut state, NodeId(0), &own, &disk(None), &mut violations);
+        compare_order(&mut state, NodeId(1), &other, &disk(Some(other.clone())), &mut violations);
+        compare_order(&mut state, NodeId(0), memory, &disk(saved), &mut violations);
+        violations.take().into_iter().next().is_some()
+    }
+
+    #[test]
+    fn an_execution_counts_once_it_is_saved_even_if_a_checkpoint_has_cut_the_log() {
+        let cut = Replica { executed: 2, ..Replica::default() };
+        assert!(violates(&cut, Some(having_executed(Command::NO_OP))));
+        assert!(!violates(&cut, None), "the write is still under way");
+        assert!(!violates(&Replica::default(), None), "a crash has undone it");
+    }
 }
