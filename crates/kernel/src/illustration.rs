@@ -18,8 +18,9 @@ pub struct Illustrated<'a, P: Protocol> {
     past: PastNotes<'a>,
 }
 
-/// Finds the notes of some kinds that were added so far, the oldest first.
-pub type PastNotes<'a> = &'a dyn Fn(&[u8]) -> Vec<PastNote>;
+/// Finds the notes of some kinds that were added so far, the oldest first; with `true`, only those
+/// of [`Illustrated::notes_made_known`].
+pub type PastNotes<'a> = &'a dyn Fn(&[u8], bool) -> Vec<PastNote>;
 
 /// A note, with its time and the node that added it.
 pub type PastNote = (Time, NodeId, Note);
@@ -40,7 +41,14 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
     /// node remembers, such as who told whom.
     #[must_use]
     pub fn notes(&self, kinds: &[u8]) -> Vec<PastNote> {
-        (self.past)(kinds)
+        (self.past)(kinds, false)
+    }
+
+    /// Those of them whose handler has also sent a message that has left. So what it wrote before
+    /// has reached the disk, and no crash has undone it.
+    #[must_use]
+    pub fn notes_made_known(&self, kinds: &[u8]) -> Vec<PastNote> {
+        (self.past)(kinds, true)
     }
 }
 

@@ -171,6 +171,25 @@ mod contents {
     }
 
     #[test]
+    fn a_vote_that_no_disk_has_yet_chooses_nothing() {
+        let mut scenario =
+            faultline_lab::library_scenario("paxos", "two-phases").expect("it is there");
+        scenario.network.disk_us = [40_000; 2];
+        let mut session = without_story(&scenario);
+        let mut seen = [false; 2];
+        for millis in (0..400).step_by(5) {
+            go_to(&mut session, Time(millis * 1_000));
+            let picture = session.picture(LAPTOP);
+            let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
+            let saved = on_cards.iter().filter(|text| text.contains(": ")).count();
+            let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
+            assert!(saved >= 2 || !is_chosen, "at {millis} ms");
+            seen[usize::from(is_chosen)] = true;
+        }
+        assert_eq!(seen, [true; 2]);
+    }
+
+    #[test]
     fn the_arrows_of_a_rumour_are_a_tree_of_all_that_have_heard_it() {
         let picture = picture_at("rumour", "spreads", 20_000_000);
         let told = picture.marks.iter().filter_map(|mark| match mark.subject {

@@ -3,6 +3,7 @@
 picture-crashed = crashed
 picture-paused = paused
 picture-clock = clock { $rate }×
+picture-figure = the figure
 picture-lost = lost
 picture-partition = partition
 picture-held = held: { $words }

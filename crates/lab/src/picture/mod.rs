@@ -29,6 +29,7 @@ pub use geometry::{Point, Rect};
 pub use shapes::{COLOUR_NAMES, Colour, Mark, Paint, Picture, Shape, Subject};
 
 use crate::base::scene::{Scene, SceneNode};
+use crate::catalogue::words::plain;
 use crate::run::scenario_run::ScenarioRun;
 use arrangement::{Arrangement, Detail};
 use canvas::Canvas;
@@ -135,6 +136,7 @@ fn draw_figure(canvas: &mut Canvas, run: &ViewOfRun<'_>, stage: Rect) -> Rect {
         let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];
         (Rect { bottom: edge - MARGIN, ..stage }, Rect { top: edge + MARGIN, ..stage }, line)
     } else {
+        canvas.picture.left_out.push(plain("picture-figure"));
         return stage;
     };
     canvas.begin(Subject::Figure);

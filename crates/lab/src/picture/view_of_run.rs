@@ -8,6 +8,7 @@ use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{Illustration, PastNote, Phrase, Tint};
 use faultline_kernel::{NodeId, ProtocolInfo, Value};
 use faultline_sim::EventKind;
+use std::collections::BTreeSet;
 
 /// How many notes a protocol gets to see at most: the latest ones.
 const PAST_NOTES_MAX: usize = 4_096;
@@ -21,7 +22,7 @@ pub(super) struct ViewOfRun<'a> {
 
 impl<'a> ViewOfRun<'a> {
     pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene) -> Self {
-        let past = |kinds: &[u8]| past_notes(play, scene.moment.events, kinds);
+        let past = |kinds: &[u8], known| past_notes(play, scene.moment.events, kinds, known);
         let illustration = play.run.view().illustrate(&past);
         Self { about: play.protocol.about, play, scene, illustration }
     }
@@ -50,10 +51,14 @@ impl<'a> ViewOfRun<'a> {
     }
 }
 
-fn past_notes(play: &ScenarioRun, events: u32, kinds: &[u8]) -> Vec<PastNote> {
+fn past_notes(play: &ScenarioRun, events: u32, kinds: &[u8], known: bool) -> Vec<PastNote> {
     let log = play.run.log();
     let records = (0..events).rev().filter_map(|event| log.get(event));
+    // A handler's notes and messages have the same cause, however long the messages wait.
+    let sends = records.clone().filter(|it| known && it.kind() == EventKind::Send);
+    let causes: BTreeSet<_> = sends.map(|it| it.caused_by()).collect();
     let wanted = records.filter(|it| it.kind() == EventKind::Note && kinds.contains(&it.subkind()));
+    let wanted = wanted.filter(|it| !known || causes.contains(&it.caused_by()));
     let notes = wanted.filter_map(|it| Some((it.time, it.node_id()?, *log.note(it)?)));
     let mut notes: Vec<PastNote> = notes.take(PAST_NOTES_MAX).collect();
     notes.reverse();

@@ -185,6 +185,7 @@ paxos-picture-is-free = has promised nothing
 paxos-picture-is-bound = refuses below { $ballot }
 paxos-picture-waits = is listening
 paxos-picture-knows = knows the value
+paxos-picture-two-values = { $first }, { $last }
 paxos-picture-defers = leaves it to { $to }
 paxos-picture-ballots = What each acceptor did, by ballot
 paxos-picture-has-accepted = accepted

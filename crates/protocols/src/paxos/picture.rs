@@ -97,19 +97,20 @@ fn proposer_status(node: &Node) -> Option<Phrase> {
     Some(phrase.with("ballot", proposer.tried))
 }
 
-/// By ballot and acceptor: the value that it accepted there, or `Nothing` if it only promised. An
+/// By ballot and acceptor: the values that it accepted there; none if it only promised. An
 /// acceptor remembers only its last promise and vote, so the earlier ones come from the notes.
-fn history(moment: &Illustrated<'_, Paxos>) -> BTreeMap<u64, BTreeMap<NodeId, Value>> {
-    let mut ballots: BTreeMap<u64, BTreeMap<NodeId, Value>> = BTreeMap::new();
+fn history(moment: &Illustrated<'_, Paxos>) -> BTreeMap<u64, BTreeMap<NodeId, Vec<Value>>> {
+    let mut ballots: BTreeMap<u64, BTreeMap<NodeId, Vec<Value>>> = BTreeMap::new();
     let mut add = |ballot: Value, acceptor: NodeId, accepted: Value| {
         let Value::Number(ballot @ 1..) = ballot else { return };
         let known = ballots.entry(ballot).or_default().entry(acceptor).or_default();
-        if accepted != Value::Nothing {
-            *known = accepted;
+        if accepted != Value::Nothing && !known.contains(&accepted) {
+            known.push(accepted);
         }
     };
-    let kinds = [note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS, note::HAS_ACCEPTED];
-    for (_, acceptor, told) in moment.notes(&kinds) {
+    let kinds = [note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS];
+    let notes = [moment.notes(&[note::HAS_ACCEPTED]), moment.notes_made_known(&kinds)].concat();
+    for (_, acceptor, told) in notes {
         let [first, second, third, _] = told.args;
         match told.kind {
             note::ACCEPTS => add(first, acceptor, second),
@@ -132,20 +133,29 @@ fn ballots(moment: &Illustrated<'_, Paxos>) -> Grid {
     let mut grid = Grid::new(Phrase::new("ballots"), acceptors.clone(), key);
     let quorum = moment.config.phase2_quorum;
     for (ballot, votes) in history(moment) {
-        let votes: Vec<Option<Value>> = acceptors.iter().map(|it| votes.get(it).copied()).collect();
-        let cell = |vote: Value| match vote == Value::Nothing {
-            true => Cell::new(Phrase::new("promised"), Tint::Plain, false),
-            false => Cell::new(Phrase::of(vote), Tint::Of(vote), true),
-        };
-        let cells = votes.iter().map(|vote| vote.map(cell)).collect();
+        let votes: Vec<_> = acceptors.iter().map(|acceptor| votes.get(acceptor)).collect();
+        let cells = votes.iter().map(|values| values.map(|values| cell(values))).collect();
         let mut column = Column::new(ballot_phrase(ballot), cells);
         let rows_with = |value: &Value| -> Vec<usize> {
-            (0..votes.len()).filter(|row| votes[*row] == Some(*value)).collect()
+            let has = |row: &usize| votes[*row].is_some_and(|values| values.contains(value));
+            (0..votes.len()).filter(has).collect()
         };
-        let values = votes.iter().flatten().filter(|value| **value != Value::Nothing);
+        let values = votes.iter().flatten().copied().flatten();
         let chosen = values.map(rows_with).find(|rows| rows.len() >= quorum.enough as usize);
         column.quorum = chosen.map(|rows| (rows, Phrase::new("is-chosen")));
         grid.columns.push(column);
     }
     grid
+}
+
+fn cell(accepted: &[Value]) -> Cell {
+    match *accepted {
+        [] => Cell::new(Phrase::new("promised"), Tint::Plain, false),
+        [value] => Cell::new(Phrase::of(value), Tint::Of(value), true),
+        // Only if proposers share a ballot, which breaks a rule.
+        [first, .., last] => {
+            let both = Phrase::new("two-values").with("first", first).with("last", last);
+            Cell::new(both, Tint::Plain, true)
+        }
+    }
 }

@@ -10,7 +10,7 @@ use faultline_kernel::illustration::{Chart, Figure, Illustrated, Illustration, P
 pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let mut has_heard = vec![false; moment.members.len()];
     let (mut told, mut steps) = (Vec::new(), Vec::new());
-    for (time, site, heard) in moment.notes(&[note::BEGINS, note::LEARNS]) {
+    for (time, site, heard) in moment.notes(&[note::BEGINS, note::LEARNS, note::FINDS_IT_ON_DISK]) {
         if let Value::Node(from) = heard.args[0] {
             // A site that has forgotten the rumour can hear it again.
             told.retain(|(_, to)| *to != site);
