@@ -1,5 +1,7 @@
 //! Compiles the texts and the library at build time, so that the page needs no parser for them.
 
+#[path = "build/picture_kit.rs"]
+mod picture_kit;
 #[path = "build/words.rs"]
 mod words;
 
@@ -74,6 +76,7 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
              static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
              table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"))));\n"
         );
+        statics += &picture_kit::source(&name, &protocols.join(id));
         statics += &bundle(&name, &name, &scenario_texts(&scenarios, usize::MAX));
         let included = match in_chunks {
             false => format!("Some(&{name})"),
@@ -109,7 +112,7 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
 fn bundle(name: &str, protocol: &str, scenarios: &str) -> String {
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{protocol}_WORDS, scenarios: &[{scenarios}] }};\n"
+         words: &{protocol}_WORDS, picture_kit: &{protocol}_KIT, scenarios: &[{scenarios}] }};\n"
     )
 }
 

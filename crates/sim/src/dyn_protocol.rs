@@ -4,8 +4,9 @@
 //! The rest of the simulator is not generic, so another protocol adds little code to the page.
 
 use crate::erased_cx::ErasedCx;
+use crate::messages_in_flight::FlightView;
 use crate::world::Environment;
-use faultline_kernel::illustration::{Illustration, PastNotes};
+use faultline_kernel::illustration::{Illustration, Surroundings};
 use faultline_kernel::{
     MessageView, NodeId, NodeSpec, NodeView, Operation, ProtocolInfo, RequestId, RequestView,
     StripCell, Violations,
@@ -68,7 +69,7 @@ pub(crate) trait DynProtocol: Any {
     /// How a node is shown.
     fn node_view(&self, member: &NodeSpec) -> NodeView;
     /// What the picture of this moment shows.
-    fn illustrate(&self, members: &[NodeSpec], past: PastNotes<'_>) -> Illustration;
+    fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration;
     /// All cells of its strip.
     fn full_strip(&self, node: NodeId) -> Vec<StripCell>;
     /// The contents of the message in this slot.

@@ -5,9 +5,10 @@ use crate::assert_ignores;
 use crate::disk_queue::DiskQueueItem;
 use crate::dyn_protocol::{DynProtocol, ErasedValue};
 use crate::erased_cx::ErasedCx;
+use crate::messages_in_flight::FlightView;
 use crate::node_cx::NodeCx;
 use crate::world::Environment;
-use faultline_kernel::illustration::{Illustrated, Illustration, PastNotes};
+use faultline_kernel::illustration::{Illustrated, Illustration, Surroundings};
 use faultline_kernel::{
     ClusterState, Connectivity, MessageView, NodeId, NodeSpec, NodeStorage, NodeView, OpKind,
     Operation, PropertyChecker, Protocol, ProtocolInfo, ProtocolMessage, ProtocolRequest,
@@ -270,8 +271,13 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         P::node_view(&*self.config, node.as_ref(), disk, member)
     }
 
-    fn illustrate(&self, members: &[NodeSpec], past: PastNotes<'_>) -> Illustration {
-        P::illustrate(&Illustrated::new(&*self.config, members, &self.storages, past))
+    fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
+        let with_contents = |flight: &FlightView| {
+            let message = self.payloads.messages.get(flight.slot as usize)?.as_ref()?;
+            Some((flight.name.from, flight.name.to, message))
+        };
+        let in_flight = flights.iter().filter_map(with_contents).collect();
+        P::illustrate(&Illustrated::new(&*self.config, &self.storages, in_flight, around))
     }
 
     fn full_strip(&self, node: NodeId) -> Vec<StripCell> {

@@ -12,7 +12,7 @@ use crate::queue::{EntryKind, Queue, QueueEntry};
 use crate::recipe::{Recipe, SimConfig};
 use crate::requests::PendingRequest;
 use crate::stable_period::StablePeriods;
-use faultline_kernel::illustration::{Illustration, PastNotes};
+use faultline_kernel::illustration::{Illustration, Past};
 use faultline_kernel::{
     MessageView, NodeId, NodeSpec, NodeStorage, NodeView, Protocol, ProtocolConfig, ProtocolInfo,
     StripCell, Time,
@@ -189,8 +189,11 @@ impl World {
 
     /// What the protocol shows in the picture of this moment.
     #[must_use]
-    pub fn illustrate(&self, past: PastNotes<'_>) -> Illustration {
-        self.protocol.illustrate(&self.state.members, past)
+    pub fn illustrate(&self, now: Time, past: &dyn Past) -> Illustration {
+        let now = now.max(self.state.now);
+        let clocks: Vec<Time> = self.state.runtimes.iter().map(|it| it.clock.local(now)).collect();
+        let flights: Vec<FlightView> = self.flights().collect();
+        self.protocol.illustrate((&self.state.members, now, &clocks, past), &flights)
     }
 
     /// All cells of a node's strip, if [`NodeView::strip`] has only the last of them.

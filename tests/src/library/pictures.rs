@@ -163,7 +163,8 @@ mod contents {
             ["n3", "Acceptor 1", "refuses below 2", "promised", "ballot 2", "accepted", "1: blue"]
         );
         let count = |picture: &Picture, word: &str| {
-            texts(picture, |it| it == Subject::Figure).iter().filter(|it| **it == word).count()
+            let in_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_));
+            texts(picture, in_figure).iter().filter(|it| **it == word).count()
         };
         assert_eq!([count(&before, "blue"), count(&before, "chosen")], [1, 0]);
         let after = picture_at("paxos", "adopted-value", 196_000);

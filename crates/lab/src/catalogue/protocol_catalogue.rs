@@ -18,6 +18,8 @@ pub(crate) struct ProtocolBundle {
     pub(crate) words: &'static LazyLock<MessageTable>,
     /// Its scenarios, in the order of the library.
     pub(crate) scenarios: &'static [BundledScenario],
+    /// The figures and signs of its picture, in a type that only the layout knows.
+    pub(crate) picture_kit: &'static (dyn std::any::Any + Sync + Send),
 }
 
 /// A scenario of the library.

@@ -67,6 +67,10 @@ impl From<u32> for TextArgument {
 }
 
 impl TextArgument {
+    pub(crate) fn shown(&self) -> &str {
+        &self.shown
+    }
+
     /// A value, with the texts of a protocol.
     #[must_use]
     pub fn value(protocol: &str, value: Value) -> Self {

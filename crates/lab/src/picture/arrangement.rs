@@ -1,28 +1,34 @@
 //! Where the nodes stand, and how much of each is shown. That depends only on the members and the
 //! space, so no node moves during a run.
 
+use super::cards;
 use super::geometry::{Point, Rect, float};
-use crate::base::scene::Scene;
+use super::node_contents::NodeContents;
+use super::view_of_run::ViewOfRun;
 use crate::base::sort::sorted_by_key;
+use faultline_kernel::illustration::Structure;
 
 /// How much is shown of each node.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Detail {
-    /// A card of this width with all its rows.
-    Card(f32),
-    /// A card of this width with its name and status.
-    Heading(f32),
+    /// A card of this width, with at most so many rows.
+    Card(f32, usize),
     /// A disc of this radius.
     Disc(f32),
 }
 
 /// From the best to the smallest, each with the gap that it needs where messages pass.
-const DETAILS: [(Detail, f32); 13] = [
-    (Detail::Card(176.0), 90.0),
-    (Detail::Card(152.0), 62.0),
-    (Detail::Card(118.0), 52.0),
-    (Detail::Heading(118.0), 36.0),
-    (Detail::Heading(96.0), 26.0),
+const DETAILS: [(Detail, f32); 18] = [
+    (Detail::Card(208.0, usize::MAX), 130.0),
+    (Detail::Card(176.0, usize::MAX), 90.0),
+    (Detail::Card(152.0, usize::MAX), 62.0),
+    (Detail::Card(118.0, usize::MAX), 52.0),
+    (Detail::Card(118.0, 3), 44.0),
+    (Detail::Card(118.0, 2), 40.0),
+    (Detail::Card(112.0, 1), 32.0),
+    (Detail::Card(112.0, 0), 32.0),
+    (Detail::Card(96.0, 0), 22.0),
+    (Detail::Card(64.0, 0), 14.0),
     (Detail::Disc(22.0), 26.0),
     (Detail::Disc(18.0), 12.0),
     (Detail::Disc(15.0), 4.0),
@@ -42,7 +48,7 @@ const TIER_GAP: f32 = 72.0;
 const ASPECT_MAX: f32 = 1.7;
 
 /// The nodes on the stage.
-pub(super) struct Arrangement {
+pub(crate) struct Arrangement {
     pub(super) detail: Detail,
     /// The outline of each node.
     pub(super) outlines: Vec<Rect>,
@@ -51,25 +57,28 @@ pub(super) struct Arrangement {
 }
 
 impl Arrangement {
-    /// The best one of cards that has space. `size` is that of a node in some detail.
+    /// The best one of cards that has space.
     pub(super) fn of_cards(
-        scene: &Scene,
+        run: &ViewOfRun<'_>,
         area: Rect,
-        size: impl Fn(usize, Detail) -> Point,
+        contents: &[NodeContents],
     ) -> Option<Self> {
-        let cards = DETAILS.iter().filter(|(detail, _)| !matches!(detail, Detail::Disc(_)));
-        cards.copied().find_map(|(detail, gap)| {
-            let sizes: Vec<Point> = (0..scene.nodes.len()).map(|node| size(node, detail)).collect();
-            Some(Self { detail, outlines: place(scene, area, &sizes, gap)?, area })
+        // The smallest card has little but a name, so it serves only nodes that have one.
+        let has_names = contents.iter().any(|node| node.tag.is_some());
+        let is_card =
+            |it: &Detail| matches!(it, Detail::Card(wide, _) if has_names || *wide > 64.0);
+        DETAILS.into_iter().filter(|(detail, _)| is_card(detail)).find_map(|(detail, gap)| {
+            let sizes: Vec<Point> = contents.iter().map(|node| cards::size(node, detail)).collect();
+            Some(Self { detail, outlines: place(run, area, &sizes, gap)?, area })
         })
     }
 
     /// The largest discs that have space.
-    pub(super) fn of_discs(scene: &Scene, area: Rect) -> Self {
+    pub(super) fn of_discs(run: &ViewOfRun<'_>, area: Rect) -> Self {
         let arranged = |(detail, gap)| {
             let Detail::Disc(radius) = detail else { return None };
-            let sizes = vec![Point::new(radius, radius) * 2.0; scene.nodes.len()];
-            Some(Self { detail, outlines: place(scene, area, &sizes, gap)?, area })
+            let sizes = vec![Point::new(radius, radius) * 2.0; run.scene.nodes.len()];
+            Some(Self { detail, outlines: place(run, area, &sizes, gap)?, area })
         };
         DETAILS.into_iter().find_map(arranged).expect("the last detail needs no gap")
     }
@@ -79,21 +88,35 @@ impl Arrangement {
         let outline = self.outlines[node];
         match self.detail {
             Detail::Disc(radius) => (point - outline.centre()).length() <= radius + margin,
-            Detail::Card(_) | Detail::Heading(_) => outline.grown(margin).contains(point),
+            Detail::Card(..) => outline.grown(margin).contains(point),
         }
     }
 }
 
-/// Peers stand in a ring. Several groups stand in tiers, from left to right or else downwards.
-fn place(scene: &Scene, area: Rect, sizes: &[Point], gap: f32) -> Option<Vec<Rect>> {
-    let order: Vec<usize> = (0..scene.nodes.len()).collect();
-    let key = |node: &usize| [scene.nodes[*node].group, scene.nodes[*node].rank, 0].map(u64::from);
-    let order = sorted_by_key(&order, key);
-    let tiers: Vec<&[usize]> = order.chunk_by(|a, b| key(a)[0] == key(b)[0]).collect();
+/// Peers stand in a ring. Tiers and places lead from left to right, or else downwards.
+fn place(run: &ViewOfRun<'_>, area: Rect, sizes: &[Point], gap: f32) -> Option<Vec<Rect>> {
+    let (nodes, structure) = (&run.scene.nodes, &run.illustration.structure);
+    let mut order: Vec<usize> = (0..nodes.len()).collect();
+    let key = |node: &usize| [nodes[*node].group, nodes[*node].rank, 0].map(u64::from);
+    let tiers: Vec<Vec<usize>> = match structure {
+        Structure::Groups => {
+            order = sorted_by_key(&order, key);
+            order.chunk_by(|a, b| key(a)[0] == key(b)[0]).map(<[usize]>::to_vec).collect()
+        }
+        Structure::Tiers(tiers) => {
+            let tiers = tiers.iter().filter(|tier| !tier.is_empty());
+            tiers.map(|tier| tier.iter().map(|node| node.index()).collect()).collect()
+        }
+        _ => Vec::new(),
+    };
     // Halos and rings of nodes need a margin.
     let area = area.grown(-6.0);
-    if tiers.len() > 1 && tiers.iter().all(|tier| tier.len() <= TIER_NODES_MAX) && gap > 0.0 {
-        let is_wide = area.size().x >= area.size().y * 0.9;
+    let is_wide = area.size().x >= area.size().y * 0.9;
+    let is_small = |tier: &Vec<usize>| tier.len() <= TIER_NODES_MAX;
+    if let (Structure::Places(places), true) = (structure, gap > 4.0) {
+        let placed = |across| at_places(places, area, sizes, gap, across);
+        return placed(true).or_else(|| placed(false));
+    } else if tiers.len() > 1 && tiers.iter().all(is_small) && gap > 4.0 {
         let tiered = |across| in_tiers(&tiers, area, sizes, gap, across);
         return tiered(is_wide).or_else(|| tiered(!is_wide));
     }
@@ -162,7 +185,7 @@ fn directions(count: usize, span: Point) -> Vec<Point> {
 
 /// Each tier in a column if they stand `across` the stage, or else in a row.
 fn in_tiers(
-    tiers: &[&[usize]],
+    tiers: &[Vec<usize>],
     area: Rect,
     sizes: &[Point],
     gap: f32,
@@ -193,4 +216,38 @@ fn in_tiers(
         front += size.x + between;
     }
     Some(outlines)
+}
+
+/// The grid of the protocol, stretched over the area. Unless `across`, its columns are rows.
+fn at_places(
+    places: &[[u8; 2]],
+    area: Rect,
+    sizes: &[Point],
+    gap: f32,
+    across: bool,
+) -> Option<Vec<Rect>> {
+    let point = |&[x, y]: &[u8; 2]| match across {
+        true => Point::new(x.into(), y.into()),
+        false => Point::new(y.into(), x.into()),
+    };
+    let (last, size) = (largest(places.iter().map(point)), largest(sizes.iter().copied()));
+    let free = area.size() - size;
+    let pitch = Point::new(
+        (free.x / last.x.max(1.0)).min(size.x + 320.0),
+        (free.y / last.y.max(1.0)).min(size.y + 2.0 * TIER_GAP),
+    );
+    let outline = |(place, size): (&[u8; 2], &Point)| {
+        let steps = point(place) - last * 0.5;
+        Rect::around(area.centre() + Point::new(steps.x * pitch.x, steps.y * pitch.y), *size)
+    };
+    let outlines: Vec<Rect> = places.iter().zip(sizes).map(outline).collect();
+    // Messages pass between columns more than within one.
+    let is_apart = |(place, one): (usize, &Rect)| {
+        outlines[..place].iter().all(|other| {
+            let is_column = across && (one.centre().x - other.centre().x).abs() < 1.0;
+            one.gap_to(*other) >= if is_column { gap * 0.4 } else { gap }
+        })
+    };
+    let fits = free.x >= 0.0 && free.y >= 0.0 && outlines.len() == sizes.len();
+    (fits && outlines.iter().enumerate().all(is_apart)).then_some(outlines)
 }

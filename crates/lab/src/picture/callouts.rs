@@ -6,7 +6,7 @@ use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
-use crate::catalogue::words::{self, plain, say};
+use crate::catalogue::words::{self, TextArgument, plain, say};
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::mean_latency;
 use crate::run::scene_clients::{RequestState, SceneClient, clients_at};
@@ -87,10 +87,15 @@ fn client_callout(run: &ViewOfRun<'_>, client: &SceneClient, waiting: usize) -> 
             kind.args.iter().copied().zip(note.args[1..].iter().copied()).collect();
         run.say_if_known(&[run.about.id, "request", kind.id, "short"], &values)
     });
-    let name = ("client", client.id.to_string().into());
-    let heading = match request {
-        Some(request) => say("picture-client-asks", &[name, ("request", request.into())]),
-        None => say("picture-client", &[name]),
+    // A protocol may call its clients what they are.
+    let id = [("client", TextArgument::from(client.id.to_string()))];
+    let own_name = words::id(&[run.about.id, "picture", "client"]).map(|name| say(name, &id));
+    let heading = match (request, own_name) {
+        (Some(request), name) => {
+            let name = name.unwrap_or_else(|| client.id.to_string());
+            say("picture-client-asks", &[("client", name.into()), ("request", request.into())])
+        }
+        (None, name) => name.unwrap_or_else(|| say("picture-client", &id)),
     };
     let (text, colour) = match client.state {
         RequestState::Waiting => {
@@ -101,9 +106,12 @@ fn client_callout(run: &ViewOfRun<'_>, client: &SceneClient, waiting: usize) -> 
         }
         RequestState::Answered(event) => {
             let record = log.get(event).expect("the answer is in the log");
-            let text = EventFormatter { about: run.about, play: run.play }.answer(event, record);
-            let is_done = run.about.answers[usize::from(record.subkind())].done;
-            (text, if is_done { Colour::Good } else { Colour::Warning })
+            let kind = &run.about.answers[usize::from(record.subkind())];
+            let values = [("value", log.returned(event)), ("node", client.node.into())];
+            let short = run.say_if_known(&[run.about.id, "answer", kind.id, "short"], &values);
+            let formatter = EventFormatter { about: run.about, play: run.play };
+            let text = short.unwrap_or_else(|| formatter.answer(event, record));
+            (text, if kind.done { Colour::Good } else { Colour::Warning })
         }
         RequestState::Refused => (plain("picture-unanswered"), Colour::Warning),
         RequestState::GivenUp => (plain("picture-gave-up"), Colour::Warning),

@@ -17,7 +17,7 @@ pub(super) enum Align {
 }
 
 #[derive(Default)]
-pub(super) struct Canvas {
+pub(crate) struct Canvas {
     pub(super) picture: Picture,
     /// What later things must not cover.
     pub(super) taken: Vec<Rect>,
@@ -26,7 +26,7 @@ pub(super) struct Canvas {
 impl Canvas {
     /// The shapes from now on stand for this.
     pub(super) fn begin(&mut self, subject: Subject) {
-        self.picture.marks.push(Mark { subject, shapes: Vec::new() });
+        self.picture.marks.push(Mark { subject, shapes: Vec::new(), is_dimmed: false });
     }
 
     fn add(&mut self, shape: Shape) {
@@ -82,9 +82,22 @@ impl Canvas {
         fits
     }
 
+    /// The title of a figure, at the top of its area.
+    pub(super) fn title(&mut self, title: &str, area: Rect) {
+        let is_long = Font::HEADING.width(title) > area.size().x;
+        let font = if is_long { Font::SMALL } else { Font::HEADING };
+        if self.fits(title, font, area.size().x) {
+            self.text(Point::new(area.left, area.top + 8.0), Align::Left, title, font, Colour::Ink);
+        }
+    }
+
     /// A few words on a rounded ground.
     pub(super) fn pill(&mut self, rect: Rect, text: &str, paint: Paint) {
-        let colour = paint.stroke.map_or(Colour::Paper, |(colour, _)| colour);
+        let colour = match paint.stroke {
+            None => Colour::Paper,
+            Some((Colour::Quiet, _)) => Colour::Soft,
+            Some((colour, _)) => colour,
+        };
         self.boxed(rect, rect.size().y / 2.0, paint);
         self.text(rect.centre(), Align::Middle, text, Font::SMALL_BOLD, colour);
     }

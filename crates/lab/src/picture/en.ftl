@@ -18,3 +18,10 @@ picture-waits = { $others ->
 }
 picture-unanswered = no answer
 picture-gave-up = gave up
+picture-now = now
+picture-highest = highest
+picture-median = median
+picture-slowest = slowest
+picture-99-percent = 99 % within
+picture-none-yet = none yet
+picture-samples = { $count } so far

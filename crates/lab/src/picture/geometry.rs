@@ -84,6 +84,17 @@ pub struct Rect {
 }
 
 impl Rect {
+    /// The smallest rectangle around both.
+    pub(super) fn joined(self, other: Self) -> Self {
+        let (left, top) = (self.left.min(other.left), self.top.min(other.top));
+        Self {
+            left,
+            top,
+            right: self.right.max(other.right),
+            bottom: self.bottom.max(other.bottom),
+        }
+    }
+
     /// The rectangle with this upper left corner and this size.
     #[must_use]
     pub fn at(corner: Point, size: Point) -> Self {

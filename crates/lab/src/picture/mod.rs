@@ -8,43 +8,50 @@
 //! nodes, a violation, the clients, the messages.
 
 mod arrangement;
+mod bars;
 mod callouts;
 mod canvas;
 mod caption;
+mod card_rows;
 mod cards;
+mod cells;
 mod chart;
 mod discs;
+mod figure;
 mod font;
 mod geometry;
 mod grid;
 mod messages;
 mod network;
 mod node_contents;
+mod past;
+mod regions;
 mod routes;
 mod shapes;
 mod view_of_run;
 
+pub(crate) use figure::PictureKit;
 pub use font::{FONT_FAMILY, Font};
 pub use geometry::{Point, Rect};
 pub use shapes::{COLOUR_NAMES, Colour, Mark, Paint, Picture, Shape, Subject};
 
 use crate::base::scene::{Scene, SceneNode};
-use crate::catalogue::words::plain;
 use crate::run::scenario_run::ScenarioRun;
 use arrangement::{Arrangement, Detail};
-use canvas::Canvas;
-use faultline_kernel::illustration::Figure;
+use canvas::{Align, Canvas};
+use faultline_kernel::illustration::FigurePlace;
+use figure::FigureStage;
 use node_contents::NodeContents;
-use view_of_run::ViewOfRun;
+use view_of_run::{ViewOfRun, colour_of};
 
 /// The smallest and the largest stage.
 pub const SIZE_MIN: Point = Point::new(280.0, 200.0);
 /// See [`SIZE_MIN`].
 pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
 
-/// The free space at the edges of the stage, and on each side of the line before the figure.
+/// The free space at the edges of the stage.
 const MARGIN: f32 = 6.0;
-const FIGURE_GAP: f32 = 12.0;
+const TALLY_HEIGHT: f32 = 22.0;
 
 /// Lays a scene out. The view of the run must be at its moment; `violation` is the event of the
 /// last property that broke before it.
@@ -58,28 +65,74 @@ pub(crate) fn lay_out(
     let run = ViewOfRun::new(play, scene);
     let mut canvas = Canvas::default();
     canvas.picture.size = size;
-    let area = draw_figure(&mut canvas, &run, Rect::at(Point::default(), size).grown(-MARGIN));
+    let stage = draw_tally(&mut canvas, &run, Rect::at(Point::default(), size).grown(-MARGIN));
     let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(&run, node)).collect();
-    let card_size = |node: usize, detail| cards::size(&contents[node], detail);
-    let cards = (!run.illustration.discs).then(|| Arrangement::of_cards(scene, area, card_size));
-    let nodes = cards.flatten().unwrap_or_else(|| {
-        let edge = area.bottom - discs::LEGEND_HEIGHT;
-        discs::legend(&mut canvas, &run, Rect { top: edge, ..area });
-        Arrangement::of_discs(scene, Rect { bottom: edge, ..area })
-    });
-    let walls = network::draw(&mut canvas, &run, &nodes);
-    let flights = messages::flights(&run, &nodes);
-    messages::draw_ways(&mut canvas, &flights);
-    for (node, contents) in scene.nodes.iter().zip(&contents) {
-        draw_node(&mut canvas, &run, &nodes, node, contents);
+    let FigureStage { nodes, is_complete } = arrange(&mut canvas, &run, &contents, stage);
+    let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+    if !is_complete {
+        labels = regions::draw(&mut canvas, &run, &nodes);
+        walls = network::draw(&mut canvas, &run, &nodes);
+        flights = messages::flights(&run, &nodes);
+        messages::draw_ways(&mut canvas, &flights);
+        for (node, contents) in scene.nodes.iter().zip(&contents) {
+            draw_node(&mut canvas, &run, &nodes, node, contents);
+        }
     }
+    regions::name(&mut canvas, &labels, nodes.area);
     if let Some(event) = violation {
         callouts::draw_violation(&mut canvas, &run, &nodes, event);
     }
     callouts::draw_clients(&mut canvas, &run, &nodes);
     network::name_walls(&mut canvas, &walls, nodes.area);
     messages::draw_words(&mut canvas, &flights, nodes.area);
+    if !is_complete {
+        network::name_traces(&mut canvas, &run, &nodes);
+    }
     canvas.picture
+}
+
+/// The figure of a scene as a table, whose first row has the headings. Empty if there is none.
+pub(crate) fn figure_table(play: &ScenarioRun, scene: &Scene) -> Vec<Vec<String>> {
+    let run = ViewOfRun::new(play, scene);
+    run.figure().map(|figure| figure.table(&run)).unwrap_or_default()
+}
+
+/// Writes the protocol's count at the top, and returns the space below it.
+fn draw_tally(canvas: &mut Canvas, run: &ViewOfRun<'_>, stage: Rect) -> Rect {
+    let Some((phrase, tint)) = &run.illustration.tally else { return stage };
+    let text = run.say(phrase);
+    let is_long = Font::HEADING.width(&text) > stage.size().x;
+    let font = if is_long { Font::SMALL } else { Font::HEADING };
+    canvas.begin(Subject::Figure);
+    if canvas.fits(&text, font, stage.size().x) {
+        let middle = Point::new(stage.centre().x, stage.top + 9.0);
+        canvas.text(middle, Align::Middle, &text, font, colour_of(*tint).unwrap_or(Colour::Ink));
+    }
+    Rect { top: stage.top + TALLY_HEIGHT, ..stage }
+}
+
+/// Draws the figure, and gives the nodes their places.
+fn arrange(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    contents: &[NodeContents],
+    mut area: Rect,
+) -> FigureStage {
+    if let Some(figure) = run.figure() {
+        if run.illustration.figure_place == FigurePlace::Alone
+            && let Some(stage) = figure.draw_alone(canvas, run, area)
+        {
+            return stage;
+        }
+        area = figure::draw_apart(canvas, run, figure, area);
+    }
+    let cards = (!run.illustration.discs).then(|| Arrangement::of_cards(run, area, contents));
+    let nodes = cards.flatten().unwrap_or_else(|| {
+        let edge = area.bottom - discs::LEGEND_HEIGHT;
+        discs::legend(canvas, run, Rect { top: edge, ..area });
+        Arrangement::of_discs(run, Rect { bottom: edge, ..area })
+    });
+    FigureStage { nodes, is_complete: false }
 }
 
 fn draw_node(
@@ -97,7 +150,7 @@ fn draw_node(
             discs::draw(canvas, run, node, outline);
             radius
         }
-        Detail::Card(_) | Detail::Heading(_) => {
+        Detail::Card(..) => {
             cards::draw(canvas, node, contents, outline);
             cards::CORNER_RADIUS
         }
@@ -109,42 +162,4 @@ fn draw_node(
         _ => return,
     };
     canvas.boxed(outline.grown(4.5), radius + 4.5, ring);
-}
-
-/// Draws the figure at the right of a wide stage or at the bottom of a tall one, unless the nodes
-/// would be left too little. Returns the space for these.
-fn draw_figure(canvas: &mut Canvas, run: &ViewOfRun<'_>, stage: Rect) -> Rect {
-    let Some(figure) = &run.illustration.figure else { return stage };
-    let height = match figure {
-        Figure::Grid(grid) => grid::height_min(grid),
-        _ => chart::HEIGHT_MIN,
-    };
-    let size = stage.size();
-    // Tiers need more width than a ring.
-    let has_tiers = run.scene.nodes.windows(2).any(|pair| pair[0].group != pair[1].group);
-    let width = (size.x * if has_tiers { 0.29 } else { 0.4 }).clamp(230.0, 520.0);
-    let (nodes, area, line) = if size.x >= 580.0 && size.x >= size.y && height <= size.y {
-        let edge = stage.right - width - FIGURE_GAP;
-        let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
-        (
-            Rect { right: edge - FIGURE_GAP, ..stage },
-            Rect { left: edge + FIGURE_GAP, ..stage },
-            line,
-        )
-    } else if height <= size.y * 0.45 {
-        let edge = stage.bottom - height.max(size.y * 0.3) - MARGIN;
-        let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];
-        (Rect { bottom: edge - MARGIN, ..stage }, Rect { top: edge + MARGIN, ..stage }, line)
-    } else {
-        canvas.picture.left_out.push(plain("picture-figure"));
-        return stage;
-    };
-    canvas.begin(Subject::Figure);
-    canvas.path(line, Paint::line(Colour::Rule, 1.0));
-    match figure {
-        Figure::Grid(grid) => grid::draw(canvas, run, grid, area),
-        Figure::Chart(chart) => chart::draw(canvas, run, chart, area),
-        _ => {}
-    }
-    nodes
 }

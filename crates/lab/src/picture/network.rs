@@ -5,10 +5,11 @@ use super::canvas::{Canvas, pill_size};
 use super::geometry::{Point, Rect};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
-use super::view_of_run::ViewOfRun;
+use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::{CutLink, LinkKind, MessageId, MessageState, Scene};
 use crate::catalogue::words::plain;
 use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Trace;
 
 /// More plain links than these say only that all nodes are connected, and are left out.
 const PLAIN_LINKS_MAX: usize = 15;
@@ -28,10 +29,9 @@ pub(super) fn draw(
     match &run.illustration.traces {
         None => links(canvas, scene, nodes),
         Some(traces) => {
-            for &(from, to) in traces.iter().filter(|(from, to)| from != to) {
-                canvas.begin(Subject::Link(from, to));
-                let route = Route::between(nodes, from.index(), to.index());
-                canvas.arrow(&route.0, Paint::line(Colour::Good, 1.8));
+            for trace in traces.iter().filter(|trace| trace.from != trace.to) {
+                let route = Route::between(nodes, trace.from.index(), trace.to.index());
+                draw_trace(canvas, trace, &route.0);
             }
         }
     }
@@ -39,6 +39,32 @@ pub(super) fn draw(
         cut(canvas, link, nodes);
     }
     walls
+}
+
+pub(super) fn draw_trace(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
+    canvas.begin(Subject::Link(trace.from, trace.to));
+    let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
+    let paint = Paint::line(colour, if trace.is_weak { 1.1 } else { 1.8 }).dashed_if(trace.is_weak);
+    match trace.is_arrow {
+        true => canvas.arrow(way, paint),
+        false => canvas.path(way, paint),
+    }
+}
+
+/// Writes the words of traces where there is still space on them.
+pub(super) fn name_traces(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement) {
+    for trace in run.illustration.traces.iter().flatten().filter(|it| it.from != it.to) {
+        let Some(words) = trace.words.as_ref().map(|words| run.say(words)) else { continue };
+        let route = Route::between(nodes, trace.from.index(), trace.to.index());
+        let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].into_iter();
+        let mut places = shares.map(|share| Rect::around(route.at(share), pill_size(&words)));
+        if let Some(rect) = places.find(|it| canvas.is_free(*it) && nodes.area.encloses(*it)) {
+            let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
+            canvas.begin(Subject::Link(trace.from, trace.to));
+            canvas.pill(rect, &words, Paint::outline(colour, 0.8));
+            canvas.taken.push(rect);
+        }
+    }
 }
 
 fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {

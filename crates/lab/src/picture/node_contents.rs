@@ -1,11 +1,13 @@
 //! What the card of a node says: the protocol's own card, or one that is made of its scene.
 
+use super::cells::SmallBox;
+use super::geometry::float;
 use super::shapes::Colour;
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::{Condition, SceneNode};
 use crate::catalogue::words::{self, plain, say};
-use faultline_kernel::illustration::{Card, Content, Row, Sign, Tint};
-use faultline_kernel::{RoleShape, StoredIn, Value, VoteCount};
+use faultline_kernel::illustration::{Card, Cell, Content, Row, Tint};
+use faultline_kernel::{CellState, RoleShape, StoredIn, StripCell, Value, VoteCount};
 
 /// A card in words and colours.
 pub(super) struct NodeContents {
@@ -25,6 +27,8 @@ pub(super) struct Line {
     pub(super) label: String,
     pub(super) is_on_disk: bool,
     pub(super) holding: Holding,
+    /// The share to which a bar below it is filled.
+    pub(super) bar: Option<f32>,
 }
 
 /// What a line shows beside its label.
@@ -35,9 +39,14 @@ pub(super) enum Holding {
     Words(String, Option<Colour>),
     Votes(VoteCount),
     /// A bar that is filled to this share.
-    Meter(f32),
-    /// The node's strip.
-    Cells,
+    Meter(f32, Option<Colour>),
+    /// Cells, and how many more there are: before those of a log, and behind any others.
+    Cells {
+        cells: Vec<SmallBox>,
+        more: u64,
+        is_log: bool,
+    },
+    Dots(Vec<Colour>, u64),
 }
 
 impl NodeContents {
@@ -75,8 +84,8 @@ impl NodeContents {
     }
 
     fn take_card(&mut self, run: &ViewOfRun<'_>, node: &SceneNode, card: &Card) {
-        self.sign = card.sign.map(sign);
-        self.tag = card.name.as_ref().map(|_| node.id.to_string());
+        self.sign = card.sign.map(|sign| run.sign(sign));
+        self.tag = Some(node.id.to_string()).filter(|id| *id != self.name);
         let chip =
             |(text, tint): &(_, Tint)| (run.say(text), colour_of(*tint).unwrap_or(Colour::Soft));
         self.chip = card.chip.as_ref().map(chip);
@@ -89,7 +98,8 @@ impl NodeContents {
 
     /// The badge, the strip if the protocol has one, and two lines for votes and marks.
     fn take_scene(&mut self, run: &ViewOfRun<'_>, node: &SceneNode) {
-        let unlabelled = |holding| Line { label: String::new(), is_on_disk: false, holding };
+        let unlabelled =
+            |holding| Line { label: String::new(), is_on_disk: false, holding, bar: None };
         let remark = |label| Line { label, ..unlabelled(Holding::Blank) };
         let mut remarks = Vec::new();
         if let Some(number) = node.badge {
@@ -109,7 +119,14 @@ impl NodeContents {
                 .extend(run.say_if_known(&[word], &[("about", Value::from(*about))]).map(remark));
         }
         remarks.resize_with(2, || remark(String::new()));
-        self.lines.extend(words::id(&[run.about.id, "strip"]).map(|_| unlabelled(Holding::Cells)));
+        let cell = |cell: &StripCell| SmallBox {
+            text: cell.text.as_str().to_owned(),
+            colour: colour_of(Tint::Hue(cell.hue)).unwrap_or(Colour::Soft),
+            is_filled: cell.state == CellState::Settled,
+        };
+        let cells = node.strip.iter().map(cell).collect();
+        let strip = Holding::Cells { cells, more: node.strip_before, is_log: !node.strip_is_queue };
+        self.lines.extend(words::id(&[run.about.id, "strip"]).map(|_| unlabelled(strip)));
         self.lines.extend(remarks);
     }
 }
@@ -119,17 +136,36 @@ const CHIP_BYTES_MAX: usize = 10;
 
 fn line(run: &ViewOfRun<'_>, node: &SceneNode, row: &Row) -> Line {
     let is_on_disk = row.stored_in == StoredIn::Disk;
+    let share = |part: u64, whole: u64| float(part) / float(whole.max(1));
+    let boxes = |cells: &[Cell], more: u64, is_log| match (cells, more) {
+        ([], 0) => Holding::Absent("–".into()),
+        _ => {
+            let cells = cells.iter().map(|cell| SmallBox::of(run, cell)).collect();
+            Holding::Cells { cells, more, is_log }
+        }
+    };
     let holding = match (&row.content, node.countdowns.first()) {
-        (Content::Timer, Some(timer)) => Holding::Meter(timer.left),
+        (Content::Blank, _) => Holding::Blank,
+        (Content::Timer, Some(timer)) => Holding::Meter(timer.left, None),
         (Content::Timer, None) => Holding::Absent("–".into()),
         _ if node.condition == Condition::Down && !is_on_disk => {
             Holding::Absent(plain("picture-lost"))
         }
         (Content::Words(words, tint), _) => Holding::Words(run.say(words), colour_of(*tint)),
         (Content::Votes(votes), _) => Holding::Votes(votes.clone()),
+        (Content::Meter(part, whole, tint), _) => {
+            Holding::Meter(share(*part, *whole), colour_of(*tint))
+        }
+        (Content::Cells(cells, more), _) => boxes(cells, *more, false),
+        (Content::Log(cells, before), _) => boxes(cells, *before, true),
+        (Content::Dots(tints, more), _) => {
+            let colour = |tint: &Tint| colour_of(*tint).unwrap_or(Colour::Hue(1));
+            Holding::Dots(tints.iter().map(colour).collect(), *more)
+        }
         _ => Holding::Absent("–".into()),
     };
-    Line { label: run.say(&row.label), is_on_disk, holding }
+    let bar = row.bar.map(|[part, whole]| share(part, whole));
+    Line { label: run.say(&row.label), is_on_disk, holding, bar }
 }
 
 pub(super) fn role_colour(shape: RoleShape) -> Colour {
@@ -141,16 +177,5 @@ pub(super) fn role_colour(shape: RoleShape) -> Colour {
         RoleShape::Hexagon => Colour::Hue(1),
         RoleShape::Diamond => Colour::Hue(2),
         RoleShape::Plain => Colour::Node,
-    }
-}
-
-/// The signs are from Lucide.
-fn sign(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Crown => icondata_lu::LuCrown.data,
-        Sign::Megaphone => icondata_lu::LuMegaphone.data,
-        Sign::Stamp => icondata_lu::LuStamp.data,
-        Sign::Book => icondata_lu::LuBookOpen.data,
-        _ => icondata_lu::LuServer.data,
     }
 }

@@ -26,6 +26,8 @@ pub struct Mark {
     pub subject: Subject,
     /// The shapes, from back to front. The first one of a node is its outline.
     pub shapes: Vec<Shape>,
+    /// Whether it recedes, because a step points at something else.
+    pub is_dimmed: bool,
 }
 
 /// What a mark stands for.
@@ -48,6 +50,10 @@ pub enum Subject {
     Legend,
     /// The protocol's figure.
     Figure,
+    /// What belongs to a node in the figure, such as its row or its lane.
+    InFigure(NodeId),
+    /// What a step of a story points at, and its words.
+    Pointer,
 }
 
 /// A shape.
@@ -124,6 +130,8 @@ pub enum Colour {
     Warning,
     /// A violation, and nothing else.
     Violation,
+    /// What a step points at, and nothing else.
+    Pointer,
     /// One of six colours for terms and the like.
     Hue(u8),
     /// A value that is the name of a colour: an index into [`COLOUR_NAMES`].

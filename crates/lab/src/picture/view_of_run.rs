@@ -1,47 +1,75 @@
 //! A moment of a run as the layout reads it: its scene, and the protocol's illustration in words
 //! and colours.
 
+use super::figure::{Drawn, PictureKit};
+use super::past::PastOfRun;
 use super::shapes::{COLOUR_NAMES, Colour};
 use crate::base::scene::Scene;
+use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Illustration, PastNote, Phrase, Tint};
+use faultline_kernel::illustration::{Argument, Illustration, Phrase, Sign, Tint};
 use faultline_kernel::{NodeId, ProtocolInfo, Value};
-use faultline_sim::EventKind;
-use std::collections::BTreeSet;
+use std::any::Any;
 
-/// How many notes a protocol gets to see at most: the latest ones.
-const PAST_NOTES_MAX: usize = 4_096;
-
-pub(super) struct ViewOfRun<'a> {
+pub(crate) struct ViewOfRun<'a> {
     pub(super) about: &'static ProtocolInfo,
     pub(super) play: &'a ScenarioRun,
     pub(super) scene: &'a Scene,
     pub(super) illustration: Illustration,
+    kit: Option<&'static PictureKit>,
 }
 
 impl<'a> ViewOfRun<'a> {
     pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene) -> Self {
-        let past = |kinds: &[u8], known| past_notes(play, scene.moment.events, kinds, known);
-        let illustration = play.run.view().illustrate(&past);
-        Self { about: play.protocol.about, play, scene, illustration }
+        let (about, past) = (play.protocol.about, PastOfRun { play, events: scene.moment.events });
+        let illustration = play.run.view().illustrate(scene.moment.time, &past);
+        let bundle = protocol_catalogue::entry(about.id).and_then(LoadableProtocol::bundle);
+        let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
+        Self { about, play, scene, illustration, kit }
+    }
+
+    /// The protocol's figure, if it has one.
+    pub(super) fn figure(&self) -> Option<&dyn Drawn> {
+        (self.kit?.figure)(self.illustration.figure.as_ref()?)
+    }
+
+    /// The elements of a sign.
+    pub(super) fn sign(&self, sign: Sign) -> &'static str {
+        let own = self.kit.and_then(|kit| kit.signs.iter().find(|(name, _)| *name == sign.name()));
+        let shared = if sign == Sign::CROWN { icondata_lu::LuCrown } else { icondata_lu::LuServer };
+        own.map_or(shared, |(_, icon)| icon).data
     }
 
     /// A phrase in words. One without a text is its whole id, which the tests look for.
     pub(super) fn say(&self, phrase: &Phrase) -> String {
+        let arguments = phrase.args.iter().map(|(name, argument)| match argument {
+            Argument::Value(value) => (*name, self.argument(*value)),
+            Argument::Text(text) => (*name, text.as_str().into()),
+            Argument::Phrase(inner) => (*name, self.say(inner).into()),
+            _ => (*name, "".into()),
+        });
+        let arguments: Vec<_> = arguments.collect();
         let Some(id) = phrase.id else {
-            let value = phrase.args.first().map_or(Value::Nothing, |(_, value)| *value);
-            return crate::run::event_text::value(self.about, value);
+            let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
+            return parts.join(", ");
         };
         let parts = [self.about.id, "picture", id];
-        self.say_if_known(&parts, &phrase.args).unwrap_or_else(|| parts.join("-"))
+        words::id(&parts).map_or_else(|| parts.join("-"), |id| words::say(id, &arguments))
     }
 
     /// The text whose id has these parts, if there is one.
     pub(super) fn say_if_known(&self, parts: &[&str], values: &[(&str, Value)]) -> Option<String> {
-        let argument = |value| TextArgument::value(self.about.id, value);
-        let arguments: Vec<_> = values.iter().map(|(name, it)| (*name, argument(*it))).collect();
-        words::id(parts).map(|id| words::say(id, &arguments))
+        let id = words::id(parts)?;
+        let arguments: Vec<_> = values.iter().map(|it| (it.0, self.argument(it.1))).collect();
+        Some(words::say(id, &arguments))
+    }
+
+    fn argument(&self, value: Value) -> TextArgument {
+        match value {
+            Value::Node(node) => self.name(node).into(),
+            other => TextArgument::value(self.about.id, other),
+        }
     }
 
     /// What a node is called.
@@ -49,20 +77,6 @@ impl<'a> ViewOfRun<'a> {
         let name = self.illustration.cards.get(node.index()).and_then(|card| card.name.as_ref());
         name.map_or_else(|| node.to_string(), |name| self.say(name))
     }
-}
-
-fn past_notes(play: &ScenarioRun, events: u32, kinds: &[u8], known: bool) -> Vec<PastNote> {
-    let log = play.run.log();
-    let records = (0..events).rev().filter_map(|event| log.get(event));
-    // A handler's notes and messages have the same cause, however long the messages wait.
-    let sends = records.clone().filter(|it| known && it.kind() == EventKind::Send);
-    let causes: BTreeSet<_> = sends.map(|it| it.caused_by()).collect();
-    let wanted = records.filter(|it| it.kind() == EventKind::Note && kinds.contains(&it.subkind()));
-    let wanted = wanted.filter(|it| !known || causes.contains(&it.caused_by()));
-    let notes = wanted.filter_map(|it| Some((it.time, it.node_id()?, *log.note(it)?)));
-    let mut notes: Vec<PastNote> = notes.take(PAST_NOTES_MAX).collect();
-    notes.reverse();
-    notes
 }
 
 /// The colour of a tint, if it has one.
@@ -73,6 +87,9 @@ pub(super) fn colour_of(tint: Tint) -> Option<Colour> {
             let mut names = (0..).zip(COLOUR_NAMES);
             names.find(|(_, name)| *name == text.as_str()).map(|(index, _)| Colour::Named(index))
         }
+        Tint::Good => Some(Colour::Good),
+        Tint::Warning => Some(Colour::Warning),
+        Tint::Quiet => Some(Colour::Quiet),
         _ => None,
     }
 }

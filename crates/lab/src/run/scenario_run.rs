@@ -2,6 +2,7 @@
 
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
+use crate::run::log_index::LogIndex;
 use crate::scenario::protocol_parts::invalid_config;
 use crate::scenario::stored_positions::first_late_note;
 use crate::{Error, Input, Scenario};
@@ -14,6 +15,7 @@ use faultline_sim::{
 };
 use faultline_worlds::WorldConfig;
 use serde_json::Value;
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 /// A run whose inputs are read and written as in scenarios. See [`Run`] for the rest.
@@ -24,6 +26,7 @@ pub(crate) struct ScenarioRun {
     pub(crate) given_disks: Rc<[NodeId]>,
     /// What these disks say of the data that clients share.
     pub(crate) earlier_operations: Rc<[EarlierOperation]>,
+    log_index: RefCell<LogIndex>,
 }
 
 /// The state of a node at the moment of the view.
@@ -75,7 +78,17 @@ impl ScenarioRun {
             protocol,
             given_disks: given_disks.into(),
             earlier_operations: earlier.into(),
+            log_index: RefCell::default(),
         })
+    }
+
+    /// The index of the whole log.
+    pub(crate) fn log_index(&self) -> Ref<'_, LogIndex> {
+        // While it is being read, the log cannot have changed.
+        if let Ok(mut index) = self.log_index.try_borrow_mut() {
+            index.catch_up(self.run.log());
+        }
+        self.log_index.borrow()
     }
 
     /// How many nodes there are.
@@ -143,6 +156,7 @@ impl ScenarioRun {
         Ok(Self {
             run,
             protocol: self.protocol,
+            log_index: RefCell::default(),
             given_disks: Rc::clone(&self.given_disks),
             earlier_operations: Rc::clone(&self.earlier_operations),
         })

@@ -45,6 +45,13 @@ impl Session {
         picture::lay_out(&self.branch_run().play, &self.scene(), violation, size)
     }
 
+    /// The figure of this moment as a table, whose first row has the headings: its text for screen
+    /// readers. Empty if the picture has no figure.
+    #[must_use]
+    pub fn figure_table(&self) -> Vec<Vec<String>> {
+        picture::figure_table(&self.branch_run().play, &self.scene())
+    }
+
     /// The logs of all nodes, or their fields, in at most so many columns.
     #[must_use]
     pub fn node_table(&self, columns_max: usize) -> NodeTable {

@@ -34,13 +34,15 @@ fn card(member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
     (card.sign, card.name, card.rows) = match member.class {
         "proposer" => {
             let rows = [Row::memory("wants", value(wish)), progress(node, chosen)];
-            (Some(Sign::Megaphone), named("proposer"), rows.into())
+            (Some(Sign::new("Megaphone")), named("proposer"), rows.into())
         }
-        "acceptor" => (Some(Sign::Stamp), named("acceptor"), acceptor_rows(disk).into()),
-        "learner" => (Some(Sign::Book), named("learner"), [progress(node, chosen)].into()),
+        "acceptor" => (Some(Sign::new("Stamp")), named("acceptor"), acceptor_rows(disk).into()),
+        "learner" => {
+            (Some(Sign::new("BookOpen")), named("learner"), [progress(node, chosen)].into())
+        }
         _ => {
             let [promised, accepted] = acceptor_rows(disk);
-            (Some(Sign::Server), None, [promised, accepted, progress(node, chosen)].into())
+            (Some(Sign::SERVER), None, [promised, accepted, progress(node, chosen)].into())
         }
     };
     card.status = node.and_then(|node| proposer_status(node).or_else(|| status(node)));
@@ -109,8 +111,8 @@ fn history(moment: &Illustrated<'_, Paxos>) -> BTreeMap<u64, BTreeMap<NodeId, Ve
         }
     };
     let kinds = [note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS];
-    let notes = [moment.notes(&[note::HAS_ACCEPTED]), moment.notes_made_known(&kinds)].concat();
-    for (_, acceptor, told) in notes {
+    let notes = [moment.past.notes(&[note::HAS_ACCEPTED]), moment.past.notes_made_known(&kinds)];
+    for (_, acceptor, told) in notes.concat() {
         let [first, second, third, _] = told.args;
         match told.kind {
             note::ACCEPTS => add(first, acceptor, second),
@@ -129,8 +131,8 @@ fn history(moment: &Illustrated<'_, Paxos>) -> BTreeMap<u64, BTreeMap<NodeId, Ve
 
 fn ballots(moment: &Illustrated<'_, Paxos>) -> Grid {
     let acceptors: Vec<NodeId> = nodes(moment.config.roles.acceptors()).collect();
-    let key = ["has-accepted", "has-promised"].map(Phrase::new);
-    let mut grid = Grid::new(Phrase::new("ballots"), acceptors.clone(), key);
+    let mut grid =
+        Grid::new(Phrase::new("ballots"), &acceptors).with_key("has-accepted", "has-promised");
     let quorum = moment.config.phase2_quorum;
     for (ballot, votes) in history(moment) {
         let votes: Vec<_> = acceptors.iter().map(|acceptor| votes.get(acceptor)).collect();

@@ -39,7 +39,7 @@ fn card(moment: &Illustrated<'_, Raft>, me: NodeId, node: Option<&Node>, disk: &
         None => Row::memory("timeout", Content::Timer),
     };
     let mut card = Card::default();
-    card.sign = Some(if leader.is_some() { Sign::Crown } else { Sign::Server });
+    card.sign = Some(if leader.is_some() { Sign::CROWN } else { Sign::SERVER });
     card.chip = Some((term_phrase(term), Tint::Hue(term.into())));
     card.rows = Vec::from([vote, next]);
     card
@@ -62,8 +62,8 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     let only_terms = last >= ONLY_TERMS_MIN
         && logs().all(|(log, _)| log.before().index == 0 && log.iter_from(first).all(is_empty));
     let title = Phrase::new(if only_terms { "terms" } else { "logs" });
-    let nodes = moment.members.iter().map(|member| member.id).collect();
-    let mut grid = Grid::new(title, nodes, ["is-committed", "not-committed"].map(Phrase::new));
+    let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
+    let mut grid = Grid::new(title, &nodes).with_key("is-committed", "not-committed");
     for index in first..=last {
         let cells = logs().map(|(log, committed)| cell(log, index, committed, only_terms));
         grid.columns.push(Column::new(Phrase::of(index), cells.collect()));

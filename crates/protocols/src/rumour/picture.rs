@@ -5,16 +5,19 @@ use super::protocol_info::note;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::Value;
-use faultline_kernel::illustration::{Chart, Figure, Illustrated, Illustration, Phrase};
+use faultline_kernel::illustration::{
+    Chart, Figure, Illustrated, Illustration, Phrase, Series, Tint, Trace,
+};
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let mut has_heard = vec![false; moment.members.len()];
     let (mut told, mut steps) = (Vec::new(), Vec::new());
-    for (time, site, heard) in moment.notes(&[note::BEGINS, note::LEARNS, note::FINDS_IT_ON_DISK]) {
+    let kinds = [note::BEGINS, note::LEARNS, note::FINDS_IT_ON_DISK];
+    for (time, site, heard) in moment.past.notes(&kinds) {
         if let Value::Node(from) = heard.args[0] {
             // A site that has forgotten the rumour can hear it again.
-            told.retain(|(_, to)| *to != site);
-            told.push((from, site));
+            told.retain(|trace: &Trace| trace.to != site);
+            told.push(Trace::arrow(from, site, Tint::Good));
         }
         if !core::mem::replace(&mut has_heard[site.index()], true) {
             steps.push((time, steps.len() as u64 + 1));
@@ -23,7 +26,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let mut picture = Illustration::default();
     picture.discs = true;
     picture.traces = Some(told);
-    let sites = has_heard.len() as u64;
-    picture.figure = Some(Figure::Chart(Chart::new(Phrase::new("heard"), steps, sites)));
+    let mut chart = Chart::new(Phrase::new("heard"), vec![Series::steps(None, Tint::Good, steps)]);
+    chart.whole = Some(has_heard.len() as u64);
+    picture.figure = Some(Figure::Chart(chart));
     picture
 }

@@ -49,6 +49,7 @@ impl Theme {
             Colour::Good => ["#047857", "#10b981"],
             Colour::Warning => ["#b45309", "#f59e0b"],
             Colour::Violation => ["#be123c", "#fb5d78"],
+            Colour::Pointer => ["#7c3aed", "#c4b0ff"],
             Colour::Hue(index) => HUES[usize::from(index) % HUES.len()],
             Colour::Named(index) => NAMED[usize::from(index) % NAMED.len()],
         })
@@ -67,9 +68,13 @@ pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
     );
     escape(title, &mut svg);
     let _ = writeln!(svg, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
-    for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
-        // Writing to a string cannot fail.
-        let _ = write_shape(&mut svg, shape, theme);
+    for mark in &picture.marks {
+        svg.push_str(if mark.is_dimmed { "<g opacity=\"0.55\">\n" } else { "" });
+        for shape in &mark.shapes {
+            // Writing to a string cannot fail.
+            let _ = write_shape(&mut svg, shape, theme);
+        }
+        svg.push_str(if mark.is_dimmed { "</g>\n" } else { "" });
     }
     svg + "</svg>\n"
 }

@@ -1,0 +1,118 @@
+//! A node with what it holds.
+
+use super::{Cell, Phrase, Sign, Tint};
+use crate::{StoredIn, VoteCount};
+use alloc::vec::Vec;
+
+/// A node with what it holds. It has the same number of rows at every moment, so nothing jumps.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Card {
+    /// Its sign.
+    pub sign: Option<Sign>,
+    /// What it is called in pictures and sentences, if not by its id. It never changes.
+    pub name: Option<Phrase>,
+    /// What it is doing, if its role does not say it.
+    pub status: Option<Phrase>,
+    /// A number with its word, such as the term. A node with a name has no space for it.
+    pub chip: Option<(Phrase, Tint)>,
+    /// The colour of its outline, if not that of its role.
+    pub tint: Option<Tint>,
+    /// What it holds. Where space is short, the last rows are left out.
+    pub rows: Vec<Row>,
+}
+
+impl Card {
+    /// A card without rows.
+    #[must_use]
+    pub fn new(sign: Sign, name: Option<Phrase>) -> Self {
+        Self { sign: Some(sign), name, ..Self::default() }
+    }
+}
+
+/// A line of a card.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Row {
+    /// What it is about.
+    pub label: Phrase,
+    /// What there is.
+    pub content: Content,
+    /// Whether that survives a crash.
+    pub stored_in: StoredIn,
+    /// A thin bar below it, such as the time to live: a part, and the whole.
+    pub bar: Option<[u64; 2]>,
+}
+
+impl Row {
+    /// A row about the memory. While the node is down it is shown as lost.
+    #[must_use]
+    pub fn new(label: Phrase, content: Content) -> Self {
+        Self { label, content, stored_in: StoredIn::Memory, bar: None }
+    }
+
+    /// The same, labelled with the message of this id.
+    #[must_use]
+    pub fn memory(label: &'static str, content: Content) -> Self {
+        Self::new(Phrase::new(label), content)
+    }
+
+    /// A row about the disk.
+    #[must_use]
+    pub fn disk(label: &'static str, content: Content) -> Self {
+        Self::memory(label, content).on_disk()
+    }
+
+    /// An empty line, for what a table may hold later.
+    #[must_use]
+    pub fn blank() -> Self {
+        Self::new(Phrase::default(), Content::Blank)
+    }
+
+    /// The same about the disk.
+    #[must_use]
+    pub fn on_disk(self) -> Self {
+        Self { stored_in: StoredIn::Disk, ..self }
+    }
+
+    /// The same with a bar below it.
+    #[must_use]
+    pub fn with_bar(self, part: u64, whole: u64) -> Self {
+        Self { bar: Some([part, whole]), ..self }
+    }
+}
+
+/// What a row shows.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Content {
+    /// That there is nothing.
+    #[default]
+    Nothing,
+    /// Only the label, as for the heading of a table.
+    Blank,
+    /// A value.
+    Words(Phrase, Tint),
+    /// Votes, and how many are enough.
+    Votes(VoteCount),
+    /// The time that the node's first shown timer has left.
+    Timer,
+    /// A bar: a part, the whole, and its colour.
+    Meter(u64, u64, Tint),
+    /// A set, a vector or a queue: the first cells that have space, and the number of the others.
+    /// The second field counts further cells that are not listed.
+    Cells(Vec<Cell>, u64),
+    /// A log: the last cells that have space. The second field counts earlier ones.
+    Log(Vec<Cell>, u64),
+    /// A queue as long as it is: a dot for each thing that waits, the next one first. The second
+    /// field counts further ones.
+    Dots(Vec<Tint>, u64),
+}
+
+impl Content {
+    /// A value without a colour.
+    #[must_use]
+    pub fn plain(words: Phrase) -> Self {
+        Self::Words(words, Tint::Plain)
+    }
+}

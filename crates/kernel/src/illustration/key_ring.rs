@@ -1,0 +1,69 @@
+//! The key ring: nodes and keys at their positions on a circle.
+
+use super::{Cell, Phrase, Tint, Trace};
+use crate::NodeId;
+use alloc::vec::Vec;
+
+/// Positions on a circle, clockwise from the top. Nodes without a seat stand beside it.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct KeyRing {
+    /// How many positions there are.
+    pub size: u64,
+    /// The positions of nodes. A node with several stands at the first, and has marks at the others.
+    pub seats: Vec<(NodeId, u64)>,
+    /// Who owns what.
+    pub arcs: Vec<RingArc>,
+    /// The keys.
+    pub keys: Vec<RingKey>,
+    /// Lines across the ring, such as fingers, or the hops of a lookup with their numbers.
+    pub chords: Vec<Trace>,
+    /// A few lines in the middle; the first is the largest.
+    pub centre: Vec<Phrase>,
+}
+
+impl KeyRing {
+    /// An empty ring with so many positions.
+    #[must_use]
+    pub fn new(size: u64) -> Self {
+        Self { size, ..Self::default() }
+    }
+}
+
+/// A stretch of the ring.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct RingArc {
+    /// The position behind which it begins.
+    pub after: u64,
+    /// Its last position. If that is `after`, it is the whole ring.
+    pub last: u64,
+    /// Its colour.
+    pub tint: Tint,
+}
+
+impl RingArc {
+    /// The stretch behind one position, up to another.
+    #[must_use]
+    pub fn new(after: u64, last: u64, tint: Tint) -> Self {
+        Self { after, last, tint }
+    }
+}
+
+/// A key on the ring.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct RingKey {
+    /// Its position.
+    pub position: u64,
+    /// Its name and its look.
+    pub cell: Cell,
+}
+
+impl RingKey {
+    /// A key at this position.
+    #[must_use]
+    pub fn new(position: u64, cell: Cell) -> Self {
+        Self { position, cell }
+    }
+}

@@ -1,0 +1,116 @@
+//! The lanes: a line for each node along the time.
+
+use super::{Cell, Phrase, Tint};
+use crate::{NodeId, Span, Time};
+use alloc::vec::Vec;
+
+/// A space-time diagram up to the present moment. Messages, crashes and pauses come from the run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Lanes {
+    /// What it shows.
+    pub title: Option<Phrase>,
+    /// The node of each lane, from the top.
+    pub nodes: Vec<NodeId>,
+    /// Which messages are drawn.
+    pub messages: LaneMessages,
+    /// What happened at the nodes, the earliest first.
+    pub events: Vec<LaneEvent>,
+    /// States that last.
+    pub bars: Vec<Bar>,
+    /// Stretches of time across all lanes, such as phases.
+    pub bands: Vec<Band>,
+    /// A cut: the time at which it crosses each of some lanes.
+    pub cut: Vec<(NodeId, Time)>,
+    /// With this, only so much of the latest time is shown. Otherwise as much as can be read.
+    pub window: Option<Span>,
+}
+
+impl Lanes {
+    /// Empty lanes for these nodes.
+    #[must_use]
+    pub fn new(nodes: Vec<NodeId>) -> Self {
+        Self { nodes, ..Self::default() }
+    }
+}
+
+/// Which messages lanes show.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum LaneMessages {
+    /// Those that are not routine.
+    #[default]
+    News,
+    /// All.
+    All,
+    /// None, as in a schedule.
+    None,
+}
+
+/// A dot on a lane.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct LaneEvent {
+    /// Its lane.
+    pub node: NodeId,
+    /// Its time.
+    pub time: Time,
+    /// Its colour.
+    pub tint: Tint,
+    /// What happened, in a word or two.
+    pub words: Option<Phrase>,
+    /// Cells side by side, such as the entries of a vector clock.
+    pub stamp: Vec<Cell>,
+}
+
+impl LaneEvent {
+    /// A dot with these words.
+    #[must_use]
+    pub fn new(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
+        Self { node, time, tint, words, stamp: Vec::new() }
+    }
+}
+
+/// A state of a node that lasts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Bar {
+    /// Its lane.
+    pub node: NodeId,
+    /// When it began.
+    pub from: Time,
+    /// When it ended; `None` if it still lasts.
+    pub until: Option<Time>,
+    /// Its words and its look.
+    pub cell: Cell,
+}
+
+impl Bar {
+    /// A state that still lasts.
+    #[must_use]
+    pub fn new(node: NodeId, from: Time, cell: Cell) -> Self {
+        Self { node, from, until: None, cell }
+    }
+}
+
+/// A stretch of time across all lanes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Band {
+    /// When it began.
+    pub from: Time,
+    /// When it ended; `None` if it still lasts.
+    pub until: Option<Time>,
+    /// What it is.
+    pub words: Phrase,
+    /// Its colour.
+    pub tint: Tint,
+}
+
+impl Band {
+    /// A stretch that still lasts.
+    #[must_use]
+    pub fn new(from: Time, words: Phrase, tint: Tint) -> Self {
+        Self { from, until: None, words, tint }
+    }
+}

@@ -1,0 +1,167 @@
+//! What the picture of a protocol shows, as plain data. A protocol draws nothing: it says what each
+//! node holds, how the nodes stand, and which figure explains the run.
+//!
+//! The types may gain fields and variants, so they are made by their functions.
+
+mod card;
+mod chart;
+mod grid;
+mod key_ring;
+mod lanes;
+mod moment;
+mod phrase;
+mod tree;
+
+pub use card::{Card, Content, Row};
+pub use chart::{Bars, Chart, Histogram, Series};
+pub use grid::{Column, Grid};
+pub use key_ring::{KeyRing, RingArc, RingKey};
+pub use lanes::{Band, Bar, LaneEvent, LaneMessages, Lanes};
+pub use moment::{Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
+pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
+pub use tree::{Branch, Tree};
+
+use crate::NodeId;
+use alloc::vec::Vec;
+
+/// What the picture of a moment shows beside messages, clients and faults.
+///
+/// Nothing may jump during a run. So the structure, the kind and place of the figure, the names and
+/// the number of rows of each card follow from the configuration alone.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Illustration {
+    /// A card for each node, in the order of members. Without any, [`crate::NodeView`] is shown.
+    pub cards: Vec<Card>,
+    /// Whether nodes are discs however much space there is, because their roles say it all.
+    pub discs: bool,
+    /// How the nodes stand.
+    pub structure: Structure,
+    /// Areas around nodes that belong together.
+    pub regions: Vec<Region>,
+    /// Lines that stay, such as who told whom. With `Some`, they are drawn instead of the links.
+    pub traces: Option<Vec<Trace>>,
+    /// A line above the nodes with the count that matters, such as the sum of all money.
+    pub tally: Option<(Phrase, Tint)>,
+    /// The field of messages whose number gives them their [`Tint::Hue`], such as the term.
+    pub hue_field: Option<&'static str>,
+    /// The figure that explains the run.
+    pub figure: Option<Figure>,
+    /// Where it stands.
+    pub figure_place: FigurePlace,
+}
+
+/// How the nodes stand. On a tall stage, what leads from left to right leads downwards.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Structure {
+    /// Each [`crate::NodeSpec::group`] is a tier; a single group stands in a ring.
+    #[default]
+    Groups,
+    /// All stand in one ring, in the order of members.
+    Ring,
+    /// These tiers from left to right, each with its nodes from top to bottom. A chain has one node
+    /// in each. Every node is in exactly one.
+    Tiers(Vec<Vec<NodeId>>),
+    /// The column and row of each node, in the order of members. The grid is stretched over the
+    /// stage, so with even numbers for most nodes, others can stand between them.
+    Places(Vec<[u8; 2]>),
+}
+
+/// An area around some nodes, such as a data centre or a quorum.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Region {
+    /// What it is called.
+    pub name: Phrase,
+    /// Its nodes.
+    pub nodes: Vec<NodeId>,
+    /// Its colour.
+    pub tint: Tint,
+}
+
+impl Region {
+    /// An area around these nodes.
+    #[must_use]
+    pub fn new(name: Phrase, nodes: Vec<NodeId>, tint: Tint) -> Self {
+        Self { name, nodes, tint }
+    }
+}
+
+/// A line between two nodes that is no message: a relation, or what has happened.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Trace {
+    /// Where it begins.
+    pub from: NodeId,
+    /// Where it ends.
+    pub to: NodeId,
+    /// Its colour.
+    pub tint: Tint,
+    /// Whether it has a head.
+    pub is_arrow: bool,
+    /// Whether it is thin and dashed.
+    pub is_weak: bool,
+    /// A few words on it, where messages leave space for them.
+    pub words: Option<Phrase>,
+}
+
+impl Trace {
+    /// An arrow.
+    #[must_use]
+    pub fn arrow(from: NodeId, to: NodeId, tint: Tint) -> Self {
+        Self { from, to, tint, is_arrow: true, is_weak: false, words: None }
+    }
+
+    /// A quiet line without a head.
+    #[must_use]
+    pub fn line(from: NodeId, to: NodeId) -> Self {
+        Self { is_arrow: false, ..Self::arrow(from, to, Tint::Quiet) }
+    }
+
+    /// The same, thin and dashed.
+    #[must_use]
+    pub fn weak(self) -> Self {
+        Self { is_weak: true, ..self }
+    }
+
+    /// The same with these words.
+    #[must_use]
+    pub fn saying(self, words: Phrase) -> Self {
+        Self { words: Some(words), ..self }
+    }
+}
+
+/// The figure that explains a protocol. The build ships those that its `picture.rs` or `picture/`
+/// names as `Figure::Kind`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Figure {
+    /// Rows by columns of small states.
+    Grid(Grid),
+    /// Numbers over time.
+    Chart(Chart),
+    /// How long things took.
+    Histogram(Histogram),
+    /// A few numbers side by side.
+    Bars(Bars),
+    /// A line for each node along the time, with messages as arrows.
+    Lanes(Lanes),
+    /// Nodes and keys at their positions on a circle.
+    KeyRing(KeyRing),
+    /// Things with parents.
+    Tree(Tree),
+}
+
+/// Where a figure stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum FigurePlace {
+    /// At the right of the nodes, or below them on a tall stage.
+    #[default]
+    Beside,
+    /// Below the nodes, in the whole width, with this percentage of the height.
+    Below(u8),
+    /// Instead of the graph: lanes and key rings have the nodes and messages in them.
+    Alone,
+}

@@ -1,0 +1,94 @@
+//! What a protocol gets to see when it is asked for its picture.
+
+use crate::{NodeId, NodeSpec, NodeStorage, Note, Protocol, Time, Value};
+use alloc::vec::Vec;
+
+/// A moment of a run, as [`Protocol::illustrate`] sees it.
+#[non_exhaustive]
+pub struct Illustrated<'a, P: Protocol> {
+    /// The configuration.
+    pub config: &'a P::Config,
+    /// Every node.
+    pub members: &'a [NodeSpec],
+    /// Their memories and disks, in the order of members.
+    pub storages: &'a [NodeStorage<P>],
+    /// The messages that are on their way.
+    pub in_flight: Vec<InFlight<'a, P>>,
+    /// The true time. Notes have it, too.
+    pub now: Time,
+    /// What the clock of each node shows, in the order of members.
+    pub clocks: &'a [Time],
+    /// What has happened so far.
+    pub past: &'a dyn Past,
+}
+
+/// A message with its sender and its receiver.
+pub type InFlight<'a, P> = (NodeId, NodeId, &'a <P as Protocol>::Message);
+
+/// The part of a moment that is the same for every protocol: the members, the true time, what each
+/// clock shows, and the past.
+pub type Surroundings<'a> = (&'a [NodeSpec], Time, &'a [Time], &'a dyn Past);
+
+impl<'a, P: Protocol> Illustrated<'a, P> {
+    /// A moment with these parts.
+    #[must_use]
+    pub fn new(
+        config: &'a P::Config,
+        storages: &'a [NodeStorage<P>],
+        in_flight: Vec<InFlight<'a, P>>,
+        (members, now, clocks, past): Surroundings<'a>,
+    ) -> Self {
+        Self { config, members, storages, in_flight, now, clocks, past }
+    }
+
+    /// Each node with its memory, unless it is down, and its disk.
+    pub fn nodes(&self) -> impl Iterator<Item = (&'a NodeSpec, Option<&'a P::Node>, &'a P::Disk)> {
+        let all = self.members.iter().zip(self.storages);
+        all.map(|(member, storage)| (member, storage.node.as_ref(), &storage.disk))
+    }
+}
+
+/// What no node remembers, such as who told whom. Each list begins with the oldest, and of some
+/// thousands it has only the latest.
+pub trait Past {
+    /// The notes of these kinds.
+    fn notes(&self, kinds: &[u8]) -> Vec<PastNote>;
+
+    /// Those of them whose handler has also sent a message that has left. So what it wrote before
+    /// has reached the disk, and no crash has undone it.
+    fn notes_made_known(&self, kinds: &[u8]) -> Vec<PastNote>;
+
+    /// When which node crashed.
+    fn crashes(&self) -> Vec<(Time, NodeId)>;
+
+    /// The requests of clients.
+    fn requests(&self) -> Vec<PastRequest>;
+}
+
+/// A note, with its time and the node that added it.
+pub type PastNote = (Time, NodeId, Note);
+
+/// A request of a client.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct PastRequest {
+    /// When it was made.
+    pub asked: Time,
+    /// The node that was asked.
+    pub node: NodeId,
+    /// Its kind: an index into [`crate::ProtocolInfo::requests`].
+    pub kind: u8,
+    /// Its arguments.
+    pub args: [Value; 3],
+    /// When the client heard the answer, its index in [`crate::ProtocolInfo::answers`], and the
+    /// value that it returned.
+    pub answer: Option<(Time, u8, Value)>,
+}
+
+impl PastRequest {
+    /// A request without an answer.
+    #[must_use]
+    pub fn new(asked: Time, node: NodeId, kind: u8, args: [Value; 3]) -> Self {
+        Self { asked, node, kind, args, answer: None }
+    }
+}

@@ -1,0 +1,146 @@
+//! The small parts of a picture: words, colours, signs and cells.
+
+use crate::{NodeId, Value};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A few words: the message `picture-ID` of the protocol, with its arguments.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Phrase {
+    /// Its id, or `None` for the arguments alone, with commas between them.
+    pub id: Option<&'static str>,
+    /// The arguments with their names.
+    pub args: Vec<(&'static str, Argument)>,
+}
+
+/// An argument of a phrase.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Argument {
+    /// A value. A node is called by its name.
+    Value(Value),
+    /// Text from the run that is too long for a value.
+    Text(String),
+    /// Another phrase.
+    Phrase(Phrase),
+}
+
+impl Phrase {
+    /// The message with this id.
+    #[must_use]
+    pub fn new(id: &'static str) -> Self {
+        Self { id: Some(id), args: Vec::new() }
+    }
+
+    /// A value without words around it.
+    #[must_use]
+    pub fn of(value: impl Into<Value>) -> Self {
+        Self::default().with("", value)
+    }
+
+    /// Text that comes from the run, such as `x=1`. Words of a language belong in a message.
+    #[must_use]
+    pub fn text(text: String) -> Self {
+        Self { id: None, args: Vec::from([("", Argument::Text(text))]) }
+    }
+
+    /// These phrases, with commas between them.
+    #[must_use]
+    pub fn list(parts: impl IntoIterator<Item = Self>) -> Self {
+        parts.into_iter().fold(Self::default(), |list, part| list.with_phrase("", part))
+    }
+
+    /// The same with one more argument.
+    #[must_use]
+    pub fn with(self, name: &'static str, value: impl Into<Value>) -> Self {
+        self.and(name, Argument::Value(value.into()))
+    }
+
+    /// The same with one more argument, which is a phrase itself.
+    #[must_use]
+    pub fn with_phrase(self, name: &'static str, phrase: Self) -> Self {
+        self.and(name, Argument::Phrase(phrase))
+    }
+
+    fn and(mut self, name: &'static str, argument: Argument) -> Self {
+        self.args.push((name, argument));
+        self
+    }
+}
+
+/// What a colour stands for. None is the red of a violation.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Tint {
+    /// Nothing.
+    #[default]
+    Plain,
+    /// A number, such as a term. Numbers that are close have different colours.
+    Hue(u64),
+    /// A value. One that is the name of a colour, such as `blue`, has that colour.
+    Of(Value),
+    /// What is settled, known or healthy.
+    Good,
+    /// What is uncertain, stale, blocked or faulty.
+    Warning,
+    /// What is past or at rest.
+    Quiet,
+}
+
+impl Tint {
+    /// The colour of what belongs to a node.
+    #[must_use]
+    pub fn node(node: NodeId) -> Self {
+        Self::Hue(u64::from(node.0) + 1)
+    }
+}
+
+/// A small drawing from Lucide (<https://lucide.dev/icons>).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Sign(&'static str);
+
+impl Sign {
+    /// A server.
+    pub const SERVER: Self = Self("Server");
+    /// A crown, for a leader and nothing else.
+    pub const CROWN: Self = Self("Crown");
+
+    /// The sign with this name, such as `Sign::new("BookOpen")`. The build looks for these calls in
+    /// the protocol's `picture.rs` or `picture/` and ships only their signs, so the name must stand
+    /// in the call.
+    #[must_use]
+    pub const fn new(name: &'static str) -> Self {
+        Self(name)
+    }
+
+    /// Its name.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.0
+    }
+}
+
+/// A few characters in a small box.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Cell {
+    /// Its text.
+    pub text: Phrase,
+    /// In a grid: what its colour stands for, written above the text where there is space.
+    pub above: Option<Phrase>,
+    /// In a grid: a sign before the text.
+    pub sign: Option<Sign>,
+    /// Its colour.
+    pub tint: Tint,
+    /// Whether it is filled. A filled cell is certain, and a hollow one may change.
+    pub filled: bool,
+}
+
+impl Cell {
+    /// A cell with one line.
+    #[must_use]
+    pub fn new(text: Phrase, tint: Tint, filled: bool) -> Self {
+        Self { text, above: None, sign: None, tint, filled }
+    }
+}

@@ -1,0 +1,82 @@
+//! The past of a run as protocols see it when they illustrate a moment.
+
+use crate::base::sort::sorted_by_key;
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::illustration::{Past, PastNote, PastRequest};
+use faultline_kernel::{NodeId, Time, Value};
+use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
+
+/// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
+const LATEST_MAX: usize = 4_096;
+
+/// The events of a run before a moment.
+pub(super) struct PastOfRun<'a> {
+    pub(super) play: &'a ScenarioRun,
+    pub(super) events: u32,
+}
+
+impl PastOfRun<'_> {
+    /// The latest events of a kind, with their numbers. Only notes are told apart by their subkinds.
+    fn latest(&self, kind: EventKind, subkinds: &[u8]) -> Vec<(u32, &Record)> {
+        let index = self.play.log_index();
+        let mut all = Vec::new();
+        for subkind in subkinds {
+            let events = index.events(kind, *subkind, self.events);
+            all.extend_from_slice(&events[events.len().saturating_sub(LATEST_MAX)..]);
+        }
+        if subkinds.len() > 1 {
+            all = sorted_by_key(&all, |event| [u64::from(*event), 0, 0]);
+        }
+        let latest = all[all.len().saturating_sub(LATEST_MAX)..].iter();
+        latest.filter_map(|event| Some((*event, self.play.run.log().get(*event)?))).collect()
+    }
+
+    fn notes_if(&self, kinds: &[u8], is_wanted: &dyn Fn(&Record) -> bool) -> Vec<PastNote> {
+        let log = self.play.run.log();
+        let wanted = self.latest(EventKind::Note, kinds).into_iter().filter(|it| is_wanted(it.1));
+        wanted.filter_map(|(_, it)| Some((it.time, it.node_id()?, *log.note(it)?))).collect()
+    }
+}
+
+impl Past for PastOfRun<'_> {
+    fn notes(&self, kinds: &[u8]) -> Vec<PastNote> {
+        self.notes_if(kinds, &|_| true)
+    }
+
+    fn notes_made_known(&self, kinds: &[u8]) -> Vec<PastNote> {
+        // A handler's notes and messages have the same cause, however long the messages wait.
+        let index = self.play.log_index();
+        self.notes_if(kinds, &|note| index.first_send_caused_by(note.cause) < self.events)
+    }
+
+    fn crashes(&self) -> Vec<(Time, NodeId)> {
+        let crash = |(_, record): (u32, &Record)| {
+            let input = &self.play.run.inputs().get(record.other as usize)?.input;
+            matches!(input, faultline_sim::Input::Crash { .. })
+                .then_some((record.time, record.node_id()?))
+        };
+        self.latest(EventKind::Input, &[0]).into_iter().filter_map(crash).collect()
+    }
+
+    fn requests(&self) -> Vec<PastRequest> {
+        let log = self.play.run.log();
+        let (mut numbers, mut requests) = (Vec::new(), Vec::new());
+        for (_, record) in self.latest(EventKind::Request, &[0]) {
+            let Some(note) = log.note(record) else { continue };
+            if let [Value::Number(number), args @ ..] = note.args
+                && record.request_fate() != RequestFate::Late
+            {
+                numbers.push(number);
+                requests.push(PastRequest::new(record.time, NodeId(record.node), note.kind, args));
+            }
+        }
+        for (event, record) in self.latest(EventKind::Answer, &[0]) {
+            if let Ok(place) = numbers.binary_search(&record.other.into())
+                && record.answer_fate() == AnswerFate::Heard
+            {
+                requests[place].answer = Some((record.time, record.subkind(), log.returned(event)));
+            }
+        }
+        requests
+    }
+}

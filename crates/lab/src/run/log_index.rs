@@ -1,0 +1,59 @@
+//! Where in a log the events are that pictures ask for, so that no frame reads the whole log.
+
+use faultline_sim::{EventKind, Log};
+
+/// The lists of events: one for each kind of note, and then these kinds.
+const NOTE_KINDS: usize = 256;
+const OTHER_KINDS: [EventKind; 3] = [EventKind::Input, EventKind::Request, EventKind::Answer];
+
+/// An index of a log. It is made when a picture first needs it, and then grows with the log.
+#[derive(Default)]
+pub(crate) struct LogIndex {
+    lists: Vec<Vec<u32>>,
+    /// For each event, the first sending of a message that it has caused; or `u32::MAX`.
+    first_sends: Vec<u32>,
+    /// The checksum of the events so far. A log can be cut and then go on in another way.
+    digest: u64,
+}
+
+fn list_of(kind: EventKind, subkind: u8) -> Option<usize> {
+    match kind {
+        EventKind::Note => Some(subkind.into()),
+        _ => OTHER_KINDS.iter().position(|it| *it == kind).map(|place| NOTE_KINDS + place),
+    }
+}
+
+impl LogIndex {
+    pub(crate) fn catch_up(&mut self, log: &Log) {
+        let mut known = self.first_sends.len() as u32;
+        if self.lists.is_empty() || known > log.len() || log.digest(known) != self.digest {
+            self.lists = vec![Vec::new(); NOTE_KINDS + OTHER_KINDS.len()];
+            self.first_sends.clear();
+            known = 0;
+        } else if known == log.len() {
+            return;
+        }
+        for (event, record) in (known..).zip(log.iter_from(known)) {
+            self.first_sends.push(u32::MAX);
+            if let Some(list) = list_of(record.kind(), record.subkind()) {
+                self.lists[list].push(event);
+            } else if record.kind() == EventKind::Send
+                && let Some(first) = self.first_sends.get_mut(record.cause as usize)
+            {
+                *first = event.min(*first);
+            }
+        }
+        self.digest = log.digest(log.len());
+    }
+
+    /// The events of a kind before `end`. Only notes are told apart by their subkinds.
+    pub(crate) fn events(&self, kind: EventKind, subkind: u8, end: u32) -> &[u32] {
+        let list = list_of(kind, subkind).map_or(&[][..], |list| &self.lists[list]);
+        &list[..list.partition_point(|event| *event < end)]
+    }
+
+    /// The first sending of a message that an event has caused; `u32::MAX` if there is none.
+    pub(crate) fn first_send_caused_by(&self, cause: u32) -> u32 {
+        self.first_sends.get(cause as usize).copied().unwrap_or(u32::MAX)
+    }
+}
