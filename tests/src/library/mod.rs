@@ -5,6 +5,7 @@ mod cases;
 mod choices;
 pub(crate) mod goldens;
 mod injected_bugs;
+mod picture_contents;
 mod pictures;
 mod protocol_declarations;
 mod stories;

@@ -7,15 +7,15 @@ use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, Scenario, Session, words};
 
-const LAPTOP: Point = Point::new(1_000.0, 600.0);
-const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 560.0)];
+const LAPTOP: Point = Point::new(900.0, 520.0);
+const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
 const TEXT_SIZE_MIN: f32 = 12.0;
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = (Subject, &Shape)> {
     picture.marks.iter().flat_map(|mark| mark.shapes.iter().map(|shape| (mark.subject, shape)))
 }
 
-fn texts(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<&str> {
+pub(super) fn texts(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<&str> {
     let shapes = shapes(picture).filter(|(of, _)| subject(*of));
     let texts = shapes.filter_map(|(_, shape)| match shape {
         Shape::Text(_, text, ..) => Some(text.as_str()),
@@ -125,15 +125,23 @@ fn the_picture_of_every_step_can_be_read_in_three_sizes() {
     assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
 }
 
+/// The picture of a story of the library on a laptop; `None` in a build without its protocol.
+pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
+    if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
+        return None;
+    }
+    let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    let mut session = without_story(&scenario);
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(LAPTOP))
+}
+
 #[cfg(not(feature = "selection"))]
 mod contents {
     use super::*;
 
     fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
-        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
-        let mut session = without_story(&scenario);
-        go_to(&mut session, Time(time_us));
-        session.picture(LAPTOP)
+        super::picture_at(protocol, story, time_us).expect("all protocols are there")
     }
 
     #[test]

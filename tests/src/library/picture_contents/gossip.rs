@@ -1,0 +1,1 @@
+//! The pictures of gossip, failure detectors and agreement among traitors.

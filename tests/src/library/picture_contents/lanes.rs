@@ -1,0 +1,1 @@
+//! The pictures of time, order and exclusion.
