@@ -4,8 +4,8 @@ use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Scenario, Session, words};
+use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Command, Pointer, Scenario, Session, words};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
@@ -82,6 +82,29 @@ fn shape_flaws(picture: &Picture) -> Vec<String> {
     flaws
 }
 
+/// Words of a step that are not there or lie on a node, and targets that are not there. With little
+/// space a target may lack its text, and then its node or the figure stands for it.
+fn pointer_flaws(picture: &Picture, pointer: Option<&Pointer>) -> Vec<String> {
+    let is_target = |text: &&String| text.starts_with('→') && !text.contains(':');
+    let missing = picture.left_out.iter().filter(is_target);
+    let mut flaws: Vec<String> = missing.map(|text| format!("{text} is not there")).collect();
+    let words = pointer.and_then(|it| it.words.as_deref()).unwrap_or_default();
+    if texts(picture, |it| it == Subject::Pointer).join(" ") != words {
+        flaws.push(format!("the words “{words}” are not there"));
+    }
+    let own = || shapes(picture).filter(|it| it.0 == Subject::Pointer).map(|it| it.1);
+    if pointer.is_some() != own().next().is_some() {
+        flaws.push("the picture does not point as the step does".to_owned());
+    }
+    for shape in own() {
+        if let Shape::Box(rect, _, Paint { fill: Some(Colour::Pointer), .. }) = shape {
+            let covered = outlines(picture).into_iter().filter(|it| it.1.gap_to(*rect) < 0.0);
+            flaws.extend(covered.map(|it| format!("the words lie on {}", it.0)));
+        }
+    }
+    flaws
+}
+
 /// The run of a scenario without its story, which would wait for a reader.
 fn without_story(scenario: &Scenario) -> Session {
     open(&Scenario { steps: Vec::new(), ..scenario.clone() })
@@ -95,15 +118,18 @@ fn go_to(session: &mut Session, time: Time) {
 fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     let prefix = format!("{}-picture-", scenario.protocol);
     let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
-    let (mut session, mut all) = (without_story(scenario), Vec::new());
+    let (mut session, mut all) = (open(scenario), Vec::new());
+    session.tell_story();
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
     let first_places = STAGES.map(|size| places(&session.picture(size)));
-    for step in &scenario.steps {
+    for (number, step) in scenario.steps.iter().enumerate() {
         go_to(&mut session, step.at_us);
+        assert_eq!(session.moment().time, step.at_us, "{id}");
         for (size, first) in STAGES.iter().zip(&first_places) {
             let picture = session.picture(*size);
             let mut flaws = [text_flaws(&picture), shape_flaws(&picture)].concat();
             flaws.extend((places(&picture) != *first).then(|| "a node has moved".to_owned()));
+            flaws.extend(pointer_flaws(&picture, scenario.pointer(number)));
             if has_own_picture && *size == LAPTOP {
                 flaws.extend(picture.left_out.iter().map(|text| format!("“{text}” is left out")));
             }

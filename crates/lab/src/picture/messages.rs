@@ -8,7 +8,7 @@ use super::network::{self, ARROWS_MAX};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
-use crate::base::scene::{MessageState, SceneMessage};
+use crate::base::scene::{MessageId, MessageState, SceneMessage};
 use crate::catalogue::words::{plain, say};
 use faultline_kernel::illustration::Tint;
 use faultline_kernel::{ExchangeRole, Value};
@@ -31,16 +31,24 @@ pub(super) struct Flight<'a> {
     end: f32,
     words: Option<String>,
     colour: Colour,
+    /// Whether a step points at it: then it keeps its words before all others.
+    pub(super) is_pointed: bool,
 }
 
 /// The messages of a moment, those with news first.
-pub(super) fn flights<'a>(run: &ViewOfRun<'a>, nodes: &Arrangement) -> Vec<Flight<'a>> {
+pub(super) fn flights<'a>(
+    run: &ViewOfRun<'a>,
+    nodes: &Arrangement,
+    is_pointed: &dyn Fn(MessageId) -> bool,
+) -> Vec<Flight<'a>> {
     let all = &run.scene.messages;
     let with_news = all.iter().filter(|it| !it.kind.routine);
     let is_worded = all.len() <= WORDED_MAX;
+    let few_are_pointed = all.iter().filter(|it| is_pointed(it.name)).count() <= WORDED_MAX;
     let flight = |message: &'a SceneMessage| {
         let (from, to) = (message.name.from.index(), message.name.to.index());
-        let (words, colour) = match is_worded {
+        let is_pointed = few_are_pointed && is_pointed(message.name);
+        let (words, colour) = match is_worded || is_pointed {
             true => words_and_colour(run, message),
             false => (None, Colour::Soft),
         };
@@ -52,7 +60,7 @@ pub(super) fn flights<'a>(run: &ViewOfRun<'a>, nodes: &Arrangement) -> Vec<Fligh
             (Some(blocked), half) => (blocked + (1.0 - blocked) * (half - 1.0), 1.0),
             (None, _) => (message.progress, 1.0),
         };
-        Flight { message, route, progress, end, words, colour }
+        Flight { message, route, progress, end, words, colour, is_pointed }
     };
     let in_order = with_news.chain(all.iter().filter(|it| it.kind.routine));
     in_order.filter(|it| it.name.from != it.name.to).map(flight).collect()
@@ -109,7 +117,7 @@ pub(super) fn draw_ways(canvas: &mut Canvas, flights: &[Flight<'_>]) {
 pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight<'_>], area: Rect) {
     let mut left: Vec<_> = flights.iter().filter_map(|it| Some((it, it.words.as_ref()?))).collect();
     left.retain(|(flight, words)| !draw_on_way(canvas, flight, words, area));
-    left.retain(|(flight, _)| !flight.message.kind.routine);
+    left.retain(|(flight, _)| flight.is_pointed || !flight.message.kind.routine);
     left.retain(|(flight, words)| !draw_beside_way(canvas, flight, words, area));
     for (flight, _) in left {
         let letter = match flight.message.fate {

@@ -5,7 +5,7 @@
 //! stage of a given size. It paints nothing, and it knows no protocol.
 //!
 //! What matters more is placed first, and later things take the space that is left: the figure, the
-//! nodes, a violation, the clients, the messages.
+//! nodes, a violation, what a step points at and its words, the clients, the messages.
 
 mod arrangement;
 mod bars;
@@ -16,6 +16,7 @@ mod card_rows;
 mod cards;
 mod cells;
 mod chart;
+mod direction;
 mod discs;
 mod figure;
 mod font;
@@ -25,11 +26,13 @@ mod messages;
 mod network;
 mod node_contents;
 mod past;
+mod pointing;
 mod regions;
 mod routes;
 mod shapes;
 mod view_of_run;
 
+pub(crate) use direction::Direction;
 pub(crate) use figure::PictureKit;
 pub use font::{FONT_FAMILY, Font};
 pub use geometry::{Point, Rect};
@@ -42,6 +45,7 @@ use canvas::{Align, Canvas};
 use faultline_kernel::illustration::FigurePlace;
 use figure::FigureStage;
 use node_contents::NodeContents;
+use pointing::Pointing;
 use view_of_run::{ViewOfRun, colour_of};
 
 /// The smallest and the largest stage.
@@ -60,19 +64,26 @@ pub(crate) fn lay_out(
     scene: &Scene,
     violation: Option<u32>,
     size: Point,
+    direction: Direction<'_>,
 ) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
     let run = ViewOfRun::new(play, scene);
     let mut canvas = Canvas::default();
     canvas.picture.size = size;
     let stage = draw_tally(&mut canvas, &run, Rect::at(Point::default(), size).grown(-MARGIN));
+    let stage = direction.without_band(stage);
     let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(&run, node)).collect();
-    let FigureStage { nodes, is_complete } = arrange(&mut canvas, &run, &contents, stage);
+    let first_mark = canvas.picture.marks.len();
+    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, &run, &contents, stage);
+    let pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
+    if !is_complete {
+        direction.move_nodes(&mut nodes, size);
+    }
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         labels = regions::draw(&mut canvas, &run, &nodes);
         walls = network::draw(&mut canvas, &run, &nodes);
-        flights = messages::flights(&run, &nodes);
+        flights = messages::flights(&run, &nodes, &|name| pointing.is_at_message(name));
         messages::draw_ways(&mut canvas, &flights);
         for (node, contents) in scene.nodes.iter().zip(&contents) {
             draw_node(&mut canvas, &run, &nodes, node, contents);
@@ -82,12 +93,15 @@ pub(crate) fn lay_out(
     if let Some(event) = violation {
         callouts::draw_violation(&mut canvas, &run, &nodes, event);
     }
-    callouts::draw_clients(&mut canvas, &run, &nodes);
+    let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
+    messages::draw_words(&mut canvas, &pointed, nodes.area);
     network::name_walls(&mut canvas, &walls, nodes.area);
-    messages::draw_words(&mut canvas, &flights, nodes.area);
+    pointing.draw_words_and(&mut canvas, &|canvas| callouts::draw_clients(canvas, &run, &nodes));
+    messages::draw_words(&mut canvas, &others, nodes.area);
     if !is_complete {
         network::name_traces(&mut canvas, &run, &nodes);
     }
+    pointing.light(&mut canvas);
     canvas.picture
 }
 

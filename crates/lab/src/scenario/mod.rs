@@ -14,9 +14,11 @@ pub(crate) mod input_validation;
 pub(crate) mod protocol_parts;
 mod scenario_validation;
 pub(crate) mod scoped_network;
+pub(crate) mod staging;
 pub(crate) mod stored_positions;
 pub(crate) mod story;
 pub(crate) mod swarm_validation;
+mod written;
 
 use crate::Error;
 use crate::base::read_json::{parse, read};
@@ -25,8 +27,10 @@ use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
 pub use crate::scenario::expectation::Expectation;
 use crate::scenario::scoped_network::ScopedNetwork;
+use crate::scenario::staging::Staging;
 use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
 use crate::scenario::story::Step;
+use crate::scenario::written::WrittenScenario;
 use faultline_kernel::{NodeId, RngVersion, Span, SpanRange, Time};
 use faultline_sim::{Counting, NetworkConfig, ScheduledInput, Workload};
 use serde::{Deserialize, Serialize};
@@ -65,85 +69,64 @@ pub enum OpenView {
 
 /// Everything that determines a run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "WrittenScenario", into = "WrittenScenario")]
 pub struct Scenario {
     /// The version of this schema.
     pub format: u32,
     /// The version of the random draws.
-    #[serde(default = "rng")]
     pub rng: u32,
     /// The id of the protocol.
     pub protocol: String,
     /// The version of the protocol. A scenario made with an older one runs by the newest rules.
     pub version: u32,
     /// Its id in the library, if it comes from there and was not changed.
-    #[serde(rename = "scene", default, skip_serializing_if = "String::is_empty")]
     pub library_id: String,
     /// Its title.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
     /// What it shows, in a sentence or two.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
     /// The view below the graph that the story needs.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub view: Option<OpenView>,
     /// Decides every random draw.
     pub seed: u64,
     /// Makes the run a swarm, with this model of time.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time: Option<faultline_sim::swarm::TimeModel>,
     /// In a swarm: the length of a cycle, or of a slice of time for which counts are kept.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slice_us: Option<Span>,
     /// The time at which it opens, if `moment` is not given.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub open_us: Option<Time>,
     /// The end of the run, if it has one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until_us: Option<Time>,
     /// How much of the run is in its golden log.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub golden_us: Option<Time>,
     /// The knobs that differ from their defaults.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub config: BTreeMap<String, u64>,
     /// The network at the beginning.
-    #[serde(default)]
     pub network: Network,
     /// Clients that make requests all the time.
-    #[serde(rename = "load", default, skip_serializing_if = "Option::is_none")]
     pub workload: Option<Workload>,
     /// What is on the disks at the beginning, by the names of nodes.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub disks: BTreeMap<String, Value>,
     /// What the positions of its inputs and moments count. Its JSON tells that by their keys.
-    #[serde(default, skip_serializing_if = "counts_events")]
     pub counting: Counting,
     /// The inputs of the trunk, the branch that has no parent.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub inputs: Vec<ScheduledInput<Value>>,
     /// How far the trunk was played.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<Moment>,
     /// The other branches, each after its parent.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub branches: Vec<Branch>,
     /// The branch that is shown; 0 is the trunk.
-    #[serde(default, skip_serializing_if = "is_zero")]
     pub branch: u32,
     /// The moment that is shown.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub moment: Option<Moment>,
     /// The digest of the log up to that moment: another release may play another run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub check: Option<String>,
     /// The steps of its story. Links of older releases call them captions.
-    #[serde(default, alias = "captions", skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<Step>,
     /// What is expected to come true.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub expect: Vec<Expectation>,
+    /// What its steps point at, what its nodes are called and where they stand.
+    pub staging: Staging,
 }
 
 /// The network, the disks and the clocks at the beginning of a run.
@@ -181,18 +164,9 @@ pub struct Branch {
     pub end: Option<Moment>,
 }
 
-fn rng() -> u32 {
-    RNG
-}
-
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde wants a reference")]
 fn is_zero(number: &u32) -> bool {
     *number == 0
-}
-
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde wants a reference")]
-fn counts_events(counting: &Counting) -> bool {
-    *counting == Counting::Events
 }
 
 /// Puts interventions in the order of their times; those of one time keep their order.
@@ -264,6 +238,7 @@ impl Scenario {
             check: None,
             steps: Vec::new(),
             expect: Vec::new(),
+            staging: Staging::default(),
         })
     }
 
@@ -279,6 +254,7 @@ impl Scenario {
     /// are about the run as it was.
     pub fn remove_descriptions(&mut self) {
         self.steps.clear();
+        self.stage_steps(Vec::new());
         self.expect.clear();
     }
 
@@ -365,6 +341,7 @@ impl Scenario {
     /// logs of which one is missing were never written.
     pub(crate) fn drop_missing_nodes(&mut self, members: usize) {
         let exists = |node: &NodeId| node.index() < members;
+        self.staging.drop_missing_nodes(members);
         self.network.overrides.retain(|part| part.nodes().iter().all(exists));
         if let Some(workload) = &mut self.workload {
             workload.node = workload.node.filter(exists);

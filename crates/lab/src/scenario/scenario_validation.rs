@@ -31,7 +31,8 @@ impl Scenario {
         self.check_branches(protocol.about, members)?;
         protocol.check(self, members)?;
         self.check_times()?;
-        check_steps(&self.steps, protocol.about, members).map_err(|error| error.within("steps"))?;
+        self.staging.check(members)?;
+        check_steps(self, protocol.about, members).map_err(|error| error.within("steps"))?;
         for (place, expected) in self.expect.iter().enumerate() {
             let checked = expected.check(protocol.about, members);
             checked.map_err(|error| error.within(place).within("expect"))?;

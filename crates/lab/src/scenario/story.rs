@@ -2,10 +2,11 @@
 //! answers, and exercises that the simulator marks.
 
 pub(crate) mod exercise;
+pub(crate) mod pointer;
 
-use crate::Error;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::input_validation::check_time;
+use crate::{Error, Scenario};
 use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
 use serde::{Deserialize, Serialize};
@@ -103,16 +104,20 @@ impl Question {
 
 /// Checks the steps of a story.
 pub(crate) fn check_steps(
-    steps: &[Step],
+    scenario: &Scenario,
     about: &ProtocolInfo,
     members: usize,
 ) -> Result<(), Error> {
+    let steps = &scenario.steps;
     if steps.len() > STEPS_MAX {
         return Err(Error::new(format!("at most {STEPS_MAX} are allowed")));
     }
     for (place, step) in steps.iter().enumerate() {
         let next = steps.get(place + 1).map(|next| next.at_us);
         check_step(step, next, about, members).map_err(|error| error.within(place))?;
+        if let Some(pointer) = scenario.pointer(place) {
+            pointer.check(members).map_err(|error| error.within("point").within(place))?;
+        }
     }
     Ok(())
 }

@@ -44,6 +44,10 @@ pub(crate) fn check(scenario: &Scenario, protocol: &ProtocolEntry) -> Result<(),
         return Err(Error::new("a swarm keeps counts and no events, so it has none").within(*key));
     }
     for (place, step) in scenario.steps.iter().enumerate() {
+        if scenario.pointer(place).is_some() {
+            let error = Error::new("the steps of a swarm cannot point");
+            return Err(error.within("point").within(place).within("steps"));
+        }
         check_step(step).map_err(|error| error.within(place).within("steps"))?;
     }
     for (place, input) in scenario.inputs.iter().enumerate() {

@@ -98,6 +98,7 @@ pub fn chaos_with(
         check: None,
         steps: Vec::new(),
         expect: Vec::new(),
+        staging: scenario.staging.without_steps(),
         ..scenario.clone()
     })
 }

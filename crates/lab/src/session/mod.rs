@@ -29,7 +29,7 @@ use crate::session::long_tasks::PlaybackTask;
 use crate::session::playback_clock::PlaybackClock;
 use crate::session::story::progress::StoryProgress;
 use crate::sources::library;
-use crate::{Error, OpenView, Scenario};
+use crate::{Error, OpenView, Scenario, Staging};
 use faultline_kernel::{ProtocolInfo, Time};
 use faultline_sim::Progress;
 use std::collections::VecDeque;
@@ -46,6 +46,8 @@ const EVENTS_MAX: u32 = 10_000_000;
 /// An open scenario.
 pub struct Session {
     scenario: Scenario,
+    /// The staging of the scenario before any node was moved.
+    opened_staging: Staging,
     protocol: &'static ProtocolEntry,
     branch_runs: Vec<BranchRun>,
     /// The index of the shown branch in `branch_runs`.
@@ -86,6 +88,7 @@ impl Session {
         let mut session = Self {
             tasks: PlaybackTask::open(&scenario),
             difference: scenario.difference(false),
+            opened_staging: scenario.staging.clone(),
             scenario,
             protocol,
             branch_runs: vec![trunk],

@@ -75,7 +75,9 @@ impl Session {
             // Expectations are about the run as the file plans it.
             expect: Vec::new(),
             golden_us: None,
-            library_id: if self.undo_stack.is_empty() {
+            library_id: if self.undo_stack.is_empty()
+                && self.scenario.staging == self.opened_staging
+            {
                 self.scenario.library_id.clone()
             } else {
                 String::new()

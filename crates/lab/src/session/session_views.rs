@@ -6,7 +6,7 @@ use crate::base::panels_and_rows::{
 };
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::words;
-use crate::picture::{self, Picture, Point};
+use crate::picture::{self, Direction, Picture, Point};
 use crate::run::branch_run::BranchRun;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
@@ -42,7 +42,25 @@ impl Session {
     #[must_use]
     pub fn picture(&self, size: Point) -> Picture {
         let violation = self.broken().last().map(|(_, violation)| violation.event);
-        picture::lay_out(&self.branch_run().play, &self.scene(), violation, size)
+        let rests_at = self.follows_story().then_some(self.cursor.time);
+        let direction = Direction::new(&self.scenario, self.has_story(), rests_at);
+        picture::lay_out(&self.branch_run().play, &self.scene(), violation, size, direction)
+    }
+
+    /// Puts the centre of a node at this place, in thousandths of the stage's width and height, or
+    /// with `None` back where the layout has it. The run stays as it is; links and files keep the
+    /// place. A node that does not exist is ignored.
+    pub fn place_node(&mut self, node: NodeId, place: Option<[u16; 2]>) {
+        if node.index() < self.nodes() {
+            self.scenario.staging.set_place(node, place);
+            self.revision += 1;
+        }
+    }
+
+    /// Where a node was put, if it does not stand where the layout has it.
+    #[must_use]
+    pub fn node_place(&self, node: NodeId) -> Option<[u16; 2]> {
+        self.scenario.staging.place(node)
     }
 
     /// The figure of this moment as a table, whose first row has the headings: its text for screen

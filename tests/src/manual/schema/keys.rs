@@ -5,8 +5,8 @@ use super::values::{add_key, any_of_keys, refer, require, spellings, written};
 use crate::manual::tables::{code_in, names, row, rows_under, set};
 use faultline_lab::scenario::{Branch, Network};
 use faultline_lab::{
-    Exercise, Expectation, Goal, MessageId, Moment, PossibleOutcome, Question, Scenario,
-    ScheduledInput, ScopedNetwork, Step,
+    Exercise, Expectation, Goal, MessageId, Moment, Pointer, PossibleOutcome, Question, Scenario,
+    ScheduledInput, ScopedNetwork,
 };
 use faultline_sim::Workload;
 use serde::de::DeserializeOwned;
@@ -26,7 +26,7 @@ struct Object {
     read_keys: fn() -> BTreeSet<String>,
 }
 
-const OBJECTS: [Object; 14] = [
+const OBJECTS: [Object; 15] = [
     Object {
         name: "scenario",
         section: (SCENARIOS, "Keys"),
@@ -34,7 +34,8 @@ const OBJECTS: [Object; 14] = [
                summary:text open:time until:time view:view config:config network:network load:load \
                disks:disks inputs:[input] expect:[expectation] steps:[step] captions:[step] \
                branches:[branch] time:time-model slice:time rng:rng branch:number moment:moment \
-               end:moment check:text counting:counting scene:text golden:time order:order",
+               end:moment check:text counting:counting scene:text golden:time order:order \
+               names:names places:places",
         // `ScenarioFile` takes `order` away.
         read_keys: || keys_of::<Scenario>(&["order"]),
     },
@@ -95,8 +96,14 @@ const OBJECTS: [Object; 14] = [
     Object {
         name: "step",
         section: (STORIES, "Steps"),
-        keys: "at!:time text!:text question:question exercise:exercise",
-        read_keys: || keys_of::<Step>(&[]),
+        keys: "at!:time text!:text point:point question:question exercise:exercise",
+        read_keys: || expected_by::<Scenario>(r#"{"steps":[{"?":0}]}"#),
+    },
+    Object {
+        name: "point",
+        section: (STORIES, "Pointing"),
+        keys: "on!:targets words:words",
+        read_keys: || keys_of::<Pointer>(&[]),
     },
     Object {
         name: "question",

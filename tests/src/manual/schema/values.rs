@@ -11,6 +11,10 @@ pub(super) fn definitions() -> Definitions {
     let with_unit = "^[0-9][0-9_]*(\\.[0-9]+)? ?(us|µs|ms|s|sec|min)$";
     let with_unit = json!({ "type": "string", "pattern": with_unit, "examples": ["250ms"] });
     let range = |of| json!({ "type": "array", "items": refer(of), "minItems": 2, "maxItems": 2 });
+    let by_node = |value: Value| json!({ "type": "object", "propertyNames": refer("node"), "additionalProperties": value });
+    let target = "^(client|(N|\\*)>(N|\\*)|(N|figure(\\.N)?)(:.+)?)$".replace('N', "n[1-9][0-9]*");
+    let targets =
+        json!({ "type": "array", "items": refer("target"), "minItems": 1, "maxItems": 6 });
     let Value::Object(definitions) = json!({
         "text": { "type": "string" },
         "number": { "type": "integer", "minimum": 0 },
@@ -37,6 +41,12 @@ pub(super) fn definitions() -> Definitions {
         "config": { "type": "object" },
         "disks": { "type": "object", "propertyNames": refer("node") },
         "request": {},
+        "names": by_node(json!({ "type": "string", "minLength": 1, "maxLength": 24 })),
+        "places": by_node(range("thousandths")),
+        "thousandths": { "type": "integer", "minimum": 0, "maximum": 1_000 },
+        "target": { "type": "string", "pattern": target },
+        "targets": { "anyOf": [refer("target"), targets] },
+        "words": { "type": "string", "minLength": 1, "maxLength": 48 },
     }) else {
         unreachable!("it is an object")
     };

@@ -99,7 +99,8 @@ pub fn draw_stage(
     let violation = recording.broken(0..scene.moment.events).last().map(|broken| broken.event);
     let heading = format!("{}, at {} s", title(scenario), seconds_text(at));
     let sentence = last_marked_event(&recording).unwrap_or_default();
-    let picture = picture::lay_out(&recording.play, &scene, violation, size);
+    let direction = picture::Direction::new(scenario, true, Some(at));
+    let picture = picture::lay_out(&recording.play, &scene, violation, size, direction);
     Ok(Some(paint(&picture.with_caption(&heading, &sentence), theme, &heading)))
 }
 

@@ -6,6 +6,7 @@ use crate::catalogue::words::{TextArgument, say, word};
 use crate::run::event_text;
 use crate::run::stored_values;
 use crate::scenario::expectation::{Expectation, ROLE};
+use crate::scenario::staging::StepStaging;
 use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
@@ -184,7 +185,7 @@ impl Session {
         if let Some(place) = undecided {
             return Err(Error::new(say("story-undecided", &[("step", (place as u64 + 1).into())])));
         }
-        let run = self.branch_as_scenario();
+        let (run, stagings) = (self.branch_as_scenario(), self.stagings_for(&steps));
         // What was done at the moment of a step belongs to it, though it is done a moment later.
         for step in &mut steps {
             let later = Time(step.at_us.0 + 1);
@@ -207,7 +208,7 @@ impl Session {
             }
         }
         let first = steps.first().map(|step| step.at_us);
-        let scenario = Scenario {
+        let mut scenario = Scenario {
             title: title.trim().to_owned(),
             summary: summary.trim().to_owned(),
             steps,
@@ -217,8 +218,31 @@ impl Session {
             open_us: first,
             ..run
         };
+        scenario.stage_steps(stagings);
         scenario.check()?;
         Ok(scenario)
+    }
+
+    /// What each of these steps keeps of the story that was opened. An edited step is known by its
+    /// text, or else by its time.
+    fn stagings_for(&self, steps: &[Step]) -> Vec<StepStaging> {
+        let opened = self.opened_scenario();
+        let likenesses: [fn(&Step, &Step) -> bool; 3] = [
+            |old, new| old.text == new.text && old.at_us == new.at_us,
+            |old, new| old.text == new.text,
+            |old, new| old.at_us == new.at_us,
+        ];
+        let mut origins = vec![None; steps.len()];
+        for is_like in likenesses {
+            for (place, step) in steps.iter().enumerate() {
+                let is_origin = |old: &usize| {
+                    is_like(&opened.steps[*old], step) && !origins.contains(&Some(*old))
+                };
+                origins[place] = origins[place].or_else(|| (0..opened.steps.len()).find(is_origin));
+            }
+        }
+        let staging = |origin: Option<usize>| opened.staging_of(origin?).cloned();
+        origins.into_iter().map(|origin| staging(origin).unwrap_or_default()).collect()
     }
 }
 

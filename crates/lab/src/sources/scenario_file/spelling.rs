@@ -116,6 +116,8 @@ impl Speller {
         let (stem, unit) = split_unit(&key);
         let is_time = match (table, stem, unit) {
             ("config", ..) => return self.knob(key, value),
+            ("point", "on", None) => return Ok((key, targets(value))),
+            ("names" | "places", ..) => return Ok((key, value.clone())),
             ("disks", ..) => return Ok((key, disk(value)?)),
             // Without a unit these are the model of time, a moment, and a node.
             ("", "time", None) | ("branches", "at", None) => false,
@@ -192,6 +194,22 @@ fn scalar(name: &str, value: &Value) -> Option<Value> {
         number(value).map(Value::from)
     } else {
         None
+    }
+}
+
+/// What a step points at. One thing needs no list, and only a text after a colon keeps its capitals
+/// and inner spaces.
+fn targets(value: &Value) -> Value {
+    let target = |value: &Value| {
+        let Some(written) = value.as_str() else { return value.clone() };
+        let (part, text) = written.split_at(written.find(':').unwrap_or(written.len()));
+        let text = text.strip_prefix(':').map(|text| [":", text.trim()].concat());
+        (key(part).replace('_', "") + &text.unwrap_or_default()).into()
+    };
+    match value {
+        Value::Array(items) => items.iter().map(target).collect(),
+        Value::String(_) => Value::Array(vec![target(value)]),
+        _ => value.clone(),
     }
 }
 

@@ -1,0 +1,218 @@
+//! Finds what a step points at among the marks of a picture.
+
+use crate::base::scene::Scene;
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+use crate::scenario::story::pointer::{Part, Target};
+use faultline_kernel::NodeId;
+use std::ops::Range;
+
+/// The space between a thing and its outline.
+const GAP: f32 = 3.5;
+/// A higher box around a text is not its cell or its pill, and a higher part of a figure is no row.
+const CELL_HEIGHT_MAX: f32 = 64.0;
+const ROW_HEIGHT_MAX: f32 = 120.0;
+/// A narrower node has no rows.
+const CARD_WIDTH_MIN: f32 = 60.0;
+/// How many places of one target are outlined.
+const SPOTS_MAX: usize = 48;
+
+/// A place that is pointed at.
+#[derive(Clone, Copy)]
+pub(super) struct Spot {
+    /// The index of its mark.
+    pub(super) mark: usize,
+    /// Its outline, or the middle of a line.
+    pub(super) rect: Rect,
+    /// The radius of the outline's corners. With `None` it is the lines of the mark.
+    pub(super) radius: Option<f32>,
+}
+
+pub(super) struct Finder<'a> {
+    pub(super) picture: &'a Picture,
+    pub(super) scene: &'a Scene,
+    /// The marks that the figure has drawn.
+    pub(super) figure: Range<usize>,
+}
+
+/// Whether a way is one of those between these ends.
+pub(super) fn joins(ends: [Option<NodeId>; 2], from: NodeId, to: NodeId) -> bool {
+    ends[0].is_none_or(|end| end == from) && ends[1].is_none_or(|end| end == to)
+}
+
+impl Finder<'_> {
+    /// The places of a target, and whether they are those of its text. If that is not drawn, they
+    /// are those of its part.
+    pub(super) fn nearest(&self, (part, text): Target<'_>) -> (Vec<Spot>, bool) {
+        let mut spots = text.map(|text| self.text(part, text)).unwrap_or_default();
+        let is_exact = !spots.is_empty();
+        if !is_exact {
+            spots = self.part(part);
+        }
+        spots.truncate(SPOTS_MAX);
+        (spots, is_exact)
+    }
+
+    /// The indices of the marks that are wanted.
+    fn marks(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<usize> {
+        let all = &self.picture.marks;
+        (0..all.len()).filter(|mark| is_wanted(&all[*mark])).collect()
+    }
+
+    fn part(&self, part: Part) -> Vec<Spot> {
+        match part {
+            Part::Node(node) => self.things(&self.marks(&|it| it.subject == Subject::Node(node))),
+            Part::Way(ends) => self.things(&self.way(ends)),
+            Part::Clients => {
+                self.things(&self.marks(&|it| matches!(it.subject, Subject::Client(_))))
+            }
+            Part::Figure(None) => {
+                let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
+                let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
+                self.around(&marks).into_iter().collect()
+            }
+            Part::Figure(Some(node)) => {
+                let marks = self.marks(&|it| it.subject == Subject::InFigure(node));
+                match self.around(&marks).filter(|row| row.rect.size().y <= ROW_HEIGHT_MAX) {
+                    Some(row) => vec![row],
+                    None => marks.iter().filter_map(|mark| self.thing(*mark)).collect(),
+                }
+            }
+        }
+    }
+
+    /// The marks of the messages in flight, or else of the link or trace, or else of the last
+    /// message that a figure shows.
+    fn way(&self, ends: [Option<NodeId>; 2]) -> Vec<usize> {
+        let name = |mark: &Mark| match mark.subject {
+            Subject::Message(name) => Some(name).filter(|it| joins(ends, it.from, it.to)),
+            _ => None,
+        };
+        let is_in_flight = |mark: &Mark| {
+            name(mark).is_some_and(|it| self.scene.messages.iter().any(|m| m.name == it))
+        };
+        let is_link = |mark: &Mark, is_any_direction: bool| {
+            let Subject::Link(from, to) = mark.subject else { return false };
+            let is_head = |it: &Shape| matches!(it, Shape::Path(_, Paint { fill: Some(_), .. }));
+            let is_plain = matches!(mark.shapes[..], [Shape::Path(..), ..])
+                && !mark.shapes.iter().any(is_head);
+            joins(ends, from, to) || ((is_any_direction || is_plain) && joins(ends, to, from))
+        };
+        let last_sent = self.picture.marks.iter().filter_map(name).map(|it| it.sent_us).max();
+        let choices: [&dyn Fn(&Mark) -> bool; 4] = [
+            &is_in_flight,
+            &|mark| is_link(mark, false),
+            &|mark| name(mark).is_some_and(|it| Some(it.sent_us) == last_sent),
+            &|mark| is_link(mark, true),
+        ];
+        choices.iter().map(|it| self.marks(it)).find(|it| !it.is_empty()).unwrap_or_default()
+    }
+
+    /// One place for each subject of these marks: its largest box, or else its lines.
+    fn things(&self, marks: &[usize]) -> Vec<Spot> {
+        let subject = |spot: &Spot| self.picture.marks[spot.mark].subject;
+        let mut spots: Vec<Spot> = Vec::new();
+        for spot in marks.iter().filter_map(|mark| self.thing(*mark)) {
+            match spots.iter_mut().find(|known| subject(known) == subject(&spot)) {
+                Some(known) if known.rect.size().x < spot.rect.size().x => *known = spot,
+                Some(_) => {}
+                None => spots.push(spot),
+            }
+        }
+        spots
+    }
+
+    /// The largest box of a mark, or else the middle of its first line.
+    fn thing(&self, mark: usize) -> Option<Spot> {
+        let shapes = &self.picture.marks[mark].shapes;
+        let boxes = shapes.iter().filter_map(|shape| around_box(mark, shape));
+        let line = |shape: &Shape| {
+            let Shape::Path(points, _) = shape else { return None };
+            let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
+            let rect = Rect::around(ends.0.towards(ends.1, 0.5), Point::default());
+            Some(Spot { mark, rect, radius: None })
+        };
+        let largest = boxes.max_by(|one, other| one.rect.size().x.total_cmp(&other.rect.size().x));
+        largest.or_else(|| shapes.iter().find_map(line))
+    }
+
+    /// One outline around these marks, which takes in the texts that it would cross.
+    fn around(&self, marks: &[usize]) -> Option<Spot> {
+        let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
+        let mut rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
+        for shape in self.picture.marks[self.figure.clone()].iter().flat_map(|it| &it.shapes) {
+            if let Shape::Text(text, ..) = shape
+                && text.gap_to(rect) < 0.0
+            {
+                rect = rect.joined(text.grown(1.5));
+            }
+        }
+        Some(Spot { mark: marks[0], rect, radius: Some(6.0) })
+    }
+
+    fn text(&self, part: Part, text: &str) -> Vec<Spot> {
+        let is_in_part = |mark: &Mark| match (part, mark.subject) {
+            (Part::Node(node), Subject::Node(of))
+            | (Part::Figure(Some(node)), Subject::InFigure(of)) => node == of,
+            (Part::Figure(None), Subject::Figure | Subject::InFigure(_) | Subject::Partition) => {
+                true
+            }
+            _ => false,
+        };
+        let find = |is_it: &dyn Fn(&str) -> bool| {
+            let mut spots = Vec::new();
+            for mark in self.marks(&is_in_part) {
+                for shape in &self.picture.marks[mark].shapes {
+                    if let Shape::Text(rect, drawn, ..) = shape
+                        && is_it(&drawn.replace('\u{a0}', " "))
+                    {
+                        spots.push(self.around_text(mark, *rect));
+                    }
+                }
+            }
+            spots
+        };
+        let mut spots = find(&|drawn| drawn == text);
+        if let Part::Node(_) = part {
+            if spots.is_empty() {
+                spots = find(&|drawn| drawn.contains(text));
+            }
+            spots.truncate(1);
+        }
+        spots
+    }
+
+    /// The row of a card in which a text stands, its cell or pill, or the text alone.
+    fn around_text(&self, mark: usize, text: Rect) -> Spot {
+        let Mark { subject, shapes, .. } = &self.picture.marks[mark];
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (subject, shapes.first())
+            && card.size().x >= CARD_WIDTH_MIN
+            && card.encloses(text)
+        {
+            let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
+            let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
+            return Spot { mark, rect, radius: Some(5.0) };
+        }
+        let mut boxes = shapes.iter().rev().filter_map(|shape| around_box(mark, shape));
+        let cell = boxes.find(|it| it.rect.encloses(text) && it.rect.size().y <= CELL_HEIGHT_MAX);
+        cell.unwrap_or(Spot { mark, rect: text.grown(GAP - 0.5), radius: Some(5.0) })
+    }
+}
+
+fn around_box(mark: usize, shape: &Shape) -> Option<Spot> {
+    let Shape::Box(rect, radius, _) = shape else { return None };
+    // Cells stand closer together than nodes.
+    let gap = if rect.size().y > CELL_HEIGHT_MAX / 2.0 { GAP + 1.0 } else { GAP - 1.0 };
+    Some(Spot { mark, rect: rect.grown(gap), radius: Some(radius + gap) })
+}
+
+/// The space that a shape takes, unless it only divides others.
+fn bounds(shape: &Shape) -> Option<Rect> {
+    match shape {
+        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
+        Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }) => None,
+        Shape::Path(points, _) => {
+            points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
+        }
+    }
+}

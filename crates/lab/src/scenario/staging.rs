@@ -1,0 +1,164 @@
+//! How a scenario is presented: what its steps point at, what its nodes are called and where they
+//! stand. Nothing of it changes the run.
+
+use crate::Error;
+use crate::base::read_json::read;
+use crate::scenario::Scenario;
+use crate::scenario::story::Step;
+use crate::scenario::story::pointer::Pointer;
+use faultline_kernel::{NodeId, Time};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// How many characters the name of a node has at most.
+const NAME_CHARS_MAX: usize = 24;
+/// The place of a node is given in so many parts of the stage's width and height.
+pub(crate) const PLACE_MAX: u16 = 1_000;
+
+/// How a scenario is presented. Its files have the keys of this in the steps, and in the tables
+/// `names` and `places`.
+///
+/// What belongs to a step is kept under the step's time, so steps can be added and removed.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Staging {
+    /// Only the steps that have anything.
+    steps: Vec<(StepKey, StepStaging)>,
+    /// Both by the ids of nodes. As values they share the code of the other tables.
+    pub(super) names: BTreeMap<String, Value>,
+    pub(super) places: BTreeMap<String, Value>,
+}
+
+/// The time of a step, and how many steps before it have that time too.
+type StepKey = (Time, usize);
+
+/// What a step has beside the fields of [`Step`].
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct StepStaging {
+    pub(crate) point: Option<Pointer>,
+}
+
+fn key_of(steps: &[Step], place: usize) -> Option<StepKey> {
+    let time = steps.get(place)?.at_us;
+    Some((time, steps[..place].iter().rev().take_while(|step| step.at_us == time).count()))
+}
+
+impl Staging {
+    /// The name that the scenario gives a node.
+    #[must_use]
+    pub fn name(&self, node: NodeId) -> Option<&str> {
+        self.names.get(&node.to_string())?.as_str()
+    }
+
+    /// Where the centre of a node was put, in thousandths of the stage's width and height.
+    #[must_use]
+    pub fn place(&self, node: NodeId) -> Option<[u16; 2]> {
+        read(self.places.get(&node.to_string())?).ok()
+    }
+
+    pub(crate) fn set_place(&mut self, node: NodeId, place: Option<[u16; 2]>) {
+        match place.map(|place| place.map(|part| Value::from(part.min(PLACE_MAX)))) {
+            Some(place) => self.places.insert(node.to_string(), Value::Array(place.into())),
+            None => self.places.remove(&node.to_string()),
+        };
+    }
+
+    /// The same names and places for a run that has no story.
+    pub(crate) fn without_steps(&self) -> Self {
+        Self { steps: Vec::new(), ..self.clone() }
+    }
+
+    /// Removes the names and places of nodes that do not exist any more.
+    pub(super) fn drop_missing_nodes(&mut self, members: usize) {
+        for table in [&mut self.names, &mut self.places] {
+            table.retain(|id, _| NodeId::parse(id).is_some_and(|node| node.index() < members));
+        }
+    }
+
+    pub(super) fn check(&self, members: usize) -> Result<(), Error> {
+        for (id, name) in &self.names {
+            let checked = check_id(id, members).and_then(|()| self.check_name(id, name));
+            checked.map_err(|error| error.within(&**id).within("names"))?;
+        }
+        for (id, place) in &self.places {
+            let checked = check_id(id, members).and_then(|()| check_place(place));
+            checked.map_err(|error| error.within(&**id).within("places"))?;
+        }
+        Ok(())
+    }
+
+    fn check_name(&self, id: &str, name: &Value) -> Result<(), Error> {
+        let text: String = read(name)?;
+        check_line(&text, NAME_CHARS_MAX)?;
+        if text != id && NodeId::parse(&text).is_some() {
+            return Err(Error::new("this is the id of another node"));
+        }
+        match self.names.iter().find(|other| other.1 == name) {
+            Some((first, _)) if first != id => Err(Error::new(format!("{first} has this name"))),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn check_id(id: &str, members: usize) -> Result<(), Error> {
+    let node = NodeId::parse(id).filter(|node| node.to_string() == id);
+    check_exists(node.ok_or_else(|| Error::new("this is no id of a node, such as n1"))?, members)
+}
+
+pub(super) fn check_exists(node: NodeId, members: usize) -> Result<(), Error> {
+    match node.index() < members {
+        true => Ok(()),
+        false => Err(Error::new(format!("there is no {node}; the last node is n{members}"))),
+    }
+}
+
+fn check_place(place: &Value) -> Result<(), Error> {
+    match read::<[u16; 2]>(place)?.iter().all(|part| *part <= PLACE_MAX) {
+        true => Ok(()),
+        false => Err(Error::new(format!("both numbers must be from 0 to {PLACE_MAX}"))),
+    }
+}
+
+/// Checks a text that stands in a picture or within a sentence.
+pub(super) fn check_line(text: &str, chars_max: usize) -> Result<(), Error> {
+    // The others break the line, or turn the direction of the text around them.
+    let is_control = |it: char| {
+        it.is_control() || matches!(it, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    };
+    match text.chars().count() {
+        count if count > chars_max => {
+            Err(Error::new(format!("it has {count} characters; {chars_max} are allowed")))
+        }
+        _ if text.trim().is_empty() => Err(Error::new("it is empty")),
+        _ if text.contains(is_control) => {
+            Err(Error::new("it must be one line, without control characters"))
+        }
+        _ => Ok(()),
+    }
+}
+
+impl Scenario {
+    /// What the step with this index points at.
+    #[must_use]
+    pub fn pointer(&self, step: usize) -> Option<&Pointer> {
+        self.staging_of(step)?.point.as_ref()
+    }
+
+    pub(crate) fn staging_of(&self, step: usize) -> Option<&StepStaging> {
+        let key = key_of(&self.steps, step)?;
+        self.staging.steps.iter().find(|(known, _)| *known == key).map(|(_, staging)| staging)
+    }
+
+    /// Replaces what the steps have beside their fields, in their order.
+    pub(crate) fn stage_steps(&mut self, stagings: Vec<StepStaging>) {
+        self.staging.steps.clear();
+        for (place, staging) in stagings.into_iter().enumerate() {
+            if staging != StepStaging::default() {
+                self.staging.steps.extend(key_of(&self.steps, place).map(|key| (key, staging)));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,144 @@
+//! A scenario as files and links have it. What [`Scenario`] keeps in its [`Staging`] stands in the
+//! steps here.
+
+use crate::base::scene::Moment;
+use crate::scenario::staging::{Staging, StepStaging};
+use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::pointer::Pointer;
+use crate::scenario::story::{Question, Step};
+use crate::scenario::{Branch, Expectation, Network, OpenView, RNG, Scenario, is_zero};
+use faultline_kernel::{Span, Time};
+use faultline_sim::{Counting, ScheduledInput, Workload};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::mem::take;
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Scenario", deny_unknown_fields)]
+pub(super) struct WrittenScenario {
+    format: u32,
+    #[serde(default = "rng")]
+    rng: u32,
+    protocol: String,
+    version: u32,
+    #[serde(rename = "scene", default, skip_serializing_if = "String::is_empty")]
+    library_id: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    title: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    summary: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    view: Option<OpenView>,
+    seed: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    time: Option<faultline_sim::swarm::TimeModel>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    slice_us: Option<Span>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    open_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    until_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    golden_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    config: BTreeMap<String, u64>,
+    #[serde(default)]
+    network: Network,
+    #[serde(rename = "load", default, skip_serializing_if = "Option::is_none")]
+    workload: Option<Workload>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    disks: BTreeMap<String, Value>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    names: BTreeMap<String, Value>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    places: BTreeMap<String, Value>,
+    #[serde(default, skip_serializing_if = "counts_events")]
+    counting: Counting,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    inputs: Vec<ScheduledInput<Value>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    end: Option<Moment>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    branches: Vec<Branch>,
+    #[serde(default, skip_serializing_if = "is_zero")]
+    branch: u32,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    moment: Option<Moment>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    check: Option<String>,
+    #[serde(default, alias = "captions", skip_serializing_if = "Vec::is_empty")]
+    steps: Vec<WrittenStep>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    expect: Vec<Expectation>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Step", deny_unknown_fields)]
+struct WrittenStep {
+    at_us: Time,
+    text: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    point: Option<Pointer>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    question: Option<Question>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    exercise: Option<Exercise>,
+}
+
+fn rng() -> u32 {
+    RNG
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde wants a reference")]
+fn counts_events(counting: &Counting) -> bool {
+    *counting == Counting::Events
+}
+
+/// A `Self` with the fields that both forms share, and with these others.
+macro_rules! converted {
+    ($from:ident, $($other:ident),*) => {
+        converted!($from; $($other),*;
+            format, rng, protocol, version, library_id, title, summary, view, seed,
+            time, slice_us, open_us, until_us, golden_us, config, network, workload,
+            disks, counting, inputs, end, branches, branch, moment, check, expect)
+    };
+    ($from:ident; $($other:ident),*; $($shared:ident),*) => {
+        Self { $($other,)* $($shared: $from.$shared,)* }
+    };
+}
+
+impl From<WrittenScenario> for Scenario {
+    fn from(written: WrittenScenario) -> Self {
+        let mut staging = Staging::default();
+        (staging.names, staging.places) = (written.names, written.places);
+        let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
+        let mut scenario = converted!(written, steps, staging);
+        scenario.stage_steps(stagings);
+        scenario
+    }
+}
+
+impl From<Scenario> for WrittenScenario {
+    fn from(mut scenario: Scenario) -> Self {
+        let (names, places) =
+            (take(&mut scenario.staging.names), take(&mut scenario.staging.places));
+        let step = |(place, step): (usize, &Step)| {
+            WrittenStep::join(step.clone(), scenario.staging_of(place).cloned().unwrap_or_default())
+        };
+        let steps = scenario.steps.iter().enumerate().map(step).collect();
+        converted!(scenario, steps, names, places)
+    }
+}
+
+impl WrittenStep {
+    fn split(self) -> (Step, StepStaging) {
+        let Self { at_us, text, point, question, exercise } = self;
+        (Step { at_us, text, question, exercise }, StepStaging { point })
+    }
+
+    fn join(step: Step, staging: StepStaging) -> Self {
+        let Step { at_us, text, question, exercise } = step;
+        Self { at_us, text, point: staging.point, question, exercise }
+    }
+}
