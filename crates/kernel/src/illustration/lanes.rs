@@ -5,6 +5,9 @@ use crate::{NodeId, Span, Time};
 use alloc::vec::Vec;
 
 /// A space-time diagram up to the present moment. Messages, crashes and pauses come from the run.
+///
+/// The axis gives each event space and shortens idle times. It is linear with a `window`, or with
+/// [`LaneMessages::None`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Lanes {
@@ -14,13 +17,15 @@ pub struct Lanes {
     pub nodes: Vec<NodeId>,
     /// Which messages are drawn.
     pub messages: LaneMessages,
+    /// What past messages carried. Any other one has the words `picture-sent-KIND`, or its name.
+    pub arrows: Vec<LaneArrow>,
     /// What happened at the nodes, the earliest first.
     pub events: Vec<LaneEvent>,
     /// States that last.
     pub bars: Vec<Bar>,
     /// Stretches of time across all lanes, such as phases.
     pub bands: Vec<Band>,
-    /// A cut: the time at which it crosses each of some lanes.
+    /// A cut: the time at which it crosses each of some lanes. Its name is `picture-cut`.
     pub cut: Vec<(NodeId, Time)>,
     /// With this, only so much of the latest time is shown. Otherwise as much as can be read.
     pub window: Option<Span>,
@@ -45,6 +50,45 @@ pub enum LaneMessages {
     All,
     /// None, as in a schedule.
     None,
+}
+
+/// The words and the colour of the messages that one handler sent, or of the one that it received.
+/// The log does not keep what a message carried, but a note of that handler may tell.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct LaneArrow {
+    /// The node of the handler.
+    pub node: NodeId,
+    /// Its time.
+    pub time: Time,
+    /// Whether it sent the messages.
+    pub is_sent: bool,
+    /// The node at the other end; `None` for any.
+    pub peer: Option<NodeId>,
+    /// What they carried; `None` for no words.
+    pub words: Option<Phrase>,
+    /// Their colour.
+    pub tint: Tint,
+}
+
+impl LaneArrow {
+    /// What a node sent at this time.
+    #[must_use]
+    pub fn sent(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
+        Self { node, time, is_sent: true, peer: None, words, tint }
+    }
+
+    /// What a node received at this time.
+    #[must_use]
+    pub fn received(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
+        Self { is_sent: false, ..Self::sent(node, time, words, tint) }
+    }
+
+    /// The same, only for messages to or from this node.
+    #[must_use]
+    pub fn with_peer(self, peer: NodeId) -> Self {
+        Self { peer: Some(peer), ..self }
+    }
 }
 
 /// A dot on a lane.

@@ -25,3 +25,16 @@ picture-slowest = slowest
 picture-99-percent = 99 % within
 picture-none-yet = none yet
 picture-samples = { $count } so far
+
+## Lanes
+
+picture-cut = cut
+picture-time = time
+picture-where = where
+picture-what-happened = what happened
+picture-until = { $what }, until { $time }
+picture-arrow = { $what } to { $to }, { $fate ->
+    [arrived] arrived at { $time }
+    [lost] lost
+   *[other] on its way
+}

@@ -22,6 +22,7 @@ mod figure;
 mod font;
 mod geometry;
 mod grid;
+mod lanes;
 mod messages;
 mod network;
 mod node_contents;

@@ -16,4 +16,5 @@ mod positions;
 pub(crate) mod scenario_run;
 pub(crate) mod scene_builder;
 pub(crate) mod scene_clients;
+pub(crate) mod space_time;
 pub(crate) mod stored_values;

@@ -19,12 +19,15 @@ clocks-strip = posts
 clocks-message-post = post
     .article = a
     .meaning = A new post for the chat, with its timestamp.
+    .short = “{ $text }”
 clocks-message-ask-time = request for the time
     .article = a
     .meaning = The sender wants to set its clock by that of the receiver.
+    .short = What time is it?
 clocks-message-time = time
     .article = the
     .meaning = What the clock of the sender showed when it sent this.
+    .short = It is { $wall }
 clocks-timer-sync = clock check
     .meaning = When it runs out, the server asks n1 for the time, and sets its clock by the answer. If the clock was ahead, it stands still until the time has caught up.
 
@@ -47,6 +50,7 @@ clocks-note-ignores-time = The request and its answer took { $round-trip } toget
 clocks-note-refuses-post = The hybrid timestamp of “{ $text }” from { $author } is { $ahead } ahead of the wall clock of { $node }, and the largest offset is { $limit }. So { $node } refuses the post, and its clocks stay as they are.
 
 clocks-request-post = { $client } posts “{ $text }” at { $node }.
+    .short = “{ $text }”
 
 clocks-answer-posted = posted
 
@@ -71,3 +75,28 @@ clocks-knob-ignore_timestamps = Lamport’s clocks ignore the timestamps of post
 clocks-knob-merge_sender_only = vector clocks take over only the counter of the sender
 clocks-knob-count_in_time = hybrid clocks add 1 µs instead of counting
 clocks-knob-max_offset_ms = largest offset: a server refuses posts whose hybrid timestamp is further ahead of its wall clock (0: no limit)
+
+## The picture
+
+clocks-picture-client = User { $client }
+clocks-picture-by-wall = Each event with the time on its server’s own clock
+clocks-picture-by-lamport = Each event with its Lamport timestamp
+clocks-picture-by-vector = Each event with its vector clock
+clocks-picture-by-hybrid = Each event with its hybrid timestamp
+clocks-picture-chat = chat
+clocks-picture-counter = counter
+clocks-picture-vector = vector
+clocks-picture-hybrid = hybrid
+clocks-picture-wall = wall clock
+clocks-picture-right = clock is right
+clocks-picture-ahead = { $error } ahead
+clocks-picture-behind = { $error } behind
+clocks-picture-misplaced = chat in wrong order
+clocks-picture-concurrent = concurrent posts
+clocks-picture-last = last: “{ $text }”
+clocks-picture-post = “{ $text }”
+clocks-picture-sets = sets { $before } to { $after }
+clocks-picture-too-slow = too slow: ignored
+clocks-picture-refuses = refuses “{ $text }”
+clocks-picture-sent-ask-time = time?
+clocks-picture-sent-time = the time

@@ -29,6 +29,7 @@ mod config;
 mod hybrid_clock;
 mod message;
 mod node_state;
+mod picture;
 mod post_order;
 mod properties;
 mod show;
@@ -46,6 +47,7 @@ pub use properties::CheckerState;
 pub use timestamps::Timestamps;
 pub use vector_clock::VectorClock;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -95,6 +97,10 @@ impl faultline_kernel::Protocol for Clocks {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

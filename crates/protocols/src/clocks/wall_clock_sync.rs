@@ -1,7 +1,7 @@
 //! The clock of each server for the time of day, and how it is set by that of another (Cristian
 //! 1989).
 
-use super::node_state::{Node, Timer};
+use super::node_state::{Disk, Node, Timer};
 use super::protocol_info::note;
 use super::{Clocks, Message};
 use faultline_kernel::{Cx, NodeId, Note, Span, Time};
@@ -12,8 +12,12 @@ const TIME_SERVER: NodeId = NodeId(0);
 /// The time of day, as far as the node knows it. It never goes back: a clock that was ahead stands
 /// still until the time has caught up with it.
 pub(super) fn read(node: &Node, cx: &impl Cx<Clocks>) -> Time {
-    let corrected = cx.now().0.saturating_add_signed(node.durable.correction_us);
-    node.durable.clocks.wall.max(Time(corrected))
+    shown(&node.durable, cx.now())
+}
+
+/// The same, when the clock of the machine shows this time.
+pub(super) fn shown(disk: &Disk, machine: Time) -> Time {
+    disk.clocks.wall.max(Time(machine.0.saturating_add_signed(disk.correction_us)))
 }
 
 /// A server that starts will ask for the time after an interval.

@@ -24,6 +24,7 @@ mod config;
 mod lock_service;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 mod store;
@@ -39,6 +40,7 @@ pub use properties::CheckerState;
 pub use store::StoreRecord;
 pub use worker::{Lease, TaskPhase, WorkerTask};
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -121,6 +123,10 @@ impl faultline_kernel::Protocol for Locks {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -1,0 +1,205 @@
+//! The time axis. It gives every event space and shortens idle times, so that bursts with long
+//! pauses between them can be read.
+//!
+//! The width of the time behind an event depends on that event alone, and begins at zero. So a new
+//! event moves nothing: positions change continuously with the present moment.
+
+use super::{BAND, Diagram, latest};
+use crate::base::sort::sorted_by_key;
+use crate::catalogue::words::{self, plain, say};
+use crate::picture::canvas::{Align, Canvas};
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect, float};
+use crate::picture::shapes::{Colour, Paint, Subject};
+use faultline_kernel::{Span, Time};
+
+/// The space before the first event, for the left half of its words.
+const LEAD: f32 = 36.0;
+/// How many times of events shape the axis: the latest.
+const KNOTS_MAX: usize = 400;
+/// The width behind any event, that of a time of 1.7 latencies, and the most that a time gets.
+const EVENT_WIDTH: f32 = 9.0;
+const TIME_WIDTH: f32 = 44.0;
+const TIME_WIDTH_MAX: f32 = 130.0;
+/// After this share of a latency, an event has half of its width.
+const HALF_OPEN: f32 = 0.03;
+/// How far the widths of times are stretched or squeezed, and then those of words squeezed, before
+/// the earliest events leave the picture.
+const TIME_SCALES: [f32; 2] = [0.36, 2.4];
+const WORDS_SCALE_MIN: f32 = 0.62;
+/// A linear axis shows at least so many latencies.
+const LINEAR_LATENCIES_MIN: u64 = 16;
+/// The least gap between the numbers on the axis.
+const TICK_GAP: f32 = 26.0;
+
+pub(super) struct Axis {
+    /// The times of events, each with the width that its words want and its position.
+    knots: Vec<(Time, f32, f32)>,
+    spacing: Spacing,
+}
+
+#[derive(Clone, Copy)]
+enum Spacing {
+    /// So many pixels for a microsecond.
+    Linear(f32),
+    /// The latency in microseconds, and the scales of words and of times.
+    Elastic(f32, [f32; 2]),
+}
+
+impl Spacing {
+    /// The width of a time behind an event whose words want this width.
+    fn width(self, words: f32, span: Span) -> f32 {
+        match self {
+            Self::Linear(per_micro) => float(span.0) * per_micro,
+            Self::Elastic(latency, [words_scale, time_scale]) => {
+                let latencies = float(span.0) / latency;
+                let open = latencies / (latencies + HALF_OPEN);
+                let time = (TIME_WIDTH * libm::logf(1.0 + latencies)).min(TIME_WIDTH_MAX);
+                words * open * words_scale + (EVENT_WIDTH * open + time) * time_scale
+            }
+        }
+    }
+}
+
+impl Axis {
+    /// An axis between two positions for events at these times, whose words want these widths.
+    pub(super) fn elastic(
+        events: &[(Time, f32)],
+        now: Time,
+        latency: Span,
+        [left, right]: [f32; 2],
+    ) -> Self {
+        let sorted = sorted_by_key(events, |event| [event.0.0, 0, 0]);
+        let widest = |same: &[(Time, f32)]| same.iter().map(|it| it.1).fold(0.0, f32::max);
+        let knots = sorted.chunk_by(|one, next| one.0 == next.0);
+        let mut knots: Vec<_> = knots.map(|same| (same[0].0, widest(same), 0.0)).collect();
+        knots.push((now, 0.0, 0.0));
+        let mut knots = latest(&knots, KNOTS_MAX).to_vec();
+        let spacing = |scales| Spacing::Elastic(float(latency.0.max(100)), scales);
+        let whole = |scales| -> f32 {
+            let width = |two: &[(Time, f32, f32)]| {
+                spacing(scales).width(two[0].1, two[1].0.since(two[0].0))
+            };
+            knots.windows(2).map(width).sum::<f32>().max(0.001)
+        };
+        let (words, times, space) = (whole([1.0, 0.0]), whole([0.0, 1.0]), right - left - LEAD);
+        let time_scale = ((space - words) / times).clamp(TIME_SCALES[0], TIME_SCALES[1]);
+        let words_scale = ((space - times * time_scale) / words).clamp(WORDS_SCALE_MIN, 1.0);
+        let spacing = spacing([words_scale, time_scale]);
+        let length = words * words_scale + times * time_scale;
+        let mut next = (now, (left + LEAD + length).min(right));
+        for (time, words, x) in knots.iter_mut().rev() {
+            *x = next.1 - spacing.width(*words, next.0.since(*time));
+            next = (*time, *x);
+        }
+        Self { knots, spacing }
+    }
+
+    /// An axis on which equal times have equal widths: the window, or all since the first event.
+    pub(super) fn linear(
+        events: &[(Time, f32)],
+        now: Time,
+        window: Option<Span>,
+        latency: Span,
+        [left, right]: [f32; 2],
+    ) -> Self {
+        let first = events.iter().map(|event| event.0).min().unwrap_or(now);
+        let whole = now.since(first).0.max(latency.0 * LINEAR_LATENCIES_MIN);
+        let left = left + 8.0;
+        let spacing =
+            Spacing::Linear((right - left) / float(window.map_or(whole, |it| it.0).max(1)));
+        let x = (left + spacing.width(0.0, now.since(first))).min(right);
+        Self { knots: vec![(now, 0.0, x)], spacing }
+    }
+
+    /// The position of a time that is not later than the present.
+    pub(super) fn x(&self, time: Time) -> f32 {
+        let place = self.knots.partition_point(|knot| knot.0 <= time);
+        let (knot, words, x) = self.knots[place.saturating_sub(1)];
+        match (place, self.spacing) {
+            (0, Spacing::Linear(_)) => x - self.spacing.width(0.0, knot.since(time)),
+            (0, Spacing::Elastic(..)) => x - LEAD - 1.0,
+            _ => x + self.spacing.width(words, time.since(knot)),
+        }
+    }
+
+    /// The earliest time that lies right of a position.
+    fn time_at(&self, x: f32, now: Time) -> Time {
+        let (mut early, mut late) = (0, now.0);
+        while early < late {
+            let middle = u64::midpoint(early, late);
+            if self.x(Time(middle)) < x { early = middle + 1 } else { late = middle }
+        }
+        Time(late)
+    }
+}
+
+/// A time of the run in words, to the millisecond.
+pub(super) fn time_words(time: Time) -> String {
+    if time.0 < 1_000_000 {
+        return words::span(time.since(Time::ZERO));
+    }
+    let number = words::seconds(time);
+    say("word-seconds", &[("number", number.trim_end_matches('0').trim_end_matches('.').into())])
+}
+
+/// The line "now", and round times where they have space, the roundest first.
+pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let Diagram { axis, now, rows, .. } = diagram;
+    let (area, foot) = (rows.area, rows.area.bottom - BAND);
+    let mut written: Vec<Rect> = Vec::new();
+    let mut write = |canvas: &mut Canvas, x: f32, text: &str, font: Font| {
+        let rect = Rect::around(Point::new(x, foot + 11.0), font.measure(text));
+        if rect.left >= area.left && written.iter().all(|it| it.gap_to(rect) >= TICK_GAP) {
+            let tick = [Point::new(x, foot - 1.0), Point::new(x, foot + 3.0)];
+            canvas.path(tick, Paint::line(Colour::Quiet, 1.0));
+            canvas.text(rect.centre(), Align::Middle, text, font, Colour::Soft);
+            written.push(rect);
+        }
+    };
+    let x = axis.x(*now);
+    canvas.begin(Subject::Figure);
+    canvas.path([Point::new(area.left, foot), Point::new(x, foot)], Paint::line(Colour::Rule, 1.0));
+    let line = [Point::new(x, area.top + BAND), Point::new(x, foot)];
+    canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(true));
+    write(canvas, x, &plain("picture-now"), Font::SMALL_BOLD);
+    let first = axis.time_at(area.left, *now);
+    let roundest = 10_u64.pow(now.since(first).0.max(1_000).ilog10());
+    for step in [roundest, roundest / 2, roundest / 10].into_iter().filter(|it| it % 1_000 == 0) {
+        for time in (first.0.div_ceil(step).max(1)..=now.0 / step).map(|it| Time(it * step)) {
+            write(canvas, axis.x(time), &time_words(time), Font::SMALL);
+        }
+    }
+    canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LATENCY: Span = Span::millis(10);
+
+    fn axis(events: &[u64], now: u64) -> Axis {
+        let past = events.iter().filter(|time| **time <= now);
+        let events: Vec<_> = past.map(|time| (Time(*time), 50.0)).collect();
+        Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0])
+    }
+
+    #[test]
+    fn bursts_have_space_however_long_the_pause_between_them() {
+        let events = [0, 2_000, 4_000, 60_000_000, 60_002_000];
+        let axis = axis(&events, 60_003_000);
+        let places = events.map(|time| axis.x(Time(time)));
+        assert!(places.windows(2).all(|two| two[1] - two[0] >= 45.0), "{places:?}");
+        assert!(places[0] >= 0.0 && axis.x(Time(60_003_000)) <= 500.01, "{places:?}");
+    }
+
+    #[test]
+    fn a_new_event_moves_no_earlier_one() {
+        let events: Vec<u64> = (1..40).map(|number| number * number * 700).collect();
+        for pair in events.windows(2) {
+            let [before, after] = [pair[1] - 1, pair[1] + 1].map(|now| axis(&events, now));
+            assert!((before.x(Time(pair[0])) - after.x(Time(pair[0]))).abs() < 1.0, "{pair:?}");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! What stands before each lane: the node itself, or beside a graph only its name.
+
+use super::Rows;
+use crate::base::scene::{Condition, SceneNode};
+use crate::picture::arrangement::{Arrangement, Detail};
+use crate::picture::canvas::{Align, Canvas};
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::node_contents::NodeContents;
+use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::view_of_run::ViewOfRun;
+use crate::picture::{cards, draw_node};
+
+/// The least gap between two heads, and the one between a head and its lane.
+const GAP: f32 = 6.0;
+/// The width of a card on a stage of at least this width.
+const CARD_WIDTHS: [(f32, f32); 3] = [(800.0, 164.0), (560.0, 140.0), (0.0, 104.0)];
+const ROWS_MAX: usize = 6;
+
+/// Writes the names, and returns where the lanes begin.
+pub(super) fn draw_names(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) -> f32 {
+    let mut right = rows.area.left;
+    for (row, node) in rows.nodes.iter().enumerate() {
+        let (name, start) = (run.name(*node), Point::new(rows.area.left, rows.middle(row)));
+        canvas.begin(Subject::InFigure(*node));
+        canvas.text(start, Align::Left, &name, Font::SMALL_BOLD, Colour::Ink);
+        right = right.max(start.x + Font::SMALL_BOLD.width(&name));
+    }
+    canvas.taken.push(Rect { right, ..rows.area });
+    right + GAP
+}
+
+/// Draws the nodes with as many rows as have space, and returns where the lanes begin.
+pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) -> f32 {
+    let nodes = &run.scene.nodes;
+    let contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
+    let wide = CARD_WIDTHS.iter().find(|it| rows.area.size().x >= it.0).map_or(0.0, |it| it.1);
+    let fits = |detail: &Detail| {
+        contents.iter().all(|node| cards::size(node, *detail).y + GAP <= rows.pitch)
+    };
+    let detail = (0..=ROWS_MAX).rev().map(|count| Detail::Card(wide, count)).find(fits);
+    let size = |node: &NodeContents| {
+        let tag = Font::SMALL_BOLD.measure(&node.name) + Point::new(16.0, 10.0);
+        let tag = Point::new(tag.x, tag.y.min(rows.pitch - 3.0));
+        detail.map_or(tag, |detail| cards::size(node, detail))
+    };
+    let width = contents.iter().map(|node| size(node).x).fold(0.0, f32::max);
+    let outline = |(node, contents): (&SceneNode, &NodeContents)| {
+        let centre = Point::new(rows.area.left + 2.0 + width / 2.0, rows.y(node.id).unwrap_or(0.0));
+        Rect::around(centre, Point::new(width, size(contents).y))
+    };
+    let outlines: Vec<Rect> = nodes.iter().zip(&contents).map(outline).collect();
+    if let Some(detail) = detail {
+        let heads = Arrangement { detail, outlines, area: rows.area };
+        for (node, contents) in nodes.iter().zip(&contents) {
+            draw_node(canvas, run, &heads, node, contents);
+        }
+    } else {
+        for ((node, contents), outline) in nodes.iter().zip(&contents).zip(outlines) {
+            draw_tag(canvas, node, contents, outline);
+        }
+    }
+    rows.area.left + 2.0 + width + GAP
+}
+
+/// A node for which there is only the space of its name.
+fn draw_tag(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, outline: Rect) {
+    let paint = match node.witness {
+        true => Paint::outline(Colour::Violation, 3.0),
+        false => Paint::outline(contents.colour, 1.8),
+    };
+    canvas.begin(Subject::Node(node.id));
+    canvas.boxed(outline, 7.0, paint.dashed_if(node.condition != Condition::Up));
+    canvas.text(outline.centre(), Align::Middle, &contents.name, Font::SMALL_BOLD, Colour::Ink);
+    canvas.taken.push(outline);
+}

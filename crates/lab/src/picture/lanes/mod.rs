@@ -1,0 +1,252 @@
+//! The lanes: a space-time diagram up to the present moment (Lamport, "Time, clocks, and the
+//! ordering of events", 1978). Right of the line "now" are the messages in flight and the clients.
+//!
+//! All lines and areas are drawn first. Then the texts take the free places, the most important
+//! ones first.
+
+mod arrows;
+mod axis;
+mod events;
+mod faults;
+mod heads;
+mod periods;
+mod table;
+
+use super::arrangement::{Arrangement, Detail};
+use super::canvas::{Align, Canvas};
+use super::figure::{Drawn, FigureStage};
+use super::font::Font;
+use super::geometry::{Point, Rect, float};
+use super::shapes::{Colour, Paint};
+use super::view_of_run::ViewOfRun;
+use crate::run::scenario_run::mean_latency;
+use crate::run::space_time::{ArrowEnd, SpaceTime};
+use axis::Axis;
+use events::Event;
+use faultline_kernel::illustration::{LaneMessages, Lanes};
+use faultline_kernel::{NodeId, Time};
+use periods::Period;
+
+/// How many events of the log are read, and how many things of each kind are drawn: the latest.
+const LOOKBACK: u32 = 3_000;
+const ARROWS_MAX: usize = 160;
+const EVENTS_MAX: usize = 60;
+/// The height of the title, of the line for the words of bands, and of the axis.
+const BAND: f32 = 18.0;
+/// The least distance between lanes, beside the nodes and as the stage, and the largest.
+const PITCH_MIN: f32 = 26.0;
+const PITCH_MIN_ALONE: f32 = 20.0;
+const PITCH_MAX: f32 = 170.0;
+/// The height of words that stand on a ground of their own.
+const NOTE_HEIGHT: f32 = 16.0;
+
+impl Drawn for Lanes {
+    fn height_min(&self) -> f32 {
+        frame_height(self) + float(self.nodes.len()) * PITCH_MIN
+    }
+
+    fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
+        let rows = Rows::new(canvas, run, self, self.nodes.clone(), area);
+        let left = heads::draw_names(canvas, run, &rows);
+        Diagram::new(run, self, rows.right_of(left), false).draw(canvas);
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ViewOfRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        let all = || run.scene.nodes.iter().map(|node| node.id);
+        if frame_height(self) + float(all().len()) * PITCH_MIN_ALONE > area.size().y {
+            return None;
+        }
+        let others = all().filter(|node| !self.nodes.contains(node));
+        let nodes = self.nodes.iter().copied().chain(others).collect();
+        let rows = Rows::new(canvas, run, self, nodes, area);
+        let left = heads::draw_cards(canvas, run, &rows);
+        let diagram = Diagram::new(run, self, rows.right_of(left), true);
+        diagram.draw(canvas);
+        // Clients and violations belong to the present, so they stand at that point of a lane.
+        let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
+        let outlines = all().map(|node| Rect::around(present(node), Point::new(8.0, 8.0)));
+        let nodes = Arrangement { detail: Detail::Disc(4.0), outlines: outlines.collect(), area };
+        Some(FigureStage { nodes, is_complete: true })
+    }
+
+    fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
+        table::of(run, self)
+    }
+}
+
+fn frame_height(lanes: &Lanes) -> f32 {
+    BAND * if lanes.title.is_some() { 3.0 } else { 2.0 }
+}
+
+/// The last items of a list.
+fn latest<T>(all: &[T], count: usize) -> &[T] {
+    &all[all.len().saturating_sub(count)..]
+}
+
+/// The latest part of the run with the arrows that these lanes show, and the time of its beginning.
+fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTime, Time) {
+    let moment = run.scene.moment;
+    let first = moment.events.checked_sub(LOOKBACK).and_then(|it| run.play.run.log().get(it));
+    let from = first.map_or(Time::ZERO, |record| record.time);
+    let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
+    past.arrows.retain(|arrow| {
+        let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
+        has_lanes && arrow.from != arrow.to && shows(lanes, arrow.kind.routine)
+    });
+    past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
+    (past, from)
+}
+
+fn shows(lanes: &Lanes, is_routine: bool) -> bool {
+    lanes.messages == LaneMessages::All || (lanes.messages == LaneMessages::News && !is_routine)
+}
+
+/// The lanes from top to bottom.
+struct Rows {
+    nodes: Vec<NodeId>,
+    /// Their space, with the words of bands above them and the axis below.
+    area: Rect,
+    pitch: f32,
+}
+
+impl Rows {
+    /// Writes the title, and shares out the height below it.
+    fn new(
+        canvas: &mut Canvas,
+        run: &ViewOfRun<'_>,
+        lanes: &Lanes,
+        nodes: Vec<NodeId>,
+        area: Rect,
+    ) -> Self {
+        let (frame, count) = (frame_height(lanes), float(nodes.len().max(1)));
+        let pitch = ((area.size().y - frame) / count).min(PITCH_MAX);
+        let mut area =
+            Rect::around(area.centre(), Point::new(area.size().x, frame + count * pitch));
+        if let Some(title) = &lanes.title {
+            canvas.begin(super::Subject::Figure);
+            canvas.title(&run.say(title), area);
+            canvas.taken.push(Rect { bottom: area.top + BAND - 4.0, ..area });
+            area.top += BAND;
+        }
+        Self { nodes, area, pitch }
+    }
+
+    fn right_of(self, left: f32) -> Self {
+        Self { area: Rect { left, ..self.area }, ..self }
+    }
+
+    fn middle(&self, row: usize) -> f32 {
+        self.area.top + BAND + (float(row) + 0.5) * self.pitch
+    }
+
+    fn y(&self, node: NodeId) -> Option<f32> {
+        self.nodes.iter().position(|it| *it == node).map(|row| self.middle(row))
+    }
+}
+
+/// Lanes in their place.
+struct Diagram<'a> {
+    run: &'a ViewOfRun<'a>,
+    lanes: &'a Lanes,
+    rows: Rows,
+    axis: Axis,
+    now: Time,
+    past: SpaceTime,
+    events: Vec<Event>,
+    bars: Vec<Period>,
+    bands: Vec<Period>,
+    /// Whether it is the whole stage.
+    is_alone: bool,
+}
+
+impl<'a> Diagram<'a> {
+    fn new(run: &'a ViewOfRun<'a>, lanes: &'a Lanes, rows: Rows, is_alone: bool) -> Self {
+        let now = run.scene.moment.time;
+        let (past, from) = recent_past(run, lanes, &rows.nodes);
+        let events = events::of(run, lanes, &past);
+        let (bars, bands) = (periods::bars(run, lanes), periods::bands(run, lanes));
+        // The times at which something happened, each with the width that its words want.
+        let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
+        knots.extend(bars.iter().chain(&bands).flat_map(Period::knots));
+        knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
+        knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));
+        for arrow in &past.arrows {
+            knots.push((arrow.sent, 0.0));
+            if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end {
+                knots.push((time, 0.0));
+            }
+        }
+        knots.iter_mut().for_each(|knot| knot.0 = knot.0.max(from).min(now));
+        let width = rows.area.size().x;
+        let future = if is_alone { (width * 0.2).clamp(50.0, 150.0) } else { 30.0 };
+        let ends = [rows.area.left, rows.area.right - future];
+        let latency = mean_latency(run.play.network());
+        let axis = match (lanes.window, lanes.messages) {
+            (None, LaneMessages::News | LaneMessages::All) => {
+                Axis::elastic(&knots, now, latency, ends)
+            }
+            (window, _) => Axis::linear(&knots, now, window, latency, ends),
+        };
+        Self { run, lanes, rows, axis, now, past, events, bars, bands, is_alone }
+    }
+
+    fn draw(&self, canvas: &mut Canvas) {
+        periods::draw_bands(canvas, self);
+        faults::draw_partitions(canvas, self);
+        axis::draw(canvas, self);
+        faults::draw_lines(canvas, self);
+        let arrows = arrows::of(self);
+        arrows::draw_ways(canvas, &arrows);
+        periods::draw_bars(canvas, self);
+        periods::draw_cut(canvas, self);
+        faults::draw_cut_links(canvas, self);
+        events::draw_dots(canvas, self);
+        arrows::draw_dots(canvas, &arrows);
+        let too_short = periods::write_in_bars(canvas, self);
+        events::write(canvas, self);
+        periods::write_beside(canvas, self, &too_short);
+        arrows::write_flying(canvas, self, &arrows);
+        faults::write(canvas, self);
+        arrows::write_past(canvas, self, &arrows);
+    }
+
+    /// The point of a lane at a time. What is long ago lies left of the area.
+    fn at(&self, node: NodeId, time: Time) -> Option<Point> {
+        Some(Point::new(self.axis.x(time.min(self.now)), self.rows.y(node)?))
+    }
+
+    /// The left and right end of what is in sight of a stretch of time.
+    fn stretch(&self, from: Time, until: Time) -> Option<[f32; 2]> {
+        let [left, right] = [from, until].map(|time| self.axis.x(time.min(self.now)));
+        (right > self.rows.area.left).then(|| [left.max(self.rows.area.left), right.max(left)])
+    }
+
+    /// The first free place around one of these points, moved into the area.
+    fn place(
+        &self,
+        canvas: &Canvas,
+        size: Point,
+        centres: impl IntoIterator<Item = Point>,
+    ) -> Option<Rect> {
+        let area = self.rows.area;
+        let mut places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
+        places.find(|rect| size.x <= area.size().x && canvas.is_free(*rect))
+    }
+}
+
+fn note_size(text: &str, font: Font) -> Point {
+    Point::new(font.width(text) + 6.0, NOTE_HEIGHT)
+}
+
+/// Words on a ground that hides the lines behind them.
+fn draw_note(canvas: &mut Canvas, rect: Rect, text: &str, font: Font, colour: Colour) {
+    let colour = if colour == Colour::Quiet { Colour::Soft } else { colour };
+    canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
+    canvas.text(rect.centre(), Align::Middle, text, font, colour);
+    canvas.taken.push(rect);
+}

@@ -1,0 +1,201 @@
+//! What lasts or spans lanes: bars on one lane, bands across all, and the cut.
+
+use super::{BAND, Diagram, EVENTS_MAX, NOTE_HEIGHT, draw_note, latest, note_size};
+use crate::catalogue::words::plain;
+use crate::picture::canvas::{Align, Canvas, pill_size};
+use crate::picture::cells::SmallBox;
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::view_of_run::{ViewOfRun, colour_of};
+use faultline_kernel::illustration::{Band, Bar, Lanes};
+use faultline_kernel::{NodeId, Time};
+
+/// The share of the width of its words that a bar or a band wants on the axis. Events within it
+/// bring the rest.
+const WIDTH_SHARE: f32 = 0.4;
+/// Where in a bar or a band its words may stand, from its left end (0) to its right end (1).
+const SHARES: [f32; 9] = [0.5, 0.38, 0.62, 0.25, 0.75, 0.12, 0.88, 0.0, 1.0];
+
+/// A bar, or without a node a band, in words and colours.
+pub(super) struct Period {
+    pub(super) node: Option<NodeId>,
+    pub(super) from: Time,
+    pub(super) until: Option<Time>,
+    pub(super) look: SmallBox,
+}
+
+impl Period {
+    /// Its times, each with the width that it wants on the axis.
+    pub(super) fn knots(&self) -> impl Iterator<Item = (Time, f32)> {
+        let begin = (self.from, self.look.size().x * WIDTH_SHARE);
+        std::iter::once(begin).chain(self.until.map(|until| (until, 0.0)))
+    }
+
+    fn subject(&self) -> Subject {
+        self.node.map_or(Subject::Figure, Subject::InFigure)
+    }
+
+    /// What is in sight of it.
+    fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
+        let [left, right] = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
+        let (area, half) = (diagram.rows.area, half_height(diagram));
+        let (top, bottom) = match self.node {
+            Some(node) => diagram.rows.y(node).map(|y| (y - half, y + half))?,
+            None => (area.top, area.bottom - BAND),
+        };
+        Some(Rect { left, top, right: right.max(left + 3.0), bottom })
+    }
+}
+
+pub(super) fn bars(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
+    let period = |bar: &Bar| Period {
+        node: Some(bar.node),
+        from: bar.from,
+        until: bar.until,
+        look: SmallBox::of(run, &bar.cell),
+    };
+    // An old bar that still lasts is in sight, too.
+    let (earlier, last) = lanes.bars.split_at(lanes.bars.len().saturating_sub(2 * EVENTS_MAX));
+    let lasting = earlier.iter().filter(|bar| bar.until.is_none()).take(EVENTS_MAX);
+    lasting.chain(last).map(period).collect()
+}
+
+pub(super) fn bands(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
+    let period = |band: &Band| {
+        let colour = colour_of(band.tint).unwrap_or(Colour::Soft);
+        let look = SmallBox { text: run.say(&band.words), colour, is_filled: false };
+        Period { node: None, from: band.from, until: band.until, look }
+    };
+    latest(&lanes.bands, EVENTS_MAX).iter().map(period).collect()
+}
+
+pub(super) fn half_height(diagram: &Diagram<'_>) -> f32 {
+    (diagram.rows.pitch / 2.0 - 2.0).min(if diagram.rows.pitch < 60.0 { 9.0 } else { 11.0 })
+}
+
+/// How far a bar reaches above and below a lane at a time; 0 if there is none.
+pub(super) fn reach(diagram: &Diagram<'_>, node: NodeId, time: Time) -> f32 {
+    let covers = |bar: &Period| {
+        bar.node == Some(node) && bar.from <= time && bar.until.is_none_or(|until| time <= until)
+    };
+    if diagram.bars.iter().any(covers) { half_height(diagram) } else { 0.0 }
+}
+
+pub(super) fn draw_bands(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for band in &diagram.bands {
+        let Some(rect) = band.rect(diagram) else { continue };
+        canvas.begin(Subject::Figure);
+        canvas.boxed(Rect { right: rect.right - 1.5, ..rect }, 4.0, Paint::faint(band.look.colour));
+    }
+}
+
+/// Arrows pass behind the bars.
+pub(super) fn draw_bars(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for bar in &diagram.bars {
+        let Some(rect) = bar.rect(diagram) else { continue };
+        let radius = (rect.size().x / 2.0).min(4.0);
+        canvas.begin(bar.subject());
+        canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
+        canvas.boxed(rect, radius, bar.look.paint());
+    }
+}
+
+/// The points of the cut, from top to bottom: it crosses each lane at a right angle.
+fn cut_line(diagram: &Diagram<'_>) -> Vec<Point> {
+    let half = Point::new(0.0, diagram.rows.pitch * 0.2);
+    let crossing = |node: &NodeId| {
+        let (_, time) = diagram.lanes.cut.iter().find(|it| it.0 == *node)?;
+        diagram.at(*node, *time).map(|point| [point - half, point + half])
+    };
+    let points: Vec<Point> = diagram.rows.nodes.iter().filter_map(crossing).flatten().collect();
+    let left = diagram.rows.area.left;
+    let is_in_sight = points.iter().any(|point| point.x >= left);
+    points.iter().filter(|_| is_in_sight).map(|it| Point::new(it.x.max(left), it.y)).collect()
+}
+
+pub(super) fn draw_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let line = cut_line(diagram);
+    if !line.is_empty() {
+        canvas.begin(Subject::Figure);
+        canvas.path(line, Paint::line(Colour::Good, 3.0));
+    }
+}
+
+/// The centres of words of this width within a rectangle, at this height.
+fn centres_within(rect: Rect, width: f32, y: f32) -> [Point; 9] {
+    let spare = rect.size().x - width;
+    SHARES.map(|share| Point::new(rect.left + width / 2.0 + share * spare, y))
+}
+
+/// Writes the words of bars in them, and returns the bars that have no space for that.
+pub(super) fn write_in_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<&'a Period> {
+    let mut too_short = Vec::new();
+    // A later bar lies on an earlier one.
+    for bar in diagram.bars.iter().rev() {
+        let Some(rect) = bar.rect(diagram) else { continue };
+        let (text, size) = (&bar.look.text, Font::SMALL_BOLD.measure(&bar.look.text));
+        let centres = centres_within(rect.grown(-2.5), size.x, rect.centre().y);
+        let place = diagram.place(canvas, size, centres).filter(|_| size.x + 5.0 <= rect.size().x);
+        if let Some(place) = place {
+            canvas.begin(bar.subject());
+            canvas.text(place.centre(), Align::Middle, text, Font::SMALL_BOLD, bar.look.ink());
+        } else if !text.is_empty() {
+            too_short.push(bar);
+        }
+        canvas.taken.push(rect);
+    }
+    too_short
+}
+
+/// Writes the words of these bars beside them, those of the bands, and the name of the cut.
+pub(super) fn write_beside(canvas: &mut Canvas, diagram: &Diagram<'_>, bars: &[&Period]) {
+    for period in bars.iter().copied().chain(diagram.bands.iter().rev()) {
+        let Some(rect) = period.rect(diagram) else { continue };
+        let SmallBox { text, colour, .. } = &period.look;
+        let (size, off) = (note_size(text, Font::SMALL_BOLD), NOTE_HEIGHT / 2.0 + 2.5);
+        let heights = match period.node {
+            Some(_) => [rect.top - off, rect.bottom + off],
+            None => [rect.top + NOTE_HEIGHT / 2.0, rect.top + NOTE_HEIGHT + off],
+        };
+        let behind = Point::new(rect.right + size.x / 2.0 + 2.5, rect.centre().y);
+        let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
+        match (diagram.place(canvas, size, centres.chain(period.node.map(|_| behind))), period.node)
+        {
+            (Some(place), Some(_)) => {
+                canvas.begin(period.subject());
+                draw_note(canvas, place, text, Font::SMALL_BOLD, *colour);
+            }
+            (Some(place), None) => {
+                let ink = period.look.ink();
+                canvas.begin(Subject::Figure);
+                canvas.text(place.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
+                canvas.taken.push(place);
+            }
+            // Words that are about to leave the picture may go a little earlier.
+            (None, _) if rect.left <= diagram.rows.area.left => {}
+            (None, _) => canvas.picture.left_out.push(text.clone()),
+        }
+    }
+    write_cut(canvas, diagram);
+}
+
+pub(super) fn cut_name(run: &ViewOfRun<'_>) -> String {
+    let own = run.say_if_known(&[run.about.id, "picture", "cut"], &[]);
+    own.unwrap_or_else(|| plain("picture-cut"))
+}
+
+fn write_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let (line, run) = (cut_line(diagram), diagram.run);
+    let (Some(first), Some(last)) = (line.first(), line.last()) else { return };
+    let name = cut_name(run);
+    let beyond = [10.0, 24.0, 38.0].into_iter().map(|it| Point::new(0.0, it));
+    let ends = beyond.flat_map(|off| [*first - off, *last + off]);
+    let between = line.windows(2).map(|two| two[0].towards(two[1], 0.5));
+    let size = pill_size(&name);
+    if let Some(rect) = diagram.place(canvas, size, ends.chain(between)) {
+        canvas.begin(Subject::Figure);
+        canvas.pill(rect, &name, Paint::area(Colour::Good));
+        canvas.taken.push(rect);
+    }
+}

@@ -1,0 +1,60 @@
+//! The lanes as text: what happened last, in the order of time.
+
+use super::axis::time_words;
+use super::events::{self, Event};
+use super::{EVENTS_MAX, arrows, latest, periods, recent_past};
+use crate::base::sort::sorted_by_key;
+use crate::catalogue::words::{plain, say};
+use crate::picture::view_of_run::ViewOfRun;
+use crate::run::space_time::ArrowEnd;
+use faultline_kernel::illustration::Lanes;
+use faultline_kernel::{NodeId, Time};
+
+pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
+    let (past, _) = recent_past(run, lanes, &lanes.nodes);
+    let lasting = |what: String, until: Option<Time>| {
+        let until = until.filter(|it| *it < run.scene.moment.time);
+        let time = until.map_or_else(|| plain("picture-now"), time_words);
+        say("picture-until", &[("what", what.into()), ("time", time.into())])
+    };
+    let mut rows: Vec<(Time, Option<NodeId>, String)> = Vec::new();
+    let events = events::of(run, lanes, &past);
+    rows.extend(events.iter().map(|event| (event.time, Some(event.node), event_words(event))));
+    for period in periods::bars(run, lanes).into_iter().chain(periods::bands(run, lanes)) {
+        rows.push((period.from, period.node, lasting(period.look.text, period.until)));
+    }
+    for line in past.lines.iter().filter(|line| line.paused) {
+        rows.push((line.from, Some(line.node), lasting(plain("picture-paused"), Some(line.until))));
+    }
+    for (from, until) in &past.partitions {
+        rows.push((*from, None, lasting(plain("picture-partition"), Some(*until))));
+    }
+    rows.extend(lanes.cut.iter().map(|(node, time)| (*time, Some(*node), periods::cut_name(run))));
+    for arrow in latest(&past.arrows, EVENTS_MAX) {
+        let (fate, time) = match arrow.end {
+            ArrowEnd::Arrived(time) => ("arrived", time),
+            ArrowEnd::Lost(time, _) => ("lost", time),
+            ArrowEnd::UnderWay(_) => ("other", arrow.sent),
+        };
+        let arguments = [
+            ("what", arrows::past_words(run, lanes, arrow).into()),
+            ("to", run.name(arrow.to).into()),
+            ("fate", fate.into()),
+            ("time", time_words(time).into()),
+        ];
+        rows.push((arrow.sent, Some(arrow.from), say("picture-arrow", &arguments)));
+    }
+    rows.retain(|row| !row.2.is_empty());
+    let rows = sorted_by_key(&rows, |row| [row.0.0, 0, 0]);
+    let row = |(time, node, what): &(Time, Option<NodeId>, String)| {
+        vec![time_words(*time), node.map(|node| run.name(node)).unwrap_or_default(), what.clone()]
+    };
+    let headings = ["picture-time", "picture-where", "picture-what-happened"].map(plain).into();
+    std::iter::once(headings).chain(latest(&rows, EVENTS_MAX).iter().map(row)).collect()
+}
+
+/// The words of an event, and its stamp.
+pub(super) fn event_words(event: &Event) -> String {
+    let parts = std::iter::once(&event.words).chain(event.stamp.iter().map(|cell| &cell.text));
+    parts.filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,238 @@
+//! A part of a run as lines and arrows: what the space-time view and the lanes of a picture show.
+
+use crate::base::panels_and_rows::{MarkLevel, drawn_as};
+use crate::base::scene::{Condition, Scene};
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Time};
+use faultline_sim::{EventKind, Log, NO_EVENT, Record};
+
+/// A part of a run.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct SpaceTime {
+    /// The lines of the nodes, where they run or are paused.
+    pub lines: Vec<NodeSegment>,
+    /// The messages that were under way, in the order of their events.
+    pub arrows: Vec<Arrow>,
+    /// The events that are worth a mark.
+    pub marks: Vec<EventMark>,
+    /// When the network was partitioned: from, until.
+    pub partitions: Vec<(Time, Time)>,
+}
+
+/// A node that runs, or is paused, for some time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct NodeSegment {
+    /// The node.
+    pub node: NodeId,
+    /// Since when.
+    pub from: Time,
+    /// Until when.
+    pub until: Time,
+    /// Whether it is paused.
+    pub paused: bool,
+}
+
+/// A message.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Arrow {
+    /// The event in which it was sent.
+    pub event: u32,
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// When it was sent.
+    pub sent: Time,
+    /// What has become of it.
+    pub end: ArrowEnd,
+    /// What kind of message it is.
+    pub kind: &'static MessageKind,
+}
+
+/// What has become of a message.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum ArrowEnd {
+    /// It arrived.
+    Arrived(Time),
+    /// It was lost after this share of its way.
+    Lost(Time, f32),
+    /// It has come so far.
+    UnderWay(f32),
+}
+
+/// An event that is worth a mark.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct EventMark {
+    /// Its number.
+    pub event: u32,
+    /// Where it happened.
+    pub node: NodeId,
+    /// When it happened.
+    pub time: Time,
+    /// Why it is worth a mark; none for a node that starts again.
+    pub kind: Option<MarkLevel>,
+    /// Whether a node crashed.
+    pub is_crash: bool,
+}
+
+impl SpaceTime {
+    /// The run from a time up to the moment of a scene.
+    pub(crate) fn new(
+        about: &'static ProtocolInfo,
+        play: &ScenarioRun,
+        scene: &Scene,
+        from: Time,
+    ) -> Self {
+        let log = play.run.log();
+        let first = from.0.checked_sub(1).map_or(0, |before| log.count_until(Time(before)));
+        let records = (first..scene.moment.events).zip(log.iter_from(first));
+        let records: Vec<(u32, &Record)> = records.collect();
+        Self {
+            lines: lines(play, scene, from, &records),
+            arrows: arrows(about, log, scene, &records),
+            partitions: partitions(play, scene, from, &records),
+            marks: records.iter().filter_map(|(event, it)| mark(about, play, *event, it)).collect(),
+        }
+    }
+}
+
+/// What a node was before and after an event that changes whether it runs.
+fn change(play: &ScenarioRun, record: &Record) -> Option<(Condition, Condition)> {
+    match record.kind() {
+        EventKind::Boot => Some((Condition::Down, Condition::Up)),
+        EventKind::Input => match play.input(record.other)? {
+            crate::Input::Crash { .. } => Some((Condition::Up, Condition::Down)),
+            crate::Input::Pause { .. } => Some((Condition::Up, Condition::Paused)),
+            crate::Input::Resume { .. } => Some((Condition::Paused, Condition::Up)),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn lines(
+    play: &ScenarioRun,
+    scene: &Scene,
+    from: Time,
+    records: &[(u32, &Record)],
+) -> Vec<NodeSegment> {
+    let mut lines = Vec::new();
+    // From the end: what a node is now is known.
+    let mut now: Vec<(Time, Condition)> =
+        scene.nodes.iter().map(|node| (scene.moment.time, node.condition)).collect();
+    let mut add = |node: NodeId, from: Time, (until, condition): (Time, Condition)| {
+        if condition != Condition::Down && from < until {
+            lines.push(NodeSegment { node, from, until, paused: condition == Condition::Paused });
+        }
+    };
+    for (_, record) in records.iter().rev() {
+        let node = record.node_id().filter(|node| node.index() < now.len());
+        if let Some((node, (before, _))) = node.zip(change(play, record)) {
+            add(node, record.time, now[node.index()]);
+            now[node.index()] = (record.time, before);
+        }
+    }
+    for (node, state) in (0..).map(NodeId).zip(now) {
+        add(node, from, state);
+    }
+    lines
+}
+
+/// The times in which there were several sides, also from the end.
+fn partitions(
+    play: &ScenarioRun,
+    scene: &Scene,
+    from: Time,
+    records: &[(u32, &Record)],
+) -> Vec<(Time, Time)> {
+    let mut partitions = Vec::new();
+    let mut until = (scene.sides.len() > 1).then_some(scene.moment.time);
+    for (_, record) in records.iter().rev().filter(|(_, it)| it.kind() == EventKind::Input) {
+        match play.input(record.other) {
+            Some(crate::Input::Cut { .. }) => {
+                partitions.extend(until.map(|until| (record.time, until)));
+                // Before it the network may have been cut in another way.
+                until = Some(record.time);
+            }
+            Some(crate::Input::Heal) => until = Some(record.time),
+            _ => {}
+        }
+    }
+    let begins_cut = |until: Time| is_cut_at(play, from).then_some((from, until));
+    partitions.extend(until.and_then(begins_cut));
+    partitions
+}
+
+/// Whether the last cut before a time was not healed by then.
+fn is_cut_at(play: &ScenarioRun, time: Time) -> bool {
+    let before = play.run.inputs().iter().take_while(|input| input.at < time);
+    let cuts = before.filter_map(|it| match it.input {
+        faultline_sim::Input::Cut { .. } => Some(true),
+        faultline_sim::Input::Heal => Some(false),
+        _ => None,
+    });
+    cuts.last().unwrap_or(false)
+}
+
+fn arrows(
+    about: &'static ProtocolInfo,
+    log: &Log,
+    scene: &Scene,
+    records: &[(u32, &Record)],
+) -> Vec<Arrow> {
+    let progress = |sent: &Record| {
+        let mut messages = scene.messages.iter();
+        let same = messages.find(|message| {
+            (message.name.from.0, message.name.to.0, message.name.sent_us)
+                == (sent.node, sent.other, sent.time)
+        });
+        same.map_or(1.0, |message| message.progress)
+    };
+    let arrow = |event: u32, sent: &Record, end: ArrowEnd| Arrow {
+        event,
+        from: NodeId(sent.node),
+        to: NodeId(sent.other),
+        sent: sent.time,
+        end,
+        kind: &about.messages[usize::from(sent.subkind())],
+    };
+    let mut earlier = Vec::new();
+    let mut arrows: Vec<Arrow> = Vec::new();
+    for (event, record) in records {
+        let end = match record.kind() {
+            EventKind::Send | EventKind::Duplicate => {
+                arrows.push(arrow(*event, record, ArrowEnd::UnderWay(progress(record))));
+                continue;
+            }
+            EventKind::Deliver => ArrowEnd::Arrived(record.time),
+            EventKind::Lost => ArrowEnd::Lost(record.time, f32::from(record.progress()) / 255.0),
+            _ => continue,
+        };
+        if record.cause == NO_EVENT {
+            continue;
+        }
+        match arrows.binary_search_by_key(&record.cause, |arrow| arrow.event) {
+            Ok(place) => arrows[place].end = end,
+            // It was sent before the part that is shown.
+            Err(_) => {
+                earlier.extend(log.get(record.cause).map(|sent| arrow(record.cause, sent, end)));
+            }
+        }
+    }
+    earlier.append(&mut arrows);
+    earlier
+}
+
+fn mark(
+    about: &ProtocolInfo,
+    play: &ScenarioRun,
+    event: u32,
+    record: &Record,
+) -> Option<EventMark> {
+    let kind = record.mark().map(|kind| drawn_as(about, kind));
+    let starts_again = record.kind() == EventKind::Boot && record.time > Time::ZERO;
+    let input = (record.kind() == EventKind::Input).then(|| play.input(record.other)).flatten();
+    let is_crash = matches!(input, Some(crate::Input::Crash { .. }));
+    let node = record.node_id().filter(|_| kind.is_some() || starts_again)?;
+    Some(EventMark { event, node, time: record.time, kind, is_crash })
+}
