@@ -71,6 +71,11 @@ impl TextArgument {
         &self.shown
     }
 
+    /// The same for selections, with another text.
+    pub(crate) fn shown_as(self, shown: String) -> Self {
+        Self { shown, ..self }
+    }
+
     /// A value, with the texts of a protocol.
     #[must_use]
     pub fn value(protocol: &str, value: Value) -> Self {

@@ -19,6 +19,11 @@ const DIAGRAM_BYTES_MAX: usize = 49_800;
 /// pattern that separates runs.
 const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
+/// Mermaid ends a text at a semicolon or a hash sign.
+fn plain_text(text: &str) -> String {
+    plain_line(text).replace([';', '#'], ",")
+}
+
 impl Session {
     /// The events as a table in CSV (RFC 4180).
     #[must_use]
@@ -83,8 +88,10 @@ impl Session {
     #[must_use]
     pub fn mermaid(&self) -> String {
         let mut text = String::from("sequenceDiagram\n");
-        for node in (0..).map(NodeId).take(self.nodes()) {
-            text.push_str(&["  participant ", &node.to_string(), "\n"].concat());
+        for (id, name) in (0..).map(|node| NodeId(node).to_string()).zip(self.names().all()) {
+            let alias =
+                if *name == id { String::new() } else { [" as ", &plain_text(name)].concat() };
+            text.push_str(&["  participant ", &id, &alias, "\n"].concat());
         }
         let lines: Vec<String> =
             self.exported_events().iter().filter_map(|row| self.line(row)).collect();
@@ -106,8 +113,6 @@ impl Session {
     /// The line of an event in a sequence diagram, if it has one.
     fn line(&self, row: &EventRow) -> Option<String> {
         let record = self.branch_run().play.run.log().get(row.event)?;
-        // Mermaid ends a text at a semicolon or a hash sign.
-        let plain_text = |text: &str| plain_line(text).replace([';', '#'], ",");
         let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
             let about = self.about();
             let message =

@@ -1,7 +1,7 @@
 //! The requests that clients can make, as a form shows them. The fields are those of a scenario
 //! file: a write is `{ put = "x", value = 1 }`.
 
-use crate::catalogue::words::{TextArgument, say_parts, word};
+use crate::catalogue::words::{say_parts, word};
 use crate::session::Session;
 use crate::{Error, Input, NodeId};
 use serde_json::{Map, Value};
@@ -66,9 +66,10 @@ impl Session {
         let view = self.protocol_entry().view_request(&request)?;
         let about = self.about();
         let kind = &about.requests[usize::from(view.kind)];
-        let mut arguments = vec![("client", "c1".into()), ("node", node.to_string().into())];
+        let mut arguments = vec![("client", "c1".into()), ("node", self.names().node(node))];
         let values = kind.args.iter().zip(view.args);
-        arguments.extend(values.map(|(name, value)| (*name, TextArgument::value(about.id, value))));
+        arguments
+            .extend(values.map(|(name, value)| (*name, self.names().argument(about.id, value))));
         Ok((input, say_parts(&[about.id, "request", kind.id], &arguments)))
     }
 }

@@ -130,7 +130,10 @@ impl<'a> Pointing<'a> {
             Subject::Node(node) => nodes.contains(&node) || is_about_all,
             Subject::InFigure(node) => nodes.contains(&node) || is_at_figure,
             Subject::Link(from, to) => {
-                let is_on_it = |it: &Subject| matches!(it, Subject::Message(name) if (name.from, name.to) == (from, to));
+                let is_on_it = |it: &Subject| match it {
+                    Subject::Message(name) => (name.from, name.to) == (from, to),
+                    _ => false,
+                };
                 lit.contains(&subject) || lit.iter().any(is_on_it)
             }
             Subject::Message(_) => lit.contains(&subject) || (is_stage && is_at_figure),

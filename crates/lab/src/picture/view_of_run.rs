@@ -8,7 +8,7 @@ use crate::base::scene::Scene;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Argument, Illustration, Phrase, Sign, Tint};
+use faultline_kernel::illustration::{Illustration, Phrase, Sign, Tint};
 use faultline_kernel::{NodeId, ProtocolInfo, Value};
 use std::any::Any;
 
@@ -41,21 +41,9 @@ impl<'a> ViewOfRun<'a> {
         own.map_or(shared, |(_, icon)| icon).data
     }
 
-    /// A phrase in words. One without a text is its whole id, which the tests look for.
+    /// A phrase in words.
     pub(super) fn say(&self, phrase: &Phrase) -> String {
-        let arguments = phrase.args.iter().map(|(name, argument)| match argument {
-            Argument::Value(value) => (*name, self.argument(*value)),
-            Argument::Text(text) => (*name, text.as_str().into()),
-            Argument::Phrase(inner) => (*name, self.say(inner).into()),
-            _ => (*name, "".into()),
-        });
-        let arguments: Vec<_> = arguments.collect();
-        let Some(id) = phrase.id else {
-            let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
-            return parts.join(", ");
-        };
-        let parts = [self.about.id, "picture", id];
-        words::id(&parts).map_or_else(|| parts.join("-"), |id| words::say(id, &arguments))
+        self.play.names().say(self.about.id, phrase)
     }
 
     /// The text whose id has these parts, if there is one.
@@ -66,16 +54,12 @@ impl<'a> ViewOfRun<'a> {
     }
 
     fn argument(&self, value: Value) -> TextArgument {
-        match value {
-            Value::Node(node) => self.name(node).into(),
-            other => TextArgument::value(self.about.id, other),
-        }
+        self.play.names().argument(self.about.id, value)
     }
 
     /// What a node is called.
     pub(super) fn name(&self, node: NodeId) -> String {
-        let name = self.illustration.cards.get(node.index()).and_then(|card| card.name.as_ref());
-        name.map_or_else(|| node.to_string(), |name| self.say(name))
+        self.play.names().of(node)
     }
 }
 

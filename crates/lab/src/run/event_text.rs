@@ -4,6 +4,7 @@ use crate::base::panels_and_rows::EventRow;
 use crate::base::scene::Moment;
 use crate::catalogue::words::{self, TextArgument, plain, say, say_parts, span, word};
 use crate::run::input_sentences::input_text;
+use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, Note, ProtocolInfo, Value};
 use faultline_sim::{AnswerFate, EventKind, LossReason, Record, RequestFate};
@@ -89,7 +90,7 @@ impl EventFormatter<'_> {
         let subkind = usize::from(record.subkind());
         let mut arguments = Vec::new();
         if let Some(node) = record.node_id() {
-            arguments.push(("node", node.to_string().into()));
+            arguments.push(("node", self.play.names().node(node)));
         }
         if let Some(client) = self.play.run.log().client(record) {
             arguments.push(("client", client.to_string().into()));
@@ -99,7 +100,8 @@ impl EventFormatter<'_> {
                 let other = NodeId(record.other);
                 let to_itself = record.node_id() == Some(other)
                     && matches!(record.kind(), EventKind::Deliver | EventKind::Send);
-                let other = if to_itself { plain("word-itself") } else { other.to_string() };
+                let other =
+                    if to_itself { plain("word-itself") } else { self.play.names().of(other) };
                 arguments.push(("other", other.into()));
                 let [new, known] = message_in_sentence(self.about, record.subkind());
                 arguments.push(("the-message", known.into()));
@@ -112,6 +114,10 @@ impl EventFormatter<'_> {
         };
         arguments.push((thing.0, thing.1.into()));
         arguments
+    }
+
+    fn argument(&self, value: Value) -> TextArgument {
+        self.play.names().argument(self.about.id, value)
     }
 
     /// A node starts by itself only once, and has an empty disk unless the scenario describes one.
@@ -156,7 +162,7 @@ impl EventFormatter<'_> {
     pub(crate) fn answer(&self, event: u32, record: &Record) -> String {
         let protocol = self.about.id;
         let id = self.about.answers[usize::from(record.subkind())].id;
-        let value = TextArgument::value(protocol, self.play.run.log().returned(event));
+        let value = self.argument(self.play.run.log().returned(event));
         let mut arguments = self.arguments(record);
         arguments.push(("value", value));
         say_parts(&[protocol, "answer", id], &arguments)
@@ -171,8 +177,7 @@ impl EventFormatter<'_> {
         values: &[Value],
     ) -> String {
         let values = names.iter().zip(values);
-        let values =
-            values.map(|(name, value)| (*name, TextArgument::value(self.about.id, *value)));
+        let values = values.map(|(name, value)| (*name, self.argument(*value)));
         let arguments: Vec<_> = self.arguments(record).into_iter().chain(values).collect();
         say_parts(&[self.about.id, thing, id], &arguments)
     }
@@ -182,20 +187,20 @@ impl EventFormatter<'_> {
         let property = word(&[self.about.id, "property", id]);
         let mut arguments = vec![("property", property.into())];
         if let Some(node) = record.node_id() {
-            arguments.push(("node", node.to_string().into()));
+            arguments.push(("node", self.play.names().node(node)));
         }
         let note = self.play.run.log().note(record);
         let [number, other, ..] = note.map_or_else(Default::default, |note| note.args);
         let text = match other {
             Value::Node(other) => {
-                arguments.push(("other", other.to_string().into()));
+                arguments.push(("other", self.play.names().node(other)));
                 say("event-broken-two", &arguments)
             }
             _ => say("event-broken", &arguments),
         };
         // A protocol may say what the number of the violation means.
         let detail = words::id(&[self.about.id, "property", id, "event"]);
-        let number = [("number", TextArgument::value(self.about.id, number))];
+        let number = [("number", self.argument(number))];
         detail.map_or(text.clone(), |detail| [&text, " ", &say(detail, &number)].concat())
     }
 
@@ -204,8 +209,8 @@ impl EventFormatter<'_> {
         let note = self.play.run.log().note(record);
         let [_, next, after, _] = note.map_or_else(Default::default, |note| note.args);
         let mut arguments = self.arguments(record);
-        arguments.push(("after", TextArgument::value(self.about.id, after)));
-        arguments.push(("next", TextArgument::value(self.about.id, next)));
+        arguments.push(("after", self.argument(after)));
+        arguments.push(("next", self.argument(next)));
         let id = match (next, record.subkind()) {
             (Value::Nothing, _) => "event-client-timeout",
             (_, 0) => "event-client-timeout-turns",
@@ -216,7 +221,7 @@ impl EventFormatter<'_> {
 
     fn input(&self, record: &Record) -> String {
         let input = self.play.input(record.other);
-        input.map_or_else(String::new, |input| input_text(self.about, &input))
+        input.map_or_else(String::new, |input| input_text(self.about, self.play.names(), &input))
     }
 }
 
@@ -238,7 +243,15 @@ fn answer_message_id(fate: AnswerFate) -> &'static str {
     }
 }
 
-/// The value of a field as text.
+/// The value of a field as text, with the name of a node.
+pub(crate) fn named_value(about: &ProtocolInfo, names: &NodeNames, shown: Value) -> String {
+    match shown {
+        Value::Node(node) => names.of(node),
+        other => value(about, other),
+    }
+}
+
+/// The value of a field as text, with the id of a node.
 pub(crate) fn value(about: &ProtocolInfo, value: Value) -> String {
     match value {
         Value::Nothing => plain("word-nothing"),
@@ -251,17 +264,20 @@ pub(crate) fn value(about: &ProtocolInfo, value: Value) -> String {
 }
 
 /// The label of a field, which a node may keep for each other node.
-pub(crate) fn label(about: &ProtocolInfo, id: &str, of: Option<NodeId>) -> String {
-    with_node(word(&[about.id, "field", id]), of)
+pub(crate) fn label(
+    about: &ProtocolInfo,
+    names: &NodeNames,
+    id: &str,
+    of: Option<NodeId>,
+) -> String {
+    with_node(names, word(&[about.id, "field", id]), of)
 }
 
 /// A label with the node that it is about, if there is one.
-pub(crate) fn with_node(label: String, of: Option<NodeId>) -> String {
+pub(crate) fn with_node(names: &NodeNames, label: String, of: Option<NodeId>) -> String {
     match of {
         None => label,
-        Some(node) => {
-            say("field-of", &[("label", label.into()), ("node", node.to_string().into())])
-        }
+        Some(node) => say("field-of", &[("label", label.into()), ("node", names.node(node))]),
     }
 }
 
@@ -330,7 +346,7 @@ mod tests {
                 "c1 asks n1 to set y = 2, on condition that y was never set.",
             ),
             ("antientropy", json!({ "delete": "a" }), "c1 asks n1 to delete a."),
-            ("paxos", json!({ "propose": "red" }), "c1 asks n1 to propose red."),
+            ("paxos", json!({ "propose": "red" }), "c1 asks Proposer A to propose red."),
             ("swim", json!("leave"), "c1 asks n1 to leave the group."),
         ] {
             let told = told(protocol, &request, &json!({}));

@@ -2,19 +2,19 @@
 
 use crate::Input;
 use crate::catalogue::words::{TextArgument, plain, say, span, truncate_middle, word};
+use crate::run::node_names::NodeNames;
 use faultline_kernel::{NodeId, ProtocolInfo, Span, SpanRange};
-use faultline_sim::{MessageScope, Override};
+use faultline_sim::{MessageScope, Override, Party};
 
 /// How many characters the list of the nodes on one side of a partition has at most. Of a longer
 /// one the middle is left out.
 const NODE_LIST_CHARS_MAX: usize = 120;
 
 /// An input as a sentence.
-pub(crate) fn input_text(about: &ProtocolInfo, input: &Input) -> String {
-    let node = |node: &NodeId| ("node", node.to_string().into());
-    let link = |from: &NodeId, to: &NodeId| {
-        vec![("from", from.to_string().into()), ("to", to.to_string().into())]
-    };
+pub(crate) fn input_text(about: &ProtocolInfo, names: &NodeNames, input: &Input) -> String {
+    let node = |node: &NodeId| ("node", names.node(*node));
+    let link =
+        |from: &NodeId, to: &NodeId| vec![("from", names.node(*from)), ("to", names.node(*to))];
     let (id, arguments): (&str, Vec<(&str, TextArgument)>) = match input {
         Input::Crash { node: at }
         | Input::Restart { node: at }
@@ -28,7 +28,7 @@ pub(crate) fn input_text(about: &ProtocolInfo, input: &Input) -> String {
             ("input-fire", vec![node(at), ("timer", word(&[about.id, "timer", timer]).into())])
         }
         Input::Request { node: at, .. } => ("input-request", vec![node(at)]),
-        Input::Cut { groups } => cut_message(groups),
+        Input::Cut { groups } => cut_message(names, groups),
         Input::CrashSome { ppm } => ("input-crash-some", vec![("percent", percent(*ppm).into())]),
         Input::Heal => ("input-heal", Vec::new()),
         Input::CutLink { from, to, both: false } => ("input-cut-link", link(from, to)),
@@ -39,7 +39,7 @@ pub(crate) fn input_text(about: &ProtocolInfo, input: &Input) -> String {
         | Input::Duplication { .. }
         | Input::Latency { .. }
         | Input::Disk { .. } => network_input_message(input),
-        Input::Override(setting) => override_message(setting),
+        Input::Override(setting) => override_message(names, setting),
         Input::Drop { message: name } => ("input-drop", link(&name.from, &name.to)),
         Input::Duplicate { message } => ("input-duplicate", link(&message.from, &message.to)),
         Input::Deliver { message } => ("input-deliver", link(&message.from, &message.to)),
@@ -80,25 +80,30 @@ fn network_input_message(input: &Input) -> (&'static str, Vec<(&'static str, Tex
 }
 
 /// What is done to a part of the network, or to one disk.
-fn override_message(setting: &Override) -> (&'static str, Vec<(&'static str, TextArgument)>) {
+fn override_message(
+    names: &NodeNames,
+    setting: &Override,
+) -> (&'static str, Vec<(&'static str, TextArgument)>) {
     let set = |times: &SpanRange| vec![("time", range(times.min, times.max).into())];
     let share = |ppm: &u32| vec![("percent", percent(*ppm).into())];
     let (id, value, about) = match setting {
         Override::Latency(scope, value) => (
             ["input-latency-part", "input-latency-off"],
             value.as_ref().map(set),
-            scope_text(scope),
+            scope_text(names, scope),
         ),
-        Override::Loss(scope, value) => {
-            (["input-loss-part", "input-loss-off"], value.as_ref().map(share), scope_text(scope))
-        }
+        Override::Loss(scope, value) => (
+            ["input-loss-part", "input-loss-off"],
+            value.as_ref().map(share),
+            scope_text(names, scope),
+        ),
         Override::Duplication(scope, value) => (
             ["input-duplication-part", "input-duplication-off"],
             value.as_ref().map(share),
-            scope_text(scope),
+            scope_text(names, scope),
         ),
         Override::Disk(node, value) => {
-            (["input-disk-part", "input-disk-off"], value.as_ref().map(set), node.to_string())
+            (["input-disk-part", "input-disk-off"], value.as_ref().map(set), names.of(*node))
         }
     };
     let id = id[usize::from(value.is_none())];
@@ -108,16 +113,18 @@ fn override_message(setting: &Override) -> (&'static str, Vec<(&'static str, Tex
 }
 
 /// The messages that a setting is for, as the end of a sentence about messages.
-fn scope_text(scope: &MessageScope) -> String {
+fn scope_text(names: &NodeNames, scope: &MessageScope) -> String {
     match scope {
-        MessageScope::Node(node) => say("scope-node", &[("node", node.to_string().into())]),
+        MessageScope::Node(node) => say("scope-node", &[("node", names.node(*node))]),
         MessageScope::Groups(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| node_list(group)).collect();
+            let parties = |nodes: &[NodeId]| nodes.iter().copied().map(Party::Node).collect();
+            let groups: Vec<Vec<Party>> = groups.iter().map(|group| parties(group)).collect();
+            let groups: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
             say("scope-groups", &[("groups", groups.join("; ").into())])
         }
         MessageScope::Link { from, to, both } => {
             let id = if *both { "scope-link-both" } else { "scope-link" };
-            say(id, &[("from", from.to_string().into()), ("to", to.to_string().into())])
+            say(id, &[("from", names.node(*from)), ("to", names.node(*to))])
         }
     }
 }
@@ -138,10 +145,11 @@ fn percent(ppm: u32) -> String {
 }
 
 /// A partition. If only one side is given, all other nodes are on the other.
-fn cut_message<P: ToString>(
-    groups: &[Vec<P>],
+fn cut_message(
+    names: &NodeNames,
+    groups: &[Vec<Party>],
 ) -> (&'static str, Vec<(&'static str, TextArgument)>) {
-    let mut sides: Vec<String> = groups.iter().map(|group| node_list(group)).collect();
+    let mut sides: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
     if let [_] = sides[..] {
         sides.push(plain("word-others"));
     }
@@ -155,9 +163,12 @@ fn cut_message<P: ToString>(
 }
 
 /// Nodes as a list: "n1, n2 and n3".
-fn node_list<P: ToString>(nodes: &[P]) -> String {
-    let names: Vec<String> = nodes.iter().map(P::to_string).collect();
-    truncate_middle(list(&names), NODE_LIST_CHARS_MAX)
+fn node_list(names: &NodeNames, parties: &[Party]) -> String {
+    let name = |party: &Party| match *party {
+        Party::Node(node) => names.of(node),
+        Party::Client(client) => client.to_string(),
+    };
+    truncate_middle(list(&parties.iter().map(name).collect::<Vec<_>>()), NODE_LIST_CHARS_MAX)
 }
 
 /// A list with "and" before its last item.
@@ -178,9 +189,9 @@ mod tests {
     #[test]
     fn a_partition_names_the_nodes_on_each_side() {
         let told = |groups: &[&[u32]]| {
-            let side = |side: &&[u32]| side.iter().copied().map(NodeId).collect();
+            let side = |side: &&[u32]| side.iter().copied().map(NodeId).map(Party::Node).collect();
             let (id, arguments) =
-                cut_message::<NodeId>(&groups.iter().map(side).collect::<Vec<_>>());
+                cut_message(&NodeNames::default(), &groups.iter().map(side).collect::<Vec<_>>());
             say(id, &arguments)
         };
         for (groups, sentence) in [

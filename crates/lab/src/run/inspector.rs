@@ -4,7 +4,8 @@ use crate::Input;
 use crate::base::panels_and_rows::{Action, FieldRow, MessagePanel, NodePanel};
 use crate::base::scene::{MessageId, Moment};
 use crate::catalogue::words::{plain, say, word};
-use crate::run::event_text::{label, message as message_word, value, with_node};
+use crate::run::event_text::{label, message as message_word, named_value, with_node};
+use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::{NodeSnapshot, ScenarioRun};
 use faultline_kernel::{Field, NodeId, NodeView, ProtocolInfo, StoredIn, Value};
 use faultline_sim::Condition;
@@ -23,34 +24,39 @@ pub(crate) fn node(
     moment: Moment,
     node: NodeId,
 ) -> NodePanel {
-    let facts = play.facts(node);
+    let (facts, names) = (play.facts(node), play.names());
     let log = play.run.log();
     let step = moment.events.checked_sub(1).map(|last| log.step_begin(last));
     // In a very long run this takes a few calls. Until then no field is shown as changed.
     let before = step.and_then(|begin| play.node_view_at(begin, node, BEFORE_EVENTS));
     let role = word(&[about.id, "role", about.roles[usize::from(facts.node_view.role)].id]);
     let title = match facts.condition {
-        Condition::Down => say("panel-node-down", &[("node", node.to_string().into())]),
+        Condition::Down => say("panel-node-down", &[("node", names.node(node))]),
         Condition::Up | Condition::Paused => {
-            say("panel-node", &[("node", node.to_string().into()), ("role", role.into())])
+            say("panel-node", &[("node", names.node(node)), ("role", role.into())])
         }
     };
     NodePanel {
         node,
         title,
-        fields: fields(about, &facts.node_view, before.as_ref()),
-        actions: node_actions(about, node, &facts),
+        fields: fields(about, names, &facts.node_view, before.as_ref()),
+        actions: node_actions(about, names, node, &facts),
         last_event: last_event(play, moment, node),
     }
 }
 
-fn fields(about: &ProtocolInfo, node_view: &NodeView, before: Option<&NodeView>) -> Vec<FieldRow> {
+fn fields(
+    about: &ProtocolInfo,
+    names: &NodeNames,
+    node_view: &NodeView,
+    before: Option<&NodeView>,
+) -> Vec<FieldRow> {
     let row = |field: &Field| {
         let same = |old: &&Field| old.id == field.id && old.of == field.of;
         let old = before.map(|node_view| node_view.fields.iter().find(same));
         FieldRow {
-            label: label(about, field.id, field.of),
-            value: value(about, field.value),
+            label: label(about, names, field.id, field.of),
+            value: named_value(about, names, field.value),
             stored_in: field.stored_in,
             changed: old.is_some_and(|old| old.is_none_or(|old| old.value != field.value)),
         }
@@ -66,7 +72,12 @@ fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Option<u32> {
     (first..moment.events).rev().find(at_node)
 }
 
-fn node_actions(about: &ProtocolInfo, node: NodeId, facts: &NodeSnapshot) -> Vec<Action> {
+fn node_actions(
+    about: &ProtocolInfo,
+    names: &NodeNames,
+    node: NodeId,
+    facts: &NodeSnapshot,
+) -> Vec<Action> {
     let action = |id: &str, input: Input| Action { label: plain(id), input };
     if facts.condition == Condition::Down {
         return vec![
@@ -86,7 +97,7 @@ fn node_actions(about: &ProtocolInfo, node: NodeId, facts: &NodeSnapshot) -> Vec
     // Timers that are not drawn are offered as well.
     for timer in &facts.timers {
         let kind = &about.timers[usize::from(timer.kind)];
-        let name = with_node(word(&[about.id, "timer", kind.id]), timer.about);
+        let name = with_node(names, word(&[about.id, "timer", kind.id]), timer.about);
         let input = Input::Fire { node, timer: kind.id.to_owned(), about: timer.about };
         let label = say("action-fire", &[("timer", name.into())]);
         actions.push(Action { label, input });
@@ -107,17 +118,18 @@ pub(crate) fn message(
     name: &MessageId,
 ) -> Option<MessagePanel> {
     let (facts, card) = play.message(name)?;
+    let names = play.names();
     let title = say(
         "panel-message",
         &[
             ("message", message_word(about, &facts).into()),
-            ("from", name.from.to_string().into()),
-            ("to", name.to.to_string().into()),
+            ("from", names.node(name.from)),
+            ("to", names.node(name.to)),
         ],
     );
     let row = |(id, field): &(&'static str, faultline_kernel::Value)| FieldRow {
-        label: label(about, id, None),
-        value: value(about, *field),
+        label: label(about, names, id, None),
+        value: named_value(about, names, *field),
         stored_in: StoredIn::Memory,
         changed: false,
     };

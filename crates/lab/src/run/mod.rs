@@ -11,6 +11,7 @@ pub(crate) mod headless_run;
 pub(crate) mod input_sentences;
 pub(crate) mod inspector;
 mod log_index;
+pub(crate) mod node_names;
 pub(crate) mod node_table;
 mod positions;
 pub(crate) mod scenario_run;

@@ -70,10 +70,12 @@ impl NodeTable {
         }
         let value = |fields: &[Field], id: &str| {
             let field = fields.iter().find(|field| field.id == id);
-            field.map_or_else(String::new, |field| event_text::value(about, field.value))
+            field.map_or_else(String::new, |field| {
+                event_text::named_value(about, play.names(), field.value)
+            })
         };
         Self::Fields {
-            names: ids.iter().map(|id| event_text::label(about, id, None)).collect(),
+            names: ids.iter().map(|id| event_text::label(about, play.names(), id, None)).collect(),
             rows: fields
                 .iter()
                 .map(|held| ids.iter().map(|id| value(held, id)).collect())

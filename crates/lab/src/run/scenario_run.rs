@@ -3,9 +3,10 @@
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
+use crate::run::node_names::NodeNames;
 use crate::scenario::protocol_parts::invalid_config;
 use crate::scenario::stored_positions::first_late_note;
-use crate::{Error, Input, Scenario};
+use crate::{Error, Input, Scenario, Staging};
 use faultline_kernel::{
     CellState, EarlierOperation, MessageView, NodeId, NodeView, Span, StripCell, Time,
 };
@@ -15,7 +16,7 @@ use faultline_sim::{
 };
 use faultline_worlds::WorldConfig;
 use serde_json::Value;
-use std::cell::{Ref, RefCell};
+use std::cell::{OnceCell, Ref, RefCell};
 use std::rc::Rc;
 
 /// A run whose inputs are read and written as in scenarios. See [`Run`] for the rest.
@@ -27,6 +28,8 @@ pub(crate) struct ScenarioRun {
     /// What these disks say of the data that clients share.
     pub(crate) earlier_operations: Rc<[EarlierOperation]>,
     log_index: RefCell<LogIndex>,
+    /// The names that the scenario gives, and all names once a text has needed them.
+    names: Rc<(Staging, OnceCell<NodeNames>)>,
 }
 
 /// The state of a node at the moment of the view.
@@ -79,6 +82,7 @@ impl ScenarioRun {
             given_disks: given_disks.into(),
             earlier_operations: earlier.into(),
             log_index: RefCell::default(),
+            names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
         })
     }
 
@@ -89,6 +93,12 @@ impl ScenarioRun {
             index.catch_up(self.run.log());
         }
         self.log_index.borrow()
+    }
+
+    /// What the nodes are called.
+    pub(crate) fn names(&self) -> &NodeNames {
+        let (staging, names) = &*self.names;
+        names.get_or_init(|| NodeNames::new(self.protocol.about.id, self.run.head(), staging))
     }
 
     /// How many nodes there are.
@@ -157,6 +167,7 @@ impl ScenarioRun {
             run,
             protocol: self.protocol,
             log_index: RefCell::default(),
+            names: Rc::clone(&self.names),
             given_disks: Rc::clone(&self.given_disks),
             earlier_operations: Rc::clone(&self.earlier_operations),
         })

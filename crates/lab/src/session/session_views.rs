@@ -10,6 +10,7 @@ use crate::picture::{self, Direction, Picture, Point};
 use crate::run::branch_run::BranchRun;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
+use crate::run::node_names::NodeNames;
 use crate::run::node_table::NodeTable;
 use crate::run::{inspector, scene_builder};
 use crate::session::Session;
@@ -61,6 +62,16 @@ impl Session {
     #[must_use]
     pub fn node_place(&self, node: NodeId) -> Option<[u16; 2]> {
         self.scenario.staging.place(node)
+    }
+
+    /// What the nodes are called in pictures and sentences, in the order of their ids.
+    #[must_use]
+    pub fn node_names(&self) -> Vec<String> {
+        self.names().all().to_vec()
+    }
+
+    pub(crate) fn names(&self) -> &NodeNames {
+        self.branch_run().play.names()
     }
 
     /// The figure of this moment as a table, whose first row has the headings: its text for screen
@@ -162,7 +173,7 @@ impl Session {
         let is_violation = |row: &&mut EventRow| row.mark == Some(MarkLevel::Broken);
         if let Some(violation) = rows.first_mut().filter(is_violation) {
             if let Some(found) = ContradictingEntries::at(&self.branch_run().play, event) {
-                let [node, other] = found.nodes.map(|node| node.to_string().into());
+                let [node, other] = found.nodes.map(|node| self.names().node(node));
                 let [here, there] = found.entries.map(|entry| entry.as_str().into());
                 let arguments = [
                     ("index", found.index.into()),

@@ -3,6 +3,7 @@
 use super::SwarmSession;
 use crate::catalogue::words::{TextArgument, plain, say, seconds, word};
 use crate::run::input_sentences::input_text;
+use crate::run::node_names::NodeNames;
 use faultline_kernel::RoleShape;
 use faultline_sim::swarm::{DOWN, SliceCounts, TimeModel};
 
@@ -115,7 +116,7 @@ impl SwarmSession {
         let inputs = self.scenario.inputs.iter();
         let now = inputs.filter(|input| self.run.slice_of_input(input.at) == here);
         // There can be thousands of them, and the panel shows a few.
-        now.take(3).map(|input| input_text(about, &input.input)).collect()
+        now.take(3).map(|input| input_text(about, &NodeNames::default(), &input.input)).collect()
     }
 
     /// The slices in which an input acts.

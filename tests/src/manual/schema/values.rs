@@ -11,7 +11,9 @@ pub(super) fn definitions() -> Definitions {
     let with_unit = "^[0-9][0-9_]*(\\.[0-9]+)? ?(us|µs|ms|s|sec|min)$";
     let with_unit = json!({ "type": "string", "pattern": with_unit, "examples": ["250ms"] });
     let range = |of| json!({ "type": "array", "items": refer(of), "minItems": 2, "maxItems": 2 });
-    let by_node = |value: Value| json!({ "type": "object", "propertyNames": refer("node"), "additionalProperties": value });
+    let node = refer("node");
+    let by_node =
+        |it: Value| json!({ "type": "object", "propertyNames": node, "additionalProperties": it });
     let target = "^(client|(N|\\*)>(N|\\*)|(N|figure(\\.N)?)(:.+)?)$".replace('N', "n[1-9][0-9]*");
     let targets =
         json!({ "type": "array", "items": refer("target"), "minItems": 1, "maxItems": 6 });

@@ -1,6 +1,6 @@
 //! Draws the logs of all nodes, one below the other, or their fields if the protocol has no log.
 
-use super::small_marks::{badge, cell, status_text};
+use super::small_marks::{badge, cell, row_heading};
 use super::svg::{INK, LINE, Paint, SOFT, Svg, TextStyle};
 use super::{DrawingInput, MARGIN, TOP, WIDTH};
 use crate::base::scene::SceneNode;
@@ -17,7 +17,7 @@ pub(super) fn draw(subject: &DrawingInput<'_>) -> Svg {
     let nodes = &subject.scene.nodes;
     let mut svg = Svg::new(WIDTH, row_y(nodes.len()) + MARGIN);
     for (place, node) in nodes.iter().enumerate() {
-        head(&mut svg, node, row_y(place));
+        head(&mut svg, subject, node, row_y(place));
     }
     let (about, play) = (subject.recording.about, &subject.recording.play);
     match NodeTable::of(about, play, COLUMNS) {
@@ -64,10 +64,9 @@ fn row_y(place: usize) -> f32 {
 fn number(count: usize) -> f32 {
     f32::from(u16::try_from(count).unwrap_or(u16::MAX))
 }
-fn head(svg: &mut Svg, node: &SceneNode, y: f32) {
+fn head(svg: &mut Svg, subject: &DrawingInput<'_>, node: &SceneNode, y: f32) {
     svg.line((MARGIN, y + 20.0), (WIDTH - MARGIN, y + 20.0), Paint::line(LINE, 1.0));
-    svg.text((MARGIN, y + 5.0), &node.id.to_string(), TextStyle::new(15.0, INK).start().bold());
-    svg.text((MARGIN + 42.0, y + 5.0), &status_text(node), TextStyle::new(12.5, SOFT).start());
+    row_heading(svg, subject, node, y);
     if let Some(number) = node.badge {
         badge(svg, (LEFT - 26.0, y), number, true);
     }

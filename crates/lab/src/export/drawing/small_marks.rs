@@ -1,12 +1,24 @@
 //! The marks of the space-time diagram and the table of logs.
 
-use super::svg::{LEAD, Paint, Point, Svg, TextStyle, hue};
+use super::svg::{INK, LEAD, Paint, Point, SOFT, Svg, TextStyle, hue};
+use super::{DrawingInput, MARGIN};
+use crate::base::export_text::shortened;
 use crate::base::scene::{Condition, SceneNode};
 use crate::catalogue::words;
 use faultline_kernel::{CellState, StripCell};
 
+/// How many characters of a name have space before its row.
+const NAME_CHARS_MAX: usize = 13;
+
+/// The name of a node and its status, at the left of the row at this height.
+pub(super) fn row_heading(svg: &mut Svg, subject: &DrawingInput<'_>, node: &SceneNode, y: f32) {
+    let name = shortened(&subject.recording.play.names().of(node.id), NAME_CHARS_MAX);
+    svg.text((MARGIN, y - 1.0), &name, TextStyle::new(13.0, INK).start().bold());
+    svg.text((MARGIN, y + 13.0), &status_text(node), TextStyle::new(12.0, SOFT).start());
+}
+
 /// The role of a node that runs, or why it does not.
-pub(super) fn status_text(node: &SceneNode) -> String {
+fn status_text(node: &SceneNode) -> String {
     match node.condition {
         Condition::Up => words::plain(node.role_word),
         Condition::Down => "crashed".into(),

@@ -1,7 +1,7 @@
 //! The space-time diagram (Lamport, "Time, clocks, and the ordering of events", 1978): a line for
 //! each node, time to the right, messages as arrows.
 
-use super::small_marks::{arrow, crown, status_text};
+use super::small_marks::{arrow, crown, row_heading};
 use super::svg::{BAD, EDGE, GOOD, INK, LEAD, LINE, Paint, Point, SOFT, Svg, TextStyle, WARN};
 use super::{DrawingInput, MARGIN, TOP, WIDTH, interpolate};
 use crate::Error;
@@ -102,13 +102,7 @@ impl Diagram<'_> {
     fn node_lines(&self, svg: &mut Svg) {
         for node in &self.subject.scene.nodes {
             let y = self.y(node.id.0);
-            svg.text(
-                (MARGIN, y + 5.0),
-                &node.id.to_string(),
-                TextStyle::new(15.0, INK).start().bold(),
-            );
-            let word = status_text(node);
-            svg.text((MARGIN + 26.0, y + 4.0), &word, TextStyle::new(11.0, SOFT).start());
+            row_heading(svg, self.subject, node, y);
         }
         for line in &self.content.lines {
             let y = self.y(line.node.0);

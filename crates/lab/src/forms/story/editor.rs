@@ -146,11 +146,11 @@ impl Session {
             let count = u64::from(nodes.unwrap_or_default());
             return say("fact-roles", &[("count", count.into()), ("role", text(role, "role"))]);
         }
-        let node = node.map_or_else(String::new, |node| node.to_string());
+        let node = node.map_or_else(String::new, |node| self.names().of(node));
         let (name, value) = match field.as_deref() {
             Some(ROLE) => (word(&["fact-role"]), text(value, "role")),
             field => (
-                event_text::label(about, field.unwrap_or_default(), *of),
+                event_text::label(about, self.names(), field.unwrap_or_default(), *of),
                 stored_values::show(about, value.as_deref().unwrap_or_default()).into(),
             ),
         };

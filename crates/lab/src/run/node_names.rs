@@ -1,0 +1,114 @@
+//! What the nodes of a run are called in sentences and pictures.
+
+use crate::Staging;
+use crate::catalogue::words::{self, TextArgument};
+use faultline_kernel::illustration::{Argument, Past, PastNote, PastRequest, Phrase};
+use faultline_kernel::{NodeId, Time, Value};
+use faultline_sim::World;
+
+/// The names of the members, in their order. A node without one is called by its id.
+#[derive(Clone, Default)]
+pub(crate) struct NodeNames(Vec<String>);
+
+impl NodeNames {
+    /// The names that the scenario gives, or else the protocol. These never change, so any moment
+    /// of the world will do.
+    pub(crate) fn new(protocol: &str, world: &World, staging: &Staging) -> Self {
+        let cards = world.illustrate(Time::ZERO, &NoPast).cards;
+        let name = |node: NodeId| {
+            let phrase = cards.get(node.index()).and_then(|card| card.name.as_ref());
+            let own = || phrase.map(|phrase| Self::default().say(protocol, phrase));
+            staging.name(node).map(str::to_owned).or_else(own).unwrap_or_else(|| node.to_string())
+        };
+        Self(world.members().iter().map(|member| name(member.id)).collect())
+    }
+
+    pub(crate) fn all(&self) -> &[String] {
+        &self.0
+    }
+
+    pub(crate) fn of(&self, node: NodeId) -> String {
+        self.0.get(node.index()).map_or_else(|| node.to_string(), String::clone)
+    }
+
+    /// A node as the argument of a message. A selection goes by its id.
+    pub(crate) fn node(&self, node: NodeId) -> TextArgument {
+        TextArgument::from(node.to_string()).shown_as(self.of(node))
+    }
+
+    /// A value as the argument of a message of a protocol.
+    pub(crate) fn argument(&self, protocol: &str, value: Value) -> TextArgument {
+        match value {
+            Value::Node(node) => self.node(node),
+            other => TextArgument::value(protocol, other),
+        }
+    }
+
+    /// A phrase in words. One without a text is its whole id, which the tests look for.
+    pub(crate) fn say(&self, protocol: &str, phrase: &Phrase) -> String {
+        let arguments = phrase.args.iter().map(|(name, argument)| match argument {
+            Argument::Value(value) => (*name, self.argument(protocol, *value)),
+            Argument::Text(text) => (*name, text.as_str().into()),
+            Argument::Phrase(inner) => (*name, self.say(protocol, inner).into()),
+            _ => (*name, "".into()),
+        });
+        let arguments: Vec<_> = arguments.collect();
+        let Some(id) = phrase.id else {
+            let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
+            return parts.join(", ");
+        };
+        let parts = [protocol, "picture", id];
+        words::id(&parts).map_or_else(|| parts.join("-"), |id| words::say(id, &arguments))
+    }
+}
+
+/// Names do not depend on what has happened.
+struct NoPast;
+
+impl Past for NoPast {
+    fn notes(&self, _: &[u8]) -> Vec<PastNote> {
+        Vec::new()
+    }
+
+    fn notes_made_known(&self, _: &[u8]) -> Vec<PastNote> {
+        Vec::new()
+    }
+
+    fn crashes(&self) -> Vec<(Time, NodeId)> {
+        Vec::new()
+    }
+
+    fn requests(&self) -> Vec<PastRequest> {
+        Vec::new()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Command, HeadlessRun, NodeId, Scenario, Session, Time};
+    use serde_json::json;
+
+    #[test]
+    fn sentences_use_names_and_data_uses_ids() {
+        let scenario = Scenario::from_value(&json!({
+            "format": 1, "protocol": "paxos", "version": 1, "seed": 1,
+            "names": { "n3": "Oslo" },
+            "inputs": [
+                { "at_us": 5, "do": "request", "node": "n1", "request": { "propose": "red" } },
+                { "at_us": 90_000, "do": "cut", "groups": [["n3", "n4", "c1"]] },
+                { "at_us": 95_000, "do": "crash", "node": "n3" },
+            ],
+        }));
+        let scenario = scenario.expect("it is sound");
+        let told = HeadlessRun::of(&scenario, Time(100_000)).expect("it runs").transcript();
+        for sentence in ["c1 asks Proposer A to", "Oslo, Acceptor 2 and c1 on", "Oslo crashes"] {
+            assert!(told.contains(sentence), "{sentence}: {told}");
+        }
+        assert!(!told.contains("n3") && !told.contains("Acceptor 1"), "{told}");
+        let mut session = Session::open(scenario).expect("it is sound");
+        session.apply(Command::RunTo(Time(100_000))).expect("it can be played");
+        assert_eq!(session.node_names()[1..4], ["Proposer B", "Oslo", "Acceptor 2"]);
+        assert!(session.node_panel(NodeId(2)).expect("it is there").title.starts_with("Oslo"));
+        assert!(session.csv().contains(",95000,n3,,\"Oslo crashes"), "{}", session.csv());
+    }
+}
