@@ -78,7 +78,8 @@ impl Histogram {
 pub struct Bars {
     /// What they show.
     pub title: Phrase,
-    /// Each number with its name and colour. Their number never changes.
+    /// Each number with its name and colour. Their number never changes; one with an empty name
+    /// is left blank.
     pub bars: Vec<(Phrase, u64, Tint)>,
 }
 

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 pub struct KeyRing {
     /// How many positions there are.
     pub size: u64,
-    /// The positions of nodes. A node with several stands at the first, and has marks at the others.
+    /// The positions of nodes. One with several stands at the first, and has marks at the others.
     pub seats: Vec<(NodeId, u64)>,
     /// Who owns what.
     pub arcs: Vec<RingArc>,

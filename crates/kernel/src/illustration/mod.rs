@@ -17,7 +17,7 @@ pub use chart::{Bars, Chart, Histogram, Series};
 pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
-pub use moment::{Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
+pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
 pub use tree::{Branch, Tree};
 

@@ -48,8 +48,8 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
     }
 }
 
-/// What no node remembers, such as who told whom. Each list begins with the oldest, and of some
-/// thousands it has only the latest.
+/// What no node remembers, such as who told whom. Each list begins with the oldest, and of
+/// very many it has only the latest.
 pub trait Past {
     /// The notes of these kinds.
     fn notes(&self, kinds: &[u8]) -> Vec<PastNote>;
@@ -63,6 +63,31 @@ pub trait Past {
 
     /// The requests of clients.
     fn requests(&self) -> Vec<PastRequest>;
+
+    /// The messages that a node has handled, also those from itself.
+    fn arrivals(&self, node: NodeId) -> Vec<Arrival>;
+}
+
+/// A message that has arrived.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Arrival {
+    /// When it was handled.
+    pub time: Time,
+    /// Its sender.
+    pub from: NodeId,
+    /// Its kind: an index into [`crate::ProtocolInfo::messages`].
+    pub kind: u8,
+    /// If it was sent on the arrival of another message: when that one was sent.
+    pub asked: Option<Time>,
+}
+
+impl Arrival {
+    /// An arrival with these parts.
+    #[must_use]
+    pub fn new(time: Time, from: NodeId, kind: u8, asked: Option<Time>) -> Self {
+        Self { time, from, kind, asked }
+    }
 }
 
 /// A note, with its time and the node that added it.

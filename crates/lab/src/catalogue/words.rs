@@ -214,7 +214,7 @@ fn write(pattern: &str, level: u8, arguments: &[(&str, TextArgument)], text: &mu
         let value = arguments.iter().find(|(known, _)| *known == name).map(|(_, value)| value);
         let variants: Vec<&str> = parts.collect();
         let variant = |key: &str| variants.chunks(2).find(|variant| variant[0] == key);
-        let key = value.map_or("", |value| &value.key);
+        let key = value.map_or("none", |value| &value.key);
         let one = if key == "1" { variant("one") } else { None };
         match one.or_else(|| variant(key)).or_else(|| variant("")) {
             Some(variant) => write(variant[1], level + 2, arguments, text),

@@ -102,6 +102,9 @@ impl Drawn for Bars {
         let pitch = area.size().y / count;
         for (place, ((_, number, tint), name)) in self.bars.iter().zip(&names).enumerate() {
             let middle = area.top + (float(place) + 0.5) * pitch;
+            if name.is_empty() {
+                continue;
+            }
             if canvas.fits(name, Font::SMALL, left - area.left) {
                 let start = Point::new(area.left, middle);
                 canvas.text(start, Align::Left, name, Font::SMALL, Colour::Ink);
@@ -116,6 +119,7 @@ impl Drawn for Bars {
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
         let rows = self.bars.iter().map(|bar| vec![run.say(&bar.0), bar.1.to_string()]);
+        let rows = rows.filter(|row| !row[0].is_empty());
         std::iter::once(vec![run.say(&self.title), plain("picture-now")]).chain(rows).collect()
     }
 }

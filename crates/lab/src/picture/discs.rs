@@ -3,21 +3,22 @@
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect};
+use super::network;
 use super::node_contents::role_colour;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::base::scene::{Condition, SceneNode};
 use crate::catalogue::words::plain;
-use faultline_kernel::{ProtocolInfo, RoleShape};
+use faultline_kernel::RoleShape;
 
-/// The height that the legend takes.
-pub(super) const LEGEND_HEIGHT: f32 = 24.0;
+/// The height that the legend takes: two lines.
+pub(super) const LEGEND_HEIGHT: f32 = 34.0;
 
 /// How a disc is painted, the share of its width that its corners take, and what it is called.
-fn look(about: &ProtocolInfo, node: &SceneNode) -> (Paint, f32, String) {
+fn look(run: &ViewOfRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
     let shape = node.role.shape;
     // Roles of one shape differ in their colour.
-    let alike = about.roles.iter().filter(|role| role.shape == shape);
+    let alike = run.about.roles.iter().filter(|role| role.shape == shape);
     let colour = match alike.take_while(|role| role.id != node.role.id).count() {
         0 => role_colour(shape),
         place => Colour::Hue(((place + 2) % 6) as u8),
@@ -30,11 +31,12 @@ fn look(about: &ProtocolInfo, node: &SceneNode) -> (Paint, f32, String) {
         (_, RoleShape::Crowned | RoleShape::Filled | RoleShape::Square) => Paint::area(colour),
         (_, _) => Paint::outline(colour, 1.8),
     };
-    (paint, corners, plain(node.role_word))
+    let own_word = run.say_if_known(&[run.about.id, "picture", "role", node.role.id], &[]);
+    (paint, corners, own_word.unwrap_or_else(|| plain(node.role_word)))
 }
 
 pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, outline: Rect) {
-    let (paint, corners, _) = look(run.about, node);
+    let (paint, corners, _) = look(run, node);
     let width = outline.size().x;
     canvas.boxed(outline, width * corners, paint);
     if node.condition == Condition::Down {
@@ -52,14 +54,17 @@ pub(super) fn legend(canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
     let mut looks = Vec::new();
     for role in run.about.roles {
         for node in run.scene.nodes.iter().filter(|node| node.role.id == role.id) {
-            let look = look(run.about, node);
+            let look = look(run, node);
             if !looks.contains(&look) {
                 looks.push(look);
             }
         }
     }
-    let mut next = Point::new(area.left + 6.0, area.centre().y);
+    let (mut next, last) = (Point::new(area.left + 6.0, area.top + 9.0), area.bottom - 8.0);
     let mut entry = |canvas: &mut Canvas, word: &str, sample_width: f32| {
+        if next.x + sample_width + 4.0 + Font::SMALL.width(word) > area.right && next.y < last {
+            next = Point::new(area.left + 6.0, last);
+        }
         let start = next + Point::new(sample_width + 4.0, 0.0);
         canvas.fits(word, Font::SMALL, area.right - start.x).then(|| {
             canvas.text(start, Align::Left, word, Font::SMALL, Colour::Soft);
@@ -72,8 +77,13 @@ pub(super) fn legend(canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
             canvas.boxed(sample, 13.0 * corners, paint);
         }
     }
-    let trace = run.say_if_known(&[run.about.id, "picture", "trace"], &[]);
-    if let Some(start) = trace.and_then(|word| entry(canvas, &word, 20.0)) {
-        canvas.arrow(&[start, start + Point::new(20.0, 0.0)], Paint::line(Colour::Good, 1.8));
+    for (id, is_weak) in [("trace", false), ("weak-trace", true)] {
+        let sample = run.illustration.traces.iter().flatten().find(|it| it.is_weak == is_weak);
+        let word = run.say_if_known(&[run.about.id, "picture", id], &[]);
+        if let Some((sample, word)) = sample.zip(word)
+            && let Some(start) = entry(canvas, &word, 20.0)
+        {
+            network::draw_line(canvas, sample, &[start, start + Point::new(20.0, 0.0)]);
+        }
     }
 }

@@ -25,6 +25,10 @@ picture-slowest = slowest
 picture-99-percent = 99 % within
 picture-none-yet = none yet
 picture-samples = { $count } so far
+picture-site = { $away ->
+    [none] data centre { $number }
+   *[other] data centre { $number }: { $away } away
+}
 
 ## Lanes
 

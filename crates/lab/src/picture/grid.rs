@@ -21,6 +21,7 @@ const ROW_FOR_TWO_LINES: f32 = 39.0;
 const GAP: f32 = 4.0;
 const PADDING: f32 = 5.0;
 const CELL_WIDTH_MIN: f32 = 14.0;
+const CELL_WIDTH_BEST: f32 = 52.0;
 
 /// The width of a sign with its gap.
 const SIGN_WIDTH: f32 = 16.0;
@@ -91,7 +92,9 @@ fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, grid: &Grid, area: Rect) {
     if let Some(last) = grid.columns.last().filter(|_| first == widths.len()) {
         canvas.picture.left_out.push(run.say(&last.heading));
     }
+    let spare = (right - left - widths[first..].iter().sum::<f32>()) / float(widths.len().max(1));
     for (column, width) in grid.columns.iter().zip(widths).skip(first) {
+        let width = width.max((width + spare).min(CELL_WIDTH_BEST));
         table.column(canvas, column, left, width);
         left += width;
         if let Some(meaning) = &column.line_after {

@@ -66,7 +66,10 @@ pub(super) fn flights<'a>(
     in_order.filter(|it| it.name.from != it.name.to).map(flight).collect()
 }
 
-fn words_and_colour(run: &ViewOfRun<'_>, message: &SceneMessage) -> (Option<String>, Colour) {
+pub(super) fn words_and_colour(
+    run: &ViewOfRun<'_>,
+    message: &SceneMessage,
+) -> (Option<String>, Colour) {
     if matches!(message.fate, MessageState::Lost { .. }) {
         return (Some(plain("picture-lost")), Colour::Warning);
     }

@@ -43,6 +43,11 @@ pub(super) fn draw(
 
 pub(super) fn draw_trace(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
     canvas.begin(Subject::Link(trace.from, trace.to));
+    draw_line(canvas, trace, way);
+}
+
+/// A line with the look of a trace.
+pub(super) fn draw_line(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
     let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
     let paint = Paint::line(colour, if trace.is_weak { 1.1 } else { 1.8 }).dashed_if(trace.is_weak);
     match trace.is_arrow {

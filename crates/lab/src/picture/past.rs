@@ -2,12 +2,13 @@
 
 use crate::base::sort::sorted_by_key;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Past, PastNote, PastRequest};
+use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest};
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
 
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
 const LATEST_MAX: usize = 4_096;
+const ARRIVALS_MAX: usize = 512;
 
 /// The events of a run before a moment.
 pub(super) struct PastOfRun<'a> {
@@ -16,7 +17,7 @@ pub(super) struct PastOfRun<'a> {
 }
 
 impl PastOfRun<'_> {
-    /// The latest events of a kind, with their numbers. Only notes are told apart by their subkinds.
+    /// The latest events of a kind, with their numbers. Subkinds count only for notes.
     fn latest(&self, kind: EventKind, subkinds: &[u8]) -> Vec<(u32, &Record)> {
         let index = self.play.log_index();
         let mut all = Vec::new();
@@ -78,5 +79,18 @@ impl Past for PastOfRun<'_> {
             }
         }
         requests
+    }
+
+    fn arrivals(&self, node: NodeId) -> Vec<Arrival> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let events = index.deliveries(node, self.events);
+        let arrival = |event: &u32| {
+            let record = log.get(*event)?;
+            let before = log.get(record.cause).and_then(|send| log.get(send.cause));
+            let before = before.filter(|it| it.kind() == EventKind::Deliver);
+            let asked = before.and_then(|it| log.get(it.cause)).map(|send| send.time);
+            Some(Arrival::new(record.time, NodeId(record.other), record.subkind(), asked))
+        };
+        events[events.len().saturating_sub(ARRIVALS_MAX)..].iter().filter_map(arrival).collect()
     }
 }

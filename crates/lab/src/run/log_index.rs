@@ -1,10 +1,13 @@
 //! Where in a log the events are that pictures ask for, so that no frame reads the whole log.
 
+use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Log};
 
-/// The lists of events: one for each kind of note, and then these kinds.
+/// The lists of events: one for each kind of note, then these kinds, and then one for the
+/// deliveries at each node.
 const NOTE_KINDS: usize = 256;
 const OTHER_KINDS: [EventKind; 3] = [EventKind::Input, EventKind::Request, EventKind::Answer];
+const DELIVERIES: usize = NOTE_KINDS + OTHER_KINDS.len();
 
 /// An index of a log. It is made when a picture first needs it, and then grows with the log.
 #[derive(Default)]
@@ -27,7 +30,7 @@ impl LogIndex {
     pub(crate) fn catch_up(&mut self, log: &Log) {
         let mut known = self.first_sends.len() as u32;
         if self.lists.is_empty() || known > log.len() || log.digest(known) != self.digest {
-            self.lists = vec![Vec::new(); NOTE_KINDS + OTHER_KINDS.len()];
+            self.lists = vec![Vec::new(); DELIVERIES];
             self.first_sends.clear();
             known = 0;
         } else if known == log.len() {
@@ -36,6 +39,10 @@ impl LogIndex {
         for (event, record) in (known..).zip(log.iter_from(known)) {
             self.first_sends.push(u32::MAX);
             if let Some(list) = list_of(record.kind(), record.subkind()) {
+                self.lists[list].push(event);
+            } else if record.kind() == EventKind::Deliver {
+                let list = DELIVERIES + record.node as usize;
+                self.lists.resize(self.lists.len().max(list + 1), Vec::new());
                 self.lists[list].push(event);
             } else if record.kind() == EventKind::Send
                 && let Some(first) = self.first_sends.get_mut(record.cause as usize)
@@ -48,7 +55,16 @@ impl LogIndex {
 
     /// The events of a kind before `end`. Only notes are told apart by their subkinds.
     pub(crate) fn events(&self, kind: EventKind, subkind: u8, end: u32) -> &[u32] {
-        let list = list_of(kind, subkind).map_or(&[][..], |list| &self.lists[list]);
+        list_of(kind, subkind).map_or(&[], |list| self.before(list, end))
+    }
+
+    /// The deliveries at a node before `end`.
+    pub(crate) fn deliveries(&self, node: NodeId, end: u32) -> &[u32] {
+        self.before(DELIVERIES + node.index(), end)
+    }
+
+    fn before(&self, list: usize, end: u32) -> &[u32] {
+        let list = self.lists.get(list).map_or(&[][..], Vec::as_slice);
         &list[..list.partition_point(|event| *event < end)]
     }
 

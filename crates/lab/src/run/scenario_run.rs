@@ -5,6 +5,7 @@ use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
 use crate::run::node_names::NodeNames;
 use crate::scenario::protocol_parts::invalid_config;
+use crate::scenario::scoped_network::{self, Site};
 use crate::scenario::stored_positions::first_late_note;
 use crate::{Error, Input, Scenario, Staging};
 use faultline_kernel::{
@@ -27,6 +28,8 @@ pub(crate) struct ScenarioRun {
     pub(crate) given_disks: Rc<[NodeId]>,
     /// What these disks say of the data that clients share.
     pub(crate) earlier_operations: Rc<[EarlierOperation]>,
+    /// The data centres that the scenario's network has.
+    pub(crate) sites: Rc<[Site]>,
     log_index: RefCell<LogIndex>,
     /// The names that the scenario gives, and all names once a text has needed them.
     names: Rc<(Staging, OnceCell<NodeNames>)>,
@@ -81,6 +84,7 @@ impl ScenarioRun {
             protocol,
             given_disks: given_disks.into(),
             earlier_operations: earlier.into(),
+            sites: scoped_network::sites(&scenario.network.overrides, members).into(),
             log_index: RefCell::default(),
             names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
         })
@@ -168,6 +172,7 @@ impl ScenarioRun {
             protocol: self.protocol,
             log_index: RefCell::default(),
             names: Rc::clone(&self.names),
+            sites: Rc::clone(&self.sites),
             given_disks: Rc::clone(&self.given_disks),
             earlier_operations: Rc::clone(&self.earlier_operations),
         })

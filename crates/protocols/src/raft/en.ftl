@@ -71,7 +71,11 @@ raft-message-pre-vote-no = PreVote reply (refused)
     .short = I would not
 raft-message-install-snapshot = InstallSnapshot
     .meaning = The leader sends a snapshot of the data in place of entries that it has deleted.
-    .short = Snapshot up to { $snapshot-index }
+    .short = { $offset ->
+        [none] Snapshot up to { $snapshot-index }
+        [0] Snapshot, first part
+       *[other] Snapshot, next part
+    }
 raft-message-timeout-now = TimeoutNow
     .meaning = The leader tells the follower to start an election at once and take over.
     .short = Take over now
@@ -348,12 +352,20 @@ raft-picture-term = term { $term }
 raft-picture-votes = votes
 raft-picture-voted-for = voted for
 raft-picture-commit = commit
+raft-picture-voters = voters
+raft-picture-lease = lease
+raft-picture-no-lease = none
+raft-picture-parts = snapshot parts: { $count }
+raft-picture-hands-over = hands over to { $node }
+raft-picture-catches-up = lets { $node } catch up
+raft-picture-commit-line = commit line
+raft-picture-unsaved = not on disk
 raft-picture-index = index { $index }
 raft-picture-timeout = timeout
 raft-picture-logs = Logs, by index
 raft-picture-terms = Logs: the term of each entry
-raft-picture-is-committed = committed
-raft-picture-not-committed = not known to be committed
+raft-picture-is-committed = knows it is committed
+raft-picture-not-committed = does not
 raft-picture-values = values
 raft-picture-in-snapshot = snapshot
 raft-picture-no-op = empty

@@ -1,12 +1,14 @@
 //! The picture: each server with its term, vote and timer, and all logs aligned by index.
 
 use super::protocol_info::role;
-use super::{Command, Disk, Entry, Log, Node, Raft, show};
+use super::server_set_names::server_numbers;
+use super::{Command, Configuration, Disk, Entry, Log, Node, Raft, ReadMode, show};
+use alloc::format;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign, Tint,
 };
-use faultline_kernel::{NodeId, NodeStorage, ShortText};
+use faultline_kernel::{NodeId, NodeStorage, ShortText, Time};
 
 /// How many of the last indexes the grid has; no stage has space for more.
 const INDEXES_MAX: u64 = 24;
@@ -26,23 +28,52 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Raft>) -> Illustration {
 fn card(moment: &Illustrated<'_, Raft>, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
     let view = show::node_view(moment.config, node, disk, me);
     let term = node.map_or(disk.current_term, |node| node.current_term);
-    let words = |phrase| Content::Words(phrase, Tint::Plain);
-    let voted_for = disk.voted_for.filter(|_| disk.current_term == term);
-    let vote = match view.vote_count {
-        Some(votes) => Row::memory("votes", Content::Votes(votes)),
-        None => Row::disk("voted-for", voted_for.map(Phrase::of).map(words).unwrap_or_default()),
+    let voted_for = disk.voted_for.filter(|_| disk.current_term == term).map(Phrase::of);
+    let voters = node.and_then(|node| voters(node.configuration(), moment.members.len()));
+    let vote = match (view.vote_count, voters) {
+        (Some(votes), _) => Row::memory("votes", Content::Votes(votes)),
+        (None, Some(voters)) => Row::memory("voters", Content::plain(voters)),
+        (None, None) => Row::disk("voted-for", voted_for.map(Content::plain).unwrap_or_default()),
     };
     let leader = node.filter(|_| view.role == role::LEADER);
-    let next = match leader.map(|node| node.commit_index) {
-        Some(0) => Row::memory("commit", Content::Nothing),
-        Some(index) => Row::memory("commit", words(Phrase::new("index").with("index", index))),
+    let next = match leader {
+        Some(node) if moment.config.read_mode == ReadMode::Lease => {
+            Row::memory("lease", lease(node, moment.clocks[me.index()]))
+        }
+        Some(Node { commit_index: 0, .. }) => Row::memory("commit", Content::Nothing),
+        Some(node) => {
+            let index = Phrase::new("index").with("index", node.commit_index);
+            Row::memory("commit", Content::plain(index))
+        }
         None => Row::memory("timeout", Content::Timer),
     };
-    let mut card = Card::default();
-    card.sign = Some(if leader.is_some() { Sign::CROWN } else { Sign::SERVER });
+    let mut card = Card::new(if leader.is_some() { Sign::CROWN } else { Sign::SERVER }, None);
+    let parts = node.and_then(|node| node.partial_snapshot.as_ref());
+    let parts = parts.map(|it| Phrase::new("parts").with("count", it.stored()));
+    let task = view.marks.iter().find_map(|it| Some(Phrase::new(it.id).with("node", it.about?)));
+    card.status = parts.or(task);
     card.chip = Some((term_phrase(term), Tint::Hue(term.into())));
     card.rows = Vec::from([vote, next]);
     card
+}
+
+/// The servers that vote, unless all do.
+fn voters(configuration: Configuration, members: usize) -> Option<Phrase> {
+    let Configuration { voters, old, .. } = configuration;
+    let [old_list, list] = [old, voters].map(server_numbers);
+    match (configuration.is_joint(), voters.count() as usize) {
+        (true, _) => Some(Phrase::text(format!("{old_list} & {list}"))),
+        (false, count) => (1..members).contains(&count).then(|| Phrase::text(format!("{list}"))),
+    }
+}
+
+/// What is left of a leader's lease by its own clock.
+fn lease(node: &Node, clock: Time) -> Content {
+    let rounds = node.leader_state().map(|leader| &leader.heartbeat_rounds);
+    match rounds.filter(|rounds| !rounds.lease_void && clock < rounds.lease_until) {
+        Some(rounds) => Content::Words(Phrase::of(rounds.lease_until.since(clock)), Tint::Good),
+        None => Content::Words(Phrase::new("no-lease"), Tint::Warning),
+    }
 }
 
 fn term_phrase(term: u32) -> Phrase {
@@ -64,9 +95,12 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     let title = Phrase::new(if only_terms { "terms" } else { "logs" });
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     let mut grid = Grid::new(title, &nodes).with_key("is-committed", "not-committed");
+    let committed = logs().map(|(_, committed)| committed).max();
     for index in first..=last {
-        let cells = logs().map(|(log, committed)| cell(log, index, committed, only_terms));
-        grid.columns.push(Column::new(Phrase::of(index), cells.collect()));
+        let cells = moment.storages.iter().map(|storage| cell(storage, index, only_terms));
+        let mut column = Column::new(Phrase::of(index), cells.collect());
+        column.line_after = (committed == Some(index)).then(|| Phrase::new("commit-line"));
+        grid.columns.push(column);
     }
     let results: Vec<Vec<Phrase>> = moment.storages.iter().map(variables).collect();
     if results.iter().any(|variables| !variables.is_empty()) {
@@ -75,7 +109,8 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     grid
 }
 
-fn cell(log: &Log, index: u64, committed: u64, only_terms: bool) -> Option<Cell> {
+fn cell(storage: &NodeStorage<Raft>, index: u64, only_terms: bool) -> Option<Cell> {
+    let (log, committed) = log_of(storage);
     if index <= log.before().index {
         return Some(Cell::new(Phrase::new("in-snapshot"), Tint::Plain, true));
     }
@@ -94,6 +129,9 @@ fn cell(log: &Log, index: u64, committed: u64, only_terms: bool) -> Option<Cell>
     };
     let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), index <= committed);
     cell.above = (!only_terms).then(|| term_phrase(entry.term));
+    if index > storage.disk.log.last_index() {
+        cell.above = Some(Phrase::new("unsaved"));
+    }
     Some(cell)
 }
 
