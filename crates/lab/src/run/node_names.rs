@@ -2,7 +2,7 @@
 
 use crate::Staging;
 use crate::catalogue::words::{self, TextArgument};
-use faultline_kernel::illustration::{Argument, Past, PastNote, PastRequest, Phrase};
+use faultline_kernel::illustration::{Argument, Arrival, Past, PastNote, PastRequest, Phrase};
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::World;
 
@@ -71,6 +71,10 @@ impl Past for NoPast {
     }
 
     fn notes_made_known(&self, _: &[u8]) -> Vec<PastNote> {
+        Vec::new()
+    }
+
+    fn arrivals(&self, _: NodeId) -> Vec<Arrival> {
         Vec::new()
     }
 
