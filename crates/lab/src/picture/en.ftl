@@ -42,3 +42,8 @@ picture-arrow = { $what } to { $to }, { $fate ->
     [lost] lost
    *[other] on its way
 }
+picture-on-ring = On the ring
+picture-position = position
+picture-follows = follows
+picture-holds = holds
+picture-who = who is there

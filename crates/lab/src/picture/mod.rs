@@ -23,6 +23,7 @@ mod font;
 mod geometry;
 mod grid;
 mod lanes;
+mod key_ring;
 mod messages;
 mod network;
 mod node_contents;
@@ -31,6 +32,8 @@ mod pointing;
 mod regions;
 mod routes;
 mod shapes;
+mod spread;
+mod tree;
 mod view_of_run;
 
 pub(crate) use direction::Direction;
@@ -82,13 +85,18 @@ pub(crate) fn lay_out(
     }
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
+        // If the figure has drawn the nodes, they and all after them stay in front of the network.
+        let marks = &mut canvas.picture.marks;
+        let first_node = marks.iter().position(|mark| matches!(mark.subject, Subject::Node(_)));
+        let front = marks.split_off(first_node.unwrap_or(marks.len()));
         labels = regions::draw(&mut canvas, &run, &nodes);
         walls = network::draw(&mut canvas, &run, &nodes);
         flights = messages::flights(&run, &nodes, &|name| pointing.is_at_message(name));
         messages::draw_ways(&mut canvas, &flights);
-        for (node, contents) in scene.nodes.iter().zip(&contents) {
+        for (node, contents) in scene.nodes.iter().zip(&contents).filter(|_| front.is_empty()) {
             draw_node(&mut canvas, &run, &nodes, node, contents);
         }
+        canvas.picture.marks.extend(front);
     }
     regions::name(&mut canvas, &labels, nodes.area);
     if let Some(event) = violation {
@@ -170,6 +178,11 @@ fn draw_node(
             cards::CORNER_RADIUS
         }
     };
+    draw_halo(canvas, node, outline, radius);
+}
+
+/// The line around a node that shows a violation, is suspected, or has settled.
+fn draw_halo(canvas: &mut Canvas, node: &SceneNode, outline: Rect, radius: f32) {
     let ring = match (node.witness, node.suspected_by.is_empty(), node.settled) {
         (true, ..) => Paint::line(Colour::Violation, 3.0),
         (_, false, _) => Paint::line(Colour::Warning, 1.5).dashed_if(true),

@@ -15,13 +15,27 @@ antientropy-strip = database
 
 antientropy-message-digests = digests
     .meaning = They sum up ranges of keys, so that the receiver finds where the databases differ.
+    .short = { $entries ->
+    [one] 1 digest
+   *[other] { $entries } digests
+    }
 antientropy-message-stamps = timestamps
     .meaning = They show the receiver which of the two sites has the later version of a key.
+    .short = { $entries ->
+    [0] I have nothing
+    [one] 1 timestamp
+   *[other] { $entries } timestamps
+    }
 antientropy-message-items = versions
     .meaning = The sender passes on values and deletions that the receiver lacked when they compared.
+    .short = { $entries ->
+    [one] 1 newer version
+   *[other] { $entries } newer versions
+    }
 antientropy-message-wanted = request for versions
     .article = a
     .meaning = The sender asks for versions that are later than its own.
+    .short = Send me yours
 antientropy-timer-round = exchange
     .meaning = When it runs out, the site compares its database with that of a random partner.
 
@@ -61,10 +75,14 @@ antientropy-note-awakens = { $node } meets an obsolete version of { $key }. It a
 antientropy-note-keeps = { $node } keeps its own version of { $key }: the one from { $from } is the same, or has an earlier timestamp.
 
 antientropy-request-put = { $client } asks { $node } to write { $key } = { $value }.
+    .short = { $key } = { $value }
 antientropy-request-delete = { $client } asks { $node } to delete { $key }.
+    .short = delete { $key }
 
 antientropy-answer-written = the value is stored at { $node }
+    .short = stored
 antientropy-answer-deleted = the value is deleted at { $node }
+    .short = deleted
 antientropy-answer-no-key = there is no such key
 
 antientropy-property-newest-wins = The latest timestamp wins
@@ -88,3 +106,30 @@ antientropy-knob-preset = keys that every site has at the start
 antientropy-knob-ahead = keys of which the first site has a later version
 antientropy-knob-no_certificates = delete without a death certificate
 antientropy-knob-ignore_stamps = take every other version, whatever its timestamp
+
+## The picture
+
+antientropy-picture-key = key { $key }
+antientropy-picture-keys = { $count ->
+    [one] 1 key
+   *[other] { $count } keys
+    }
+antientropy-picture-stamp = written at { $time }
+antientropy-picture-has-nothing = has nothing
+antientropy-picture-remembers = retention site
+antientropy-picture-deleted = deleted
+antientropy-picture-dormant = dormant
+antientropy-picture-absent = none
+antientropy-picture-sent = sent
+antientropy-picture-bytes = { $count } bytes
+antientropy-picture-all-empty = No site has a value or a death certificate
+antientropy-picture-spread = { $value ->
+    [none] { $key } deleted
+   *[other] { $key } = { $value }
+    } at { $count } of { $sites } sites
+antientropy-picture-trees = Merkle trees: amber differs, filled is being sent
+antientropy-picture-root = { $site }: { $digest }
+antientropy-picture-range = { $first }–{ $last }
+antientropy-picture-table = Values and timestamps: { $shown } of { $keys } keys
+antientropy-picture-differs = different
+antientropy-picture-equal = the same at both sites

@@ -40,6 +40,7 @@ mod item;
 mod merkle_tree;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -54,6 +55,7 @@ pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -114,6 +116,10 @@ impl faultline_kernel::Protocol for AntiEntropy {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

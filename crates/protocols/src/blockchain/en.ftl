@@ -13,14 +13,21 @@ blockchain-strip = blocks
 blockchain-message-payment = payment
     .article = a
     .meaning = A client wants to pay. The payment belongs in the next block.
+    .short = Coin { $coin } to { $receiver ->
+    [shop] shop
+   *[other] self
+    }
 blockchain-message-block = block
     .article = a
     .meaning = The last block of a chain. Most of the time it was found just now.
+    .short = Block { $height }
 blockchain-message-ask-for-blocks = request for blocks
     .article = a
     .meaning = The sender lacks blocks, or wants to know whether it does.
+    .short = Which blocks?
 blockchain-message-blocks = several blocks
     .meaning = Several blocks in a row.
+    .short = Blocks from { $height } on
 blockchain-timer-mine = mining
     .event = { $node } solves the puzzle of the next block.
     .meaning = When it runs out, the miner has found a block. Nobody knows beforehand when that will be.
@@ -39,37 +46,41 @@ blockchain-word-shop = the shop
 blockchain-word-owner = its owner
 
 blockchain-note-finds = { $node } finds block { $height }, and sends it to all others.
-blockchain-note-keeps-chain = { $node } hears of block { $height } of { $miner }. But the chain that it follows is not shorter, so it stays on that.
-blockchain-note-reorganizes = The chain that ends with block { $height } of { $miner } is longer than the one of { $node }. So { $node } changes to it, and { $abandoned ->
+blockchain-note-keeps-chain = { $node } hears of { $miner }'s block { $height }, but does not switch: that chain is not longer.
+blockchain-note-reorganizes = The chain that ends with { $miner }'s block { $height } is longer. { $node } switches to it, and { $abandoned ->
     [one] one block does
    *[other] { $abandoned } blocks do
     } not count any more.
-blockchain-note-lacks-parent = { $node } hears of block { $height }, but does not know block { $parent } before it. It asks for it.
+blockchain-note-lacks-parent = { $node } hears of block { $height }, but lacks block { $parent } and asks for it.
 blockchain-note-is-confirmed = The payment of coin { $coin } to { $receiver } has { $count ->
     [one] one confirmation
    *[other] { $count } confirmations
     }. { $node } takes it as final.
 blockchain-note-is-reversed = { $node } had taken the payment of coin { $coin } to { $receiver } as final. It is not on the longest chain any more.
-blockchain-note-attacks = Coin { $coin }, with which the shop is paid, comes from { $node }. { $node } wants it back. In secret it begins another chain { $height ->
-    [0] with a block 1 of its own
+blockchain-note-attacks = Coin { $coin }, with which the shop is paid, comes from { $node }. To get it back, { $node } secretly begins another chain { $height ->
+    [0] with another block 1
    *[other] after block { $height }
-    }, in which it sends the coin to itself.
-blockchain-note-finds-in-secret = { $node } finds block { $height } of its secret chain. The others are at block { $theirs }.
+    }, in which the coin goes to its owner.
+blockchain-note-finds-in-secret = { $node } finds block { $height } of the secret chain. The others are at block { $theirs }.
 blockchain-note-catches-up = The secret chain of { $node } is as long as that of the others.
 blockchain-note-publishes = The shop is satisfied, and the secret chain is longer than that of the others. { $node } shows { $count ->
-    [one] its only block
-   *[other] its { $count } blocks
-    } to all.
-blockchain-note-gives-up = The others are { $behind } blocks ahead. { $node } gives up its secret chain.
-blockchain-note-ignores-longer-chain = The chain that ends with block { $height } of { $miner } is longer, but { $node } stays on its own. The rule is broken on purpose.
-blockchain-note-ignores-block = { $node } hears of block { $height }, but does not know block { $parent } before it. It does not ask for it. The rule is broken on purpose.
-blockchain-note-spends-twice = There is already a payment with coin { $coin }, and { $node } puts a second one into its block. The rule is broken on purpose.
+    [one] the only block
+   *[other] all { $count } blocks
+    } to the others.
+blockchain-note-gives-up = The others are { $behind } blocks ahead. { $node } gives up the secret chain.
+blockchain-note-ignores-longer-chain = The chain that ends with { $miner }'s block { $height } is longer, but { $node } does not switch. The rule is broken on purpose.
+blockchain-note-ignores-block = { $node } hears of block { $height }, but lacks block { $parent } and does not ask for it. The rule is broken on purpose.
+blockchain-note-spends-twice = There is already a payment with coin { $coin }, and { $node } puts a second one into the new block. The rule is broken on purpose.
 
 blockchain-request-pay-shop = { $client } tells { $node } to pay the shop with coin { $coin }.
+    .short = coin { $coin } to shop
 blockchain-request-pay-back = { $client } tells { $node } to send coin { $coin } to another account of its owner.
+    .short = coin { $coin } to self
 
 blockchain-answer-confirmed = the payment is confirmed
+    .short = confirmed
 blockchain-answer-spent-elsewhere = the coin was spent on something else
+    .short = coin already spent
 
 blockchain-property-confirmed-stays = Confirmed stays confirmed
 blockchain-property-confirmed-stays-says = A block that one miner has taken as final is never replaced by another one. This is not certain: it holds with a probability that grows with each confirmation, and only if all miners reach each other, a message takes much less time than a block, and no attacker does half of the work.
@@ -86,3 +97,45 @@ blockchain-knob-attack = the last miner is an attacker
 blockchain-knob-keep_first_chain = miners stay on their chain even if another one is longer
 blockchain-knob-skip_coin_check = miners do not look whether a coin is already spent
 blockchain-knob-ignore_gaps = miners do not ask for blocks that they lack
+
+## The picture
+
+blockchain-picture-miner = { $number ->
+    [1] Ada
+    [2] Bo
+    [3] Cem
+    [4] Dee
+    [5] Eli
+    [6] Fay
+    [7] Gus
+    [8] Hal
+    [9] Ida
+    [10] Jo
+    [11] Kim
+    [12] Lee
+   *[other] Max
+    }
+blockchain-picture-attacker = Attacker
+blockchain-picture-mines = mines block { $height }
+blockchain-picture-mines-in-secret = mines in secret
+blockchain-picture-pending = no payment
+blockchain-picture-coin = coin { $coin }
+blockchain-picture-to = to { $receiver ->
+    [shop] shop
+   *[other] self
+    }
+blockchain-picture-blocks = All blocks, and on which one each miner builds
+blockchain-picture-genesis = Genesis
+blockchain-picture-block = Block { $height }
+blockchain-picture-by = by { $miner }
+blockchain-picture-payment = coin { $coin } to { $receiver ->
+    [shop] shop
+   *[other] self
+    }
+blockchain-picture-more = and { $count } more
+blockchain-picture-confirmations = { $count ->
+    [one] 1 confirmation
+   *[other] { $count } confirmations
+    }
+blockchain-picture-secret = secret
+blockchain-picture-abandoned = abandoned

@@ -32,6 +32,7 @@ mod message;
 mod mining;
 mod node_state;
 mod payments;
+mod picture;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -45,6 +46,7 @@ pub use message::{Block, BlockId, Message, Payment};
 pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -93,6 +95,10 @@ impl faultline_kernel::Protocol for Blockchain {
 
     fn write(disk: &mut Disk, block: Block) {
         disk.blocks.insert(block);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -15,21 +15,30 @@ dht-role-outside = outside
 dht-message-find = question
     .article = a
     .meaning = To which node does this key belong?
+    .short = Who has it?
 dht-message-closer = hint
     .article = a
     .meaning = The sender does not know the owner of the key, but names nodes that are nearer to it.
+    .short = Ask { $closer }
 dht-message-owner = answer
     .article = an
     .meaning = The key belongs to the successor of the sender.
+    .short = { $successor } has it
 dht-message-ask-neighbours = check
     .article = a
     .meaning = The sender takes the receiver for its successor, and asks whether there is a new node between them.
+    .short = Who is before you?
 dht-message-neighbours = list of neighbours
     .article = a
     .meaning = The predecessor and the successors of the sender.
+    .short = { $predecessor ->
+        [none] No node
+       *[other] { $predecessor } is before me
+    }
 dht-message-notify = notice
     .article = a
     .meaning = The sender believes that it is the predecessor of the receiver.
+    .short = I am before you
 dht-timer-stabilize = stabilisation
     .meaning = When it runs out, the node asks its successor whether there is a new node between them.
 dht-timer-answer = answer
@@ -69,11 +78,15 @@ dht-note-trusts-predecessor = { $node } has heard nothing from its predecessor {
 dht-note-waits-on = { $of } does not answer { $node }, but { $node } asks no other node. The rule is broken on purpose.
 
 dht-request-find = { $client } asks { $node } who has “{ $text }”. The key is at { $position }.
+    .short = who has “{ $text }”?
 dht-request-join = { $client } lets { $node } join the ring.
+    .short = join the ring
 
 dht-answer-found = found
 dht-answer-joined = in the ring, or joining it
+    .short = joining
 dht-answer-not-in-ring = { $node } is not in the ring
+    .short = not in the ring
 
 dht-property-one-ring = One ring
 dht-property-one-ring-says = Some time after the last node has joined or crashed, every node has the next one on the circle as its successor. So all of them are in one ring. This is promised only while messages arrive in time: a partition can leave two rings.
@@ -91,3 +104,30 @@ dht-knob-no_fingers = nodes know only their successors, and have no fingers
 dht-knob-ignore_newcomers = nodes keep their successor, even if a new node is between them
 dht-knob-trust_predecessor = nodes never notice that their predecessor has crashed
 dht-knob-ask_once = if a node does not answer, no other is asked
+
+## The picture
+
+dht-picture-key = “{ $text }”
+dht-picture-rings = { $count ->
+    [0] The ring is broken
+    [one] One ring
+   *[other] { $count } separate rings
+    }
+dht-picture-asks = Who has “{ $text }”?
+dht-picture-found = Answer: { $owner } has “{ $text }”
+dht-picture-hops = { $origin } has asked { $hops ->
+    [0] no other node
+    [one] 1 node
+   *[other] { $hops } nodes
+    }
+dht-picture-says = { $owner ->
+    [none] { $origin } looks for “{ $text }”
+   *[other] { $origin } says that { $owner } has “{ $text }”
+    }
+dht-picture-finger = finger
+dht-picture-successor = successor
+dht-picture-outside = not in the ring
+dht-picture-joins = joining
+dht-picture-searches = searching
+dht-picture-owner = owner
+dht-picture-predecessor = predecessor: { $before }

@@ -29,6 +29,7 @@ mod join;
 mod lookup;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 mod stabilize;
@@ -42,6 +43,7 @@ pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, Found, Node, Request, Ring, Stage, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -98,6 +100,10 @@ impl faultline_kernel::Protocol for Dht {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, _: &Disk, member: &NodeSpec) -> NodeView {

@@ -28,6 +28,7 @@ mod coordinator;
 mod map_task;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod reduce_task;
 mod show;
@@ -45,6 +46,7 @@ pub use word_count::Counts;
 pub use worker::{TaskPhase, Worker, WorkerTask};
 
 use core::convert::Infallible;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -120,6 +122,10 @@ impl faultline_kernel::Protocol for MapReduce {
 
     fn write((): &mut (), write: Infallible) {
         match write {}
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {

@@ -19,7 +19,7 @@ const PIECES: [&str; 8] = [
 ];
 
 /// The words of a piece.
-fn words(piece: u32) -> impl Iterator<Item = &'static str> {
+pub(super) fn words(piece: u32) -> impl Iterator<Item = &'static str> {
     PIECES[piece as usize % PIECES.len()].split(' ')
 }
 

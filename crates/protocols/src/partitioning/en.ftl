@@ -23,21 +23,33 @@ partitioning-strip = keys
 partitioning-message-read = request
     .article = a
     .meaning = A client wants the value of a key.
+    .short = Read key { $key }
 partitioning-message-reply = reply
     .article = a
     .meaning = The value of the key, or that the sender does not have it.
+    .short = { $found ->
+        [yes] Its value
+       *[other] Not here
+    }
 partitioning-message-change = new list
     .article = a
     .meaning = The router sends the new list of servers. If it has lost its disk, it asks the servers for theirs with an empty one.
+    .short = New list
 partitioning-message-keys = transfer
     .article = a
     .meaning = Keys that belong to the receiver under the new list, with their values.
+    .short = Take { $keys ->
+    [one] 1 key
+   *[other] { $keys } keys
+    }
 partitioning-message-stored = confirmation
     .article = a
     .meaning = The sender has the keys on its disk.
+    .short = Stored
 partitioning-message-finished = report
     .article = a
     .meaning = The sender has no keys left to give away.
+    .short = Done
 partitioning-timer-retry = retry
     .meaning = When it runs out, the router repeats the messages that were not answered.
 partitioning-timer-churn = change
@@ -89,14 +101,19 @@ partitioning-note-learns-list = The newest list that a server has holds { $count
 partitioning-note-holds-all = { $node } does not know yet where the keys are, and holds the request for key { $key }.
 
 partitioning-request-read = { $client } asks { $node } for key { $key }.
+    .short = read key { $key }
 partitioning-request-any = { $client } asks { $node } for a key.
+    .short = read a key
 partitioning-request-add = { $client } asks { $node } to add { $server } to the servers.
+    .short = add { $server }
 partitioning-request-remove = { $client } asks { $node } to remove { $server } from the servers.
+    .short = remove { $server }
 
 partitioning-answer-found = found
 partitioning-answer-missing = no such key
 partitioning-answer-changed = done
 partitioning-answer-refused = nothing to change, or another change is under way
+    .short = refused
 partitioning-answer-ask-router = ask the router
 
 partitioning-property-one-owner = One owner
@@ -124,3 +141,48 @@ partitioning-knob-delete_early = servers delete keys before the new owner has th
 partitioning-knob-keep_copies = servers never delete the keys that they have given away
 partitioning-knob-switch_early = the router uses the new list while keys still move
 partitioning-knob-send_once = the router repeats no message
+
+## The picture
+
+partitioning-picture-router = Router
+partitioning-picture-server = Server { $letter }
+partitioning-picture-lists = { $count ->
+    [one] lists 1 server
+   *[other] lists { $count } servers
+    }
+partitioning-picture-changes = changes the list
+partitioning-picture-divides = { $key } mod { $servers } = { $remainder }
+partitioning-picture-routes = key { $key } is on { $to }
+partitioning-picture-holds = key { $key } must wait
+partitioning-picture-unused = not in use
+partitioning-picture-bucket = remainder { $remainder }
+partitioning-picture-keys = { $count ->
+    [one] 1 key
+   *[other] { $count } keys
+    }
+partitioning-picture-key = key { $key }
+partitioning-picture-queue = queue
+partitioning-picture-shared = { $keys } keys on { $count ->
+    [one] 1 server
+   *[other] { $count } servers
+    }
+partitioning-picture-moved = { $count } of { $keys } keys moved
+partitioning-picture-lost = { $count ->
+    [one] 1 key is
+   *[other] { $count } keys are
+    } on no server
+partitioning-picture-doubled = { $count ->
+    [one] 1 key is
+   *[other] { $count } keys are
+    } on two servers
+partitioning-picture-hot = { $hot } of { $all } requests were for key 1
+partitioning-picture-clockwise = each key belongs to the next server clockwise
+partitioning-picture-virtual-nodes = { $count } positions for each server
+partitioning-picture-remainders = The server of each key
+partitioning-picture-before = before
+partitioning-picture-now = now
+partitioning-picture-has-moved = moved
+partitioning-picture-has-stayed = not moved
+partitioning-picture-bids = What each server bids for each key
+partitioning-picture-highest = highest bid: it owns the key
+partitioning-picture-lower = lower bid

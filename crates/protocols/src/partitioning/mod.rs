@@ -26,6 +26,7 @@ mod config;
 mod message;
 mod node_state;
 mod owner;
+mod picture;
 mod properties;
 mod recovery;
 mod router;
@@ -43,6 +44,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use config::ROUTER;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time};
 
 /// The protocol.
@@ -122,6 +124,10 @@ impl faultline_kernel::Protocol for Partitioning {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -35,7 +35,7 @@ impl Config {
 
     /// The server with this number, if it is in the list. If places are used instead of names, the
     /// number is a place in the list.
-    fn server_named(&self, list: &ServerList, number: u32) -> Option<NodeId> {
+    pub(super) fn server_named(&self, list: &ServerList, number: u32) -> Option<NodeId> {
         match self.sabotage.hash_places {
             true => list.servers.get(number as usize).copied(),
             false => Some(NodeId(number + 1)).filter(|server| list.contains(*server)),
@@ -54,6 +54,6 @@ pub(super) fn position(key: u32) -> Position {
 }
 
 /// What a server bids for a key: a number that looks random, but is always the same.
-fn bid(key: u32, server: u32) -> Position {
+pub(super) fn bid(key: u32, server: u32) -> Position {
     Position::of_text(ShortText::format(format_args!("{key} at {server}")).as_str())
 }

@@ -26,27 +26,35 @@ supervision-strip = mailbox
 supervision-message-start = start message
     .article = a
     .meaning = The supervisor starts the actor, in its initial state and with a new address.
+    .short = Start
 supervision-message-started = confirmation
     .article = a
     .meaning = The actor runs.
+    .short = Started
 supervision-message-stop = stop message
     .article = a
     .meaning = The actor has to stop, because it will be restarted, or because its supervisor gives up.
+    .short = Stop
 supervision-message-stopped = confirmation
     .article = a
     .meaning = The actor has stopped.
+    .short = Stopped
 supervision-message-exited = exit signal
     .article = an
     .meaning = The actor has ended without having been told to.
+    .short = I have failed
 supervision-message-pass = order
     .article = an
     .meaning = An order of a client, on which the next worker is to work.
+    .short = Order { $order }
 supervision-message-remind = reminder
     .article = a
     .meaning = A machine with an empty disk has reported that its actor does not run. The supervisor names the address under which it has started that actor.
+    .short = Your address
 supervision-message-kill = kill signal
     .article = a
     .meaning = The worker has not confirmed in time that it has stopped. It ends at once, and its supervisor does not wait for it.
+    .short = Kill
 supervision-timer-retry = retry
     .meaning = If it runs out before a reply has come, the node sends its message again, or kills a worker whose time for shutdown is over.
 supervision-timer-work = work
@@ -83,7 +91,9 @@ supervision-note-kills = { $node } told { $actor } to stop { $waited } ago, and 
 supervision-note-is-killed = { $node } is killed, and ends without cleaning up any further.
 
 supervision-request-order = { $client } sends { $node } an order.
+    .short = an order
 supervision-request-faulty = { $client } sends { $node } a faulty order, on which its program will fail.
+    .short = a faulty order
 
 supervision-answer-done = done
 supervision-answer-ask-worker = ask the last worker
@@ -106,3 +116,36 @@ supervision-knob-never_give_up = supervisors never give up
 supervision-knob-report_once = an actor that has failed tells its supervisor only once
 supervision-knob-shutdown_ms = time for shutdown: how long a supervisor waits for a worker to stop before it kills it (0: no limit)
 supervision-knob-cleanup_ms = how long a worker needs to stop
+
+## The picture
+
+supervision-picture-root = Root
+supervision-picture-supervisor = Supervisor
+supervision-picture-worker = Worker { $letter }
+supervision-picture-one-for-one = one for one
+supervision-picture-one-for-all = one for all
+supervision-picture-rest-for-one = rest for one
+supervision-picture-is-ending = stops its actors
+supervision-picture-has-given-up = has given up
+supervision-picture-has-failed = has failed
+supervision-picture-is-stopped = stopped
+supervision-picture-is-idle = idle
+supervision-picture-works = works on order { $order }
+supervision-picture-failures = failures
+supervision-picture-of-limit = { $count }, limit { $limit }
+supervision-picture-mailbox = mailbox
+supervision-picture-order = { $order }
+supervision-picture-faulty = { $order } faulty
+supervision-picture-done = orders done
+supervision-picture-address = address
+supervision-picture-at = @{ $address }
+supervision-picture-sends-to = sends to @{ $address }
+supervision-picture-is-gone = lost: no @{ $address }
+supervision-picture-restarted = restarted { $count ->
+    [one] once
+   *[other] { $count } times
+    }
+supervision-picture-orders = { $done } of { $all ->
+    [one] 1 order
+   *[other] { $all } orders
+    } completed

@@ -33,6 +33,7 @@ mod config;
 mod lifecycle;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 mod supervisor;
@@ -47,6 +48,7 @@ pub use properties::CheckerState;
 pub use supervisor::{Child, ChildState, Supervisor};
 pub use worker::Worker;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -119,6 +121,10 @@ impl faultline_kernel::Protocol for Supervision {
 
     fn write(disk: &mut Disk, start: Start) {
         disk.apply(start);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

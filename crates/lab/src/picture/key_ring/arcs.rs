@@ -1,0 +1,51 @@
+//! The band of the key ring, in the colours of those that own it.
+
+use super::circle::Circle;
+use crate::picture::canvas::Canvas;
+use crate::picture::geometry::{Point, float};
+use crate::picture::shapes::{Colour, Paint};
+use crate::picture::view_of_run::colour_of;
+use faultline_kernel::illustration::RingArc;
+
+/// Half the width of the band.
+pub(super) const BAND: f32 = 4.5;
+/// Arcs begin and end at one of so many places, which bounds the number of those that are drawn.
+const SLOTS: usize = 360;
+/// How many slots a straight piece of an arc spans.
+const SLOTS_PER_PIECE: usize = 4;
+
+/// A stretch that two arcs claim shows both, the later one on its inner half.
+pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc]) {
+    canvas.path(outline(circle, 0, SLOTS, BAND), Paint::area(Colour::Rule));
+    let slot = |position| (circle.turn(position) * float(SLOTS)).round() as usize % SLOTS;
+    let mut claims = [0_u8; SLOTS];
+    for arc in arcs {
+        let first = slot(arc.after);
+        let length = match arc.after == arc.last {
+            true => SLOTS,
+            false => (slot(arc.last) + SLOTS - first) % SLOTS,
+        };
+        // Of two positions in one slot, the arc may also lead the long way round.
+        let is_long = (circle.turn(arc.last) - circle.turn(arc.after)).rem_euclid(1.0) > 0.5;
+        let length = if length == 0 && is_long { SLOTS } else { length };
+        let slots = (first..first + length).map(|slot| slot % SLOTS);
+        let earlier: Vec<u8> = slots.clone().map(|slot| claims[slot]).collect();
+        slots.for_each(|slot| claims[slot] = claims[slot].saturating_add(1));
+        let paint = Paint::area(colour_of(arc.tint).unwrap_or(Colour::Soft));
+        let mut start = first;
+        for run in earlier.chunk_by(|one, next| one == next) {
+            if let Some(outer) = [BAND, 0.0].get(usize::from(run[0])) {
+                canvas.path(outline(circle, start, run.len(), *outer), paint);
+            }
+            start += run.len();
+        }
+    }
+}
+
+/// The outline of some slots of the band, from its inner edge to `outer`.
+fn outline(circle: &Circle, first: usize, length: usize, outer: f32) -> Vec<Point> {
+    let pieces = length.div_ceil(SLOTS_PER_PIECE);
+    let turn = |piece: usize| (float(first) + float(length * piece) / float(pieces)) / float(SLOTS);
+    let there = (0..=pieces).map(|piece| circle.at(turn(piece), outer));
+    there.chain((0..=pieces).rev().map(|piece| circle.at(turn(piece), -BAND))).collect()
+}

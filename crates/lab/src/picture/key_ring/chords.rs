@@ -1,0 +1,86 @@
+//! Lines across the key ring. They bow inwards, so they pass the nodes in between and are not taken
+//! for messages.
+
+use super::Stage;
+use crate::picture::canvas::{Canvas, pill_size};
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::routes::Route;
+use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::view_of_run::colour_of;
+use faultline_kernel::illustration::{Tint, Trace};
+
+/// How many are drawn at most.
+pub(super) const CHORDS_MAX: usize = 200;
+/// In how many straight pieces one is drawn.
+const PIECES: u8 = 14;
+/// How far its middle bows, as a share of its length.
+const BOW: f32 = 0.2;
+/// A shorter one would be hidden by its words, so they stand beside it.
+const WORDED_LENGTH_MIN: f32 = 44.0;
+
+/// Whether a chord tells what has happened, and stands out from those that show a relation.
+fn is_news(chord: &Trace) -> bool {
+    !chord.is_weak && chord.tint != Tint::Quiet
+}
+
+fn colour(chord: &Trace) -> Colour {
+    colour_of(chord.tint).unwrap_or(Colour::Ink)
+}
+
+impl<'a> Stage<'a> {
+    /// The chords with their ways.
+    pub(super) fn chords(&self) -> Vec<(&'a Trace, Route)> {
+        let chords = self.ring.chords.iter().filter(|it| it.from != it.to).take(CHORDS_MAX);
+        chords.filter_map(|chord| Some((chord, self.way(chord)?))).collect()
+    }
+
+    fn way(&self, chord: &Trace) -> Option<Route> {
+        let start = (*self.places.get(chord.from.index())?)?;
+        let end = (*self.places.get(chord.to.index())?)?;
+        let middle = start.towards(end, 0.5);
+        let inwards = self.circle.centre - middle;
+        let depth = ((end - start).length() * BOW).min(inwards.length() * 0.4);
+        let aside = inwards.unit() * depth;
+        let at = |share: f32| start.towards(end, share) + aside * (4.0 * share * (1.0 - share));
+        let shares = (0..80_u8).map(|step| f32::from(step) / 160.0);
+        let cut = shares.into_iter().find(|it| (at(*it) - start).length() >= self.radius + 2.0)?;
+        let share = |piece: u8| cut + (1.0 - 2.0 * cut) * f32::from(piece) / f32::from(PIECES);
+        Some(Route((0..=PIECES).map(|piece| at(share(piece))).collect()))
+    }
+
+    /// Writes the words of chords, in their order, as long as there is space.
+    pub(super) fn name_chords(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
+        for (chord, route) in chords {
+            let Some(words) = chord.words.as_ref().map(|it| self.run.say(it)) else { continue };
+            let size = pill_size(&words);
+            let inwards = (self.circle.centre - route.at(0.5)).unit();
+            let beside = Point::new(inwards.x * (size.x / 2.0 + 4.0), inwards.y * 14.0);
+            let is_short = route.length() < WORDED_LENGTH_MIN + size.x;
+            let shifts = [0.0, 1.0, 1.8, 2.6].into_iter().skip(usize::from(is_short));
+            let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+            let places = shifts.flat_map(|it| shares.map(|share| route.at(share) + beside * it));
+            let mut rects = places.map(|centre| Rect::around(centre, size));
+            let Some(rect) = rects.find(|rect| self.has_space(canvas, *rect)) else { continue };
+            let paint = match is_news(chord) {
+                true => Paint::area(colour(chord)),
+                false => Paint::outline(colour(chord), 1.0),
+            };
+            canvas.begin(Subject::Link(chord.from, chord.to));
+            canvas.pill(rect, &words, paint);
+            canvas.taken.push(rect);
+        }
+    }
+}
+
+/// The first chords are in front.
+pub(super) fn draw(canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
+    for (chord, route) in chords.iter().rev() {
+        let width = if is_news(chord) { 2.2 } else { 1.4 };
+        let paint = Paint::line(colour(chord), width).dashed_if(chord.is_weak);
+        canvas.begin(Subject::Link(chord.from, chord.to));
+        match chord.is_arrow {
+            true => canvas.arrow(&route.0, paint),
+            false => canvas.path(route.0.clone(), paint),
+        }
+    }
+}

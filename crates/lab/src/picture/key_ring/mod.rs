@@ -1,0 +1,217 @@
+//! The key ring: nodes and keys at their positions on a circle, and who owns which part of it.
+
+mod arcs;
+mod chords;
+mod circle;
+mod keys;
+mod nodes;
+
+use super::arrangement::{Arrangement, Detail};
+use super::canvas::Canvas;
+use super::figure::{Drawn, FigureStage};
+use super::font::Font;
+use super::geometry::{Point, Rect, float};
+use super::node_contents::NodeContents;
+use super::shapes::{Colour, Paint, Subject};
+use super::view_of_run::{ViewOfRun, colour_of};
+use crate::base::scene::SceneNode;
+use crate::catalogue::words::plain;
+use circle::Circle;
+use faultline_kernel::illustration::{KeyRing, Phrase};
+
+/// The least radius of a ring that is the whole stage.
+const RADIUS_MIN: f32 = 50.0;
+/// The space beside the ring for nodes without a seat and their clients: on a wide stage at its
+/// left, and otherwise above it.
+const SIDE_WIDTH: f32 = 250.0;
+const SIDE_HEIGHT: f32 = 84.0;
+/// With more seats than these, only the arcs show the further seats of a node.
+const MARKED_SEATS_MAX: usize = 120;
+
+/// A key ring in its place.
+struct Stage<'a> {
+    run: &'a ViewOfRun<'a>,
+    ring: &'a KeyRing,
+    area: Rect,
+    circle: Circle,
+    /// The radius of a node.
+    radius: f32,
+    /// For each node: the position at which it stands, and its centre if it is drawn.
+    seats: Vec<Option<u64>>,
+    places: Vec<Option<Point>>,
+    has_names: bool,
+    /// The width at which a status is wrapped.
+    label_width: f32,
+    /// Where the label of a node without a seat stands, seen from that node.
+    away_from_side: Point,
+}
+
+impl Drawn for KeyRing {
+    fn height_min(&self) -> f32 {
+        200.0
+    }
+
+    fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
+        Stage::new(run, self, area, false).draw(canvas, |node| Subject::InFigure(node.id));
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ViewOfRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        let stage = Stage::new(run, self, area, true);
+        if stage.circle.radius < RADIUS_MIN {
+            return None;
+        }
+        stage.draw(canvas, |node| Subject::Node(node.id));
+        let outlines = stage.places.iter().flatten().map(|centre| stage.outline(*centre)).collect();
+        let nodes = Arrangement { detail: Detail::Disc(stage.radius), outlines, area };
+        Some(FigureStage { nodes, is_complete: false })
+    }
+
+    fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
+        let headings = [plain("picture-on-ring"), plain("picture-position")];
+        let mut table =
+            vec![[&headings[..], &[run.say(&Phrase::list(self.centre.clone()))]].concat()];
+        for (node, seat) in run.scene.nodes.iter().zip(first_seats(run, self)) {
+            let NodeContents { name, mut status, .. } = NodeContents::of(run, node);
+            table.extend(seat.map(|position| vec![name, position.to_string(), status.remove(0)]));
+        }
+        for key in self.keys.iter().take(keys::NAMED_MAX) {
+            let mut cards = run.scene.nodes.iter().zip(&run.illustration.cards);
+            let owner = cards.find(|(_, card)| card.tint == Some(key.cell.tint));
+            let owner = owner.map(|(node, _)| run.name(node.id)).unwrap_or_default();
+            table.push(vec![run.say(&key.cell.text), key.position.to_string(), owner]);
+        }
+        for chord in self.chords.iter().take(chords::CHORDS_MAX) {
+            let words = chord.words.as_ref().map(|words| run.say(words)).unwrap_or_default();
+            let ends = [run.name(chord.from), run.name(chord.to)].join(" → ");
+            table.push(vec![ends, String::new(), words]);
+        }
+        table
+    }
+}
+
+/// For each node its first position, if it has one.
+fn first_seats(run: &ViewOfRun<'_>, ring: &KeyRing) -> Vec<Option<u64>> {
+    let mut seats = vec![None; run.scene.nodes.len()];
+    for (node, position) in &ring.seats {
+        if let Some(seat) = seats.get_mut(node.index()) {
+            seat.get_or_insert(*position);
+        }
+    }
+    seats
+}
+
+impl<'a> Stage<'a> {
+    /// Unless the ring `is_alone`, nodes without a seat are not in it.
+    fn new(run: &'a ViewOfRun<'a>, ring: &'a KeyRing, area: Rect, is_alone: bool) -> Self {
+        let seats = first_seats(run, ring);
+        let positions: Vec<u64> = seats.iter().flatten().copied().collect();
+        let others = if is_alone { seats.len() - positions.len() } else { 0 };
+        let is_wide = area.size().x > area.size().y * 1.2;
+        let space = match (others, is_wide) {
+            (0, _) => area,
+            (_, true) => Rect { left: area.left + SIDE_WIDTH.min(area.size().x * 0.3), ..area },
+            (_, false) => Rect { top: area.top + SIDE_HEIGHT, ..area },
+        };
+        let has_names = run.illustration.cards.iter().any(|card| card.name.is_some());
+        let margin = if has_names { Point::new(72.0, 52.0) } else { Point::new(24.0, 38.0) };
+        let reach = space.size() * 0.5 - margin;
+        let ring_radius = reach.x.min(reach.y).max(1.0);
+        let share = ring_radius * std::f32::consts::TAU / float(positions.len().max(1));
+        let radius = (share * 0.3).clamp(2.0, if has_names { 17.0 } else { 15.0 });
+        // Names need space between two nodes, and so does an arrow.
+        let pitch = 2.0 * radius + if has_names { 34.0 } else { 26.0 };
+        let circle = Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch);
+        let mut beside = (0..others).map(|place| (float(place) + 0.5) / float(others)).map(
+            |share| match is_wide {
+                true => Point::new(space.left - 70.0, area.top + area.size().y * share),
+                false => Point::new(area.left + area.size().x * share, area.top + 54.0),
+            },
+        );
+        let place = |seat: &Option<u64>| {
+            seat.map(|position| circle.at(circle.turn(position), 0.0)).or_else(|| beside.next())
+        };
+        let places = seats.iter().map(place).collect();
+        let (label_width, away_from_side) =
+            if is_wide { (130.0, Point::new(0.0, 1.0)) } else { (100.0, Point::new(1.0, 0.0)) };
+        Self {
+            run,
+            ring,
+            area,
+            circle,
+            radius,
+            seats,
+            places,
+            has_names,
+            label_width,
+            away_from_side,
+        }
+    }
+
+    /// All that has words comes after the first node, and so stays in front of messages.
+    fn draw(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
+        canvas.begin(Subject::Figure);
+        arcs::draw(canvas, &self.circle, &self.ring.arcs);
+        self.draw_further_seats(canvas);
+        let chords = self.chords();
+        chords::draw(canvas, &chords);
+        self.draw_nodes(canvas, subject);
+        self.draw_keys(canvas);
+        self.draw_centre(canvas);
+        self.name_chords(canvas, &chords);
+    }
+
+    /// Whether a rectangle is free, and off the band.
+    fn has_space(&self, canvas: &Canvas, rect: Rect) -> bool {
+        let distance = |point: Point| (point - self.circle.centre).length() - self.circle.radius;
+        let is_outside = distance(rect.nearest_to(self.circle.centre)) > arcs::BAND;
+        let is_inside = rect.corners().iter().all(|corner| distance(*corner) < -arcs::BAND);
+        (is_outside || is_inside) && self.area.grown(0.5).encloses(rect) && canvas.is_free(rect)
+    }
+
+    fn draw_further_seats(&self, canvas: &mut Canvas) {
+        let seats = self.ring.seats.iter().filter(|_| self.ring.seats.len() <= MARKED_SEATS_MAX);
+        for (node, position) in seats {
+            let tint = self.run.illustration.cards.get(node.index()).and_then(|card| card.tint);
+            let colour = tint.and_then(colour_of).unwrap_or(Colour::Soft);
+            if self.seats.get(node.index()) != Some(&Some(*position)) {
+                let turn = self.circle.turn(*position);
+                let ends = [0.0, arcs::BAND + 4.0].map(|outside| self.circle.at(turn, outside));
+                canvas.path(ends, Paint::line(colour, 2.4));
+            }
+        }
+    }
+
+    /// The lines in the middle; where keys leave too little space, the first ones.
+    fn draw_centre(&self, canvas: &mut Canvas) {
+        let wrapped = |count: usize, width: f32| {
+            let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {
+                let (font, colour) = if place == 0 {
+                    (Font::NAME, Colour::Ink)
+                } else {
+                    (Font::SMALL, Colour::Soft)
+                };
+                font.wrap(&self.run.say(phrase), width)
+                    .into_iter()
+                    .map(move |it| (it, font, colour))
+            });
+            let lines: nodes::Lines = lines.collect();
+            let rect = Rect::around(self.circle.centre, nodes::size_of(&lines)).grown(3.0);
+            self.has_space(canvas, rect).then_some((count, lines, rect))
+        };
+        let widths = [1.3, 0.95, 0.7].map(|share| share * self.circle.radius);
+        let mut counts = (1..=self.ring.centre.len()).rev();
+        let found = counts.find_map(|count| widths.iter().find_map(|width| wrapped(count, *width)));
+        let left_out = &self.ring.centre[found.as_ref().map_or(0, |it| it.0)..];
+        canvas.picture.left_out.extend(left_out.iter().map(|phrase| self.run.say(phrase)));
+        if let Some((_, lines, rect)) = found {
+            canvas.begin(Subject::Figure);
+            canvas.boxed(rect, 8.0, Paint::area(Colour::Paper));
+            nodes::write(canvas, &lines, rect);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! One thing of a tree, in each of the forms that it takes as space gets short.
+
+use crate::base::scene::Condition;
+use crate::picture::canvas::{Align, Canvas};
+use crate::picture::cells::SmallBox;
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect, float};
+use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::view_of_run::{ViewOfRun, colour_of};
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Branch;
+
+pub(super) const HEADING_HEIGHT: f32 = 20.0;
+const LINE_HEIGHT: f32 = 15.0;
+/// The space beside a text.
+const PADDING: f32 = 6.0;
+/// The height of the name of a node, and the gap between two.
+const TAG_HEIGHT: f32 = 16.0;
+const TAG_GAP: f32 = 3.0;
+/// The width that the names below a thing may take, even if it is narrower.
+const TAGS_WIDTH: f32 = 104.0;
+const DOT: f32 = 13.0;
+
+/// How much is shown of the things of a level.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Form {
+    /// The heading above the lines, and below the box the remark and the nodes.
+    Stacked,
+    /// The same without the lines.
+    Heading,
+    /// The heading, the lines and the nodes in one row.
+    Row,
+    /// The same without the lines.
+    ShortRow,
+    /// Only its colour.
+    Dot,
+}
+
+/// A branch in words and colours.
+pub(super) struct Thing {
+    pub(super) look: SmallBox,
+    /// What its colour stands for.
+    above: Option<String>,
+    lines: Vec<String>,
+    remark: Option<String>,
+    tags: Vec<(NodeId, String, Paint)>,
+}
+
+fn tag_size(name: &str) -> Point {
+    Point::new(Font::SMALL_BOLD.width(name) + 2.0 * PADDING, TAG_HEIGHT)
+}
+
+impl Thing {
+    pub(super) fn of(run: &ViewOfRun<'_>, branch: &Branch) -> Self {
+        let tag = |node: &NodeId| {
+            let tint = run.illustration.cards.get(node.index()).and_then(|card| card.tint);
+            let condition = run.scene.nodes.get(node.index())?.condition;
+            let colour = tint.and_then(colour_of).unwrap_or(Colour::Node);
+            let colour = if condition == Condition::Down { Colour::Quiet } else { colour };
+            let paint = Paint::outline(colour, 1.3).dashed_if(condition != Condition::Up);
+            Some((*node, run.name(*node), paint))
+        };
+        Self {
+            look: SmallBox::of(run, &branch.cell),
+            above: branch.cell.above.as_ref().map(|above| run.say(above)),
+            lines: branch.lines.iter().map(|line| run.say(line)).collect(),
+            remark: branch.remark.as_ref().map(|remark| run.say(remark)),
+            tags: branch.nodes.iter().filter_map(tag).collect(),
+        }
+    }
+
+    /// Whether it has nothing to say but its heading and its colour.
+    pub(super) fn is_plain(&self) -> bool {
+        self.lines.is_empty() && self.remark.is_none() && self.tags.is_empty()
+    }
+
+    pub(super) fn heading_width(&self) -> f32 {
+        Font::SMALL_BOLD.width(&self.look.text) + 2.0 * PADDING
+    }
+
+    /// The lines in its box.
+    fn body(&self, form: Form) -> Vec<(String, Colour)> {
+        let above = self.above.iter().map(|above| (above.clone(), Colour::Soft));
+        let lines = self.lines.iter().map(|line| (line.clone(), Colour::Ink));
+        let all: Vec<_> = self.lines.iter().chain(&self.remark).map(String::as_str).collect();
+        match form {
+            Form::Stacked => above.chain(lines).collect(),
+            Form::Row => vec![(all.join(", "), Colour::Ink)],
+            Form::Heading | Form::ShortRow | Form::Dot => Vec::new(),
+        }
+    }
+
+    /// The size of its box.
+    pub(super) fn size(&self, form: Form) -> Point {
+        let body = self.body(form);
+        let widths = body.iter().map(|(line, _)| Font::SMALL.width(line) + 2.0 * PADDING);
+        let (heading, widest) = (self.heading_width(), widths.fold(0.0, f32::max));
+        let tags: f32 = self.tags.iter().map(|tag| tag_size(&tag.1).x + TAG_GAP).sum();
+        let lines = if body.is_empty() { 0.0 } else { float(body.len()) * LINE_HEIGHT + 5.0 };
+        match form {
+            Form::Stacked | Form::Heading => {
+                Point::new(heading.max(widest), HEADING_HEIGHT + lines)
+            }
+            Form::Row | Form::ShortRow => Point::new(heading + widest + tags + 3.0, HEADING_HEIGHT),
+            Form::Dot => Point::new(DOT, DOT),
+        }
+    }
+
+    /// The places of the remark and of the nodes below a box, seen from the middle of its lower edge.
+    fn below(&self, form: Form, width: f32) -> Vec<Rect> {
+        let (mut rects, mut top) = (Vec::new(), 3.0);
+        if !matches!(form, Form::Stacked | Form::Heading) {
+            return rects;
+        }
+        if let Some(size) = self.remark.as_ref().map(|remark| Font::SMALL_BOLD.measure(remark)) {
+            rects.push(Rect::at(Point::new(size.x / -2.0, top), size));
+            top += size.y + 1.0;
+        }
+        let sizes: Vec<Point> = self.tags.iter().map(|tag| tag_size(&tag.1)).collect();
+        let length = |row: &[Point]| row.iter().map(|it| it.x + TAG_GAP).sum::<f32>() - TAG_GAP;
+        let mut rest = &sizes[..];
+        while !rest.is_empty() {
+            let fits = |count: &usize| length(&rest[..*count]) <= width.max(TAGS_WIDTH);
+            let (row, others) =
+                rest.split_at((2..=rest.len()).take_while(fits).last().unwrap_or(1));
+            let mut left = length(row) / -2.0;
+            for size in row {
+                rects.push(Rect::at(Point::new(left, top + 1.0), *size));
+                left += size.x + TAG_GAP;
+            }
+            (rest, top) = (others, top + TAG_HEIGHT + TAG_GAP);
+        }
+        rects
+    }
+
+    /// The size of a box of this width with all that is below it.
+    pub(super) fn extent(&self, form: Form, width: f32) -> Point {
+        let below = self.below(form, width).into_iter().fold(Rect::default(), Rect::joined).size();
+        Point::new(width.max(below.x), self.size(form).y + below.y)
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas, form: Form, rect: Rect) {
+        canvas.begin(Subject::Figure);
+        let is_row = matches!(form, Form::Row | Form::ShortRow);
+        let heading = match form {
+            Form::Dot => rect,
+            _ if is_row => Rect { right: rect.left + self.heading_width(), ..rect },
+            _ => Rect { bottom: rect.top + HEADING_HEIGHT, ..rect },
+        };
+        canvas.boxed(rect, 5.0, Paint::outline(self.look.colour, 1.3));
+        canvas.boxed(heading, 5.0, Paint { stroke: None, ..self.look.paint() });
+        if form != Form::Dot {
+            let (text, ink) = (&self.look.text, self.look.ink());
+            canvas.text(heading.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
+        }
+        if !matches!(form, Form::Stacked | Form::Row) {
+            canvas.picture.left_out.extend(self.lines.iter().cloned());
+        }
+        for (place, (line, colour)) in self.body(form).iter().enumerate() {
+            let middle = heading.bottom + 2.0 + (float(place) + 0.5) * LINE_HEIGHT;
+            let (at, align) = match is_row {
+                true => (Point::new(heading.right + PADDING, rect.centre().y), Align::Left),
+                false => (Point::new(rect.centre().x, middle), Align::Middle),
+            };
+            canvas.text(at, align, line, Font::SMALL, *colour);
+        }
+        let foot = Point::new(rect.centre().x, rect.bottom);
+        let below = self.below(form, rect.size().x).into_iter();
+        let mut places = below.map(|place| Rect::around(place.centre() + foot, place.size()));
+        if let Some((remark, place)) =
+            self.remark.as_ref().and_then(|it| Some((it, places.next()?)))
+        {
+            canvas.text(place.centre(), Align::Middle, remark, Font::SMALL_BOLD, Colour::Ink);
+        }
+        let mut right = rect.right;
+        for (node, name, paint) in &self.tags {
+            right -= tag_size(name).x + TAG_GAP;
+            let in_row = Rect::at(Point::new(right, rect.top + 2.0), tag_size(name));
+            if let Some(place) = is_row.then_some(in_row).or_else(|| places.next()) {
+                canvas.begin(Subject::InFigure(*node));
+                canvas.pill(place, name, *paint);
+            }
+        }
+    }
+}

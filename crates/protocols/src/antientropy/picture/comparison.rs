@@ -1,0 +1,113 @@
+//! The two sites of the last exchange side by side: their Merkle trees, or their timestamps.
+
+use crate::antientropy::item::{Key, Store};
+use crate::antientropy::protocol_info::note;
+use crate::antientropy::{AntiEntropy, Message, merkle_tree};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Branch, Cell, Column, Grid, Illustrated, Phrase, Tint, Tree};
+use faultline_kernel::{NodeId, ShortText, Time, Value};
+
+/// How many keys the table has.
+const COLUMNS_MAX: u16 = 12;
+
+fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
+    match moment.past.notes(&[note::COMPARES]).pop().map(|(_, site, note)| (site, note.args[0])) {
+        Some((site, Value::Node(partner))) => [site.min(partner), site.max(partner)],
+        Some(_) | None => [NodeId(0), NodeId(1)],
+    }
+}
+
+/// Both trees, opened along the way to the first key that differs, or else to `latest`. What a site
+/// is sending is filled.
+pub(super) fn trees(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], latest: Key) -> Tree {
+    let (keys, sites) = (moment.config.keys, pair(moment));
+    let [one, other] = sites.map(|site| stores[site.index()]);
+    let stamp = |store: &Store, key: &Key| store.get(key).map(|item| item.timestamp);
+    let differs = |key: &Key| stamp(one, key) != stamp(other, key);
+    let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
+    let mut tree = Tree::new(Phrase::new("trees"));
+    tree.grows_down = true;
+    for site in sites {
+        let (mut positions, mut parent) = (Vec::from([0]), None);
+        for level in 0..=merkle_tree::leaf_level(keys) {
+            let above = parent;
+            for position in core::mem::take(&mut positions) {
+                let range = merkle_tree::key_range(keys, level, position);
+                if range.contains(&goal) {
+                    parent = Some(tree.branches.len());
+                    positions = merkle_tree::children(keys, level, position).collect();
+                }
+                let is_equal = !(range.start.0..range.end.0).map(Key).any(|key| differs(&key));
+                let tint = if is_equal { Tint::Good } else { Tint::Warning };
+                let (heading, line) = words(site, stores[site.index()], keys, (level, position));
+                let cell = Cell::new(heading, tint, is_sent(moment, site, (level, position)));
+                let mut branch = Branch::new(cell, above);
+                branch.lines.push(line);
+                tree.branches.push(branch);
+            }
+        }
+    }
+    tree
+}
+
+/// The last digits of a digest and its keys, or a key and its value.
+fn words(
+    site: NodeId,
+    store: &Store,
+    keys: u16,
+    (level, position): (u32, u32),
+) -> (Phrase, Phrase) {
+    let range = merkle_tree::key_range(keys, level, position);
+    if level == merkle_tree::leaf_level(keys) {
+        let value = store.get(&range.start).map_or_else(|| Phrase::new("absent"), super::value);
+        return (Phrase::of(range.start), value);
+    }
+    let line = Phrase::new("range").with("first", range.start).with("last", Key(range.end.0 - 1));
+    let digest =
+        ShortText::format(format_args!("{:04x}", merkle_tree::digest(store, range) & 0xffff));
+    match level {
+        0 => (Phrase::new("root").with("site", site).with("digest", digest), line),
+        _ => (Phrase::of(digest), line),
+    }
+}
+
+fn is_sent(
+    moment: &Illustrated<'_, AntiEntropy>,
+    site: NodeId,
+    (level, position): (u32, u32),
+) -> bool {
+    let is_leaf = level == merkle_tree::leaf_level(moment.config.keys);
+    let is_key = |key: &Key| is_leaf && u32::from(key.0) == position;
+    let mut sent = moment.in_flight.iter().filter(|(from, ..)| *from == site);
+    sent.any(|(.., message)| match message {
+        Message::Digests { level: sent, digests, .. } => {
+            *sent == level && digests.iter().any(|(sent, _)| *sent == position)
+        }
+        Message::Timestamps { timestamps, .. } => timestamps.iter().any(|(key, _)| is_key(key)),
+        Message::Items { items, .. } => items.iter().any(|(key, _)| is_key(key)),
+    })
+}
+
+/// The keys up to the first one that differs, or else to `latest`, with their timestamps.
+pub(super) fn table(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], latest: Key) -> Grid {
+    let (keys, sites) = (moment.config.keys, pair(moment));
+    let items = |key: Key| sites.map(|site| stores[site.index()].get(&key));
+    let differs = |key: &Key| items(*key)[0] != items(*key)[1];
+    let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
+    let end = (goal.0 + 3).max(COLUMNS_MAX).min(keys);
+    let first = end.saturating_sub(COLUMNS_MAX);
+    let title =
+        Phrase::new("table").with("shown", u32::from(end - first)).with("keys", u32::from(keys));
+    let mut grid = Grid::new(title, &sites).with_key("differs", "equal");
+    for key in (first..end).map(Key) {
+        let cells = items(key).map(|item| {
+            let tint = if differs(&key) { Tint::Warning } else { Tint::Quiet };
+            let time = item?.timestamp.time.since(Time::ZERO);
+            let mut cell = Cell::new(Phrase::of(time), tint, differs(&key));
+            cell.above = item.map(super::value);
+            Some(cell)
+        });
+        grid.columns.push(Column::new(Phrase::of(key), cells.into()));
+    }
+    grid
+}

@@ -1,0 +1,154 @@
+//! The picture: each site with its versions of the keys that were written last, and who took them
+//! from whom. Sites that begin with many keys are compared side by side.
+
+mod comparison;
+
+use super::AntiEntropy;
+use super::item::{Item, Key, Store};
+use super::node_state::Node;
+use super::protocol_info::note;
+use crate::shared::consensus::ballot::Decree;
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
+
+/// How many keys a card lists.
+const KEYS_SHOWN: usize = 2;
+
+pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration {
+    let stores = moment.nodes().map(|(_, node, disk)| node.map_or(&disk.items, |node| &node.items));
+    let stores: Vec<&Store> = stores.collect();
+    let keys = latest_keys(moment);
+    let is_compared = moment.config.digests || moment.config.preset > 0;
+    let mut picture = Illustration::default();
+    for ((member, node, _), store) in moment.nodes().zip(&stores) {
+        let mut card = Card::new(Sign::new("Database"), None);
+        let first = keys.first().and_then(|key| store.get(key));
+        card.tint =
+            Some(first.or(keys.last().and_then(|key| store.get(key))).map_or(Tint::Quiet, tint));
+        card.status = Some(status(node, store, &keys, is_compared));
+        let shown = if is_compared { 1 } else { KEYS_SHOWN };
+        for place in 0..shown {
+            let clock = moment.clocks[member.id.index()];
+            card.rows.push(keys.get(place).map_or_else(Row::blank, |key| {
+                let dormant = node.and_then(|node| node.dormant.get(key));
+                row(*key, store.get(key), dormant, (clock, moment.config.certificate_lifetime))
+            }));
+        }
+        if is_compared {
+            let sent = Phrase::new("bytes").with("count", node.map_or(0, |node| node.bytes_sent));
+            card.rows.insert(0, Row::memory("sent", Content::plain(sent)));
+        }
+        picture.cards.push(card);
+    }
+    picture.traces = Some(keys.iter().flat_map(|key| sources(moment, &stores, *key)).collect());
+    if is_compared {
+        let key = keys.last().copied().unwrap_or(Key(0));
+        let (figure, percent) = match moment.config.digests {
+            true => (Figure::Tree(comparison::trees(moment, &stores, key)), 62),
+            false => (Figure::Grid(comparison::table(moment, &stores, key)), 42),
+        };
+        (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
+    } else {
+        picture.tally = Some((tally(&stores, &keys), Tint::Plain));
+    }
+    picture
+}
+
+/// The keys that clients have written or deleted last, in their order.
+fn latest_keys(moment: &Illustrated<'_, AntiEntropy>) -> Vec<Key> {
+    let kinds = [note::WRITES, note::DELETES, note::DELETES_WITHOUT_CERTIFICATE];
+    let mut names: Vec<Value> = Vec::new();
+    for (.., note) in moment.past.notes(&kinds).iter().rev() {
+        if names.len() < KEYS_SHOWN && !names.contains(&note.args[0]) {
+            names.push(note.args[0]);
+        }
+    }
+    let keys = (0..moment.config.keys).map(Key).filter(|key| names.contains(&(*key).into()));
+    keys.take(names.len()).collect()
+}
+
+/// A value that names a colour has that one, and any other that of the site where it was written.
+fn tint(item: &Item) -> Tint {
+    const COLOURS: [&str; 6] = ["blue", "red", "green", "amber", "violet", "teal"];
+    match item.value {
+        Some(value) if COLOURS.contains(&value.label().as_str()) => Tint::Of(value.into()),
+        Some(_) => Tint::node(item.timestamp.by),
+        None => Tint::Plain,
+    }
+}
+
+fn value(item: &Item) -> Phrase {
+    item.value.map_or_else(|| Phrase::new("deleted"), Phrase::of)
+}
+
+/// The timestamp of the latest version that a site has of these keys.
+fn status(node: Option<&Node>, store: &Store, keys: &[Key], is_compared: bool) -> Phrase {
+    let latest = keys.iter().filter_map(|key| store.get(key)).max_by_key(|item| item.timestamp);
+    match latest {
+        _ if is_compared => Phrase::new("keys").with("count", store.len() as u64),
+        Some(item) => Phrase::new("stamp").with("time", item.timestamp.time.since(Time::ZERO)),
+        None if node.is_some_and(|node| !node.dormant.is_empty()) => Phrase::new("remembers"),
+        None => Phrase::new("has-nothing"),
+    }
+}
+
+/// A version; a death certificate with the part of its lifetime that is left.
+fn row(
+    key: Key,
+    item: Option<&Item>,
+    dormant: Option<&Item>,
+    (now, lifetime): (Time, Span),
+) -> Row {
+    let content = match (item, dormant) {
+        (Some(item), _) => Content::Words(value(item), tint(item)),
+        (None, Some(_)) => Content::Words(Phrase::new("dormant"), Tint::Warning),
+        (None, None) => Content::Nothing,
+    };
+    let row = Row::new(Phrase::new("key").with("key", key), content).on_disk();
+    match item.filter(|item| item.is_certificate()) {
+        Some(item) => row.with_bar(lifetime.0.saturating_sub(item.age(now).0), lifetime.0),
+        None => row,
+    }
+}
+
+/// For each site that has a version of a key, an arrow from the site from which it took that.
+fn sources(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], key: Key) -> Vec<Trace> {
+    let kinds = [note::WRITES, note::DELETES, note::AWAKENS_CERTIFICATE];
+    let taken = [note::TAKES, note::TAKES_CERTIFICATE, note::TAKES_EARLIER];
+    let mut last: BTreeMap<NodeId, Value> = BTreeMap::new();
+    for (_, site, note) in moment.past.notes(&[kinds, taken].concat()) {
+        if let [name, second, third, _] = note.args
+            && name == key.into()
+        {
+            last.insert(site, if note.kind == note::TAKES { third } else { second });
+        }
+    }
+    let arrow = |(site, from): (NodeId, Value)| {
+        let Value::Node(from) = from else { return None };
+        Some(Trace::arrow(from, site, tint(stores[site.index()].get(&key)?)).weak())
+    };
+    last.into_iter().filter_map(arrow).collect()
+}
+
+/// How many sites have which version.
+fn tally(stores: &[&Store], keys: &[Key]) -> Phrase {
+    let mut counts = BTreeMap::new();
+    for (store, key) in stores.iter().flat_map(|store| keys.iter().map(move |key| (store, key))) {
+        if let Some(item) = store.get(key) {
+            *counts.entry((*key, item.value)).or_insert(0_u32) += 1;
+        }
+    }
+    let sites = stores.len() as u64;
+    let part = |((key, value), count): (&(Key, Option<Decree>), &u32)| {
+        let phrase = Phrase::new("spread").with("key", *key).with("value", *value);
+        phrase.with("count", *count).with("sites", sites)
+    };
+    match counts.is_empty() {
+        true => Phrase::new("all-empty"),
+        false => Phrase::list(counts.iter().take(KEYS_SHOWN).map(part)),
+    }
+}

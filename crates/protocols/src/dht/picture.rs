@@ -1,0 +1,205 @@
+//! The picture: the circle, what each node takes for its part of it and for its successor, and the
+//! route of the last lookup.
+
+use super::lookup::Purpose;
+use super::node_state::{Node, Stage, key_of};
+use super::protocol_info::note;
+use super::{Config, Dht};
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::ring_position::BITS;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Figure, FigurePlace, Illustrated, Illustration, KeyRing, Phrase, RingArc, RingKey,
+    Tint, Trace,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
+
+/// For how long the route and the result of a lookup stay. The ring may have changed after that.
+const ROUTE_STAYS: Span = Span(300_000);
+/// How many lookups are shown if they began at the same time.
+const LOOKUPS_MAX: usize = 2;
+
+/// The lookup of a client.
+struct Search {
+    origin: NodeId,
+    text: Decree,
+    since: Time,
+    hops: u32,
+    /// Its result, and when it had that.
+    found: Option<(NodeId, Time)>,
+}
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
+    let (config, mut ring) = (moment.config, KeyRing::new(1 << BITS));
+    let nodes: Vec<Option<&Node>> = moment.nodes().map(|(_, node, _)| node).collect();
+    let cycles = cycles(&nodes);
+    let mut rings: Vec<NodeId> = cycles.iter().flatten().copied().collect();
+    rings.sort_unstable();
+    rings.dedup();
+    // Where there are several rings, each has one colour.
+    let tint = |node: NodeId| match cycles[node.index()].filter(|_| rings.len() > 1) {
+        Some(first) => Tint::Hue(1 + rings.partition_point(|it| *it < first) as u64),
+        None => Tint::node(node),
+    };
+    let mut searches = searches(moment);
+    if let Some(search) = searches.first() {
+        let text = Phrase::new("key").with("text", search.text);
+        ring.keys
+            .push(RingKey::new(key_of(search.text).0.into(), Cell::new(text, Tint::Plain, true)));
+    }
+    searches.retain(|it| it.found.is_none_or(|(_, time)| moment.now.since(time) <= ROUTE_STAYS));
+    ring.centre = centre(&searches, rings.len());
+    for search in &searches {
+        add_route(moment, search, &mut ring.chords);
+    }
+    let mut picture = Illustration::default();
+    for (member, node, _) in moment.nodes() {
+        let (id, position) = (member.id, |node| u64::from(config.position(node).0));
+        let member = node.filter(|node| node.is_member());
+        let mut card = Card::default();
+        card.tint = Some(member.map_or(Tint::Quiet, |_| tint(id)));
+        card.status = node.and_then(|node| status(id, node, &nodes, &searches));
+        picture.cards.push(card);
+        ring.seats.push((id, position(id)));
+        let before =
+            member.and_then(|it| it.predecessor.or(it.successors.is_empty().then_some(id)));
+        ring.arcs
+            .extend(before.map(|before| RingArc::new(position(before), position(id), tint(id))));
+    }
+    add_successors(config, &nodes, &mut ring.chords, &|node| (rings.len() > 1).then(|| tint(node)));
+    picture.figure = Some(Figure::KeyRing(ring));
+    picture.figure_place = FigurePlace::Alone;
+    picture.traces = Some(Vec::new());
+    picture
+}
+
+/// For each node the lowest node of the cycle to which its successors lead, if they lead to one.
+fn cycles(nodes: &[Option<&Node>]) -> Vec<Option<NodeId>> {
+    let next = |id: &NodeId| {
+        let node = nodes[id.index()].filter(|node| node.is_member())?;
+        Some(node.successors.first().copied().unwrap_or(*id))
+    };
+    let cycle =
+        |id| core::iter::successors(Some(id), next).skip(nodes.len() + 1).take(nodes.len()).min();
+    (0..).map(NodeId).take(nodes.len()).map(cycle).collect()
+}
+
+/// The lookups of clients that began last.
+fn searches(moment: &Illustrated<'_, Dht>) -> Vec<Search> {
+    let (results, mut all) = (moment.past.notes(&[note::FINDS]), Vec::new());
+    for (member, node, _) in moment.nodes() {
+        let (Some(node), origin) = (node, member.id) else { continue };
+        for lookup in node.lookups.values() {
+            if let Purpose::Client(_, text) = lookup.purpose {
+                all.push(Search {
+                    origin,
+                    text,
+                    since: lookup.since,
+                    hops: lookup.hops,
+                    found: None,
+                });
+            }
+        }
+        let ended = results.iter().rev().find(|(_, by, _)| *by == origin);
+        if let Some((it, (time, ..))) = node.last_found.zip(ended) {
+            let found = Some((it.owner, *time));
+            all.push(Search { origin, text: it.text, since: it.since, hops: it.hops, found });
+        }
+    }
+    let last = all.iter().map(|search| (search.since, key_of(search.text))).max();
+    all.retain(|search| Some((search.since, key_of(search.text))) == last);
+    all.truncate(LOOKUPS_MAX);
+    all
+}
+
+fn centre(searches: &[Search], rings: usize) -> Vec<Phrase> {
+    let rings = Phrase::new("rings").with("count", rings as u64);
+    let about = |id, search: &Search| {
+        let phrase = Phrase::new(id).with("text", search.text).with("hops", search.hops);
+        phrase.with("origin", search.origin).with("owner", search.found.map(|it| it.0))
+    };
+    match searches {
+        [] => [rings].into(),
+        [search @ Search { found: None, .. }] => {
+            [about("asks", search), about("hops", search)].into()
+        }
+        [search] => [about("found", search), about("hops", search)].into(),
+        several => {
+            core::iter::once(rings).chain(several.iter().map(|it| about("says", it))).collect()
+        }
+    }
+}
+
+/// The nodes that were asked, with their numbers; then the owner, or the fingers of the node that
+/// still asks.
+fn add_route(moment: &Illustrated<'_, Dht>, search: &Search, chords: &mut Vec<Trace>) {
+    let mut notes = moment.past.notes(&[note::ASKS, note::NO_ANSWER]);
+    notes.retain(|(time, by, _)| {
+        *by == search.origin && search.found.is_none_or(|it| *time <= it.1)
+    });
+    let asks = notes.iter().enumerate().rev().filter_map(|(place, (.., note))| match note.args {
+        [Value::Node(next), text, ..] if text == search.text.into() => Some((place, next)),
+        _ => None,
+    });
+    let asks: Vec<_> = asks.take((search.hops as usize).min(moment.members.len())).collect();
+    let mut last = search.origin;
+    for (later, (place, next)) in asks.into_iter().enumerate().rev() {
+        let about = notes[place + 1..].iter().find(|(.., note)| note.args[0] == next.into());
+        let hop =
+            Trace::arrow(last, next, Tint::Plain).saying(Phrase::of(search.hops - later as u32));
+        if about.is_some_and(|(.., note)| note.kind == note::NO_ANSWER) {
+            chords.push(hop.weak());
+        } else {
+            chords.push(hop);
+            last = next;
+        }
+    }
+    if let Some((owner, _)) = search.found {
+        return chords.push(Trace::arrow(last, owner, Tint::Good));
+    }
+    let Some(node) = &moment.storages[search.origin.index()].node else { return };
+    for finger in node.fingers.iter().flatten().filter(|it| node.successors.first() != Some(it)) {
+        if !chords.iter().any(|chord| (chord.from, chord.to) == (search.origin, *finger)) {
+            let line = Trace::arrow(search.origin, *finger, Tint::Quiet).weak();
+            chords.push(line.saying(Phrase::new("finger")));
+        }
+    }
+}
+
+/// An arrow from each node to its successor. The longest one says what it is.
+fn add_successors(
+    config: &Config,
+    nodes: &[Option<&Node>],
+    chords: &mut Vec<Trace>,
+    tint_of_ring: &dyn Fn(NodeId) -> Option<Tint>,
+) {
+    let arrow = |(from, node): (NodeId, &Option<&Node>)| {
+        let to = *node.as_ref()?.successors.first()?;
+        let tint =
+            if nodes[to.index()].is_none() { Some(Tint::Warning) } else { tint_of_ring(from) };
+        let is_drawn = chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
+        (!is_drawn).then(|| Trace::arrow(from, to, tint.unwrap_or(Tint::Quiet)))
+    };
+    let mut arrows: Vec<Trace> = (0..).map(NodeId).zip(nodes).filter_map(arrow).collect();
+    let length = |it: &&mut Trace| config.position(it.from).distance_to(config.position(it.to));
+    if let Some(longest) = arrows.iter_mut().max_by_key(length) {
+        longest.words = Some(Phrase::new("successor"));
+    }
+    chords.extend(arrows);
+}
+
+/// What sets a node apart from the other members.
+fn status(id: NodeId, node: &Node, nodes: &[Option<&Node>], searches: &[Search]) -> Option<Phrase> {
+    let owns = |search: &Search| search.found.is_some_and(|(owner, _)| owner == id);
+    let asks = |search: &Search| search.origin == id && search.found.is_none();
+    match (node.stage, node.predecessor) {
+        (Stage::Outside, _) => Some(Phrase::new("outside")),
+        (Stage::Joining(_), _) => Some(Phrase::new("joins")),
+        _ if searches.iter().any(asks) => Some(Phrase::new("searches")),
+        _ if searches.iter().any(owns) => Some(Phrase::new("owner")),
+        (_, Some(before)) if nodes[before.index()].is_none() => {
+            Some(Phrase::new("predecessor").with("before", before))
+        }
+        (Stage::Member, _) => None,
+    }
+}

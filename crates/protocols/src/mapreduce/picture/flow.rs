@@ -1,0 +1,127 @@
+//! The data of the last job: each piece of the text, its counts, and their sums.
+
+use super::{coordinator, task_name};
+use crate::mapreduce::{Config, Counts, MapReduce, Node, Task, TaskPhase, Worker, WorkerTask};
+use crate::mapreduce::{Job, reduce_task, word_count};
+use alloc::string::String;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Branch, Cell, Illustrated, Phrase, Tint, Tree};
+use faultline_kernel::{NodeId, ShortText};
+
+/// How many sums stand in one line.
+const WORDS_PER_LINE: usize = 3;
+
+/// What the nodes hold of the last job.
+struct Progress<'a> {
+    config: &'a Config,
+    job: Option<&'a Job>,
+    workers: Vec<(NodeId, &'a Worker)>,
+}
+
+pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
+    let (config, job) = (moment.config, coordinator(moment).map(|it| &it.job));
+    let workers = moment.nodes().filter_map(|(member, node, _)| match node? {
+        Node::Worker(worker) => Some((member.id, worker)),
+        Node::Coordinator(_) => None,
+    });
+    let mut workers: Vec<_> = workers.collect();
+    let last =
+        workers.iter().map(|(_, worker)| worker.job).chain(job.map(|job| job.began_at)).max();
+    workers.retain(|(_, worker)| Some(worker.job) == last);
+    let progress = Progress { config, job, workers };
+    let mut tree = Tree::new(Phrase::new("flow"));
+    tree.levels = ["input", "map-phase", "reduce-phase"].map(Phrase::new).into();
+    let mut maps = Vec::new();
+    for piece in 0..config.map_tasks {
+        let text = Phrase::text(word_count::words(piece).collect::<Vec<_>>().join(" "));
+        let place = tree.branches.len();
+        tree.branches.push(Branch::new(Cell::new(text, Tint::Quiet, false), None));
+        tree.branches.push(progress.map(piece, place));
+        maps.push(place + 1);
+    }
+    tree.branches.extend((0..config.reduce_tasks).map(|it| progress.reduce(it, &maps)));
+    tree
+}
+
+fn lines(counts: &Counts, words_per_line: usize) -> Vec<Phrase> {
+    let count = |(word, count): (&&str, &u32)| {
+        Phrase::new("count")
+            .with_phrase("word", Phrase::text(String::from(*word)))
+            .with("count", *count)
+    };
+    let counts: Vec<Phrase> = counts.iter().map(count).collect();
+    counts.chunks(words_per_line).map(|line| Phrase::list(line.iter().cloned())).collect()
+}
+
+impl Progress<'_> {
+    /// The workers whose last task is this one.
+    fn at(&self, task: Task) -> impl Iterator<Item = (NodeId, &WorkerTask)> {
+        let tasks =
+            self.workers.iter().filter_map(|(id, worker)| Some((*id, worker.task.as_ref()?)));
+        tasks.filter(move |(_, own)| own.task == task)
+    }
+
+    /// A map task is filled while a worker has its output.
+    fn map(&self, piece: u32, input: usize) -> Branch {
+        let task = Task::Map(piece);
+        let known = self.job.and_then(|job| *job.map_output.get(piece as usize)?);
+        let outputs =
+            self.workers.iter().filter_map(|(id, it)| Some((*id, it.map_output.get(&piece)?)));
+        let outputs: Vec<(NodeId, &Counts)> = outputs.collect();
+        let working = self.at(task).filter(|(_, own)| own.phase != TaskPhase::Finished);
+        let mut nodes: Vec<NodeId> =
+            outputs.iter().map(|it| it.0).chain(working.map(|it| it.0)).collect();
+        nodes.dedup();
+        let output = outputs.iter().max_by_key(|(id, _)| Some(*id) == known);
+        let (tint, lines) = match (output, nodes.first(), known) {
+            (Some((id, counts)), ..) => (Tint::node(*id), lines(counts, usize::MAX)),
+            (_, Some(id), _) => (Tint::node(*id), [Phrase::new("counting")].into()),
+            (.., Some(id)) => (Tint::Warning, [Phrase::new("lost").with("worker", id)].into()),
+            (None, None, None) => (Tint::Quiet, [Phrase::new("waiting")].into()),
+        };
+        let mut branch =
+            Branch::new(Cell::new(task_name(task), tint, output.is_some()), Some(input));
+        (branch.lines, branch.nodes) = (lines, nodes);
+        branch
+    }
+
+    /// A reduce task is filled once it has read something.
+    fn reduce(&self, partition: u32, maps: &[usize]) -> Branch {
+        let task = Task::Reduce(partition);
+        let result = self.job.and_then(|job| job.results.get(partition as usize)?.as_ref());
+        let first = self.at(task).max_by_key(|(_, own)| own.pieces_read());
+        let sums =
+            result.cloned().or(first.map(|(_, own)| reduce_task::result(own))).unwrap_or_default();
+        let tint = result.map(|_| Tint::Good).or(first.map(|(id, _)| Tint::node(id)));
+        let cell =
+            Cell::new(self.heading(partition), tint.unwrap_or(Tint::Quiet), !sums.is_empty());
+        let mut branch = Branch::new(cell, None);
+        branch.parents = maps.into();
+        branch.lines = lines(&sums, WORDS_PER_LINE);
+        if result.is_none() {
+            let read = |own: &WorkerTask| {
+                Phrase::new("has-read")
+                    .with("done", own.pieces_read())
+                    .with("all", self.config.map_tasks)
+            };
+            branch.lines.push(first.map_or(Phrase::new("waiting"), |(_, own)| read(own)));
+            branch.nodes = self.at(task).map(|(id, _)| id).collect();
+        }
+        branch
+    }
+
+    /// The task, with the first letters of its words if all map tasks agree on these.
+    fn heading(&self, partition: u32) -> Phrase {
+        let letters = ('a'..='z').map(|letter| ShortText::format(format_args!("{letter}")));
+        let mut own =
+            letters.filter(|it| word_count::partition(it.as_str(), 0, self.config) == partition);
+        let name = task_name(Task::Reduce(partition));
+        match self.config.sabotage.scatter_words {
+            true => name,
+            false => Phrase::new("letters")
+                .with_phrase("task", name)
+                .with("first", own.next())
+                .with("last", own.next_back()),
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! The picture: the coordinator among its workers, and below them the data on its way through the
+//! phases.
+
+mod flow;
+
+use super::config::COORDINATOR;
+use super::node_state::Node;
+use super::{Coordinator, MapReduce, Task, TaskPhase, Worker};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
+    Structure, Tint, Trace,
+};
+use faultline_kernel::{NodeId, ShortText};
+
+pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
+    let (mut picture, mut places) = (Illustration::default(), Vec::new());
+    // The workers stand in two rows, half of them on each side of the coordinator.
+    let columns = u8::try_from(moment.config.workers.div_ceil(2)).unwrap_or(1);
+    let middle = columns.div_ceil(2);
+    for (member, node, _) in moment.nodes() {
+        let (coordinator, worker) = match node {
+            Some(Node::Coordinator(coordinator)) => (Some(coordinator), None),
+            Some(Node::Worker(worker)) => (None, Some(worker)),
+            None => (None, None),
+        };
+        if member.id == COORDINATOR {
+            picture.cards.push(coordinator_card(coordinator));
+            places.push([middle, 1]);
+        } else {
+            let rank = u8::try_from(member.rank).unwrap_or(0);
+            let is_slow = moment.config.slow_worker == Some(member.id);
+            picture.cards.push(worker_card(member.id, worker, is_slow));
+            places.push([rank / 2 + u8::from(rank / 2 >= middle), rank % 2 * 2]);
+        }
+    }
+    picture.structure = Structure::Places(places);
+    picture.traces = Some(given_up(moment));
+    let (figure, percent) = (Figure::Tree(flow::tree(moment)), 56);
+    (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
+    picture
+}
+
+fn coordinator<'a>(moment: &Illustrated<'a, MapReduce>) -> Option<&'a Coordinator> {
+    match &moment.storages[COORDINATOR.index()].node {
+        Some(Node::Coordinator(coordinator)) => Some(coordinator),
+        Some(Node::Worker(_)) | None => None,
+    }
+}
+
+/// A line to each worker that the coordinator takes to have failed.
+fn given_up(moment: &Illustrated<'_, MapReduce>) -> Vec<Trace> {
+    let workers = coordinator(moment).into_iter().flat_map(|it| &it.workers);
+    let line = |id: NodeId| Trace::arrow(COORDINATOR, id, Tint::Warning).weak();
+    let failed = workers.filter(|(_, record)| record.failed);
+    failed.map(|(id, _)| line(*id).saying(Phrase::new("taken-for-failed"))).collect()
+}
+
+fn task_name(task: Task) -> Phrase {
+    let [kind, number] = task.named();
+    Phrase::new("task").with("kind", kind).with("number", number)
+}
+
+fn coordinator_card(coordinator: Option<&Coordinator>) -> Card {
+    let mut card = Card::new(Sign::new("ClipboardList"), Some(Phrase::new("coordinator")));
+    card.tint = Some(Tint::Plain);
+    let job = coordinator.map(|it| &it.job).filter(|job| !job.map_output.is_empty());
+    card.status = Some(job.map_or(Phrase::new("has-no-job"), |job| {
+        let progress = |id, done: usize, all: usize| {
+            Phrase::new(id).with("done", done as u64).with("all", all as u64)
+        };
+        match job.map_output.iter().flatten().count() {
+            _ if job.client.is_none() => Phrase::new("job-is-done"),
+            maps if maps < job.map_output.len() => {
+                progress("maps-done", maps, job.map_output.len())
+            }
+            _ => progress("reduces-done", job.results.iter().flatten().count(), job.results.len()),
+        }
+    }));
+    card
+}
+
+fn worker_card(id: NodeId, worker: Option<&Worker>, is_slow: bool) -> Card {
+    let letter = char::from_u32(u32::from('A') + id.0 - 1).unwrap_or('?');
+    let name = Phrase::new("worker").with("letter", ShortText::format(format_args!("{letter}")));
+    let mut card = Card::new(if is_slow { Sign::new("Snail") } else { Sign::SERVER }, Some(name));
+    card.tint = Some(Tint::node(id));
+    let task = worker.and_then(|it| it.task.as_ref()).filter(|it| it.phase != TaskPhase::Finished);
+    card.status = Some(task.map_or(Phrase::new("is-idle"), |task| task_name(task.task)));
+    let pieces = worker.into_iter().flat_map(|worker| worker.map_output.keys());
+    let cells = pieces.map(|piece| Cell::new(Phrase::of(piece + 1), Tint::node(id), true));
+    card.rows.push(Row::memory("has-maps", Content::Cells(cells.collect(), 0)));
+    card
+}

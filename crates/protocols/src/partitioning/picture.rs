@@ -1,0 +1,299 @@
+//! The picture: which server has which key, and which keys the last change has moved. With
+//! consistent hashing that is the ring; with the other rules the servers are buckets above a table.
+
+use super::config::{Config, ROUTER, Rule};
+use super::node_state::{Disk, Node, Router, ServerList};
+use super::protocol_info::note;
+use super::{Partitioning, owner};
+use crate::shared::ring_position::{BITS, Position};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, KeyRing,
+    Phrase, RingArc, RingKey, Row, Sign, Tint, Trace,
+};
+use faultline_kernel::{NodeId, ShortText, Value};
+
+/// With more keys than these there is no table, and the ring has only those that are news.
+const KEYS_SHOWN_MAX: u32 = 40;
+/// With more servers than these there is no table of bids.
+const BIDDERS_MAX: u32 = 6;
+/// How many bids are computed for a picture at most.
+const BIDS_MAX: u32 = 2_000;
+/// The key that `hot_percent` is about.
+const HOT_KEY: u32 = 1;
+
+/// Where a key is.
+struct Key {
+    number: u32,
+    /// The servers that have it.
+    holders: Vec<NodeId>,
+    /// Its owner before the last change.
+    before: Option<NodeId>,
+}
+
+impl Key {
+    /// Its server; of two, the one that it has come to.
+    fn holder(&self) -> Option<NodeId> {
+        self.holders.iter().copied().max_by_key(|server| Some(*server) != self.before)
+    }
+
+    /// From where to where it has moved.
+    fn moved(&self) -> Option<(NodeId, NodeId)> {
+        self.before.zip(self.holder()).filter(|(from, to)| from != to)
+    }
+}
+
+/// The state of all nodes, as far as the picture needs it.
+struct Cluster<'a> {
+    config: &'a Config,
+    router: Option<&'a Router>,
+    /// What each node has on disk, or is writing there.
+    disks: Vec<&'a Disk>,
+    /// The newest list.
+    list: ServerList,
+    keys: Vec<Key>,
+}
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration {
+    let (config, cluster) = (moment.config, Cluster::of(moment));
+    let mut picture = Illustration::default();
+    picture.cards.push(cluster.router_card());
+    for (member, node, _) in moment.nodes().skip(1) {
+        picture.cards.push(cluster.server_card(member.id, node));
+    }
+    let (summary, tint) = cluster.summary();
+    if config.rule == Rule::Ring && config.work.is_none() {
+        picture.figure = Some(Figure::KeyRing(cluster.ring(summary)));
+        picture.figure_place = FigurePlace::Alone;
+        picture.traces = Some(Vec::new());
+        return picture;
+    }
+    let links = cluster.list.servers.iter().map(|server| Trace::line(ROUTER, *server).weak());
+    picture.traces = Some(links.collect());
+    picture.tally = Some((summary, tint));
+    if config.hot > 0 {
+        let passed = moment.past.notes(&[note::PASSES]);
+        let hot = passed.iter().filter(|(.., note)| note.args[0] == HOT_KEY.into()).count();
+        let tally = Phrase::new("hot").with("hot", hot as u64).with("all", passed.len() as u64);
+        picture.tally = Some((tally, Tint::Warning));
+    }
+    let table = match config.rule {
+        _ if config.keys > KEYS_SHOWN_MAX || config.work.is_some() => None,
+        Rule::Modulo => Some(cluster.remainders()),
+        Rule::Rendezvous | Rule::Ring => (config.servers <= BIDDERS_MAX).then(|| cluster.bids()),
+    };
+    picture.figure = table.map(Figure::Grid);
+    picture.figure_place = FigurePlace::Below(28);
+    picture
+}
+
+/// A, B, C and so on; after Z the number of the server.
+fn letter(server: NodeId) -> ShortText {
+    match char::from_u32(u32::from('A') + server.0 - 1).filter(char::is_ascii_uppercase) {
+        Some(letter) => ShortText::format(format_args!("{letter}")),
+        None => ShortText::format(format_args!("{}", server.0)),
+    }
+}
+
+impl<'a> Cluster<'a> {
+    fn of(moment: &Illustrated<'a, Partitioning>) -> Self {
+        let (config, mut router, mut disks) = (moment.config, None, Vec::new());
+        for (_, node, disk) in moment.nodes() {
+            disks.push(match node {
+                Some(Node::Router(it)) => &router.insert(it).durable,
+                Some(Node::Server(server)) => &server.durable,
+                None => disk,
+            });
+        }
+        let lists = disks.iter().map(|disk| &disk.list).chain(&disks[ROUTER.index()].next);
+        let list = lists.max_by_key(|list| list.version).filter(|list| list.version > 0);
+        let list = list.cloned().unwrap_or_else(|| ServerList::first(config));
+        let change = moment.past.notes(&[note::ADDS, note::REMOVES]).pop();
+        let before = match change.map(|(.., note)| (note.args[0], note.kind == note::ADDS)) {
+            Some((Value::Node(server), adds)) if list.contains(server) == adds => {
+                list.with_change(server)
+            }
+            Some(_) | None => list.clone(),
+        };
+        let is_cheap = config.rule != Rule::Rendezvous || config.keys * config.servers <= BIDS_MAX;
+        let before = Some(&before).filter(|list| is_cheap && !list.servers.is_empty());
+        let key = |number| Key {
+            number,
+            holders: Vec::new(),
+            before: before.map(|it| config.owner(it, number)),
+        };
+        let mut keys: Vec<Key> = (1..=config.keys).map(key).collect();
+        for server in config.all_servers() {
+            for key in &disks[server.index()].keys {
+                keys[*key as usize - 1].holders.push(server);
+            }
+        }
+        Self { config, router, disks, list, keys }
+    }
+
+    fn is_changing(&self) -> bool {
+        self.disks[ROUTER.index()].next.is_some()
+    }
+
+    /// Whether a key is on no server, or still on two after a change.
+    fn is_misplaced(&self, key: &Key) -> bool {
+        key.holders.is_empty() || key.holders.len() > 1 && !self.is_changing()
+    }
+
+    /// What has become of the keys.
+    fn summary(&self) -> (Phrase, Tint) {
+        let count =
+            |is: &dyn Fn(&Key) -> bool| self.keys.iter().filter(|key| is(key)).count() as u64;
+        let lost = count(&|key| key.holders.is_empty());
+        let doubled = count(&|key| self.is_misplaced(key));
+        let (id, count, tint) = match (lost, doubled, count(&|key| key.moved().is_some())) {
+            (1.., ..) => ("lost", lost, Tint::Warning),
+            (_, 1.., _) => ("doubled", doubled, Tint::Warning),
+            (.., moved @ 1..) => ("moved", moved, Tint::Plain),
+            _ => ("shared", self.disks[ROUTER.index()].list.servers.len() as u64, Tint::Plain),
+        };
+        (Phrase::new(id).with("count", count).with("keys", self.config.keys), tint)
+    }
+
+    fn router_card(&self) -> Card {
+        let mut card = Card::new(Sign::new("Split"), Some(Phrase::new("router")));
+        card.tint = Some(Tint::Plain);
+        let Some(router) = self.router else { return card };
+        let servers = router.durable.list.servers.len() as u32;
+        let open = router.open.values().next_back();
+        card.status = Some(match (open.and_then(|it| Some((it.key, it.server?))), open) {
+            (Some((key, _)), _) if self.config.rule == Rule::Modulo && servers > 0 => {
+                let sum = Phrase::new("divides").with("key", key).with("servers", servers);
+                sum.with("remainder", key % servers)
+            }
+            (Some((key, to)), _) => Phrase::new("routes").with("key", key).with("to", letter(to)),
+            (None, Some(open)) => Phrase::new("holds").with("key", open.key),
+            (None, None) if self.is_changing() => Phrase::new("changes"),
+            (None, None) => Phrase::new("lists").with("count", servers),
+        });
+        card
+    }
+
+    fn server_card(&self, server: NodeId, node: Option<&Node>) -> Card {
+        let name = Phrase::new("server").with("letter", letter(server));
+        let (mut card, disk) = (Card::new(Sign::SERVER, Some(name)), self.disks[server.index()]);
+        let place = disk.list.servers.iter().position(|other| *other == server);
+        let is_used = self.list.contains(server) || !disk.keys.is_empty();
+        card.tint = Some(if is_used { Tint::node(server) } else { Tint::Quiet });
+        card.status = Some(match (place, is_used) {
+            (_, false) => Phrase::new("unused"),
+            (Some(place), _) if self.config.rule == Rule::Modulo => {
+                Phrase::new("bucket").with("remainder", place as u64)
+            }
+            _ => Phrase::new("keys").with("count", disk.keys.len() as u64),
+        });
+        let shown = disk.keys.iter().take(KEYS_SHOWN_MAX as usize);
+        let cell = |key: &u32| {
+            let from = self.keys[*key as usize - 1].before.unwrap_or(server);
+            Cell::new(Phrase::of(*key), Tint::node(from), from == server)
+        };
+        let more = disk.keys.len().saturating_sub(KEYS_SHOWN_MAX as usize) as u64;
+        let keys = Content::Cells(shown.map(cell).collect(), more);
+        card.rows.push(Row::new(Phrase::default(), keys).on_disk());
+        if self.config.work.is_some() {
+            card.rows.insert(0, Row::memory("queue", self.queue(node)));
+        }
+        card
+    }
+
+    fn queue(&self, node: Option<&Node>) -> Content {
+        let Some(Node::Server(server)) = node else { return Content::Nothing };
+        let is_hot = |key: u32| key == HOT_KEY && self.config.hot > 0;
+        let shown = server.queue.iter().take(KEYS_SHOWN_MAX as usize);
+        let dots = shown.map(|(_, key, _)| if is_hot(*key) { Tint::Warning } else { Tint::Quiet });
+        let more = server.queue.len().saturating_sub(KEYS_SHOWN_MAX as usize);
+        Content::Dots(dots.collect(), more as u64)
+    }
+
+    fn ring(&self, summary: Phrase) -> KeyRing {
+        let config = self.config;
+        let mut ring = KeyRing::new(1 << BITS);
+        // A server stands at the position that it has even without virtual nodes.
+        let numbers = 0..u16::try_from(config.servers).unwrap_or(0);
+        let mut firsts: Vec<_> = numbers.map(|it| u64::from(Position::of_number(it).0)).collect();
+        firsts.sort_unstable();
+        ring.seats = config.all_servers().zip(firsts).collect();
+        let seat = |(position, number): &(Position, u32)| {
+            Some((config.server_named(&self.list, *number)?, u64::from(position.0)))
+        };
+        let seats: Vec<(NodeId, u64)> = config.ring.iter().filter_map(seat).collect();
+        for (before, (server, last)) in seats.last().into_iter().chain(&seats).zip(&seats) {
+            ring.arcs.push(RingArc::new(before.1, *last, Tint::node(*server)));
+        }
+        ring.seats.extend(seats);
+        ring.keys = self.keys.iter().filter_map(|key| self.ring_key(key)).collect();
+        let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
+        self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
+        ring.centre.push(summary);
+        if config.ring.len() > config.servers as usize {
+            let each = config.ring.len() as u32 / config.servers;
+            ring.centre.push(Phrase::new("virtual-nodes").with("count", each));
+        } else if moves.is_empty() {
+            ring.centre.push(Phrase::new("clockwise"));
+        }
+        for ((from, to), count) in moves {
+            let words = Phrase::new("keys").with("count", count);
+            ring.chords.push(Trace::arrow(from, to, Tint::node(to)).saying(words));
+        }
+        ring
+    }
+
+    /// A key in the colour of its server, and hollow if it has moved there.
+    fn ring_key(&self, key: &Key) -> Option<RingKey> {
+        let mut open = self.router.iter().flat_map(|router| router.open.values());
+        let is_few = self.config.keys <= KEYS_SHOWN_MAX;
+        let text = match is_few && open.any(|request| request.key == key.number) {
+            true => Phrase::new("key").with("key", key.number),
+            false => Phrase::of(key.number),
+        };
+        let cell = match key.holder().filter(|_| !self.is_misplaced(key)) {
+            Some(server) => Cell::new(text, Tint::node(server), key.moved().is_none()),
+            None => Cell::new(text, Tint::Warning, !key.holders.is_empty()),
+        };
+        let position = self.config.positions[key.number as usize - 1].0.into();
+        (is_few || !cell.filled || self.is_misplaced(key)).then(|| RingKey::new(position, cell))
+    }
+
+    /// The server of each key before the last change, and its server now.
+    fn remainders(&self) -> Grid {
+        let rows = ["before", "now"].map(|id| (Phrase::new(id), None));
+        let mut grid = Grid::with_rows(Phrase::new("remainders"), rows.into());
+        grid = grid.with_key("has-moved", "has-stayed");
+        let cell =
+            |server, filled| Cell::new(Phrase::of(letter(server)), Tint::node(server), filled);
+        for key in &self.keys {
+            let now = key.holder().map(|server| cell(server, key.moved().is_some()));
+            let cells = [key.before.map(|server| cell(server, false)), now];
+            grid.columns.push(Column::new(Phrase::of(key.number), cells.into()));
+        }
+        grid
+    }
+
+    /// The bid of each server in the list for each key, in thousandths of the highest possible one.
+    fn bids(&self) -> Grid {
+        let servers: Vec<NodeId> = self.config.all_servers().collect();
+        let mut grid = Grid::new(Phrase::new("bids"), &servers).with_key("highest", "lower");
+        for key in &self.keys {
+            let winner = self.config.owner(&self.list, key.number);
+            let cell = |server: &NodeId| {
+                let is_its = |it: &u32| self.config.server_named(&self.list, *it) == Some(*server);
+                let bid = owner::bid(key.number, (0..self.config.servers).find(is_its)?);
+                let tint = if *server == winner { Tint::node(winner) } else { Tint::Quiet };
+                Some(Cell::new(
+                    Phrase::of((u32::from(bid.0) * 1_000) >> BITS),
+                    tint,
+                    *server == winner,
+                ))
+            };
+            grid.columns
+                .push(Column::new(Phrase::of(key.number), servers.iter().map(cell).collect()));
+        }
+        grid
+    }
+}
