@@ -79,24 +79,29 @@ pub(crate) fn lay_out(
     let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(&run, node)).collect();
     let first_mark = canvas.picture.marks.len();
     let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, &run, &contents, stage);
-    let pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
-    if !is_complete {
+    let mut pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
+    // Nodes that the figure has drawn keep their places, and with all that it has drawn after them
+    // they stay in front of the network.
+    let first_node =
+        canvas.picture.marks.iter().position(|it| matches!(it.subject, Subject::Node(_)));
+    if first_node.is_none() {
         direction.move_nodes(&mut nodes, size);
     }
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
-        // If the figure has drawn the nodes, they and all after them stay in front of the network.
-        let marks = &mut canvas.picture.marks;
-        let first_node = marks.iter().position(|mark| matches!(mark.subject, Subject::Node(_)));
-        let front = marks.split_off(first_node.unwrap_or(marks.len()));
+        let front = first_node.map(|first| canvas.picture.marks.split_off(first));
         labels = regions::draw(&mut canvas, &run, &nodes);
         walls = network::draw(&mut canvas, &run, &nodes);
         flights = messages::flights(&run, &nodes, &|name| pointing.is_at_message(name));
         messages::draw_ways(&mut canvas, &flights);
-        for (node, contents) in scene.nodes.iter().zip(&contents).filter(|_| front.is_empty()) {
-            draw_node(&mut canvas, &run, &nodes, node, contents);
+        if let Some(front) = front {
+            canvas.picture.marks.extend(front);
+            pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
+        } else {
+            for (node, contents) in scene.nodes.iter().zip(&contents) {
+                draw_node(&mut canvas, &run, &nodes, node, contents);
+            }
         }
-        canvas.picture.marks.extend(front);
     }
     regions::name(&mut canvas, &labels, nodes.area);
     if let Some(event) = violation {

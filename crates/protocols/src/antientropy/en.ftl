@@ -29,8 +29,8 @@ antientropy-message-stamps = timestamps
 antientropy-message-items = versions
     .meaning = The sender passes on values and deletions that the receiver lacked when they compared.
     .short = { $entries ->
-    [one] 1 newer version
-   *[other] { $entries } newer versions
+    [one] 1 version
+   *[other] { $entries } versions
     }
 antientropy-message-wanted = request for versions
     .article = a
@@ -109,7 +109,7 @@ antientropy-knob-ignore_stamps = take every other version, whatever its timestam
 
 ## The picture
 
-antientropy-picture-key = key { $key }
+antientropy-picture-version = { $key }: { $value }
 antientropy-picture-keys = { $count ->
     [one] 1 key
    *[other] { $count } keys
@@ -118,7 +118,7 @@ antientropy-picture-stamp = written at { $time }
 antientropy-picture-has-nothing = has nothing
 antientropy-picture-remembers = retention site
 antientropy-picture-deleted = deleted
-antientropy-picture-dormant = dormant
+antientropy-picture-dormant = { $key }: dormant
 antientropy-picture-absent = none
 antientropy-picture-sent = sent
 antientropy-picture-bytes = { $count } bytes

@@ -118,13 +118,13 @@ blockchain-picture-miner = { $number ->
 blockchain-picture-attacker = Attacker
 blockchain-picture-mines = mines block { $height }
 blockchain-picture-mines-in-secret = mines in secret
-blockchain-picture-pending = no payment
+blockchain-picture-pending = pending
 blockchain-picture-coin = coin { $coin }
 blockchain-picture-to = to { $receiver ->
     [shop] shop
    *[other] self
     }
-blockchain-picture-blocks = All blocks, and on which one each miner builds
+blockchain-picture-blocks = The blocks, with each miner at the end of a chain
 blockchain-picture-genesis = Genesis
 blockchain-picture-block = Block { $height }
 blockchain-picture-by = by { $miner }

@@ -129,5 +129,5 @@ dht-picture-successor = successor
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching
-dht-picture-owner = owner
+dht-picture-owner = named as owner
 dht-picture-predecessor = predecessor: { $before }

@@ -161,6 +161,7 @@ partitioning-picture-keys = { $count ->
    *[other] { $count } keys
     }
 partitioning-picture-key = key { $key }
+partitioning-picture-has = keys
 partitioning-picture-queue = queue
 partitioning-picture-shared = { $keys } keys on { $count ->
     [one] 1 server
@@ -182,7 +183,7 @@ partitioning-picture-remainders = The server of each key
 partitioning-picture-before = before
 partitioning-picture-now = now
 partitioning-picture-has-moved = moved
-partitioning-picture-has-stayed = not moved
+partitioning-picture-has-stayed = where it was
 partitioning-picture-bids = What each server bids for each key
 partitioning-picture-highest = highest bid: it owns the key
 partitioning-picture-lower = lower bid

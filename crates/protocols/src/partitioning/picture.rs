@@ -84,7 +84,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
         Rule::Rendezvous | Rule::Ring => (config.servers <= BIDDERS_MAX).then(|| cluster.bids()),
     };
     picture.figure = table.map(Figure::Grid);
-    picture.figure_place = FigurePlace::Below(28);
+    picture.figure_place = FigurePlace::Below(36);
     picture
 }
 
@@ -195,7 +195,7 @@ impl<'a> Cluster<'a> {
         };
         let more = disk.keys.len().saturating_sub(KEYS_SHOWN_MAX as usize) as u64;
         let keys = Content::Cells(shown.map(cell).collect(), more);
-        card.rows.push(Row::new(Phrase::default(), keys).on_disk());
+        card.rows.push(Row::disk("has", keys));
         if self.config.work.is_some() {
             card.rows.insert(0, Row::memory("queue", self.queue(node)));
         }
@@ -264,12 +264,12 @@ impl<'a> Cluster<'a> {
     fn remainders(&self) -> Grid {
         let rows = ["before", "now"].map(|id| (Phrase::new(id), None));
         let mut grid = Grid::with_rows(Phrase::new("remainders"), rows.into());
-        grid = grid.with_key("has-moved", "has-stayed");
+        grid = grid.with_key("has-stayed", "has-moved");
         let cell =
             |server, filled| Cell::new(Phrase::of(letter(server)), Tint::node(server), filled);
         for key in &self.keys {
-            let now = key.holder().map(|server| cell(server, key.moved().is_some()));
-            let cells = [key.before.map(|server| cell(server, false)), now];
+            let now = key.holder().map(|server| cell(server, key.moved().is_none()));
+            let cells = [key.before.map(|server| cell(server, true)), now];
             grid.columns.push(Column::new(Phrase::of(key.number), cells.into()));
         }
         grid

@@ -32,7 +32,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Supervision>) -> Illustration 
         };
         match node.map(|node| node.life().state) {
             Some(LifeState::Failed) => {
-                let id = if supervisor.is_some() { "has-given-up" } else { "has-failed" };
+                let is_over =
+                    |it: &Supervisor| it.restarts.len() > moment.config.restarts_max as usize;
+                let id =
+                    if supervisor.is_some_and(is_over) { "has-given-up" } else { "has-failed" };
                 (card.status, card.tint) = (Some(Phrase::new(id)), Some(Tint::Warning));
             }
             Some(LifeState::Stopped) => {

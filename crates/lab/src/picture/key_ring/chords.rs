@@ -11,6 +11,8 @@ use faultline_kernel::illustration::{Tint, Trace};
 
 /// How many are drawn at most.
 pub(super) const CHORDS_MAX: usize = 200;
+/// How many are looked at to find a place for words.
+const AVOIDED_MAX: usize = 32;
 /// In how many straight pieces one is drawn.
 const PIECES: u8 = 14;
 /// How far its middle bows, as a share of its length.
@@ -59,8 +61,12 @@ impl<'a> Stage<'a> {
             let shifts = [0.0, 1.0, 1.8, 2.6].into_iter().skip(usize::from(is_short));
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
             let places = shifts.flat_map(|it| shares.map(|share| route.at(share) + beside * it));
-            let mut rects = places.map(|centre| Rect::around(centre, size));
-            let Some(rect) = rects.find(|rect| self.has_space(canvas, *rect)) else { continue };
+            let rects = places.map(|centre| Rect::around(centre, size));
+            let free = rects.filter(|rect| self.has_space(canvas, *rect)).take(shares.len());
+            // On a crossing, it would not be clear whose words they are.
+            let Some(rect) = free.min_by_key(|rect| crossing(chords, *rect).max(1)) else {
+                continue;
+            };
             let paint = match is_news(chord) {
                 true => Paint::area(colour(chord)),
                 false => Paint::outline(colour(chord), 1.0),
@@ -70,6 +76,13 @@ impl<'a> Stage<'a> {
             canvas.taken.push(rect);
         }
     }
+}
+
+/// How many of the first chords lead through a rectangle.
+pub(super) fn crossing(chords: &[(&Trace, Route)], rect: Rect) -> usize {
+    let crosses =
+        |route: &Route| route.0.windows(2).any(|piece| rect.is_crossed(piece[0], piece[1]));
+    chords.iter().take(AVOIDED_MAX).filter(|(_, route)| crosses(route)).count()
 }
 
 /// The first chords are in front.

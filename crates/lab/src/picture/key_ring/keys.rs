@@ -20,8 +20,8 @@ const DEPTHS: [f32; 6] = [6.0, 14.0, 22.0, 30.0, 42.0, 54.0];
 const SHIFTS: [f32; 5] = [0.0, 7.0, -7.0, 14.0, -14.0];
 
 impl Stage<'_> {
-    /// Keys stand inside the ring where names take the space around it, and outside otherwise.
-    pub(super) fn draw_keys(&self, canvas: &mut Canvas) {
+    /// Draws the dots and lines of the keys, and returns their cells with the places taken for them.
+    pub(super) fn place_keys(&self, canvas: &mut Canvas) -> Vec<(SmallBox, Rect)> {
         canvas.begin(Subject::Figure);
         let (mut cells, mut dots) = (Vec::new(), Vec::new());
         for key in &self.ring.keys {
@@ -30,13 +30,10 @@ impl Stage<'_> {
                 false => self.draw_dot(canvas, key, &mut dots),
             }
         }
-        // All lines lie behind all cells.
-        for (cell, rect) in cells {
-            cell.draw(canvas, rect);
-        }
+        cells
     }
 
-    /// Draws the line of a key, and takes a place for its cell.
+    /// A key stands inside the ring where names take the space around it, and outside otherwise.
     fn place_key(&self, canvas: &mut Canvas, key: &RingKey) -> Option<(SmallBox, Rect)> {
         let (cell, turn) = (SmallBox::of(self.run, &key.cell), self.circle.turn(key.position));
         let size = Point::new(cell.size().x.max(18.0), cell.size().y);
@@ -52,7 +49,7 @@ impl Stage<'_> {
         let foot = self.circle.at(turn, 0.0);
         if let Some(rect) = found {
             canvas.path([foot, rect.grown(-2.0).nearest_to(foot)], Paint::line(cell.colour, 1.2));
-            canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
+
             canvas.taken.push(rect);
         } else {
             canvas.picture.left_out.push(cell.text.clone());

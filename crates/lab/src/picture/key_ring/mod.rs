@@ -12,12 +12,13 @@ use super::figure::{Drawn, FigureStage};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::node_contents::NodeContents;
+use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::SceneNode;
 use crate::catalogue::words::plain;
 use circle::Circle;
-use faultline_kernel::illustration::{KeyRing, Phrase};
+use faultline_kernel::illustration::{KeyRing, Phrase, Trace};
 
 /// The least radius of a ring that is the whole stage.
 const RADIUS_MIN: f32 = 50.0;
@@ -27,6 +28,20 @@ const SIDE_WIDTH: f32 = 250.0;
 const SIDE_HEIGHT: f32 = 84.0;
 /// With more seats than these, only the arcs show the further seats of a node.
 const MARKED_SEATS_MAX: usize = 120;
+/// At so many places the band counts as taken.
+const BAND_STEPS: usize = 56;
+/// Where the lines in the middle may stand, in radii from the centre, the best first.
+const CENTRES: [[f32; 2]; 9] = [
+    [0., 0.],
+    [0., -0.25],
+    [0., 0.25],
+    [0.4, 0.],
+    [-0.4, 0.],
+    [0.35, 0.35],
+    [-0.35, 0.35],
+    [0., 0.5],
+    [0., -0.5],
+];
 
 /// A key ring in its place.
 struct Stage<'a> {
@@ -159,10 +174,24 @@ impl<'a> Stage<'a> {
         self.draw_further_seats(canvas);
         let chords = self.chords();
         chords::draw(canvas, &chords);
+        canvas.taken.extend(self.places.iter().flatten().map(|centre| self.outline(*centre)));
+        let keys = self.place_keys(canvas);
         self.draw_nodes(canvas, subject);
-        self.draw_keys(canvas);
-        self.draw_centre(canvas);
+        canvas.begin(Subject::Figure);
+        for (cell, rect) in keys {
+            canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
+            cell.draw(canvas, rect);
+        }
+        self.draw_centre(canvas, &chords);
         self.name_chords(canvas, &chords);
+        // Clients and the words of messages keep off the band.
+        let steps =
+            (0..BAND_STEPS).map(|step| self.circle.at(float(step) / float(BAND_STEPS), 0.0));
+        let free: Vec<Rect> = steps
+            .map(|point| Rect::around(point, Point::new(5.0, 5.0)))
+            .filter(|rect| canvas.is_free(rect.grown(4.0)))
+            .collect();
+        canvas.taken.extend(free);
     }
 
     /// Whether a rectangle is free, and off the band.
@@ -186,8 +215,8 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// The lines in the middle; where keys leave too little space, the first ones.
-    fn draw_centre(&self, canvas: &mut Canvas) {
+    /// The lines in the middle, where they hide the fewest chords. Where keys leave too little space, the first ones.
+    fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
         let wrapped = |count: usize, width: f32| {
             let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {
                 let (font, colour) = if place == 0 {
@@ -200,10 +229,14 @@ impl<'a> Stage<'a> {
                     .map(move |it| (it, font, colour))
             });
             let lines: nodes::Lines = lines.collect();
-            let rect = Rect::around(self.circle.centre, nodes::size_of(&lines)).grown(3.0);
-            self.has_space(canvas, rect).then_some((count, lines, rect))
+            let size = nodes::size_of(&lines);
+            let centres =
+                CENTRES.map(|[x, y]| self.circle.centre + Point::new(x, y) * self.circle.radius);
+            let rects = centres.into_iter().map(|centre| Rect::around(centre, size).grown(3.0));
+            let free = rects.filter(|rect| self.has_space(canvas, *rect));
+            Some((count, lines, free.min_by_key(|rect| chords::crossing(chords, *rect))?))
         };
-        let widths = [1.3, 0.95, 0.7].map(|share| share * self.circle.radius);
+        let widths = [1.0, 0.7].map(|share| share * self.circle.radius);
         let mut counts = (1..=self.ring.centre.len()).rev();
         let found = counts.find_map(|count| widths.iter().find_map(|width| wrapped(count, *width)));
         let left_out = &self.ring.centre[found.as_ref().map_or(0, |it| it.0)..];

@@ -44,8 +44,8 @@ impl Stage<'_> {
 
     pub(super) fn draw_nodes(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
         let nodes = self.run.scene.nodes.iter().zip(&self.places);
-        let nodes: Vec<_> = nodes.filter_map(|(node, place)| Some((node, (*place)?))).collect();
-        canvas.taken.extend(nodes.iter().map(|(_, centre)| self.outline(*centre)));
+        let nodes = nodes.filter_map(|(node, place)| Some((node, (*place)?)));
+
         for (node, centre) in nodes {
             let contents = NodeContents::of(self.run, node);
             canvas.begin(subject(node));

@@ -15,6 +15,8 @@ const GAP: f32 = 2.0;
 const SIBLING_PITCH: f32 = 124.0;
 /// How far a chain stands above the middle, for all that hangs below it.
 const CHAIN_RAISE: f32 = 36.0;
+/// To which width the boxes of a short chain are stretched.
+const CHAIN_BOX_WIDTH: f32 = 104.0;
 
 /// A thing in its place.
 #[derive(Clone, Copy)]
@@ -139,12 +141,22 @@ impl Layout<'_> {
         let wider = (spare / float(levels.len().max(2) - 1)).clamp(0.0, wider_max);
         // Rows take what is left, so that the levels behind them do not move as the rows fill.
         let mut spare = (spare - wider * float(levels.len().max(1) - 1)).max(0.0);
+        let share = spare / float(levels.len().max(1));
         let (mut placed, mut spaces) = (vec![None; self.things.len()], Vec::new());
         let mut front = corner.x;
         for level in levels {
             let is_row = matches!(level.form, Form::Row | Form::ShortRow) && !self.tree.grows_down;
-            let stretch = if is_row { std::mem::take(&mut spare) } else { 0.0 };
-            let thickness = self.thickness(level) + stretch;
+            let stretch = match level.form {
+                _ if is_row => std::mem::take(&mut spare),
+                Form::Stacked if self.is_chain() => {
+                    share.min(CHAIN_BOX_WIDTH - self.width(level, 0)).max(0.0)
+                }
+                _ => 0.0,
+            };
+            let thickness = match self.tree.grows_down {
+                true => self.thickness(level),
+                false => self.thickness(level).max(self.width(level, 0) + stretch),
+            };
             let size = self.turn(Point::new(thickness, space.y));
             let strip = Rect::at(self.turn(Point::new(front, corner.y)), size);
             self.place_level(level, strip, stretch, &mut placed);

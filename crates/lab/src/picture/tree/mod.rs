@@ -16,7 +16,7 @@ use things::Thing;
 
 /// How many things are drawn at most: the first ones.
 const THINGS_MAX: usize = 256;
-const TITLE_HEIGHT: f32 = 20.0;
+const TITLE_HEIGHT: f32 = 21.0;
 const HEADINGS_HEIGHT: f32 = 17.0;
 /// In how many straight pieces the line to a parent is drawn.
 const PIECES: u8 = 10;

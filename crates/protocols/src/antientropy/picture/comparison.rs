@@ -8,7 +8,7 @@ use faultline_kernel::illustration::{Branch, Cell, Column, Grid, Illustrated, Ph
 use faultline_kernel::{NodeId, ShortText, Time, Value};
 
 /// How many keys the table has.
-const COLUMNS_MAX: u16 = 12;
+const COLUMNS_MAX: u16 = 20;
 
 fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
     match moment.past.notes(&[note::COMPARES]).pop().map(|(_, site, note)| (site, note.args[0])) {
@@ -98,7 +98,9 @@ pub(super) fn table(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], la
     let first = end.saturating_sub(COLUMNS_MAX);
     let title =
         Phrase::new("table").with("shown", u32::from(end - first)).with("keys", u32::from(keys));
-    let mut grid = Grid::new(title, &sites).with_key("differs", "equal");
+    let mut grid = Grid::new(title, &sites);
+    let look = |id, tint, filled| Cell::new(Phrase::new(id), tint, filled);
+    grid.key = [look("differs", Tint::Warning, true), look("equal", Tint::Quiet, false)].into();
     for key in (first..end).map(Key) {
         let cells = items(key).map(|item| {
             let tint = if differs(&key) { Tint::Warning } else { Tint::Quiet };

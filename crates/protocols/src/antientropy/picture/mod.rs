@@ -3,20 +3,23 @@
 
 mod comparison;
 
-use super::AntiEntropy;
 use super::item::{Item, Key, Store};
 use super::node_state::Node;
 use super::protocol_info::note;
+use super::{AntiEntropy, Message};
 use crate::shared::consensus::ballot::Decree;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
+    Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Span, Time, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// How many keys a card lists.
 const KEYS_SHOWN: usize = 2;
+/// How many messages have their versions named.
+const ARROWS_MAX: usize = 8;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration {
     let stores = moment.nodes().map(|(_, node, disk)| node.map_or(&disk.items, |node| &node.items));
@@ -30,26 +33,24 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         card.tint =
             Some(first.or(keys.last().and_then(|key| store.get(key))).map_or(Tint::Quiet, tint));
         card.status = Some(status(node, store, &keys, is_compared));
-        let shown = if is_compared { 1 } else { KEYS_SHOWN };
-        for place in 0..shown {
-            let clock = moment.clocks[member.id.index()];
-            card.rows.push(keys.get(place).map_or_else(Row::blank, |key| {
-                let dormant = node.and_then(|node| node.dormant.get(key));
-                row(*key, store.get(key), dormant, (clock, moment.config.certificate_lifetime))
-            }));
-        }
+        card.rows.push(versions(moment, member.id, store, &keys));
         if is_compared {
             let sent = Phrase::new("bytes").with("count", node.map_or(0, |node| node.bytes_sent));
             card.rows.insert(0, Row::memory("sent", Content::plain(sent)));
         }
         picture.cards.push(card);
     }
-    picture.traces = Some(keys.iter().flat_map(|key| sources(moment, &stores, *key)).collect());
+    let mut traces = in_flight(moment);
+    traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
+    picture.traces = Some(traces);
+    if stores.len() == 2 {
+        picture.structure = Structure::Places([[0, 0], [1, 0]].into());
+    }
     if is_compared {
         let key = keys.last().copied().unwrap_or(Key(0));
         let (figure, percent) = match moment.config.digests {
             true => (Figure::Tree(comparison::trees(moment, &stores, key)), 62),
-            false => (Figure::Grid(comparison::table(moment, &stores, key)), 42),
+            false => (Figure::Grid(comparison::table(moment, &stores, key)), 50),
         };
         (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
     } else {
@@ -96,23 +97,42 @@ fn status(node: Option<&Node>, store: &Store, keys: &[Key], is_compared: bool) -
     }
 }
 
-/// A version; a death certificate with the part of its lifetime that is left.
-fn row(
-    key: Key,
-    item: Option<&Item>,
-    dormant: Option<&Item>,
-    (now, lifetime): (Time, Span),
+fn version(key: Key, item: &Item) -> Phrase {
+    Phrase::new("version").with("key", key).with_phrase("value", value(item))
+}
+
+/// What a site has of these keys; below a death certificate, what is left of its lifetime.
+fn versions(
+    moment: &Illustrated<'_, AntiEntropy>,
+    site: NodeId,
+    store: &Store,
+    keys: &[Key],
 ) -> Row {
-    let content = match (item, dormant) {
-        (Some(item), _) => Content::Words(value(item), tint(item)),
-        (None, Some(_)) => Content::Words(Phrase::new("dormant"), Tint::Warning),
-        (None, None) => Content::Nothing,
+    let node = moment.storages[site.index()].node.as_ref();
+    let cell = |key: &Key| match store.get(key) {
+        Some(item) => Some(Cell::new(version(*key, item), tint(item), true)),
+        None => {
+            let words = Phrase::new("dormant").with("key", *key);
+            node?.dormant.contains_key(key).then(|| Cell::new(words, Tint::Plain, false))
+        }
     };
-    let row = Row::new(Phrase::new("key").with("key", key), content).on_disk();
-    match item.filter(|item| item.is_certificate()) {
-        Some(item) => row.with_bar(lifetime.0.saturating_sub(item.age(now).0), lifetime.0),
+    let cells = Content::Cells(keys.iter().filter_map(cell).collect(), 0);
+    let row = Row::new(Phrase::default(), cells).on_disk();
+    let (now, lifetime) = (moment.clocks[site.index()], moment.config.certificate_lifetime.0);
+    match keys.iter().filter_map(|key| store.get(key)).find(|item| item.is_certificate()) {
+        Some(item) => row.with_bar(lifetime.saturating_sub(item.age(now).0), lifetime),
         None => row,
     }
+}
+
+/// An arrow for each message with versions, which names the first one.
+fn in_flight(moment: &Illustrated<'_, AntiEntropy>) -> Vec<Trace> {
+    let arrow = |(from, to, message): &(NodeId, NodeId, &Message)| {
+        let Message::Items { items, .. } = message else { return None };
+        let (key, item) = items.first()?;
+        Some(Trace::arrow(*from, *to, tint(item)).saying(version(*key, item)))
+    };
+    moment.in_flight.iter().filter_map(arrow).take(ARROWS_MAX).collect()
 }
 
 /// For each site that has a version of a key, an arrow from the site from which it took that.

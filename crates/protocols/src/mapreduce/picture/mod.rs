@@ -1,7 +1,8 @@
 //! The picture: the coordinator among its workers, and below them the data on its way through the
-//! phases.
+//! phases. With a slow worker the schedule says more.
 
 mod flow;
+mod schedule;
 
 use super::config::COORDINATOR;
 use super::node_state::Node;
@@ -36,7 +37,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     }
     picture.structure = Structure::Places(places);
     picture.traces = Some(given_up(moment));
-    let (figure, percent) = (Figure::Tree(flow::tree(moment)), 56);
+    let (figure, percent) = match moment.config.slow_worker {
+        Some(_) => (Figure::Lanes(schedule::lanes(moment)), 46),
+        None => (Figure::Tree(flow::tree(moment)), 56),
+    };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
     picture
 }
