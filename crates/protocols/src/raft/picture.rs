@@ -137,5 +137,5 @@ fn cell(storage: &NodeStorage<Raft>, index: u64, only_terms: bool) -> Option<Cel
 
 fn variables(storage: &NodeStorage<Raft>) -> Vec<Phrase> {
     let variables = storage.node.iter().flat_map(|node| &node.machine.variables);
-    variables.map(|(key, it)| Phrase::of(ShortText::format(format_args!("{key}={it}")))).collect()
+    variables.map(|(key, it)| Phrase::text(format!("{key}\u{a0}=\u{a0}{it}"))).collect()
 }
