@@ -9,8 +9,9 @@ use super::view_of_run::ViewOfRun;
 use crate::catalogue::words::{self, TextArgument, plain, say};
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::mean_latency;
-use crate::run::scene_clients::{RequestState, SceneClient, clients_at};
+use crate::run::scene_clients::{RequestState, SceneClient, clients_at, open_requests};
 use faultline_kernel::{NodeId, Span, Value};
+use faultline_sim::Record;
 
 /// The widths at which the text of a callout is wrapped, in the order in which they are tried.
 const WRAP_WIDTHS: [f32; 3] = [170.0, 110.0, 76.0];
@@ -65,13 +66,18 @@ pub(super) fn draw_clients(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arr
     let records = (0..moment.events).rev().take(2_000).filter_map(|event| log.get(event));
     let recent = records.take_while(|record| moment.time.since(record.time) <= linger);
     let recent: Vec<_> = recent.filter_map(|record| log.client(record)).collect();
-    let clients = clients_at(log, moment.events);
+    let (open, mut clients) = (open_requests(log, moment.events), clients_at(log, moment.events));
+    for client in &mut clients {
+        // In a chain, the answer comes from another node than the one that was asked.
+        if let RequestState::Answered(event) = client.state {
+            client.node = log.get(event).and_then(Record::node_id).unwrap_or(client.node);
+        }
+    }
     let at_node = |node: NodeId| {
         let here = || clients.iter().filter(move |client| client.node == node);
-        let waiting = || here().filter(|client| client.state == RequestState::Waiting);
+        let waiting = || open.iter().filter(move |request| request.node == node);
         let latest = || recent.iter().find_map(|id| here().find(|client| client.id == *id));
-        let client = waiting().min_by_key(|client| client.request).or_else(latest)?;
-        Some(client_callout(run, client, waiting().count()))
+        Some(client_callout(run, waiting().next().or_else(latest)?, waiting().count()))
     };
     for callout in run.scene.nodes.iter().filter_map(|node| at_node(node.id)).take(CLIENTS_MAX) {
         callout.draw(canvas, nodes);
@@ -101,7 +107,7 @@ fn client_callout(run: &ViewOfRun<'_>, client: &SceneClient, waiting: usize) -> 
         RequestState::Waiting => {
             let time = words::span(run.scene.moment.time.since(client.asked_at));
             let time = time.replace(' ', "\u{a0}");
-            let arguments = [("time", time.into()), ("others", (waiting - 1).into())];
+            let arguments = [("time", time.into()), ("others", waiting.saturating_sub(1).into())];
             (say("picture-waits", &arguments), Colour::Soft)
         }
         RequestState::Answered(event) => {
@@ -137,8 +143,12 @@ impl Callout {
 
     fn draw(&self, canvas: &mut Canvas, nodes: &Arrangement) {
         let outline = nodes.outlines[self.node.index()];
+        let mut lines_before = 0;
         let placed = WRAP_WIDTHS.iter().filter_map(|width| {
             let lines = self.lines(*width);
+            if std::mem::replace(&mut lines_before, lines.len()) == lines.len() {
+                return None;
+            }
             let widest = lines.iter().map(|(line, font)| font.width(line)).fold(0.0, f32::max);
             let height = float(lines.len()) * (Font::SMALL.line_height() + 1.0);
             let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
@@ -195,15 +205,17 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
         let offset = Point::new(direction.x * reach.x, direction.y * reach.y) * scale;
         let rect = Rect::around(node.centre() + offset, size).moved_into(nodes.area.grown(-1.0));
         let [start, end] = connector(rect, node);
+        if !(nodes.area.encloses(rect) && rect.gap_to(node) >= 11.0 && canvas.is_free(rect)) {
+            return None;
+        }
         let is_reached = canvas.taken.iter().all(|it| *it == node || !it.is_crossed(start, end));
-        let is_fine = canvas.is_free(rect) && rect.gap_to(node) >= 11.0 && is_reached;
         let covered = others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count();
         let cost = ((end - start).length() - 20.0).abs() - 14.0 * direction.dot(outwards);
         // Nearer to another node, it would seem to belong there.
         let off = |other: &Rect| (rect.centre() - other.centre()).length();
         let misleads = others().any(|other| off(other) < off(&node));
         let cost = cost + 20.0 * float(covered) + if misleads { 80.0 } else { 0.0 };
-        (is_fine && nodes.area.encloses(rect)).then_some((cost, rect))
+        Some((cost + if is_reached { 0.0 } else { 400.0 }, rect))
     };
     let all =
         DISTANCES.iter().flat_map(|it| (0..DIRECTIONS).filter_map(|turn| candidate(*it, turn)));

@@ -42,7 +42,16 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, o
     if node.condition == Condition::Down {
         canvas.sign(outline.centre(), width * 1.1, icondata_lu::LuX.data, Colour::Rule);
     }
-    let (id, ink) = (node.id.to_string(), paint.stroke.map_or(Colour::Paper, |_| Colour::Ink));
+    // "Server A" is "A", unless the name of another node ends in the same way.
+    let end = |node: &SceneNode| run.name(node.id).rsplit(' ').next().map(str::to_owned);
+    let is_unique = |own: &String| {
+        run.scene.nodes.iter().all(|it| it.id == node.id || end(it).as_ref() != Some(own))
+    };
+    let own = end(node).filter(|own| own.len() == 1 && is_unique(own));
+    let (id, ink) = (
+        own.unwrap_or_else(|| node.id.to_string()),
+        paint.stroke.map_or(Colour::Paper, |_| Colour::Ink),
+    );
     if Font::SMALL_BOLD.width(&id) + 4.0 <= width && width >= 28.0 {
         canvas.text(outline.centre(), Align::Middle, &id, Font::SMALL_BOLD, ink);
     }

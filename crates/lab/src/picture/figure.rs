@@ -70,7 +70,7 @@ pub(super) fn draw_apart(
         let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
         let nodes = Rect { right: edge - GAP_BESIDE, ..stage };
         (nodes, Rect { left: edge + GAP_BESIDE, ..stage }, line)
-    } else if height <= (size.y * share.max(0.45)).min(size.y - NODES_HEIGHT_MIN) {
+    } else if height <= (size.y * share.max(0.56)).min(size.y - NODES_HEIGHT_MIN) {
         let height = height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN));
         let edge = stage.bottom - height - GAP_BELOW;
         let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];

@@ -107,10 +107,11 @@ pub(crate) fn lay_out(
     if let Some(event) = violation {
         callouts::draw_violation(&mut canvas, &run, &nodes, event);
     }
+    callouts::draw_clients(&mut canvas, &run, &nodes);
     let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
     messages::draw_words(&mut canvas, &pointed, nodes.area);
     network::name_walls(&mut canvas, &walls, nodes.area);
-    pointing.draw_words_and(&mut canvas, &|canvas| callouts::draw_clients(canvas, &run, &nodes));
+    pointing.draw_words(&mut canvas);
     messages::draw_words(&mut canvas, &others, nodes.area);
     if !is_complete {
         network::name_traces(&mut canvas, &run, &nodes);

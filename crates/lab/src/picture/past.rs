@@ -61,14 +61,20 @@ impl Past for PastOfRun<'_> {
 
     fn requests(&self) -> Vec<PastRequest> {
         let log = self.play.run.log();
-        let (mut numbers, mut requests) = (Vec::new(), Vec::new());
+        let (mut numbers, mut requests) = (Vec::new(), Vec::<PastRequest>::new());
         for (_, record) in self.latest(EventKind::Request, &[0]) {
             let Some(note) = log.note(record) else { continue };
-            if let [Value::Number(number), args @ ..] = note.args
-                && record.request_fate() != RequestFate::Late
-            {
-                numbers.push(number);
-                requests.push(PastRequest::new(record.time, NodeId(record.node), note.kind, args));
+            let [Value::Number(number), args @ ..] = note.args else { continue };
+            match numbers.binary_search(&number) {
+                _ if record.request_fate() == RequestFate::Late => {}
+                // The client asks again, perhaps another node.
+                Ok(place) => requests[place].node = NodeId(record.node),
+                Err(place) => {
+                    let request =
+                        PastRequest::new(record.time, NodeId(record.node), note.kind, args);
+                    numbers.insert(place, number);
+                    requests.insert(place, request);
+                }
             }
         }
         for (event, record) in self.latest(EventKind::Answer, &[0]) {

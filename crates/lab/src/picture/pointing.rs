@@ -53,19 +53,12 @@ impl<'a> Pointing<'a> {
         })
     }
 
-    /// Places the words and the clients. These come first only if the step points at them.
-    pub(super) fn draw_words_and(&self, canvas: &mut Canvas, draw_clients: &dyn Fn(&mut Canvas)) {
-        let is_at_clients = self.targets.iter().any(|(part, _)| *part == Part::Clients);
-        if is_at_clients {
-            draw_clients(canvas);
-        }
+    /// Places the step's words.
+    pub(super) fn draw_words(&self, canvas: &mut Canvas) {
         if let Some(text) = self.words {
             let finder = self.finder(canvas);
             let spots: Vec<_> = self.targets.iter().flat_map(|it| finder.nearest(*it).0).collect();
             words::draw(canvas, text, &spots);
-        }
-        if !is_at_clients {
-            draw_clients(canvas);
         }
     }
 

@@ -1,6 +1,6 @@
 //! The clients: what each of them asked last, and what came of it.
 
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::{AnswerFate, ClientId, EventKind, Log, RequestFate};
 use std::collections::BTreeMap;
 
@@ -61,4 +61,27 @@ pub(crate) fn clients_at(log: &Log, events: u32) -> Vec<SceneClient> {
         }
     }
     clients.into_values().collect()
+}
+
+/// The requests of shortly before this event that wait for an answer, the oldest first. Under a
+/// load, one client has several.
+pub(crate) fn open_requests(log: &Log, events: u32) -> Vec<SceneClient> {
+    let mut open: Vec<(Value, SceneClient)> = Vec::new();
+    let first = events.saturating_sub(LOOKBACK);
+    for (request, record) in (first..events).zip(log.iter_from(first)) {
+        let Some(id) = log.client(record) else { continue };
+        let (kind, fate) = (record.kind(), record.request_fate());
+        let is_ignored = match kind {
+            EventKind::Request => fate == RequestFate::Late,
+            EventKind::Answer => record.answer_fate() != AnswerFate::Heard,
+            _ => false,
+        };
+        let number = log.note(record).map_or(record.other.into(), |note| note.args[0]);
+        open.retain(|(other, _)| is_ignored || *other != number);
+        if kind == EventKind::Request && !is_ignored && fate != RequestFate::NodeDown {
+            let (node, asked_at, state) = (NodeId(record.node), record.time, RequestState::Waiting);
+            open.push((number, SceneClient { id, node, asked_at, request, state }));
+        }
+    }
+    open.into_iter().map(|(_, request)| request).collect()
 }
