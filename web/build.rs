@@ -15,11 +15,13 @@ fn main() {
     let settings = [here.join("src/panel/settings.ftl")];
     let lower_view = [here.join("src/views/lower_view.ftl")];
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
+    let handling = [here.join("src/stage/handling/handling.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),
         ("lower_view", &lower_view[..]),
         ("dialogs", &dialogs[..]),
+        ("handling", &handling[..]),
     ] {
         let messages = words::write(&words::read(files, |_| true));
         let file = out.join(name).with_extension("txt");

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 
 /// All shortcuts, with the ids of their descriptions. Keys after ` / ` are alternatives.
-pub(crate) const SHORTCUTS: [(&str, &str); 17] = [
+pub(crate) const SHORTCUTS: [(&str, &str); 20] = [
     ("N / Shift N", "page-key-story"),
     ("Space / K", "page-key-play"),
     ("→ / L", "page-key-step"),
@@ -18,6 +18,9 @@ pub(crate) const SHORTCUTS: [(&str, &str); 17] = [
     ("End", "page-key-end"),
     (", / .", "page-key-speed"),
     ("← / → / ↑ / ↓", "page-key-arrows"),
+    ("+ / - / 0", "page-key-zoom"),
+    ("Shift ← → ↑ ↓", "page-key-move"),
+    ("Delete", "page-key-put-back"),
     ("M", "page-key-actions"),
     ("W", "page-key-why"),
     ("Ctrl K", "page-key-find"),
@@ -48,24 +51,42 @@ pub(crate) fn release_focus(event: &MouseEvent) {
     }
 }
 
+/// Whether the target of a key is an element that a selector names, or within one.
+fn is_within(event: &KeyboardEvent, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(selector).is_ok_and(|it| it.is_some()))
+}
+
+/// The focus does not say whether a dialog is open: it can be on nothing behind an open one.
+fn is_dialog_open() -> bool {
+    gloo::utils::document().query_selector("dialog[open]").is_ok_and(|it| it.is_some())
+}
+
+fn is_typing(event: &KeyboardEvent) -> bool {
+    is_dialog_open()
+        || !is_within(event, "dialog")
+            && is_within(event, "textarea, select, input:not([type=checkbox])")
+}
+
+/// Whether a key without Ctrl is meant for the run. In the text around it, keys keep their usual
+/// meaning.
+pub(crate) fn is_for_run(event: &KeyboardEvent) -> bool {
+    let is_in_text =
+        is_within(event, "body:has(.with-map, .with-concept)") && !is_within(event, ".run");
+    !(is_typing(event) || event.alt_key() || is_in_text)
+}
+
 /// The action for a key, if it has one where the focus is now.
 ///
 /// While the user types text or a dialog is open, keys keep their usual meaning. `shortcuts` is
 /// whether single keys are shortcuts.
 pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<UserAction> {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let within = |selector: &str| {
-        target.as_ref().is_some_and(|target| target.closest(selector).is_ok_and(|e| e.is_some()))
-    };
     let key = event.key();
-    // The focus does not say whether a dialog is open: it can be on nothing behind an open one.
-    let in_dialog =
-        gloo::utils::document().query_selector("dialog[open]").is_ok_and(|it| it.is_some());
     // The browser would close the dialog too, but tell the page only after further keys.
-    if key == "Escape" && !event.is_composing() && (in_dialog || early_keys::is_awaiting()) {
+    if key == "Escape" && !event.is_composing() && (is_dialog_open() || early_keys::is_awaiting()) {
         return Some(UserAction::ShowDialog(None));
     }
-    if in_dialog || !within("dialog") && within("textarea, select, input:not([type=checkbox])") {
+    if is_typing(event) {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {
@@ -76,8 +97,7 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
             _ => None,
         };
     }
-    // In the text around a run, keys keep their usual meaning.
-    if event.alt_key() || within("body:has(.with-map, .with-concept)") && !within(".run") {
+    if !is_for_run(event) {
         return None;
     }
     match (key.as_str(), event.shift_key()) {
@@ -91,7 +111,7 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
         return None;
     }
     // Space presses the focused button, and arrow keys belong to the focused list or timeline.
-    let control_has_focus = within("button, summary, input, [tabindex]");
+    let control_has_focus = is_within(event, "button, summary, input, [tabindex]");
     match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
         (" ", false) if !control_has_focus => Some(UserAction::PlayOrPause),
         ("arrowright", false) if !control_has_focus => Some(UserAction::Do(Command::StepForward)),

@@ -59,7 +59,9 @@ pub(crate) enum UserAction {
     Banner(Option<String>),
     /// Moves the focus to the actions for the selection.
     FocusActions,
-    /// Redraws the diagram, because its size has changed.
+    /// Brings a pointer or the focus to the stage.
+    UseStage,
+    /// Redraws the diagram, because its size, its zoom or the place of a node has changed.
     Redraw,
 }
 

@@ -70,36 +70,9 @@ page-node-crashed = crashed
 page-node-paused = paused
 
 page-clients = Clients
-page-client-waits = waits for an answer
-page-client-gave-up = no answer
-
-# What the marks on the stage mean
-page-mark-hint = What is that? Rest the pointer or a finger on it.
-page-mark-crashed = crashed
-    .meaning = It does nothing. What it had in memory is lost; what is on its disk will be there again.
-page-mark-paused = paused
-    .meaning = It does nothing until it goes on, and remembers everything. Messages wait for it.
-page-mark-timer = { $timer } timer, { $left } left
-page-mark-votes = { $yes } of { $enough } votes that it needs
-    .meaning = A filled dot is a yes, a crossed one a no. The dots before the gap are enough.
-page-mark-storage = memory and disk
-    .meaning = A crash empties the memory. What is on the disk stays.
-page-mark-violation = contradiction
-    .meaning = The states of the nodes with this ring contradict a property that must always hold.
-page-mark-suspicion = suspected by { $nodes }
-    .meaning = They have not heard from it for a while, and think that it has crashed.
-page-mark-lost = This message was lost on its way.
-page-mark-cut-link = cut link
-    .meaning = No message gets across. Click the link to repair it.
-page-mark-partition = partition
-    .meaning = The network is cut in two. No message gets across. Click the line to repair it.
 page-link = { $one } – { $other }
 page-link-broken = { $one } – { $other }, cut
 page-links = Links to
-page-link-cut = Cut both directions
-page-link-cut-one = Cut { $from } → { $to }
-page-link-heal = Heal both directions
-page-link-heal-one = Heal { $from } → { $to }
 page-message = { $message }, { $from } → { $to }
 
 # Tools
@@ -115,14 +88,8 @@ page-hint-request = Click a node to send it a client request.
 page-hint-hold = Hold back all messages. Each one waits until you deliver it.
 page-hint-heal = Heal all links
 page-choose-sides = Choose the sides in a list
-page-few-links = Only links in use, cut or selected are drawn.
 page-left-out = { $count } more messages are in flight than are drawn.
 page-start-here = Start
-page-stroke-nothing = crosses no link
-page-stroke-links = cuts { $count ->
-    [one] one link
-   *[other] { $count } links
-}
 
 # The latest event and its causes
 page-why = Why?

@@ -154,6 +154,11 @@ impl ViewOptions {
         self.panels.captions
     }
 
+    /// Whether the user has the tools that change the run.
+    pub(crate) fn has_tools(&self) -> bool {
+        self.editable && self.controls == ShownControls::Full
+    }
+
     /// Whether a story plays by itself, through its questions: the address says so, or it has a
     /// loop or no controls and does not say where or that the run stands.
     pub(crate) fn plays_without_reader(&self) -> bool {

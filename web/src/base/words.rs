@@ -104,7 +104,8 @@ mod tests {
         let settings = table(include_str!(concat!(env!("OUT_DIR"), "/settings.txt")));
         let lower_view = table(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));
         let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
-        let all = || WORDS.iter().chain(&settings).chain(&lower_view).chain(&dialogs);
+        let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
+        let all = || [&*WORDS, &settings, &lower_view, &dialogs, &handling].into_iter().flatten();
         // Some ids are put together from a prefix such as `page-theme-` and a name.
         let matches =
             |used: &str, id: &str| used == id || used.ends_with('-') && id.starts_with(used);

@@ -1,5 +1,6 @@
 //! What a stroke across the diagram does: it partitions the network, or cuts a few links.
 
+use crate::base::lab::NodeId;
 use crate::diagram::geometry::{Point, crossings};
 
 /// A shorter movement of the pointer is a click, in pixels.
@@ -22,11 +23,13 @@ pub(crate) enum StrokeEffect {
     Partition(Vec<Vec<usize>>),
 }
 
-/// Finds out what a stroke does to the nodes at `places`. `open` returns whether a link is not cut
-/// yet. With very many nodes a simplified stroke is used; see [`CROSSINGS_MAX`].
+/// Finds out what a stroke does to the nodes at `places`. A link runs straight unless it is among
+/// the `ways`. `open` returns whether a link is not cut yet. With very many nodes a simplified
+/// stroke is used; see [`CROSSINGS_MAX`].
 pub(crate) fn interpret(
     stroke: &[Point],
     places: &[Point],
+    ways: &[(NodeId, NodeId, &[Point])],
     open: impl Fn(usize, usize) -> bool,
 ) -> StrokeEffect {
     let count = places.len();
@@ -39,6 +42,16 @@ pub(crate) fn interpret(
     } else {
         stroke
     };
+    let bent: Vec<_> = ways.iter().filter(|(.., points)| points.len() > 2).collect();
+    let is_crossed = |a: usize, b: usize| {
+        let joins =
+            |from: NodeId, to: NodeId| [(a, b), (b, a)].contains(&(from.index(), to.index()));
+        let Some((from, to, points)) = bent.iter().find(|(from, to, _)| joins(*from, *to)) else {
+            return crossings(stroke, places[a], places[b]) > 0;
+        };
+        let way = [&[places[from.index()]], *points, &[places[to.index()]]].concat();
+        way.windows(2).any(|part| crossings(stroke, part[0], part[1]) > 0)
+    };
     let mut crossed = vec![];
     let mut kept = vec![];
     for a in 0..count {
@@ -46,7 +59,7 @@ pub(crate) fn interpret(
             if !open(a, b) {
                 continue;
             }
-            if crossings(stroke, places[a], places[b]) > 0 {
+            if is_crossed(a, b) {
                 crossed.push((a, b));
             } else {
                 kept.push((a, b));
@@ -104,13 +117,25 @@ mod tests {
     fn a_stroke_through_the_whole_cluster_partitions_it() {
         let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 120.0)];
         let sides = StrokeEffect::Partition(vec![vec![0, 3], vec![1, 2]]);
-        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), sides);
+        assert_eq!(interpret(&stroke, &SQUARE, &[], |_, _| true), sides);
     }
 
     #[test]
     fn a_shorter_stroke_cuts_the_links_it_crosses() {
         let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 20.0)];
-        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), StrokeEffect::CutLinks(vec![(0, 1)]));
+        assert_eq!(
+            interpret(&stroke, &SQUARE, &[], |_, _| true),
+            StrokeEffect::CutLinks(vec![(0, 1)])
+        );
+    }
+
+    #[test]
+    fn a_bent_link_is_cut_where_it_is_drawn() {
+        let bend = [Point::new(90.0, -10.0), Point::new(50.0, -60.0), Point::new(10.0, -10.0)];
+        let ways = [(NodeId(1), NodeId(0), bend.as_slice())];
+        let at = |y: f32| [Point::new(45.0, y - 20.0), Point::new(45.0, y + 20.0)];
+        let effects = [0.0, -60.0].map(|y| interpret(&at(y), &SQUARE, &ways, |_, _| true));
+        assert_eq!(effects, [StrokeEffect::Nothing, StrokeEffect::CutLinks(vec![(0, 1)])]);
     }
 
     #[test]
@@ -118,16 +143,17 @@ mod tests {
         let open = |a: usize, b: usize| [0, 3].contains(&a) == [0, 3].contains(&b);
         let stroke = [Point::new(-20.0, 50.0), Point::new(40.0, 50.0)];
         let sides = StrokeEffect::Partition(vec![vec![0], vec![1, 2], vec![3]]);
-        assert_eq!(interpret(&stroke, &SQUARE, open), sides);
+        assert_eq!(interpret(&stroke, &SQUARE, &[], open), sides);
     }
 
     #[test]
     fn a_long_stroke_partitions_a_thousand_nodes_without_delay() {
-        let place = |node: u16| Point::from_angle(f32::from(node) * 0.006_28) * 300.0;
+        let angle = |node: u16| f32::from(node) * 0.006_28;
+        let place = |node: u16| Point::new(angle(node).cos(), angle(node).sin()) * 300.0;
         let places: Vec<Point> = (0..1_000).map(place).collect();
         let stroke: Vec<Point> =
             (0..400).map(|x| Point::new(x as f32 * 2.0 - 400.0, 7.0)).collect();
-        let StrokeEffect::Partition(sides) = interpret(&stroke, &places, |_, _| true) else {
+        let StrokeEffect::Partition(sides) = interpret(&stroke, &places, &[], |_, _| true) else {
             panic!("the stroke crosses the whole ring")
         };
         let sizes: Vec<usize> = sides.iter().map(Vec::len).collect();
@@ -137,6 +163,6 @@ mod tests {
     #[test]
     fn a_stroke_beside_the_cluster_does_nothing() {
         let stroke = [Point::new(-50.0, -20.0), Point::new(-50.0, 120.0)];
-        assert_eq!(interpret(&stroke, &SQUARE, |_, _| true), StrokeEffect::Nothing);
+        assert_eq!(interpret(&stroke, &SQUARE, &[], |_, _| true), StrokeEffect::Nothing);
     }
 }

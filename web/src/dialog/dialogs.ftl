@@ -67,8 +67,9 @@ page-sides-cut = Partition
 page-keys = Keyboard shortcuts
 page-keys-on = Single keys are shortcuts
 page-keys-mouse =
-    With the mouse: draw a line across the diagram to cut links. Click the jagged line of a
+    With the mouse: draw a line across the diagram to cut links. Click the line of a
     partition to heal the network. Click a node, a link or a message to see what you can do with it.
+    Drag a node to move it, and turn the wheel with Ctrl to zoom.
 page-key-story = next or previous step of the story
 page-key-play = play or pause
 page-key-step = one step forward
@@ -79,6 +80,9 @@ page-key-start = go to the start
 page-key-end = go to the latest moment
 page-key-speed = slower, faster
 page-key-arrows = move in the focused list or timeline
+page-key-zoom = zoom in, zoom out, show the whole diagram
+page-key-move = move the focused node, or else pan the zoomed diagram
+page-key-put-back = put the focused node back
 page-key-actions = go to the actions for the selection (also the menu key)
 page-key-why = explain the latest event or the selection
 page-key-find = find a scenario, a node or a command

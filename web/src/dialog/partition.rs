@@ -42,6 +42,7 @@ pub(crate) fn Partition(props: &Props) -> Html {
             send.emit(UserAction::ShowDialog(None));
         })
     };
+    let names = props.lab.names();
     let row = |index: usize, node: NodeId| {
         let choice = |(side, side_name): (usize, &&'static str)| {
             let state = side_of.clone();
@@ -60,7 +61,7 @@ pub(crate) fn Partition(props: &Props) -> Html {
         };
         html! {
             <fieldset class="side-choice">
-                <legend>{ node.to_string() }</legend>
+                <legend>{ names.of(node) }</legend>
                 { for SIDES.iter().enumerate().map(choice) }
             </fieldset>
         }

@@ -4,9 +4,9 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::browser::clock::now_ms;
-use crate::diagram::draw::svg_file;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::drawing::{STAGE_SIZE, Theme, draw_session};
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -26,12 +26,21 @@ const FRAME_MS: i32 = 40;
 
 /// The diagram at this moment as an SVG file, with the title of the run and what just happened.
 pub(super) fn svg(lab: &LabHandle) -> String {
-    let (title, text) = lab.read(|session| {
-        let text = session.sentence().map(|row| row.text).unwrap_or_default();
-        let time = words::clock(session.moment().time);
-        (session.title().to_owned(), [time, text].join(": "))
-    });
-    lab.with_painter(|painter| svg_file::svg(&painter.svg(), &title, &text)).unwrap_or_default()
+    let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
+    lab.read(|session| draw_session(session, size, theme()))
+}
+
+/// The theme in which the page is shown.
+fn theme() -> Theme {
+    let is_dark = match gloo::utils::document_element().get_attribute("data-theme").as_deref() {
+        Some("light") => false,
+        Some("dark" | "contrast") => true,
+        _ => {
+            let query = gloo::utils::window().match_media("(prefers-color-scheme: dark)");
+            query.ok().flatten().is_some_and(|query| query.matches())
+        }
+    };
+    if is_dark { Theme::Dark } else { Theme::Light }
 }
 
 /// Saves the diagram as a PNG file.

@@ -1,19 +1,23 @@
 //! Texts in which words are explained.
 
+use super::find_names::split_at_names;
 use super::find_words::{GlossaryEntry, Piece, entries, split};
 use crate::actions::concepts_page::link;
+use crate::base::lab::NodeId;
+use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::widgets::shared_widgets::scroll_story_to;
 use yew::prelude::*;
 
 /// See [`super::explain`].
-pub(super) fn explain(text: &str) -> Html {
-    html! { <Explained key={text.to_owned()} text={text.to_owned()} /> }
+pub(super) fn explain(text: &str, names: &NodeNames) -> Html {
+    html! { <Explained key={text.to_owned()} text={text.to_owned()} names={names.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     text: String,
+    names: NodeNames,
 }
 
 /// A text whose words can be clicked. What a word means is shown below the text, so that the reader
@@ -26,8 +30,7 @@ fn Explained(props: &Props) -> Html {
         let shown = shown.clone();
         move |_| scroll_story_to(shown.cast())
     });
-    let pieces = split(&props.text, entries(), &mut Vec::new());
-    let view = |(place, piece): (usize, &Piece<'_>)| match *piece {
+    let view = |pieces: &[Piece<'_>], place: usize| match pieces[place] {
         Piece::Plain(text) => match place.checked_sub(1).map(|before| &pieces[before]) {
             Some(Piece::Explained(..)) => html! { &text[closing(text).len()..] },
             _ => html! { text },
@@ -49,9 +52,20 @@ fn Explained(props: &Props) -> Html {
             }
         }
     };
+    let mut explained = Vec::new();
+    let part = |(text, node): (&str, Option<NodeId>)| match node {
+        Some(node) => {
+            html! { <span class="node-name" data-node={node.to_string()}>{ text }</span> }
+        }
+        None => {
+            let pieces = split(text, entries(), &mut explained);
+            (0..pieces.len()).map(|place| view(&pieces, place)).collect()
+        }
+    };
+    let parts: Html = split_at_names(&props.text, &props.names).into_iter().map(part).collect();
     html! {
         <>
-            { for pieces.iter().enumerate().map(view) }
+            { parts }
             <span class="meaning" role="status" ref={shown}>
                 { for open.iter().map(|word| meaning(word)) }
             </span>

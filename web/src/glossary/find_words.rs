@@ -79,7 +79,7 @@ fn begins_with(text: &str, GlossaryEntry { word, .. }: &GlossaryEntry) -> bool {
     same && !rest.starts_with(is_in_word)
 }
 
-fn is_in_word(letter: char) -> bool {
+pub(super) fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '-'
 }
 

@@ -5,11 +5,13 @@
 //! links to and never calls.
 
 mod explained_text;
+mod find_names;
 mod find_words;
 
 pub(crate) use find_words::{Piece, entries, split};
 
 use crate::base::lab::read_json;
+use crate::base::node_names::NodeNames;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
 use faultline_concepts::Map;
@@ -23,7 +25,7 @@ use yew::prelude::*;
 
 /// The glossary is fetched this long after the page is built, in milliseconds: the first frames and
 /// the first click should not wait for it.
-const FETCH_DELAY_MS: u32 = 1_500;
+pub(crate) const FETCH_DELAY_MS: u32 = 1_500;
 
 /// The map of all concepts, once it is there.
 static MAP: OnceLock<Map> = OnceLock::new();
@@ -31,7 +33,7 @@ static MAP: OnceLock<Map> = OnceLock::new();
 /// The functions of the chunk.
 pub(crate) struct GlossaryChunk {
     fetch: fn() -> Pin<Box<dyn Future<Output = bool>>>,
-    explain: fn(&str) -> Html,
+    explain: fn(&str, &NodeNames) -> Html,
 }
 
 static GLOSSARY: GlossaryChunk =
@@ -60,10 +62,11 @@ pub(crate) fn fetch_later(loaded: Callback<()>) {
     Timeout::new(FETCH_DELAY_MS, move || spawn_local(task)).forget();
 }
 
-/// The text, in which the words of the glossary are explained once it is there.
-pub(crate) fn explain(text: &str) -> Html {
+/// The text, in which the words of the glossary are explained once it is there, and the names of
+/// nodes can be lit.
+pub(crate) fn explain(text: &str, names: &NodeNames) -> Html {
     match glossary::loaded() {
-        Some(chunk) => (chunk.explain)(text),
+        Some(chunk) => (chunk.explain)(text, names),
         None => html! { text },
     }
 }

@@ -9,15 +9,12 @@
 use crate::base::lab::Session;
 use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::mount_page;
-use crate::diagram::draw;
 use crate::diagram::painter::Painter;
+use crate::diagram::svg_element::set;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::page_class;
 use crate::pages::run_page::RunPage;
-use crate::stage;
 use crate::widgets::frame_loop;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 
 /// How many frames are drawn before the page is built: enough to show that the run is moving.
 const FIRST_FRAMES: u32 = 2;
@@ -26,7 +23,7 @@ const FIRST_FRAMES: u32 = 2;
 pub(crate) async fn render(start: RunPageProps) {
     let mut last_frame_ms = now_ms();
     if attach_painter(&start).is_some() {
-        start.lab.draw(last_frame_ms);
+        start.lab.draw();
         for _ in 0..FIRST_FRAMES {
             // Only the page knows where a run pauses.
             if !start.lab.read(Session::playing) || start.view_options.until_ms.is_some() {
@@ -35,7 +32,7 @@ pub(crate) async fn render(start: RunPageProps) {
             next_frame().await;
             let now = now_ms();
             start.lab.advance(now - last_frame_ms);
-            start.lab.draw(now);
+            start.lab.draw();
             frame_loop::mark_first_message(&start.lab);
             last_frame_ms = now;
         }
@@ -58,11 +55,10 @@ fn attach_painter(start: &RunPageProps) -> Option<()> {
     let find = |selector: &str| gloo::utils::document().query_selector(selector).ok().flatten();
     let has_story = start.lab.read(Session::has_story);
     let class = page_class(&start.view_options, start.view_options.details, has_story);
-    draw::set(&find(".page")?, "class", &class);
-    let stage: HtmlElement = find(".stage")?.dyn_into().ok()?;
-    let svg: Element = find(".picture")?;
-    let mut painter = Painter::new(&svg, start.view_options.reduced_motion);
-    painter.resize(stage::stage_area(&stage));
-    start.lab.set_painter(Some(painter));
+    set(&find(".page")?, "class", &class);
+    if !start.view_options.has_tools() {
+        find(".tools-area")?.remove();
+    }
+    start.lab.set_painter(Some(Painter::new(&find(".picture")?)));
     Some(())
 }

@@ -22,11 +22,12 @@ pub(crate) fn HeldMessages(props: &Props) -> Html {
     let mut held: Vec<&SceneMessage> = scene.messages.iter().filter(is_held).collect();
     let more = held.len().saturating_sub(LISTED_MAX);
     held.truncate(LISTED_MAX);
+    let names = props.lab.names();
     let of_node = |node: NodeId| {
         let messages: Vec<_> = held.iter().filter(|message| message.name.to == node).collect();
         html! {
             <li key={node.0}>
-                <b>{ node.to_string() }</b>
+                <b>{ names.of(node) }</b>
                 { timers(props, node) }
                 { (messages.len() > 1).then(|| drop_all(props, &messages)) }
                 <ul>{ for messages.iter().map(|message| view_message(props, message)) }</ul>
@@ -55,7 +56,7 @@ fn view_message(props: &Props, message: &SceneMessage) -> Html {
         "page-held-message",
         &[
             ("message", TextArgument::from(words::plain(message.word))),
-            ("from", name.from.to_string().into()),
+            ("from", props.lab.names().of(name.from).into()),
         ],
     );
     // Most protocols begin with what tells messages of a kind apart: the term, the ballot.

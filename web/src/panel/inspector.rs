@@ -4,9 +4,9 @@
 use super::Props;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{CellState, FieldRow, NodeId, SceneMessage, SceneNode, Session, StoredIn};
+use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
-use crate::diagram::draw::link::LinkState;
-use crate::diagram::painter::link_state;
+use crate::diagram::link_state::{LinkState, link_state};
 use yew::prelude::*;
 
 /// How many messages and how many links of a node are listed.
@@ -53,17 +53,21 @@ fn node_content(props: &Props, session: &Session, node: NodeId) -> Option<Inspec
     let others = [cut, intact].concat();
     let more_messages = messages.len().saturating_sub(LISTED_MAX);
     let more_others = others.len().saturating_sub(LISTED_MAX);
+    let names = NodeNames::of_run(session);
+    let messages_shown =
+        messages.iter().take(LISTED_MAX).map(|it| message_button(props, &names, it));
+    let links = others.iter().take(LISTED_MAX).map(|it| link_button(props, &names, node, *it));
     let more = html! {
         <>
             { log }
             <div class="message-list" hidden={messages.is_empty()}>
                 <h3>{ words::plain("page-messages") }</h3>
-                { for messages.iter().take(LISTED_MAX).map(|it| message_button(props, it)) }
+                { for messages_shown }
                 { words::and_more(more_messages) }
             </div>
             <div class="link-list" hidden={scene.nodes.len() < 2}>
                 <h3>{ words::plain("page-links") }</h3>
-                { for others.iter().take(LISTED_MAX).map(|other| link_button(props, node, *other)) }
+                { for links }
                 { words::and_more(more_others) }
             </div>
         </>
@@ -71,15 +75,15 @@ fn node_content(props: &Props, session: &Session, node: NodeId) -> Option<Inspec
     Some((panel.title, fields(&panel.fields), more))
 }
 
-fn message_button(props: &Props, message: &SceneMessage) -> Html {
+fn message_button(props: &Props, names: &NodeNames, message: &SceneMessage) -> Html {
     let name = message.name;
     let send = props.send.clone();
     let onclick =
         Callback::from(move |_| send.emit(UserAction::Select(Some(Selection::Message(name)))));
     let args = [
         ("message", TextArgument::from(words::plain(message.word))),
-        ("from", name.from.to_string().into()),
-        ("to", name.to.to_string().into()),
+        ("from", names.of(name.from).into()),
+        ("to", names.of(name.to).into()),
     ];
     html! {
         <button type="button" class="text-button" {onclick}>
@@ -89,15 +93,20 @@ fn message_button(props: &Props, message: &SceneMessage) -> Html {
 }
 
 /// A button that selects a link, for users without a pointer.
-fn link_button(props: &Props, node: NodeId, (open, other): (bool, NodeId)) -> Html {
+fn link_button(
+    props: &Props,
+    names: &NodeNames,
+    node: NodeId,
+    (open, other): (bool, NodeId),
+) -> Html {
     let send = props.send.clone();
     let onclick =
         Callback::from(move |_| send.emit(UserAction::Select(Some(Selection::Link(node, other)))));
-    let args = [("one", TextArgument::from(node.to_string())), ("other", other.to_string().into())];
+    let args = [("one", TextArgument::from(names.of(node))), ("other", names.of(other).into())];
     let name = words::say(if open { "page-link" } else { "page-link-broken" }, &args);
     html! {
         <button type="button" class={classes!((!open).then_some("broken"))} {onclick}
-            aria-label={name.clone()} title={name}>{ other.to_string() }</button>
+            aria-label={name.clone()} title={name}>{ names.of(other) }</button>
     }
 }
 
@@ -142,7 +151,7 @@ fn log(node: &SceneNode) -> Html {
             CellState::Settled => ("committed", "page-cell-firm"),
             CellState::Tentative => ("uncommitted", "page-cell-open"),
         };
-        let class = classes!("log-cell", crate::diagram::draw::hue(cell.hue), state_class);
+        let class = classes!("log-cell", crate::diagram::svg_element::hue(cell.hue), state_class);
         let entry_index = node.strip_before + index as u64 + 1;
         html! {
             <li {class} title={words::plain(state)}>

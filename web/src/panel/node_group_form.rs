@@ -1,14 +1,14 @@
 //! Setting a group of nodes apart from the others, as in a data centre of their own.
 
 use crate::base::lab::NodeId;
+use crate::base::node_names::NodeNames;
 use crate::base::words;
 use yew::prelude::*;
 
 /// What the form is given.
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeGroupFormProps {
-    /// How many nodes there are.
-    pub(super) nodes: usize,
+    pub(super) names: NodeNames,
     pub(super) choose: Callback<Vec<NodeId>>,
 }
 
@@ -31,7 +31,7 @@ pub(super) fn NodeGroupForm(props: &NodeGroupFormProps) -> Html {
         html! {
             <label>
                 <input type="checkbox" checked={is_chosen} {onchange} />
-                { node.to_string() }
+                { props.names.of(node) }
             </label>
         }
     };
@@ -39,8 +39,8 @@ pub(super) fn NodeGroupForm(props: &NodeGroupFormProps) -> Html {
         let nodes = (*chosen).clone();
         props.choose.reform(move |_: MouseEvent| nodes.clone())
     };
-    let is_group = !chosen.is_empty() && chosen.len() < props.nodes;
-    let count = u32::try_from(props.nodes).unwrap_or(u32::MAX);
+    let is_group = !chosen.is_empty() && chosen.len() < props.names.0.len();
+    let count = u32::try_from(props.names.0.len()).unwrap_or(u32::MAX);
     html! {
         <fieldset class="node-group">
             <legend>{ words::plain("page-settings-group") }</legend>

@@ -63,9 +63,10 @@ fn view_condition(
         let time = words::clock(condition.at_us);
         words::say("page-write-if-at", &[("fact", fact.into()), ("time", time.into())])
     });
+    let names = ctx.props().lab.names();
     let group = |facts: &[Fact]| {
         let whole_run = || words::plain("page-write-if-run");
-        let label = facts[0].condition.node.map_or_else(whole_run, |node| node.to_string());
+        let label = facts[0].condition.node.map_or_else(whole_run, |node| names.of(node));
         let options = facts.iter().map(|fact| html! { <option>{ &fact.text }</option> });
         html! { <optgroup {label}>{ for options }</optgroup> }
     };

@@ -60,7 +60,7 @@ impl Component for RequestForm {
                 send.emit(UserAction::Do(Command::Intervene(input.clone())));
             }
         });
-        let summary = words::say("page-request", &[("node", node.to_string().into())]);
+        let summary = words::say("page-request", &[("node", lab.names().of(*node).into())]);
         html! {
             <details class="request-form">
                 <summary>{ summary }</summary>

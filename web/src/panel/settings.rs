@@ -204,13 +204,12 @@ impl Settings {
     /// The form with which nodes are set apart from the others, and why that was refused.
     fn view_group_form(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let nodes = props.lab.read(Session::nodes);
         let refused = self.refused.as_ref().filter(|(setting, _)| setting.is_none());
         let reason = refused.map(|(_, reason)| reason.clone()).unwrap_or_default();
         let choose = ctx.link().callback(Msg::SetApart);
         html! {
             <>
-                <NodeGroupForm key={props.epoch} {nodes} {choose} />
+                <NodeGroupForm key={props.epoch} names={props.lab.names()} {choose} />
                 <p class="refused" role="alert" hidden={reason.is_empty()}>{ reason }</p>
             </>
         }

@@ -204,7 +204,7 @@ fn tab(props: &Props, tab: Tab, class: &'static str, word: &str) -> Html {
     let violated = tab == Tab::Properties
         && props.lab.read(Session::properties).iter().any(|row| row.broken.is_some());
     let name = match (tab, props.selection) {
-        (Tab::Inspector, Some(Selection::Node(node))) => node.to_string(),
+        (Tab::Inspector, Some(Selection::Node(node))) => props.lab.names().of(node),
         _ => words::plain(word),
     };
     let class = classes!(class, violated.then_some("has-violation"));

@@ -5,6 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{
     Command, ExerciseView, QuestionView, Session, StepView, StoryPhase, StoryView,
 };
+use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use crate::glossary;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -32,7 +33,8 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let RunStoryProps { lab, playing, details, glossary, send, .. } = props.clone();
     let (title, story) = (lab.read(|session| session.title().to_owned()), lab.story());
     let plays_through = lab.read(Session::plays_through);
-    html! { <Story {title} {story} {playing} {plays_through} {details} {glossary} {send} /> }
+    let names = lab.names();
+    html! { <Story {title} {story} {names} {playing} {plays_through} {details} {glossary} {send} /> }
 }
 
 /// What a story is given.
@@ -40,6 +42,9 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
 pub(crate) struct Props {
     pub(crate) title: String,
     pub(crate) story: Option<StoryView>,
+    /// The names that light their nodes.
+    #[prop_or_default]
+    pub(crate) names: NodeNames,
     pub(crate) playing: bool,
     /// Whether it was started to play without a reader.
     pub(crate) plays_through: bool,
@@ -119,7 +124,7 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
     let current = place + 1 == story.steps.len();
     let go_there = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::GoToStep(place)));
     let text = match current {
-        true => html! { <p>{ glossary::explain(&step.text) }</p> },
+        true => html! { <p>{ glossary::explain(&step.text, &props.names) }</p> },
         // A step that was read leads back to its moment.
         false => html! { <button type="button" onclick={go_there}>{ &step.text }</button> },
     };

@@ -1,26 +1,14 @@
 //! The tools above the diagram.
 
+use super::Props;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
-use crate::base::lab::{Command, Input};
+use crate::base::lab::{Command, Input, Scene};
 use crate::base::words::{self, TextArgument};
-use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
-/// What the tools are given.
-#[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub(crate) lab: LabHandle,
-    pub(crate) view_version: ViewVersion,
-    pub(crate) tool: Option<Tool>,
-    pub(crate) editable: bool,
-    pub(crate) send: Callback<UserAction>,
-}
-
 /// Cut, Crash, Request, Hold, and Heal if any link is cut.
-#[component]
-pub(crate) fn Tools(props: &Props) -> Html {
-    let scene = props.lab.read(crate::base::lab::Session::scene);
+pub(super) fn view(props: &Props, scene: &Scene) -> Html {
     let holding = scene.holding;
     let any_cut = !scene.sides.is_empty() || !scene.cut_links.is_empty();
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());

@@ -1,9 +1,11 @@
 //! The page's access to the lab: one session and one diagram, shared by all parts of the page.
 
 use crate::base::lab::{Command, Scenario, Session, StoryDraft, StoryPhase, StoryView};
+use crate::base::node_names::NodeNames;
 use crate::diagram::painter::Painter;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use yew::Callback;
 
 thread_local! {
     static OPENED: Cell<u32> = const { Cell::new(0) };
@@ -27,6 +29,7 @@ struct LabState {
     /// Whether the changed run is shown.
     shows_changed: Cell<bool>,
     painter: RefCell<Option<Painter>>,
+    after_drawing: RefCell<Option<Callback<()>>>,
 }
 
 /// What a panel shows. It has to be redrawn when this changes.
@@ -61,6 +64,7 @@ impl LabHandle {
             planned: Cell::new(0),
             shows_changed: Cell::new(false),
             painter: RefCell::new(None),
+            after_drawing: RefCell::new(None),
         }))
     }
 
@@ -76,6 +80,11 @@ impl LabHandle {
             revision: session.revision(),
             events: session.moment().events,
         })
+    }
+
+    /// What the nodes are called.
+    pub(crate) fn names(&self) -> NodeNames {
+        self.read(NodeNames::of_run)
     }
 
     /// Sends a command to the session.
@@ -162,8 +171,8 @@ impl LabHandle {
         self.read(Session::has_story) || earlier.as_ref().is_some_and(Session::has_story)
     }
 
-    /// Removes everything from the diagram.
-    pub(crate) fn clear_picture(&self) {
+    /// The diagram forgets the run before.
+    fn clear_picture(&self) {
         if let Some(painter) = self.0.painter.borrow_mut().as_mut() {
             painter.clear();
         }
@@ -191,9 +200,17 @@ impl LabHandle {
         self.0.painter.borrow_mut().as_mut().map(use_painter)
     }
 
-    /// Draws the current moment. Returns whether nodes are still moving in the diagram.
-    pub(crate) fn draw(&self, now_ms: f64) -> bool {
-        let scene = self.read(Session::scene);
-        self.with_painter(|painter| painter.draw(scene, now_ms)).unwrap_or(false)
+    /// Sets what is called whenever a picture has been drawn.
+    pub(crate) fn call_after_drawing(&self, callback: Option<Callback<()>>) {
+        self.0.after_drawing.replace(callback);
+    }
+
+    /// Draws the current moment.
+    pub(crate) fn draw(&self) {
+        self.with_painter(|painter| {
+            painter.draw(self.read(|session| session.picture(painter.viewport.picture_size())));
+        });
+        let callback = self.0.after_drawing.borrow().clone();
+        callback.inspect(|callback| callback.emit(()));
     }
 }

@@ -9,9 +9,9 @@
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{CellState, Command, Scenario, Session, load_protocol};
+use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::diagram::painter::Painter;
-use crate::diagram::ring_layout::StageArea;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::{Cost, Span, UnlikeEntry};
@@ -20,13 +20,6 @@ use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
-
-/// The height of the line above the diagram, in pixels.
-const HEAD: f32 = 30.0;
-
-/// The space for the table, and the width of the view above which there is some, in pixels.
-const TABLE_WIDTH: f32 = 376.0;
-const TABLE_BESIDE_MIN: f32 = 600.0;
 
 thread_local! {
     /// The protocol that was chosen last: the view may be closed in between.
@@ -51,7 +44,7 @@ pub(super) struct ComparisonView {
 }
 
 pub(super) enum Msg {
-    Frame(f64),
+    Frame,
     /// The user has chosen a protocol, or none: then it is the same one.
     Choose(Option<&'static str>),
     /// Whether this protocol could be loaded.
@@ -81,7 +74,7 @@ impl Component for ComparisonView {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Frame(now) => return self.draw_frame(ctx, now),
+            Msg::Frame => return self.draw_frame(ctx),
             Msg::Choose(Some(protocol)) => {
                 CHOSEN.set(Some(protocol));
                 self.protocol = Some(protocol);
@@ -123,7 +116,7 @@ impl Component for ComparisonView {
         if other.with_painter(|_| ()).is_none()
             && let Some(svg) = self.svg.cast::<Element>()
         {
-            other.set_painter(Some(Painter::new(&svg, true)));
+            other.set_painter(Some(Painter::new(&svg)));
             is_new = true;
         }
         let is_behind = ctx
@@ -141,8 +134,9 @@ impl Component for ComparisonView {
             let costs = [&props.lab, other].map(|lab| lab.read(Session::cost));
             html! {
                 <>
-                    <svg key={self.opened} ref={self.svg.clone()} class="picture"
-                        aria-hidden="true"></svg>
+                    <div key={self.opened} class="scene">
+                        <svg ref={self.svg.clone()} class="picture" aria-hidden="true"></svg>
+                    </div>
                     { view_costs(costs) }
                 </>
             }
@@ -196,7 +190,7 @@ impl ComparisonView {
     }
 
     /// Goes to the time of the run on the stage, and draws.
-    fn draw_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
+    fn draw_frame(&mut self, ctx: &Context<Self>) -> bool {
         self.frame = None;
         let Some(other) = &self.other else { return false };
         let command = ctx.props().lab.read(|one| other.read(|other| follow(other, one)));
@@ -205,8 +199,9 @@ impl ComparisonView {
             let _ = other.apply(command);
         }
         other.advance(0.0);
-        self.resize(other);
-        let moves = other.draw(now) || other.read(Session::pending);
+        other.with_painter(Painter::measure);
+        other.draw();
+        let moves = other.read(Session::pending);
         if moves || ctx.props().playing {
             self.request_frame(ctx);
         }
@@ -266,7 +261,7 @@ impl ComparisonView {
             props.send.reform(move |_: MouseEvent| UserAction::Do(Command::SeekTime(time)));
         let text = words::say("page-compare-parts", &[("time", words::clock(time).into())]);
         let entry = props.lab.read(|one| other.read(|other| one.entry_unlike(other)));
-        let entry = entry.map(|entry| remark(&say_entry(&entry)));
+        let entry = entry.map(|entry| remark(&say_entry(&entry, &props.lab.names())));
         html! {
             <>
                 <button type="button" class="text-button" {onclick}>{ text }</button>
@@ -277,18 +272,9 @@ impl ComparisonView {
 
     fn request_frame(&mut self, ctx: &Context<Self>) {
         if self.frame.is_none() {
-            let on_frame = ctx.link().callback(Msg::Frame);
-            self.frame = Some(request_animation_frame(move |now| on_frame.emit(now)));
+            let on_frame = ctx.link().callback(|()| Msg::Frame);
+            self.frame = Some(request_animation_frame(move |_| on_frame.emit(())));
         }
-    }
-
-    fn resize(&self, other: &LabHandle) {
-        let Some(svg) = self.svg.cast::<Element>() else { return };
-        let (width, height) = (svg.client_width() as f32, svg.client_height() as f32);
-        // The table stands beside the diagram; on narrow windows it is hidden.
-        let left = if width < TABLE_BESIDE_MIN { 0.0 } else { TABLE_WIDTH };
-        let area = StageArea { width, height, left, top: HEAD, bottom: 0.0 };
-        other.with_painter(|painter| painter.resize(area));
     }
 }
 
@@ -325,7 +311,7 @@ fn other_run(lab: &LabHandle) -> Option<LabHandle> {
 }
 
 /// An entry that is not the same in both runs.
-fn say_entry(entry: &UnlikeEntry) -> String {
+fn say_entry(entry: &UnlikeEntry, names: &NodeNames) -> String {
     let [here, there] = entry.cells;
     let word = match here.text == there.text {
         false => "page-compare-entry",
@@ -333,7 +319,7 @@ fn say_entry(entry: &UnlikeEntry) -> String {
         true => "page-compare-entry-tentative",
     };
     let arguments = [
-        ("node", entry.node.to_string().into()),
+        ("node", names.of(entry.node).into()),
         ("index", entry.index.into()),
         ("here", here.text.as_str().into()),
         ("there", there.text.as_str().into()),

@@ -4,12 +4,13 @@ use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{CellState, Condition, NodeId, Session, StripCell};
 use crate::base::words;
-use crate::diagram::draw::hue;
-use crate::diagram::draw::log_strip::EMPTY_ENTRY;
+use crate::diagram::svg_element::hue;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::NodeTable;
 use yew::prelude::*;
 
+/// The text of an entry without a command.
+const EMPTY_ENTRY: &str = "–";
 /// How many columns there are at most.
 const COLUMNS_MAX: usize = 60;
 
@@ -36,13 +37,13 @@ pub(super) fn LogView(props: &LowerViewProps) -> Html {
             (names, rows.into_iter().map(row).collect())
         }
     };
-    let roles = props.lab.read(Session::scene).nodes;
+    let (roles, names) = (props.lab.read(Session::scene).nodes, props.lab.names());
     let row = |(place, cells): (usize, Vec<Html>)| {
         let node = NodeId(place as u32);
         let selected = props.selection == Some(Selection::Node(node));
         let onclick =
             props.send.reform(move |_: MouseEvent| UserAction::Select(Some(Selection::Node(node))));
-        let name = node.to_string();
+        let name = names.of(node);
         let role = roles.get(place).map(|node| match node.condition {
             Condition::Up => words::plain(node.role_word),
             Condition::Down => words::plain("page-node-crashed"),

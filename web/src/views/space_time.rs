@@ -6,9 +6,9 @@ use super::space_time_scale::{BOTTOM, LEFT, RIGHT, Scale, TOP};
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Command, ExchangeRole, MarkLevel, NodeId, Session, Time};
 use crate::base::words;
-use crate::diagram::draw::write_number;
 use crate::diagram::geometry::Point;
 use crate::diagram::pointer_place::pointer_place;
+use crate::diagram::svg_element::write_number;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::space_time::{Arrow, ArrowEnd, EventMark, SpaceTime};
@@ -192,12 +192,16 @@ impl SpaceTimeDiagram {
             Some(Selection::Node(node)) => Some(node.index()),
             _ => None,
         };
+        let called = props.lab.names();
         let name = |node: usize| {
             let y = scale.y(node);
             let class = (selected == Some(node)).then_some("selected");
-            html! {
-                <text {class} x="14" y={number(y + 4.0)}>{ NodeId(node as u32).to_string() }</text>
-            }
+            let (id, name) = (NodeId(node as u32).to_string(), called.of(NodeId(node as u32)));
+            // A name has no space before its line, and stands above it.
+            let above = (name != id && gap >= 24.0).then(|| {
+                html! { <text class="name" x="14" y={number(y - 9.0)}>{ name }</text> }
+            });
+            html! { <><text {class} x="14" y={number(y + 4.0)}>{ id }</text>{ above }</> }
         };
         // A line for each name needs some space.
         let names = (0..nodes).filter(|node| gap >= 11.0 || node % 10 == 0).map(name);
@@ -252,7 +256,7 @@ impl Paths {
             let (mut start, end) = scale.arrow(arrow);
             if start.x < LEFT {
                 // It begins before the part that is shown.
-                start = start.lerp(end, (LEFT - start.x) / (end.x - start.x).max(1.0));
+                start = start.towards(end, (LEFT - start.x) / (end.x - start.x).max(1.0));
             }
             let path = match (arrow.kind.routine, arrow.kind.exchange_role) {
                 (true, _) => &mut paths.quiet,
@@ -265,8 +269,8 @@ impl Paths {
             }
             match arrow.end {
                 ArrowEnd::Arrived(_) if !arrow.kind.routine => {
-                    let back = (start - end).unit();
-                    let aside = back.perpendicular() * 3.0;
+                    let back = (start - end) * (1.0 / (start - end).length().max(0.001));
+                    let aside = back.turned() * 3.0;
                     let back = end + back * 8.0;
                     add_line(&mut paths.heads, back + aside, end);
                     add_point(&mut paths.heads, 'L', back - aside);
@@ -339,7 +343,7 @@ fn view_letters(run: &SpaceTime, scale: &Scale) -> Vec<Html> {
     }
     let letter = |arrow: &&Arrow| {
         let (start, end) = scale.arrow(arrow);
-        let place = start.lerp(end, 0.7);
+        let place = start.towards(end, 0.7);
         let fits = place.x > LEFT && place.x + 16.0 < scale.x(scale.now);
         fits.then(|| {
             html! {

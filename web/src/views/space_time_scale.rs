@@ -1,7 +1,7 @@
 //! Where things are in a space-time diagram, and which event is at a place.
 
 use crate::base::lab::{MarkLevel, Time};
-use crate::diagram::geometry::Point;
+use crate::diagram::geometry::{Point, distance_to_line};
 use faultline_lab::space_time::{Arrow, ArrowEnd, SpaceTime};
 
 /// The space for the names of the nodes, and that to the right of the present moment, in pixels.
@@ -63,19 +63,12 @@ impl Scale {
         });
         let arrows = run.arrows.iter().map(|arrow| {
             let (start, end) = self.arrow(arrow);
-            (distance(place, start, end), arrow.event)
+            (distance_to_line(place, &[start, end]), arrow.event)
         });
         let near = marks.chain(arrows).filter(|(distance, _)| *distance < REACH);
         let nearest = near.reduce(|best, other| if other.0 < best.0 { other } else { best });
         nearest.map(|(_, event)| event)
     }
-}
-
-/// How far a place is from a line between two points.
-fn distance(place: Point, start: Point, end: Point) -> f32 {
-    let (line, from_start) = (end - start, place - start);
-    let share = line.dot(from_start) / line.dot(line).max(1.0);
-    (start.lerp(end, share.clamp(0.0, 1.0)) - place).length()
 }
 
 #[cfg(test)]

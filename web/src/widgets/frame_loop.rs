@@ -61,7 +61,7 @@ impl FrameLoop {
         } else {
             lab.advance(elapsed);
         }
-        let moving = lab.draw(now);
+        lab.draw();
         mark_first_message(lab);
         self.update_readouts(lab, playback_refs);
         let changed = lab.view_version(view_version.epoch) != view_version;
@@ -73,7 +73,7 @@ impl FrameLoop {
         }
         FrameOutcome {
             redraw_panels,
-            needs_frame: playing || pending || moving || (changed && !redraw_panels),
+            needs_frame: playing || pending || (changed && !redraw_panels),
         }
     }
 
@@ -92,10 +92,10 @@ impl FrameLoop {
             (session.moment().time, timeline::horizon(session), speed)
         });
         if let Some(playhead) = playback_refs.playhead.cast::<Element>() {
-            crate::diagram::draw::set(&playhead, "x", &timeline::percent(time, horizon));
+            crate::diagram::svg_element::set(&playhead, "x", &timeline::percent(time, horizon));
         }
         if let Some(played) = playback_refs.played.cast::<Element>() {
-            crate::diagram::draw::set(&played, "x2", &timeline::percent(time, horizon));
+            crate::diagram::svg_element::set(&played, "x2", &timeline::percent(time, horizon));
         }
         set_text_if_changed(&playback_refs.clock, &mut self.clock_text, words::clock(time));
         set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));

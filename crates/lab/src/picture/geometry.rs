@@ -24,11 +24,15 @@ impl Point {
         Self::new(libm::sinf(angle), -libm::cosf(angle))
     }
 
-    pub(super) fn dot(self, other: Self) -> f32 {
+    /// The dot product.
+    #[must_use]
+    pub fn dot(self, other: Self) -> f32 {
         self.x * other.x + self.y * other.y
     }
 
-    pub(super) fn length(self) -> f32 {
+    /// The distance from the origin.
+    #[must_use]
+    pub fn length(self) -> f32 {
         self.dot(self).sqrt()
     }
 
@@ -37,11 +41,14 @@ impl Point {
     }
 
     /// Turned by a quarter, clockwise.
-    pub(super) fn turned(self) -> Self {
+    #[must_use]
+    pub fn turned(self) -> Self {
         Self::new(-self.y, self.x)
     }
 
-    pub(super) fn towards(self, other: Self, share: f32) -> Self {
+    /// The point at a share of the way to another.
+    #[must_use]
+    pub fn towards(self, other: Self, share: f32) -> Self {
         self + (other - self) * share
     }
 }
@@ -85,7 +92,8 @@ pub struct Rect {
 
 impl Rect {
     /// The smallest rectangle around both.
-    pub(super) fn joined(self, other: Self) -> Self {
+    #[must_use]
+    pub fn joined(self, other: Self) -> Self {
         let (left, top) = (self.left.min(other.left), self.top.min(other.top));
         Self {
             left,
@@ -101,7 +109,9 @@ impl Rect {
         Self { left: corner.x, top: corner.y, right: corner.x + size.x, bottom: corner.y + size.y }
     }
 
-    pub(super) fn around(centre: Point, size: Point) -> Self {
+    /// The rectangle with this centre and this size.
+    #[must_use]
+    pub fn around(centre: Point, size: Point) -> Self {
         Self::at(centre - size * 0.5, size)
     }
 
@@ -143,12 +153,14 @@ impl Rect {
     }
 
     /// Its point that is nearest to another.
-    pub(super) fn nearest_to(self, point: Point) -> Point {
+    #[must_use]
+    pub fn nearest_to(self, point: Point) -> Point {
         Point::new(point.x.max(self.left).min(self.right), point.y.max(self.top).min(self.bottom))
     }
 
     /// Moved as little as needed to lie within `bounds`.
-    pub(super) fn moved_into(self, bounds: Self) -> Self {
+    #[must_use]
+    pub fn moved_into(self, bounds: Self) -> Self {
         let centres = Self::around(bounds.centre(), bounds.size() - self.size());
         Self::around(centres.nearest_to(self.centre()), self.size())
     }

@@ -58,7 +58,6 @@ impl RunPage {
             && self.lab.read(|session| session.message_panel(&name).is_none())
         {
             self.selection = None;
-            self.lab.with_painter(|painter| painter.select(None));
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::base::words;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
 use crate::browser::live_region::{Announcement, LiveRegion};
-use crate::browser::page_url::{ShownControls, ViewOptions};
+use crate::browser::page_url::ViewOptions;
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::dialog::dialogs;
@@ -26,6 +26,7 @@ use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::{CommonState, Page, page_class};
 use crate::panel::story::RunStory;
 use crate::stage::Stage;
+use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::playable::Playable;
 use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
@@ -163,7 +164,6 @@ impl Component for RunPage {
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
         early_keys::follow(self.common.dialog.get(), dialogs::loaded().is_some());
-        self.lab.with_painter(|painter| painter.select(self.selection));
         self.view_version = self.lab.view_version(self.view_version.epoch);
         self.update_notice();
         self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
@@ -179,7 +179,7 @@ impl Component for RunPage {
         let playing = lab.read(Session::playing);
         let has_story = lab.has_story();
         let titles = lab.read(|it| [protocol_title(it.protocol()), it.title().to_owned()]);
-        let editable = view_options.editable && view_options.controls == ShownControls::Full;
+        let editable = view_options.has_tools();
         let run = html! {
             <div class={page_class(view_options, self.details, has_story)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
@@ -188,7 +188,7 @@ impl Component for RunPage {
                 <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
                     glossary={self.glossary} send={send.clone()} />
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
-                    reduced_motion={view_options.reduced_motion} is_main={self.place.is_none()}
+                    has_handling={stage_handling::loaded().is_some()} is_main={self.place.is_none()}
                     {editable} escape_count={self.escape_count} send={send.clone()} />
                 { self.view_below_graph(playing) }
                 { self.view_sentence(send) }
@@ -210,6 +210,7 @@ impl Component for RunPage {
         }
         if first {
             self.open_view_of_story();
+            page_chunks::load_handling_later(ctx);
             handover::carry_out(&self.common.send);
         }
         if first && ctx.props().view_options.has_story() && !self.glossary {
@@ -279,7 +280,7 @@ impl RunPage {
             UserAction::Banner(Some(text)) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::FocusActions => focus_actions(),
-            UserAction::Redraw => {}
+            UserAction::UseStage | UserAction::Redraw => {}
         }
     }
 

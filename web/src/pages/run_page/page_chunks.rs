@@ -4,10 +4,12 @@ use super::{Msg, RunPage, overlays::ChunkStatus};
 use crate::actions::user_actions::UserAction;
 use crate::base::view_options::VisiblePanels;
 use crate::dialog::dialogs;
+use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::SLOW_MS;
 use crate::pages::page::Page;
 use crate::panel::settings::settings;
 use crate::panel::side_panels::{self, SidePanelsChunk, panels};
+use crate::stage::handling::stage_handling;
 use crate::views::lower_view::{LowerViewProps, lower_view};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -20,6 +22,7 @@ enum PageChunk {
     Panels,
     Settings,
     LowerView,
+    StageHandling,
 }
 
 impl PageChunk {
@@ -28,6 +31,10 @@ impl PageChunk {
         match action {
             UserAction::ShowDetails(_) => Some(Self::Panels),
             UserAction::ShowView(Some(_)) => Some(Self::LowerView),
+            UserAction::UseStage
+            | UserAction::Select(Some(_))
+            | UserAction::ClickNode(_)
+            | UserAction::PickTool(Some(_)) => Some(Self::StageHandling),
             action if action.opens_settings() => Some(Self::Settings),
             action => action.opens_overlay().then_some(Self::Dialogs),
         }
@@ -39,6 +46,7 @@ impl PageChunk {
             Self::Panels => panels::loaded().is_some(),
             Self::Settings => settings::loaded().is_some(),
             Self::LowerView => lower_view::loaded().is_some(),
+            Self::StageHandling => stage_handling::loaded().is_some(),
         }
     }
 
@@ -49,8 +57,21 @@ impl PageChunk {
             Self::Panels => panels::load().await,
             Self::Settings => settings::load().await,
             Self::LowerView => lower_view::load().await,
+            Self::StageHandling => stage_handling::load().await,
         }
     }
+}
+
+/// Loads the handling of the stage a while after the page is built, for screen readers and for a
+/// reader who goes offline. If that fails, it is tried again when it is needed.
+pub(super) fn load_handling_later(ctx: &Context<RunPage>) {
+    let loaded = ctx.link().callback(|()| Msg::PartLoaded);
+    let task = async move {
+        if !PageChunk::StageHandling.is_loaded() && PageChunk::StageHandling.load().await {
+            loaded.emit(());
+        }
+    };
+    Timeout::new(FETCH_DELAY_MS, move || spawn_local(task)).forget();
 }
 
 impl RunPage {
@@ -61,7 +82,12 @@ impl RunPage {
             return;
         };
         self.overlay_status = ChunkStatus::Hidden;
-        let (show, action) = (ctx.link().callback(Msg::OverlayStatus), action.clone());
+        // A second click would take back what the first one did.
+        let action = match part {
+            PageChunk::StageHandling => UserAction::UseStage,
+            _ => action.clone(),
+        };
+        let show = ctx.link().callback(Msg::OverlayStatus);
         let show_slow = show.reform(|()| ChunkStatus::Slow);
         let timer = Timeout::new(SLOW_MS, move || show_slow.emit(()));
         let loaded = ctx.link().callback(|()| Msg::PartLoaded);
@@ -84,7 +110,7 @@ impl RunPage {
                     self.common.open_tab.take_if(|tab| tab.is_settings());
                 }
                 Some(PageChunk::LowerView) => self.lower_view = None,
-                Some(PageChunk::Panels) | None => {}
+                Some(PageChunk::Panels | PageChunk::StageHandling) | None => {}
             }
         }
         self.overlay_status = status;

@@ -289,6 +289,7 @@ impl SwarmPage {
             | UserAction::ShowOtherRun
             | UserAction::PlayInstead(_)
             | UserAction::FocusActions
+            | UserAction::UseStage
             | UserAction::Redraw => {}
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
         }

@@ -2,11 +2,11 @@
 
 use super::{SwarmPage, chart};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::base::lab::RoleShape;
 use crate::base::lab::{Command, Input, NodeId, protocol_title};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
-use crate::diagram::draw::node_shape::role_shape_class;
 use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages};
 use crate::dialog::help::Help;
 use crate::dialog::scenario_library::ScenarioLibrary;
@@ -189,4 +189,17 @@ fn palette_entries() -> Vec<PaletteEntry> {
     let commands =
         commands.into_iter().map(|(word, action)| PaletteEntry::new(words::plain(word), action));
     commands.chain(other_pages()).collect()
+}
+
+/// The class by which the style sheet knows the shape of a role.
+fn role_shape_class(shape: RoleShape) -> &'static str {
+    match shape {
+        RoleShape::Plain => "plain",
+        RoleShape::Crowned => "crowned",
+        RoleShape::Dashed => "dashed",
+        RoleShape::Square => "square",
+        RoleShape::Hexagon => "hexagon",
+        RoleShape::Diamond => "diamond",
+        RoleShape::Filled => "filled",
+    }
 }

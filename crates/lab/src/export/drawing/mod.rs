@@ -14,7 +14,7 @@ use crate::picture;
 use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
 use crate::sources::library;
-use crate::{Error, HeadlessRun, Scenario};
+use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::EventKind;
 use svg::{INK, Point, SOFT, Svg, TextStyle};
@@ -76,7 +76,7 @@ pub fn draw(
     };
     let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
     let mut svg = diagram(&DrawingInput { recording: &recording, scene: &scene, from })?;
-    let title = title(scenario);
+    let title = title(&scenario.protocol, &scenario.title);
     let heading = shortened(&title, TITLE_CHARS_MAX);
     svg.text((MARGIN, 36.0), &heading, TextStyle::new(18.0, INK).start().bold());
     let time = format!("{} s", seconds_text(at));
@@ -97,11 +97,21 @@ pub fn draw_stage(
 ) -> Result<Option<String>, Error> {
     let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
     let violation = recording.broken(0..scene.moment.events).last().map(|broken| broken.event);
-    let heading = format!("{}, at {} s", title(scenario), seconds_text(at));
+    let title = title(&scenario.protocol, &scenario.title);
+    let heading = format!("{title}, at {} s", seconds_text(at));
     let sentence = last_marked_event(&recording).unwrap_or_default();
     let direction = picture::Direction::new(scenario, true, Some(at));
     let picture = picture::lay_out(&recording.play, &scene, violation, size, direction);
     Ok(Some(paint(&picture.with_caption(&heading, &sentence), theme, &heading)))
+}
+
+/// Draws the stage of a session at its moment, as [`draw_stage`] does.
+#[must_use]
+pub fn draw_session(session: &Session, size: picture::Point, theme: Theme) -> String {
+    let (title, time) = (title(session.protocol(), session.title()), session.moment().time);
+    let heading = format!("{title}, at {} s", seconds_text(time));
+    let sentence = session.sentence().map(|row| row.text).unwrap_or_default();
+    paint(&session.picture(size).with_caption(&heading, &sentence), theme, &heading)
 }
 
 /// The run and its scene at a moment, unless it reaches its maximum length before.
@@ -123,11 +133,11 @@ fn play_to(scenario: &Scenario, at: Time) -> Result<Option<(HeadlessRun, Scene)>
     Ok(Some((recording, scene)))
 }
 
-fn title(scenario: &Scenario) -> String {
-    let protocol = library::protocol_title(&scenario.protocol);
-    match scenario.title.is_empty() {
+fn title(protocol: &str, scenario: &str) -> String {
+    let protocol = library::protocol_title(protocol);
+    match scenario.is_empty() {
         true => protocol,
-        false => format!("{protocol} · {}", scenario.title),
+        false => format!("{protocol} · {scenario}"),
     }
 }
 

@@ -1,0 +1,110 @@
+//! What is at a point of a picture, and where a link or the selection is in it.
+
+use crate::actions::user_actions::Selection;
+use crate::base::lab::NodeId;
+use crate::diagram::geometry::{Point, Rect, distance_to_line, distance_to_rect};
+use faultline_lab::picture::{Mark, Picture, Shape, Subject};
+
+/// A way that ends this near to a node ends at that node, in pixels.
+const END_GAP_MAX: f32 = 14.0;
+
+/// The mark at a point, or the nearest one within `reach`. What is small wins over what is behind.
+pub(crate) fn mark_at(picture: &Picture, point: Point, reach: f32) -> Option<&Mark> {
+    let cost = |mark: &Mark| {
+        let handicap = match mark.subject {
+            Subject::Message(_) => 0.0,
+            Subject::Node(_) | Subject::Client(_) | Subject::Violation => 0.2,
+            Subject::Partition => 0.5,
+            Subject::Link(..) => 0.8,
+            Subject::InFigure(_) => 1.5,
+            _ => return None,
+        };
+        let nearest = mark.shapes.iter().map(|it| distance(it, point)).fold(f32::MAX, f32::min);
+        (nearest <= reach).then_some(nearest / reach + handicap)
+    };
+    let near = picture.marks.iter().rev().filter_map(|mark| Some((cost(mark)?, mark)));
+    near.reduce(|best, other| if other.0 < best.0 { other } else { best }).map(|(_, mark)| mark)
+}
+
+fn distance(shape: &Shape, point: Point) -> f32 {
+    match shape {
+        // The faint area of a side of a partition is only a ground.
+        Shape::Path(_, paint) if paint.stroke.is_none() => f32::MAX,
+        Shape::Box(_, _, paint) if paint.stroke.is_none() && paint.is_faint => f32::MAX,
+        Shape::Path(points, _) => distance_to_line(point, points),
+        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => {
+            distance_to_rect(point, *rect)
+        }
+    }
+}
+
+/// The nodes and the points of each way that is drawn from one node to another.
+pub(crate) fn drawn_ways<'a>(
+    picture: &'a Picture,
+    outlines: &[Rect],
+) -> Vec<(NodeId, NodeId, &'a [Point])> {
+    let is_at = |node: NodeId, point: Option<&Point>| {
+        let end = outlines.get(node.index()).zip(point);
+        end.is_some_and(|(outline, point)| distance_to_rect(*point, *outline) <= END_GAP_MAX)
+    };
+    let way = |mark: &'a Mark| match (mark.subject, mark.shapes.first()?) {
+        (Subject::Link(from, to), Shape::Path(points, _))
+            if is_at(from, points.first()) && is_at(to, points.last()) =>
+        {
+            Some((from, to, points.as_slice()))
+        }
+        _ => None,
+    };
+    picture.marks.iter().filter_map(way).collect()
+}
+
+/// The way between two nodes as it is drawn, or else the straight one from edge to edge.
+pub(crate) fn way(picture: &Picture, outlines: &[Rect], one: NodeId, other: NodeId) -> Vec<Point> {
+    let mut ways = drawn_ways(picture, outlines).into_iter();
+    match ways.find(|(from, to, _)| [(one, other), (other, one)].contains(&(*from, *to))) {
+        Some((.., points)) => points.to_vec(),
+        None => straight_way(outlines, one, other),
+    }
+}
+
+/// The straight way between two nodes, from edge to edge.
+pub(crate) fn straight_way(outlines: &[Rect], one: NodeId, other: NodeId) -> Vec<Point> {
+    let [one, other] = [one, other].map(|it| outlines.get(it.index()).copied().unwrap_or_default());
+    let edge = |of: Rect, to: Rect| {
+        let (apart, reach) = (to.centre() - of.centre(), of.grown(2.0).size() * 0.5);
+        of.centre() + apart * (reach.x / apart.x.abs()).min(reach.y / apart.y.abs()).min(0.5)
+    };
+    vec![edge(one, other), edge(other, one)]
+}
+
+/// The rectangle of the selection: a node, the words or the dot of a message, the middle of a link.
+pub(crate) fn extent(picture: &Picture, outlines: &[Rect], selection: Selection) -> Option<Rect> {
+    let dot = |centre: Point| Rect::around(centre, Point::new(12.0, 12.0));
+    match selection {
+        Selection::Node(node) => outlines.get(node.index()).copied(),
+        Selection::Message(name) => {
+            let marks = picture.marks.iter().filter(|it| it.subject == Subject::Message(name));
+            let shapes = || marks.clone().flat_map(|mark| &mark.shapes).rev();
+            let boxed = shapes().find_map(|shape| match shape {
+                Shape::Box(rect, ..) => Some(*rect),
+                _ => None,
+            });
+            let end = shapes().find_map(|shape| match shape {
+                Shape::Path(points, _) => points.last().copied().map(dot),
+                _ => None,
+            });
+            // One that a node sends to itself is not drawn.
+            boxed.or(end).or_else(|| outlines.get(name.to.index()).copied())
+        }
+        Selection::Link(one, other) => {
+            let way = way(picture, outlines, one, other);
+            Some(dot(way[(way.len() - 1) / 2].towards(way[way.len() / 2], 0.5)))
+        }
+    }
+}
+
+/// Whether the nodes stand one below the other at the left edge, each at the start of its lane.
+pub(crate) fn has_lanes(picture: &Picture, outlines: &[Rect]) -> bool {
+    let is_left = |outline: &Rect| outline.centre().x < picture.size.x / 4.0;
+    outlines.len() > 1 && outlines.iter().all(|it| is_left(it) && it.left < outlines[0].right)
+}

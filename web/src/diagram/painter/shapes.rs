@@ -1,0 +1,150 @@
+//! The element for each shape. `paint.rs` of the lab writes the same into files, with the values of
+//! the colours in the place of their variables.
+
+use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::svg_element::{
+    Description, fill_in, number, path, rect_attributes, write_number,
+};
+use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject};
+
+/// The point from which the shapes of a mark are placed.
+pub(super) fn origin(mark: &Mark) -> Point {
+    match mark.shapes.first() {
+        Some(Shape::Box(rect, ..)) => rect.centre(),
+        _ => Point::default(),
+    }
+}
+
+/// The group of a mark. Its class and its nodes say what it stands for.
+pub(super) fn group(mark: &Mark) -> Description {
+    let (class, nodes) = match mark.subject {
+        Subject::Node(node) => ("node", [Some(node), None]),
+        Subject::InFigure(node) => ("in-figure", [Some(node), None]),
+        Subject::Link(from, to) => ("link", [Some(from), Some(to)]),
+        Subject::Message(name) => ("message", [Some(name.from), Some(name.to)]),
+        Subject::Client(_) => ("client", [None; 2]),
+        Subject::Partition => ("partition", [None; 2]),
+        Subject::Violation => ("violation", [None; 2]),
+        Subject::Pointer => ("pointer", [None; 2]),
+        _ => ("figure", [None; 2]),
+    };
+    let [from, to] = nodes.map(|node| node.map(|node| node.to_string()).unwrap_or_default());
+    let Point { x, y } = origin(mark);
+    let attributes = vec![
+        ("class", [class, if mark.is_dimmed { " dimmed" } else { "" }].concat()),
+        ("data-of", from),
+        ("data-to", to),
+        ("transform", fill_in("translate(# #)", &[x, y])),
+    ];
+    ("g", attributes)
+}
+
+pub(super) fn describe(shape: &Shape, origin: Point) -> Description {
+    let shifted = |rect: &Rect| Rect::around(rect.centre() - origin, rect.size());
+    match shape {
+        Shape::Box(rect, radius, paint) => {
+            ("rect", painted(rect_attributes(shifted(rect), *radius), *paint))
+        }
+        Shape::Path(points, paint) => ("path", painted(vec![("d", path(points, origin))], *paint)),
+        Shape::Text(rect, _, font, colour) => {
+            let rect = shifted(rect);
+            let attributes = vec![
+                ("x", number(rect.left)),
+                ("y", number(rect.centre().y + font.size * 0.35)),
+                // Another font than the one that the layout assumes is fitted to its widths.
+                ("textLength", number(rect.size().x)),
+                ("lengthAdjust", "spacingAndGlyphs".to_owned()),
+                ("font-size", number(font.size)),
+                ("font-weight", only_if(font.is_bold, "bold")),
+                ("fill", variable(*colour)),
+            ];
+            ("text", attributes)
+        }
+        Shape::Sign(rect, _, colour) => {
+            let rect = shifted(rect);
+            let numbers = [rect.left, rect.top, rect.size().x * 100.0 / 24.0];
+            let attributes = vec![
+                ("transform", fill_in("translate(# #) scale(#e-2)", &numbers)),
+                ("stroke", variable(*colour)),
+                ("stroke-width", number(2.0)),
+            ];
+            ("g", attributes)
+        }
+    }
+}
+
+/// The place and colour of a message that is only a dot.
+pub(super) fn as_dot(mark: &Mark) -> Option<(Rect, Colour)> {
+    match (mark.subject, mark.shapes.as_slice()) {
+        (Subject::Message(_), [Shape::Box(rect, _, paint)]) => Some((*rect, paint.fill?)),
+        _ => None,
+    }
+}
+
+/// One path for all dots that look alike: lines without length, whose round ends are the dots.
+pub(super) fn join_dots(marks: &[Mark]) -> Vec<Description> {
+    let (mut looks, mut paths) = (Vec::new(), Vec::<Description>::new());
+    for mark in marks {
+        let Some((rect, colour)) = as_dot(mark) else { continue };
+        let look = (colour, mark.is_dimmed);
+        let place = looks.iter().position(|it| *it == look).unwrap_or_else(|| {
+            let attributes = vec![
+                ("d", String::new()),
+                ("class", only_if(mark.is_dimmed, "dimmed")),
+                ("stroke", variable(colour)),
+                ("stroke-width", number(rect.size().x)),
+            ];
+            looks.push(look);
+            paths.push(("path", attributes));
+            paths.len() - 1
+        });
+        let data = &mut paths[place].1[0].1;
+        data.push('M');
+        write_number(data, rect.centre().x);
+        data.push(' ');
+        write_number(data, rect.centre().y);
+        data.push_str("h0");
+    }
+    paths
+}
+
+fn painted(
+    mut attributes: Vec<(&'static str, String)>,
+    paint: Paint,
+) -> Vec<(&'static str, String)> {
+    let (stroke, width) =
+        paint.stroke.map(|(colour, width)| (variable(colour), number(width))).unwrap_or_default();
+    attributes.append(&mut vec![
+        ("fill", paint.fill.map(variable).unwrap_or_default()),
+        ("fill-opacity", only_if(paint.is_faint, "0.09")),
+        ("stroke", stroke),
+        ("stroke-width", width),
+        ("stroke-dasharray", only_if(paint.is_dashed, "4 5")),
+    ]);
+    attributes
+}
+
+fn only_if(condition: bool, value: &str) -> String {
+    if condition { value.to_owned() } else { String::new() }
+}
+
+/// The variable of `tokens.css` that has the value of a colour in each theme.
+fn variable(colour: Colour) -> String {
+    let digit = |index: u8| ["0", "1", "2", "3", "4", "5"][usize::from(index % 6)];
+    let (name, index) = match colour {
+        Colour::Soft => ("secondary-text-color", ""),
+        Colour::Rule => ("line", ""),
+        Colour::Quiet => ("link-color", ""),
+        Colour::Paper => ("panel-background", ""),
+        Colour::Leader => ("focus-text", ""),
+        Colour::Node => ("node-color", ""),
+        Colour::Good => ("good", ""),
+        Colour::Warning => ("warn", ""),
+        Colour::Violation => ("bad", ""),
+        Colour::Pointer => ("pointer", ""),
+        Colour::Hue(index) => ("hue-", digit(index)),
+        Colour::Named(index) => ("named-", digit(index)),
+        _ => ("text-color", ""),
+    };
+    ["var(--", name, index, ")"].concat()
+}

@@ -1,0 +1,48 @@
+# The texts for handling the stage. They are loaded with it.
+
+page-zoom-group = View
+page-magnify = Zoom in on the diagram
+page-reduce = Zoom out of the diagram
+page-show-all = Show the whole diagram
+page-put-back = Put the nodes back
+page-stroke-nothing = crosses no link
+page-stroke-links = cuts { $count ->
+    [one] one link
+   *[other] { $count } links
+}
+page-link-cut = Cut both directions
+page-link-cut-one = Cut { $from } → { $to }
+page-link-heal = Heal both directions
+page-link-heal-one = Heal { $from } → { $to }
+
+# The picture as text
+page-picture-words = What the diagram says
+page-figure = Figure
+page-client-waits = waits for an answer
+page-client-gave-up = no answer
+
+# What the marks mean
+page-mark-crashed = crashed
+    .meaning = It does nothing. What it had in memory is lost; what is on its disk will be there again.
+page-mark-paused = paused
+    .meaning = It does nothing until it goes on, and remembers everything. Messages wait for it.
+page-mark-timer = { $timer } timer, { $left } left
+page-mark-votes = { $yes } of { $enough } votes that it needs
+    .meaning = A filled dot is a yes.
+page-mark-storage = on disk
+    .meaning = A row with the sign of a disk survives a crash. What is only in memory is lost.
+page-mark-violation = contradiction
+    .meaning = The states of the nodes with a red ring contradict a property that must always hold.
+page-mark-suspicion = suspected by { $nodes }
+    .meaning = They have not heard from it for a while, and think that it has crashed.
+page-mark-lost = This message was lost on its way.
+page-mark-earlier = message, { $from } → { $to }
+    .meaning = It is no longer in flight. Click it to select its link.
+page-mark-link = { $from } – { $to }
+    .meaning = The way between the two. Click it to select the link.
+page-mark-client = client
+    .meaning = It sends a request and waits for the answer. Click it to see why things went this way.
+page-mark-cut-link = cut link
+    .meaning = No message gets across, unless an arrow shows a direction. Click the link to repair it.
+page-mark-partition = partition
+    .meaning = The network is split. No message gets across. Click the line to repair it.

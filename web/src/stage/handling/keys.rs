@@ -1,0 +1,51 @@
+//! The keys that zoom, pan, and move the node that has the focus.
+
+use super::zoom::ZOOM_STEP;
+use super::{HandlingProps, closest, lit_names};
+use crate::actions::keyboard_shortcuts::is_for_run;
+use crate::actions::user_actions::UserAction;
+use crate::browser::browser_storage::shortcuts_enabled;
+use crate::diagram::geometry::Point;
+use web_sys::KeyboardEvent;
+
+/// How far a key moves a node, and how far it pans, in pixels.
+const MOVE_PX: f32 = 16.0;
+const PAN_PX: f32 = 60.0;
+
+/// Carries a key out. The view follows when the picture is drawn.
+pub(super) fn handle(props: &HandlingProps, event: &KeyboardEvent) -> bool {
+    if event.ctrl_key() || event.meta_key() || !is_for_run(event) {
+        return false;
+    }
+    let (key, node) = (event.key(), lit_names::node_of(event));
+    let direction = match (key.as_str(), event.shift_key()) {
+        ("ArrowLeft", true) => Some(Point::new(-1.0, 0.0)),
+        ("ArrowRight", true) => Some(Point::new(1.0, 0.0)),
+        ("ArrowUp", true) => Some(Point::new(0.0, -1.0)),
+        ("ArrowDown", true) => Some(Point::new(0.0, 1.0)),
+        _ => None,
+    };
+    let is_on_slider = closest(event, "[role=slider]").is_some();
+    match (key.as_str(), direction, node) {
+        (_, Some(direction), Some(node)) => {
+            let Some(outline) = props.outline(node) else { return false };
+            props.place_node(node, outline.centre() + direction * MOVE_PX);
+            // The next key may come before the next frame.
+            props.stage.lab.draw();
+            props.bring_in_sight(node);
+        }
+        ("Delete" | "Backspace", _, Some(node)) => {
+            props.stage.lab.change(|session| session.place_node(node, None));
+            props.stage.send.emit(UserAction::Redraw);
+        }
+        (_, Some(direction), None) if props.viewport().zoom > 1.0 && !is_on_slider => {
+            props.change_viewport(1.0, direction * PAN_PX, Point::default());
+        }
+        ("+" | "=", ..) if shortcuts_enabled() => _ = props.zoom_by(ZOOM_STEP),
+        ("-", ..) if shortcuts_enabled() => _ = props.zoom_by(1.0 / ZOOM_STEP),
+        ("0", ..) if shortcuts_enabled() => _ = props.zoom_by(0.0),
+        _ => return false,
+    }
+    event.prevent_default();
+    false
+}

@@ -1,0 +1,178 @@
+//! What the marks on the stage mean. The same texts stand beside the pointer and in the help.
+
+use crate::base::lab::{Condition, MessageState, NodeId, Scene, SceneMessage, SceneNode, Session};
+use crate::base::node_names::NodeNames;
+use crate::base::words::{self, TextArgument, say};
+use crate::diagram::geometry::{Point, Rect, distance_to_rect};
+use crate::diagram::link_state::{LinkState, link_state};
+use faultline_lab::picture::{Mark, Shape, Subject};
+
+/// What something is called, and what it means.
+type Meaning = [String; 2];
+
+/// How far above or below the middle of a row of a card the pointer is still in that row.
+const ROW_REACH: f32 = 10.0;
+/// In a card, only the sign of a disk is as small as this.
+const DISK_SIGN_MAX: f32 = 12.5;
+
+/// The meaning of a mark at a point of it; `None` if the run does not have it any more.
+pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Meaning> {
+    let (scene, names) = (session.scene(), NodeNames::of_run(session));
+    match mark.subject {
+        Subject::Node(id) | Subject::InFigure(id) => {
+            let node = scene.nodes.get(id.index())?;
+            let is_card = matches!(mark.subject, Subject::Node(_));
+            let part = is_card.then(|| part_at(session.protocol(), node, &names, mark, point));
+            part.flatten().or_else(|| {
+                let [role, meaning] = role(node);
+                let (name, is_named) = (names.of(id), names.of(id) != id.to_string());
+                let says_more = (is_named || !is_card) && !name.eq_ignore_ascii_case(&role);
+                Some([if says_more { [name, role].join(" · ") } else { role }, meaning])
+            })
+        }
+        Subject::Message(name) => match scene.messages.iter().find(|it| it.name == name) {
+            Some(found) => Some(message(found)),
+            None => Some(between("page-mark-earlier", name.from, name.to, &names)),
+        },
+        Subject::Link(from, to) => Some(match link_state(&scene, from.index(), to.index()) {
+            LinkState::Open => between("page-mark-link", from, to, &names),
+            LinkState::Partitioned => generic("page-mark-partition", &[]),
+            _ => generic("page-mark-cut-link", &[]),
+        }),
+        Subject::Partition => Some(generic("page-mark-partition", &[])),
+        Subject::Client(_) => Some(generic("page-mark-client", &[])),
+        Subject::Violation => {
+            let properties = session.properties().into_iter();
+            let last = properties.max_by_key(|it| it.broken.as_ref().map(|broken| broken.event))?;
+            Some([last.name, last.statement])
+        }
+        _ => None,
+    }
+}
+
+/// The part of a node at a point, if it has a meaning of its own. Parts are known by what they show.
+fn part_at(
+    protocol: &str,
+    node: &SceneNode,
+    names: &NodeNames,
+    mark: &Mark,
+    point: Point,
+) -> Option<Meaning> {
+    let Some(Shape::Box(outline, ..)) = mark.shapes.first() else { return None };
+    if distance_to_rect(point, *outline) > 1.0 {
+        return ring(node, names);
+    }
+    let is_in_row = |rect: &Rect| (rect.centre().y - point.y).abs() <= ROW_REACH;
+    let is_at = |rect: &Rect| distance_to_rect(point, *rect) <= 5.0;
+    let count = node.vote_count.as_ref().map(|votes| {
+        say("picture-count", &[("count", votes.yes.len().into()), ("whole", votes.of.into())])
+    });
+    let is_timer = |whole: &Rect, part: &Rect| {
+        let share = part.size().x / whole.size().x;
+        node.countdowns.first().is_some_and(|timer| (timer.left - share).abs() < 0.002)
+    };
+    let on_shape = mark.shapes.iter().find_map(|shape| match shape {
+        Shape::Sign(rect, ..) if is_at(rect) && rect.size().x < DISK_SIGN_MAX => {
+            Some(generic("page-mark-storage", &[]))
+        }
+        Shape::Text(rect, text, ..) if is_in_row(rect) && Some(text) == count.as_ref() => {
+            votes(node)
+        }
+        Shape::Text(rect, text, ..) if is_at(rect) => {
+            badge(protocol, node).filter(|it| it[0] == *text)
+        }
+        _ => None,
+    });
+    on_shape.or_else(|| {
+        mark.shapes[1..].windows(2).find_map(|pair| match pair {
+            [Shape::Box(whole, ..), Shape::Box(part, ..)]
+                if is_in_row(whole) && is_timer(whole, part) =>
+            {
+                timer(node)
+            }
+            _ => None,
+        })
+    })
+}
+
+fn role(node: &SceneNode) -> Meaning {
+    match node.condition {
+        Condition::Up => generic(node.role_word, &[]),
+        Condition::Down => generic("page-mark-crashed", &[]),
+        Condition::Paused => generic("page-mark-paused", &[]),
+    }
+}
+
+fn timer(node: &SceneNode) -> Option<Meaning> {
+    let timer = node.countdowns.first()?;
+    let left = words::span(timer.remaining);
+    let arguments = [("timer", words::plain(timer.word).into()), ("left", left.into())];
+    Some([say("page-mark-timer", &arguments), meaning_of(timer.word)])
+}
+
+fn badge(protocol: &str, node: &SceneNode) -> Option<Meaning> {
+    Some(generic(words::id(&[protocol, "badge"])?, &[("number", node.badge?.into())]))
+}
+
+fn votes(node: &SceneNode) -> Option<Meaning> {
+    let votes = node.vote_count.as_ref()?;
+    let arguments = [("yes", votes.yes.len().into()), ("enough", votes.enough.into())];
+    Some(generic("page-mark-votes", &arguments))
+}
+
+/// The ring around a node that contradicts a property, or that others suspect.
+fn ring(node: &SceneNode, names: &NodeNames) -> Option<Meaning> {
+    if node.witness {
+        return Some(generic("page-mark-violation", &[]));
+    }
+    let by = [("nodes", names.list(&node.suspected_by).into())];
+    (!node.suspected_by.is_empty()).then(|| generic("page-mark-suspicion", &by))
+}
+
+fn message(message: &SceneMessage) -> Meaning {
+    match message.fate {
+        MessageState::Lost { .. } => [words::plain(message.word), words::plain("page-mark-lost")],
+        MessageState::Flying | MessageState::Held => generic(message.word, &[]),
+    }
+}
+
+fn between(word: &str, from: NodeId, to: NodeId, names: &NodeNames) -> Meaning {
+    generic(word, &[("from", names.of(from).into()), ("to", names.of(to).into())])
+}
+
+fn generic(word: &str, arguments: &[(&str, TextArgument)]) -> Meaning {
+    [say(word, arguments), meaning_of(word)]
+}
+
+/// Every role, message and timer has a meaning, which is an attribute of its name.
+fn meaning_of(word: &str) -> String {
+    words::plain(&[word, "-meaning"].concat())
+}
+
+/// What the words and signs on the stage mean, each once: for readers without a pointer.
+pub(crate) fn all(session: &Session) -> Vec<Meaning> {
+    super::add_styles_and_texts();
+    let (Scene { nodes, messages, cut_links, sides, .. }, names) =
+        (session.scene(), NodeNames::of_run(session));
+    let mut found: Vec<Option<Meaning>> = nodes.iter().map(|node| Some(role(node))).collect();
+    for node in &nodes {
+        found.extend([
+            timer(node),
+            badge(session.protocol(), node),
+            votes(node),
+            ring(node, &names),
+        ]);
+    }
+    found.push(Some(generic("page-mark-storage", &[])));
+    found.extend(messages.iter().map(|it| Some(message(it))));
+    found.push((!cut_links.is_empty()).then(|| generic("page-mark-cut-link", &[])));
+    found.push((!sides.is_empty()).then(|| generic("page-mark-partition", &[])));
+    let mut meanings: Vec<Meaning> = Vec::new();
+    for meaning in found.into_iter().flatten() {
+        // Timers and terms have other numbers on other nodes, and the same meaning.
+        if meanings.iter().all(|known| known[1] != meaning[1]) {
+            meanings.push(meaning);
+        }
+    }
+    meanings
+}

@@ -1,0 +1,91 @@
+//! The picture as text for screen readers: what the nodes hold, the clients, and the figure's table.
+
+use crate::base::lab::{RequestRow, RequestState, Session};
+use crate::base::words;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_lab::picture::{Mark, Point, Shape, Subject};
+use yew::prelude::*;
+
+/// The stage for which the texts are laid out: on the screen, a small one leaves rows out.
+const SIZE: Point = Point::new(1_400.0, 900.0);
+/// How many requests are told, and how many rows of the table.
+const REQUESTS_MAX: usize = 3;
+const ROWS_MAX: usize = 120;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) lab: LabHandle,
+    /// The moment; `None` while the run plays, when no text would stay long enough to be read.
+    pub(super) shown: Option<ViewVersion>,
+}
+
+#[component]
+pub(super) fn PictureText(props: &Props) -> Html {
+    let read = |session: &Session| {
+        let lines: Vec<String> = session.picture(SIZE).marks.iter().filter_map(line).collect();
+        let requests = session.latest_requests(REQUESTS_MAX);
+        html! {
+            <>
+                { list("page-picture-words", lines) }
+                { list("page-clients", requests.into_iter().map(request).collect()) }
+                { table(&session.figure_table()) }
+            </>
+        }
+    };
+    html! { <div class="visually-hidden">{ props.shown.map(|_| props.lab.read(read)) }</div> }
+}
+
+/// The words of a card, of a violation, or at what a step points at. A disc has only its id.
+fn line(mark: &Mark) -> Option<String> {
+    let (separator, texts_min) = match mark.subject {
+        Subject::Node(_) => (", ", 2),
+        Subject::Violation | Subject::Pointer => (" ", 1),
+        _ => return None,
+    };
+    let texts = mark.shapes.iter().filter_map(|shape| match shape {
+        Shape::Text(_, text, ..) => Some(text.as_str()),
+        _ => None,
+    });
+    let texts: Vec<&str> = texts.collect();
+    (texts.len() >= texts_min).then(|| texts.join(separator))
+}
+
+fn request(row: RequestRow) -> String {
+    let outcome = match row.state {
+        RequestState::Waiting => words::plain("page-client-waits"),
+        RequestState::Answered(_) => row.answer,
+        // The sentence says that the node is down.
+        RequestState::Refused => return row.text,
+        RequestState::GivenUp => words::plain("page-client-gave-up"),
+    };
+    [row.text, outcome].join(" ")
+}
+
+fn list(name: &str, lines: Vec<String>) -> Html {
+    html! {
+        <ul aria-label={words::plain(name)} hidden={lines.is_empty()}>
+            { for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }
+        </ul>
+    }
+}
+
+fn table(rows: &[Vec<String>]) -> Html {
+    let Some((headings, rows)) = rows.split_first() else { return Html::default() };
+    let cell = |scope: Option<&'static str>, text: &String| match scope {
+        Some(scope) if !text.is_empty() => html! { <th {scope}>{ text }</th> },
+        _ => html! { <td>{ text }</td> },
+    };
+    let row = |row: &Vec<String>| {
+        let cells = row.iter().enumerate().map(|(at, text)| cell((at == 0).then_some("row"), text));
+        html! { <tr>{ for cells }</tr> }
+    };
+    html! {
+        <>
+            <table aria-label={words::plain("page-figure")}>
+                <thead><tr>{ for headings.iter().map(|text| cell(Some("col"), text)) }</tr></thead>
+                <tbody>{ for rows.iter().take(ROWS_MAX).map(row) }</tbody>
+            </table>
+            { words::and_more(rows.len().saturating_sub(ROWS_MAX)) }
+        </>
+    }
+}
