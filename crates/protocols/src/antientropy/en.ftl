@@ -114,7 +114,7 @@ antientropy-picture-keys = { $count ->
     [one] 1 key
    *[other] { $count } keys
     }
-antientropy-picture-stamp = written at { $time }
+antientropy-picture-stamp = timestamp { $time }
 antientropy-picture-has-nothing = has nothing
 antientropy-picture-remembers = retention site
 antientropy-picture-deleted = deleted
@@ -124,7 +124,7 @@ antientropy-picture-sent = sent
 antientropy-picture-bytes = { $count } bytes
 antientropy-picture-all-empty = No site has a value or a death certificate
 antientropy-picture-spread = { $value ->
-    [none] { $key } deleted
+    [none] { $key } is deleted
    *[other] { $key } = { $value }
     } at { $count } of { $sites } sites
 antientropy-picture-trees = Merkle trees: amber differs, filled is being sent

@@ -129,5 +129,4 @@ dht-picture-successor = successor
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching
-dht-picture-owner = named as owner
 dht-picture-predecessor = predecessor: { $before }

@@ -39,7 +39,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     // Where there are several rings, each has one colour.
     let tint = |node: NodeId| match cycles[node.index()].filter(|_| rings.len() > 1) {
         Some(first) => Tint::Hue(1 + rings.partition_point(|it| *it < first) as u64),
-        None => Tint::node(node),
+        None => own_tint(config, node),
     };
     let mut searches = searches(moment);
     if let Some(search) = searches.first() {
@@ -71,6 +71,15 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     picture.figure_place = FigurePlace::Alone;
     picture.traces = Some(Vec::new());
     picture
+}
+
+/// Colours repeat after six nodes. The last round is shifted, so that it differs from the first
+/// where the circle closes.
+fn own_tint(config: &Config, node: NodeId) -> Tint {
+    const HUES: u32 = 6;
+    let rest = config.nodes % HUES;
+    let is_last_round = node.0 >= HUES.max(config.nodes - rest);
+    Tint::node(NodeId(node.0 + if is_last_round { (HUES + 1 - rest) / 2 } else { 0 }))
 }
 
 /// For each node the lowest node of the cycle to which its successors lead, if they lead to one.
@@ -190,13 +199,12 @@ fn add_successors(
 
 /// What sets a node apart from the other members.
 fn status(id: NodeId, node: &Node, nodes: &[Option<&Node>], searches: &[Search]) -> Option<Phrase> {
-    let owns = |search: &Search| search.found.is_some_and(|(owner, _)| owner == id);
     let asks = |search: &Search| search.origin == id && search.found.is_none();
     match (node.stage, node.predecessor) {
         (Stage::Outside, _) => Some(Phrase::new("outside")),
         (Stage::Joining(_), _) => Some(Phrase::new("joins")),
         _ if searches.iter().any(asks) => Some(Phrase::new("searches")),
-        _ if searches.iter().any(owns) => Some(Phrase::new("owner")),
+
         (_, Some(before)) if nodes[before.index()].is_none() => {
             Some(Phrase::new("predecessor").with("before", before))
         }

@@ -161,7 +161,7 @@ partitioning-picture-keys = { $count ->
    *[other] { $count } keys
     }
 partitioning-picture-key = key { $key }
-partitioning-picture-has = keys
+partitioning-picture-load = Requests for each server
 partitioning-picture-queue = queue
 partitioning-picture-shared = { $keys } keys on { $count ->
     [one] 1 server
@@ -177,7 +177,7 @@ partitioning-picture-doubled = { $count ->
    *[other] { $count } keys are
     } on two servers
 partitioning-picture-hot = { $hot } of { $all } requests were for key 1
-partitioning-picture-clockwise = each key belongs to the next server clockwise
+partitioning-picture-clockwise = owner: the next server clockwise
 partitioning-picture-virtual-nodes = { $count } positions for each server
 partitioning-picture-remainders = The server of each key
 partitioning-picture-before = before

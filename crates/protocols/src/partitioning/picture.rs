@@ -9,15 +9,15 @@ use crate::shared::ring_position::{BITS, Position};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, KeyRing,
-    Phrase, RingArc, RingKey, Row, Sign, Tint, Trace,
+    Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
+    KeyRing, Phrase, RingArc, RingKey, Row, Sign, Tint, Trace,
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
 /// With more keys than these there is no table, and the ring has only those that are news.
 const KEYS_SHOWN_MAX: u32 = 40;
-/// With more servers than these there is no table of bids.
-const BIDDERS_MAX: u32 = 6;
+/// With more servers than these there is no figure with a row for each.
+const ROWS_MAX: u32 = 6;
 /// How many bids are computed for a picture at most.
 const BIDS_MAX: u32 = 2_000;
 /// The key that `hot_percent` is about.
@@ -78,14 +78,28 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
         let tally = Phrase::new("hot").with("hot", hot as u64).with("all", passed.len() as u64);
         picture.tally = Some((tally, Tint::Warning));
     }
-    let table = match config.rule {
-        _ if config.keys > KEYS_SHOWN_MAX || config.work.is_some() => None,
-        Rule::Modulo => Some(cluster.remainders()),
-        Rule::Rendezvous | Rule::Ring => (config.servers <= BIDDERS_MAX).then(|| cluster.bids()),
+    let is_small = config.keys <= KEYS_SHOWN_MAX;
+    let (figure, percent) = match config.rule {
+        _ if config.work.is_some() => {
+            ((config.servers <= ROWS_MAX).then(|| Figure::Bars(load(moment))), 32)
+        }
+        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 36),
+        Rule::Rendezvous | Rule::Ring => {
+            ((is_small && config.servers <= ROWS_MAX).then(|| Figure::Grid(cluster.bids())), 57)
+        }
     };
-    picture.figure = table.map(Figure::Grid);
-    picture.figure_place = FigurePlace::Below(36);
+    (picture.figure, picture.figure_place) = (figure, FigurePlace::Below(percent));
     picture
+}
+
+/// How many requests the router has passed to each server.
+fn load(moment: &Illustrated<'_, Partitioning>) -> Bars {
+    let passed = moment.past.notes(&[note::PASSES]);
+    let bar = |server: NodeId| {
+        let count = passed.iter().filter(|(.., note)| note.args[1] == server.into()).count();
+        (Phrase::of(server), count as u64, Tint::node(server))
+    };
+    Bars::new(Phrase::new("load"), moment.config.all_servers().map(bar).collect())
 }
 
 /// A, B, C and so on; after Z the number of the server.
@@ -195,7 +209,7 @@ impl<'a> Cluster<'a> {
         };
         let more = disk.keys.len().saturating_sub(KEYS_SHOWN_MAX as usize) as u64;
         let keys = Content::Cells(shown.map(cell).collect(), more);
-        card.rows.push(Row::disk("has", keys));
+        card.rows.push(Row::new(Phrase::default(), keys).on_disk());
         if self.config.work.is_some() {
             card.rows.insert(0, Row::memory("queue", self.queue(node)));
         }
@@ -234,7 +248,7 @@ impl<'a> Cluster<'a> {
         if config.ring.len() > config.servers as usize {
             let each = config.ring.len() as u32 / config.servers;
             ring.centre.push(Phrase::new("virtual-nodes").with("count", each));
-        } else if moves.is_empty() {
+        } else if moves.is_empty() && !self.keys.iter().any(|key| self.is_misplaced(key)) {
             ring.centre.push(Phrase::new("clockwise"));
         }
         for ((from, to), count) in moves {

@@ -129,8 +129,11 @@ supervision-picture-is-ending = stops its actors
 supervision-picture-has-given-up = has given up
 supervision-picture-has-failed = has failed
 supervision-picture-is-stopped = stopped
-supervision-picture-is-idle = idle
-supervision-picture-works = works on order { $order }
+supervision-picture-is-idle = { $done ->
+    [0] idle
+   *[other] idle, { $done } done
+    }
+supervision-picture-works = busy, { $count } to do
 supervision-picture-failures = failures
 supervision-picture-of-limit = { $count }, limit { $limit }
 supervision-picture-mailbox = mailbox

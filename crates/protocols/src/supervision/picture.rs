@@ -53,8 +53,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Supervision>) -> Illustration 
             }
             traces.push(line);
         }
-        traces
-            .extend(worker.and_then(|it| it.uses).map(|address| sends(moment, member.id, address)));
+        traces.extend(
+            worker
+                .and_then(|it| it.uses.filter(|_| it.life.is_running()))
+                .map(|address| sends(moment, member.id, address)),
+        );
     }
     let count = |kind| moment.past.notes(&[kind]).len() as u64;
     let tally = Phrase::new("orders").with("all", moment.past.requests().len() as u64);
@@ -108,9 +111,10 @@ fn worker_card(rank: u32, worker: Option<&Worker>) -> Card {
     let name = Phrase::new("worker").with("letter", ShortText::format(format_args!("{letter}")));
     let (mut card, empty) = (Card::new(Sign::new("Cog"), Some(name)), Worker::default());
     let Worker { life, mailbox, done, .. } = worker.unwrap_or(&empty);
-    card.status = Some(match mailbox.front() {
-        Some(order) => Phrase::new("works").with("order", order.number()),
-        None => Phrase::new("is-idle"),
+    // A small card has no rows, so the status says the most important one again.
+    card.status = Some(match mailbox.len() {
+        0 => Phrase::new("is-idle").with("done", *done),
+        count => Phrase::new("works").with("count", count as u64),
     });
     let cell = |(place, order): (usize, &Order)| {
         let (id, tint) =

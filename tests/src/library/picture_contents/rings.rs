@@ -1,1 +1,79 @@
 //! The pictures of keys, trees and batches.
+
+use crate::library::pictures::{picture_at, texts};
+use faultline_kernel::NodeId;
+use faultline_lab::picture::{Picture, Point, Shape, Subject};
+
+fn in_figure(picture: &Picture) -> Vec<&str> {
+    texts(picture, |it| matches!(it, Subject::Figure | Subject::InFigure(_)))
+}
+
+/// The centre of each place where this text stands, outside the nodes.
+fn places(picture: &Picture, text: &str) -> Vec<Point> {
+    let marks = picture.marks.iter().filter(|mark| !matches!(mark.subject, Subject::Node(_)));
+    let place = |shape: &Shape| match shape {
+        Shape::Text(rect, drawn, ..) if drawn == text => Some(rect.centre()),
+        _ => None,
+    };
+    marks.flat_map(|mark| &mark.shapes).filter_map(place).collect()
+}
+
+fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Link(NodeId(from - 1), NodeId(to - 1)))
+}
+
+#[test]
+fn a_ring_has_every_key_and_shows_the_few_that_moved() {
+    let Some(picture) = picture_at("partitioning", "ring", 200_000) else { return };
+    assert!((1..=20).all(|key| places(&picture, &key.to_string()).len() == 1));
+    assert!(in_figure(&picture).contains(&"4 of 20 keys moved"));
+    assert_eq!(on_link(&picture, 2, 6), ["4 keys"]);
+    assert_eq!(texts(&picture, |it| it == Subject::Node(NodeId(5))), ["Server E", "4 keys"]);
+}
+
+#[test]
+fn the_hops_of_a_lookup_are_numbered_and_those_without_an_answer_lead_nowhere() {
+    let Some(picture) = picture_at("dht", "half-crash", 402_000) else { return };
+    let hops = [(1, 9), (1, 6), (6, 14), (6, 10), (6, 8), (8, 12), (8, 11), (11, 15)];
+    let numbers = hops.map(|(from, to)| on_link(&picture, from, to).concat());
+    assert_eq!(numbers, ["1", "2", "3", "4", "5", "6", "7", "8"]);
+    assert!(in_figure(&picture).contains(&"Answer: n16 has “puzzle”"));
+}
+
+#[test]
+fn a_fork_is_two_blocks_above_each_other_with_their_miners() {
+    let Some(picture) = picture_at("blockchain", "two-at-once", 185_000) else { return };
+    let [upper, lower] = places(&picture, "Block 3")[..] else { panic!("there are two") };
+    assert!((upper.x - lower.x).abs() < 1.0 && places(&picture, "Block 2")[0].x < upper.x);
+    let is_at_lower = |miner| places(&picture, miner)[0].y > lower.y;
+    assert_eq!(
+        ["Ada", "Bo", "Cem", "Dee", "Eli"].map(is_at_lower),
+        [false, true, true, true, false]
+    );
+}
+
+#[test]
+fn two_merkle_trees_differ_only_on_the_way_to_the_key_that_was_written() {
+    let Some(picture) = picture_at("antientropy", "by-digests", 1_050_000) else { return };
+    let all = in_figure(&picture);
+    let digests = |keys: &str| -> Vec<&str> {
+        all.windows(2).filter(|pair| pair[1] == keys).map(|pair| pair[0]).collect()
+    };
+    let differs = |keys| matches!(digests(keys)[..], [one, other] if one != other);
+    assert_eq!(["a–p", "k32–k47", "k36–k39", "k40–k43"].map(differs), [false, true, false, true]);
+}
+
+#[test]
+fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
+    let Some(picture) = picture_at("mapreduce", "started-again", 250_000) else { return };
+    let count = |text| places(&picture, text).len();
+    assert_eq!(["lost with Worker C", "has read 6 of 8 maps"].map(count), [2, 2]);
+    assert_eq!(count("wood 3, woodchuck 2, would 3"), 1);
+}
+
+#[test]
+fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
+    let Some(picture) = picture_at("supervision", "mailbox", 225_000) else { return };
+    let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
+    assert!(worker.contains("busy, 3 to do mailbox 3 4 5 orders done 2"), "{worker}");
+}

@@ -20,7 +20,7 @@ const DEPTHS: [f32; 6] = [6.0, 14.0, 22.0, 30.0, 42.0, 54.0];
 const SHIFTS: [f32; 5] = [0.0, 7.0, -7.0, 14.0, -14.0];
 
 impl Stage<'_> {
-    /// Draws the dots and lines of the keys, and returns their cells with the places taken for them.
+    /// Draws the dots and lines of the keys, and returns their cells with their places.
     pub(super) fn place_keys(&self, canvas: &mut Canvas) -> Vec<(SmallBox, Rect)> {
         canvas.begin(Subject::Figure);
         let (mut cells, mut dots) = (Vec::new(), Vec::new());

@@ -215,7 +215,8 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// The lines in the middle, where they hide the fewest chords. Where keys leave too little space, the first ones.
+    /// The lines in the middle, where they hide the fewest chords. Where keys leave too little
+    /// space, only the first ones are written.
     fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
         let wrapped = |count: usize, width: f32| {
             let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {

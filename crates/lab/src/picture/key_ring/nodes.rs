@@ -105,7 +105,7 @@ impl Stage<'_> {
                 let reach = self.radius / direction.x.abs().max(direction.y.abs()) + distance;
                 beside(at + direction * reach, direction, size_of(&lines)).moved_into(self.area)
             };
-            let distance = |step: usize| 4.0 + 8.0 * float(step);
+            let distance = |step: usize| 6.0 + 8.0 * float(step);
             let mut places =
                 (0..2).flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, distance(it))));
             if let Some(rect) = places.find(|rect| self.has_space(canvas, *rect)) {

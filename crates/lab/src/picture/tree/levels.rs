@@ -10,7 +10,7 @@ use faultline_kernel::illustration::Tree;
 /// The least gap between two levels, that beside a level of dots, and the least along a level.
 const LEVEL_GAP: f32 = 18.0;
 const DOT_GAP: f32 = 7.0;
-const GAP: f32 = 2.0;
+const GAP: f32 = 1.0;
 /// How far apart siblings stand at most, in a tree that grows from left to right.
 const SIBLING_PITCH: f32 = 124.0;
 /// How far a chain stands above the middle, for all that hangs below it.
@@ -114,18 +114,20 @@ impl Layout<'_> {
         let need = |level: &Level| self.thickness(level) + gap_after(level);
         let mut length: f32 = levels.iter().map(need).sum::<f32>() - LEVEL_GAP;
         let last = levels.len().saturating_sub(1);
-        for level in levels.iter_mut() {
-            let is_plain = level.members.iter().all(|thing| self.things[*thing].is_plain());
-            let smaller = match level.form {
-                _ if self.is_chain() && is_plain && level.depth < last => Form::Dot,
-                Form::Row => Form::ShortRow,
-                Form::Stacked if self.tree.grows_down => Form::Heading,
-                form => form,
-            };
-            if length > space.x {
-                length -= need(level);
-                level.form = smaller;
-                length += need(level);
+        for dot in [Form::Dot, Form::DotWithNodes] {
+            for level in levels.iter_mut() {
+                let is_plain = !level.members.iter().any(|it| self.things[*it].says_more_than(dot));
+                let smaller = match level.form {
+                    Form::Stacked if self.is_chain() && is_plain && level.depth < last => dot,
+                    Form::Stacked if self.tree.grows_down => Form::Heading,
+                    Form::Row => Form::ShortRow,
+                    form => form,
+                };
+                if length > space.x {
+                    length -= need(level);
+                    level.form = smaller;
+                    length += need(level);
+                }
             }
         }
         while length > space.x && !levels.is_empty() {
@@ -216,7 +218,7 @@ impl Layout<'_> {
         let order = sorted_by_key(&Vec::from_iter(0..sizes.len()), key);
         let (low, high) = (self.turn(strip.corners()[0]).y, self.turn(strip.corners()[2]).y);
         let free = high - low - extents.iter().map(|extent| extent.y).sum::<f32>();
-        let gap = (free / float(order.len().max(2) - 1)).min(4.0 * GAP);
+        let gap = (free / float(order.len().max(2) - 1)).min(8.0 * GAP);
         let (mut wanted, mut trail) = (Vec::new(), 0.0);
         for &place in &order {
             wanted.push((wishes[place], trail + lead(place)));
@@ -239,5 +241,5 @@ impl Layout<'_> {
 }
 
 fn gap_after(level: &Level) -> f32 {
-    if level.form == Form::Dot { DOT_GAP } else { LEVEL_GAP }
+    if matches!(level.form, Form::DotWithNodes | Form::Dot) { DOT_GAP } else { LEVEL_GAP }
 }

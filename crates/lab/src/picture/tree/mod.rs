@@ -38,16 +38,19 @@ impl Drawn for Tree {
         let branches = self.branches.iter().take(THINGS_MAX);
         let things: Vec<Thing> = branches.map(|branch| Thing::of(run, branch)).collect();
         let (places, strips) = levels::place(self, &things, inner);
-        for (place, (depth, strip)) in strips.iter().enumerate() {
-            let next = strips.get(place + 1).map_or(area.right, |next| next.1.left - 4.0);
-            let (start, width) = match self.grows_down {
-                true => (Point::new(area.left, strip.top + 10.0), inner.left - area.left),
-                false => (Point::new(strip.left, strip.top - 10.0), next - strip.left),
+        // The last heading may begin before its level.
+        let mut right = area.right;
+        for (text, strip) in
+            strips.iter().rev().filter_map(|(depth, strip)| Some((headings.get(*depth)?, strip)))
+        {
+            let left = strip.left.min(right - Font::SMALL.width(text));
+            let start = match self.grows_down {
+                true => Point::new(area.left, strip.top + 10.0),
+                false => Point::new(left, strip.top - 10.0),
             };
-            if let Some(text) =
-                headings.get(*depth).filter(|it| canvas.fits(it, Font::SMALL, width))
-            {
+            if self.grows_down || canvas.fits(text, Font::SMALL, right - area.left) {
                 canvas.text(start, Align::Left, text, Font::SMALL, Colour::Soft);
+                right = left - 8.0;
             }
         }
         draw_lines(canvas, self, &things, &places);
@@ -78,7 +81,7 @@ impl Drawn for Tree {
     }
 }
 
-/// A line is strong between two things that are certain. One to a parent that has no space is a stub.
+/// A line is strong between two things that are certain. One to a hidden parent is a stub.
 fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
     let onwards = if tree.grows_down { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
     for ((branch, thing), place) in tree.branches.iter().zip(things).zip(places) {

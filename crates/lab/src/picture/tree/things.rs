@@ -32,6 +32,8 @@ pub(super) enum Form {
     Row,
     /// The same without the lines.
     ShortRow,
+    /// Its colour, and below it the nodes.
+    DotWithNodes,
     /// Only its colour.
     Dot,
 }
@@ -69,9 +71,11 @@ impl Thing {
         }
     }
 
-    /// Whether it has nothing to say but its heading and its colour.
-    pub(super) fn is_plain(&self) -> bool {
-        self.lines.is_empty() && self.remark.is_none() && self.tags.is_empty()
+    /// Whether a form of dot would leave out more than its heading.
+    pub(super) fn says_more_than(&self, dot: Form) -> bool {
+        !self.lines.is_empty()
+            || self.remark.is_some()
+            || (dot == Form::Dot && !self.tags.is_empty())
     }
 
     pub(super) fn heading_width(&self) -> f32 {
@@ -86,7 +90,7 @@ impl Thing {
         match form {
             Form::Stacked => above.chain(lines).collect(),
             Form::Row => vec![(all.join(", "), Colour::Ink)],
-            Form::Heading | Form::ShortRow | Form::Dot => Vec::new(),
+            Form::Heading | Form::ShortRow | Form::DotWithNodes | Form::Dot => Vec::new(),
         }
     }
 
@@ -102,14 +106,14 @@ impl Thing {
                 Point::new(heading.max(widest), HEADING_HEIGHT + lines)
             }
             Form::Row | Form::ShortRow => Point::new(heading + widest + tags + 3.0, HEADING_HEIGHT),
-            Form::Dot => Point::new(DOT, DOT),
+            Form::DotWithNodes | Form::Dot => Point::new(DOT, DOT),
         }
     }
 
-    /// The places of the remark and of the nodes below a box, seen from the middle of its lower edge.
+    /// The places of the remark and of the nodes below a box, from the middle of its lower edge.
     fn below(&self, form: Form, width: f32) -> Vec<Rect> {
-        let (mut rects, mut top) = (Vec::new(), 3.0);
-        if !matches!(form, Form::Stacked | Form::Heading) {
+        let (mut rects, mut top) = (Vec::new(), 5.0);
+        if !matches!(form, Form::Stacked | Form::Heading | Form::DotWithNodes) {
             return rects;
         }
         if let Some(size) = self.remark.as_ref().map(|remark| Font::SMALL_BOLD.measure(remark)) {
@@ -142,14 +146,15 @@ impl Thing {
     pub(super) fn draw(&self, canvas: &mut Canvas, form: Form, rect: Rect) {
         canvas.begin(Subject::Figure);
         let is_row = matches!(form, Form::Row | Form::ShortRow);
+        let is_dot = matches!(form, Form::DotWithNodes | Form::Dot);
         let heading = match form {
-            Form::Dot => rect,
+            _ if is_dot => rect,
             _ if is_row => Rect { right: rect.left + self.heading_width(), ..rect },
             _ => Rect { bottom: rect.top + HEADING_HEIGHT, ..rect },
         };
         canvas.boxed(rect, 5.0, Paint::outline(self.look.colour, 1.3));
         canvas.boxed(heading, 5.0, Paint { stroke: None, ..self.look.paint() });
-        if form != Form::Dot {
+        if !is_dot {
             let (text, ink) = (&self.look.text, self.look.ink());
             canvas.text(heading.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
         }

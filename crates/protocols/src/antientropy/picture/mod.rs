@@ -43,9 +43,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
     let mut traces = in_flight(moment);
     traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
     picture.traces = Some(traces);
-    if stores.len() == 2 {
-        picture.structure = Structure::Places([[0, 0], [1, 0]].into());
-    }
+    picture.structure = structure(stores.len());
     if is_compared {
         let key = keys.last().copied().unwrap_or(Key(0));
         let (figure, percent) = match moment.config.digests {
@@ -57,6 +55,23 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         picture.tally = Some((tally(&stores, &keys), Tint::Plain));
     }
     picture
+}
+
+/// A few sites stand clockwise in two columns, which leave space for cards even on a phone.
+fn structure(sites: usize) -> Structure {
+    match u8::try_from(sites) {
+        Ok(2) => Structure::Places([[0, 0], [1, 0]].into()),
+        Ok(sites @ 7..=10) => {
+            let last = (sites - 1) / 2;
+            let place = |site: u8| {
+                let row = if site <= last { site } else { 2 * last + 1 - site };
+                let indent = u8::from(row == 0 || row == last);
+                [if site <= last { 6 - indent } else { indent }, row]
+            };
+            Structure::Places((0..sites).map(place).collect())
+        }
+        Ok(_) | Err(_) => Structure::Ring,
+    }
 }
 
 /// The keys that clients have written or deleted last, in their order.
@@ -125,12 +140,14 @@ fn versions(
     }
 }
 
-/// An arrow for each message with versions, which names the first one.
+/// A line for each message with versions, which names the first one.
 fn in_flight(moment: &Illustrated<'_, AntiEntropy>) -> Vec<Trace> {
     let arrow = |(from, to, message): &(NodeId, NodeId, &Message)| {
         let Message::Items { items, .. } = message else { return None };
         let (key, item) = items.first()?;
-        Some(Trace::arrow(*from, *to, tint(item)).saying(version(*key, item)))
+        let mut line = Trace::line(*from, *to).weak().saying(version(*key, item));
+        line.tint = tint(item);
+        Some(line)
     };
     moment.in_flight.iter().filter_map(arrow).take(ARROWS_MAX).collect()
 }

@@ -39,7 +39,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     picture.traces = Some(given_up(moment));
     let (figure, percent) = match moment.config.slow_worker {
         Some(_) => (Figure::Lanes(schedule::lanes(moment)), 46),
-        None => (Figure::Tree(flow::tree(moment)), 56),
+        None => (Figure::Tree(flow::tree(moment)), 58),
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
     picture
