@@ -7,5 +7,6 @@ pub(crate) mod goldens;
 mod injected_bugs;
 mod picture_contents;
 mod pictures;
+mod pictures_of_any_run;
 mod protocol_declarations;
 mod stories;

@@ -25,7 +25,7 @@ pub(super) fn texts(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec
 }
 
 /// Each node with its outline, and the radius of its corners.
-fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
+pub(super) fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
     let outline = |mark: &faultline_lab::picture::Mark| match (mark.subject, mark.shapes.first()) {
         (Subject::Node(node), Some(Shape::Box(rect, radius, _))) => Some((node, *rect, *radius)),
         _ => None,
@@ -110,7 +110,7 @@ fn without_story(scenario: &Scenario) -> Session {
     open(&Scenario { steps: Vec::new(), ..scenario.clone() })
 }
 
-fn go_to(session: &mut Session, time: Time) {
+pub(super) fn go_to(session: &mut Session, time: Time) {
     let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
     apply(session, command(time));
 }

@@ -120,6 +120,11 @@ fn place(run: &ViewOfRun<'_>, area: Rect, sizes: &[Point], gap: f32) -> Option<V
         let tiered = |across| in_tiers(&tiers, area, sizes, gap, across);
         return tiered(is_wide).or_else(|| tiered(!is_wide));
     }
+    // No ring is longer than the edge of its area.
+    let needed = float(order.len()) * (sizes[0].x.min(sizes[0].y) + gap);
+    if needed > 2.0 * (area.size().x + area.size().y) {
+        return None;
+    }
     let outlines = in_ring(&order, area, sizes);
     let is_apart = |(place, node): (usize, &usize)| {
         // Only nodes that are near in the ring can be too close, or those across a flat one.
@@ -163,23 +168,27 @@ fn in_ring(order: &[usize], area: Rect, sizes: &[Point]) -> Vec<Rect> {
 
 /// The direction of each place in a ring of this size. Few have equal angles, many equal distances.
 fn directions(count: usize, span: Point) -> Vec<Point> {
-    const STEPS: usize = 2_048;
+    const STEPS: usize = 64;
     if count <= 6 {
         // Two stand side by side, and four at the corners.
         let first = if matches!(count, 2 | 4) { -0.5 } else { 0.0 };
         return (0..count).map(|it| Point::at_turn((float(it) + first) / float(count))).collect();
     }
-    let direction = |step: usize| Point::at_turn(float(step) / float(STEPS));
-    let speed = |step| Point::new(direction(step).y * span.x, direction(step).x * span.y).length();
-    let whole: f32 = (0..STEPS).map(speed).sum();
+    let speed = |step: usize| {
+        let direction = Point::at_turn((float(step) + 0.5) / float(STEPS));
+        Point::new(direction.y * span.x, direction.x * span.y).length().max(0.001)
+    };
+    let speeds: Vec<f32> = (0..STEPS).map(speed).collect();
+    let pitch = speeds.iter().sum::<f32>() / float(count);
     let (mut directions, mut walked) = (Vec::new(), 0.0);
-    for step in 0..STEPS {
-        while directions.len() < count && walked * float(count) >= whole * float(directions.len()) {
-            directions.push(direction(step));
+    for (step, speed) in speeds.into_iter().enumerate() {
+        while directions.len() < count && pitch * float(directions.len()) <= walked + speed {
+            let within = (pitch * float(directions.len()) - walked) / speed;
+            directions.push(Point::at_turn((float(step) + within) / float(STEPS)));
         }
-        walked += speed(step);
+        walked += speed;
     }
-    directions.resize(count, direction(STEPS - 1));
+    directions.resize(count, Point::at_turn(0.0));
     directions
 }
 

@@ -11,7 +11,8 @@ use faultline_kernel::illustration::{Figure, FigurePlace, Structure};
 /// The free space on each side of the line before a figure: beside the nodes, and below them.
 const GAP_BESIDE: f32 = 12.0;
 const GAP_BELOW: f32 = 6.0;
-/// The height that the nodes keep above a figure.
+/// The height that the nodes keep above a figure, and the least if the figure asks for more.
+const NODES_HEIGHT: f32 = 150.0;
 const NODES_HEIGHT_MIN: f32 = 84.0;
 
 /// A kind of figure.
@@ -70,7 +71,7 @@ pub(super) fn draw_apart(
         let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
         let nodes = Rect { right: edge - GAP_BESIDE, ..stage };
         (nodes, Rect { left: edge + GAP_BESIDE, ..stage }, line)
-    } else if height <= (size.y * share.max(0.56)).min(size.y - NODES_HEIGHT_MIN) {
+    } else if height <= size.y - (size.y * (1.0 - share)).clamp(NODES_HEIGHT_MIN, NODES_HEIGHT) {
         let height = height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN));
         let edge = stage.bottom - height - GAP_BELOW;
         let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];

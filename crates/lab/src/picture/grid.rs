@@ -163,7 +163,11 @@ impl Table<'_> {
         let lines_max = (self.row_height / Font::SMALL.line_height()) as usize;
         let lines = |phrases: &Vec<Phrase>| {
             let words: Vec<String> = phrases.iter().map(|phrase| self.run.say(phrase)).collect();
-            Font::SMALL.wrap(&words.join(" "), space)
+            let has_lines = words.iter().all(|it| Font::SMALL.width(it) <= space);
+            match words.len() <= lines_max && has_lines {
+                true => words,
+                false => Font::SMALL.wrap(&words.join(", "), space),
+            }
         };
         let rows: Vec<Vec<String>> = results.1.iter().map(lines).collect();
         let widest = rows.iter().flatten().chain([&heading]).map(|line| Font::SMALL.width(line));

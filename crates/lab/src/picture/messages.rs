@@ -21,6 +21,8 @@ const SHIFTS_ALONG: [f32; 15] =
 const SHIFTS_DOWN: [f32; 3] = [0.0, -11.0, 11.0];
 /// How far words may be from the dot to which a line joins them.
 const DISTANCES_BESIDE: [f32; 3] = [12.0, 26.0, 42.0];
+/// The same for a message that a step points at. Its line may cross other things.
+const DISTANCES_FAR: [f32; 4] = [26.0, 54.0, 80.0, 110.0];
 
 /// A message with its way and its words.
 pub(super) struct Flight<'a> {
@@ -168,7 +170,10 @@ fn draw_beside_way(canvas: &mut Canvas, flight: &Flight<'_>, text: &str, area: R
         canvas.is_free(*rect) && area.encloses(*rect) && is_reached
     };
     let mut places = DISTANCES_BESIDE.iter().flat_map(|it| (0..12).map(|turn| place(*it, turn)));
-    let Some(rect) = places.find(is_fine) else { return false };
+    let far = DISTANCES_FAR.iter().flat_map(|it| (0..12).map(|turn| place(*it, turn)));
+    let mut far = far.filter(|rect| canvas.is_free(*rect) && area.encloses(*rect));
+    let found = places.find(is_fine).or_else(|| flight.is_pointed.then(|| far.next())?);
+    let Some(rect) = found else { return false };
     canvas.begin(Subject::Message(flight.message.name));
     canvas.path([dot, rect.grown(-8.0).nearest_to(dot)], Paint::line(flight.colour, 0.8));
     draw_pill(canvas, flight, text, rect);

@@ -15,6 +15,8 @@ use faultline_kernel::illustration::Trace;
 const PLAIN_LINKS_MAX: usize = 15;
 /// With more messages than these, none has an arrow.
 pub(super) const ARROWS_MAX: usize = 16;
+/// With more messages times nodes than this, none is followed to its wall: it is lost halfway.
+const WALL_SEARCHES_MAX: usize = 1_000;
 /// How many nodes are looked at for links.
 const LINKED_NODES_MAX: usize = 200;
 
@@ -149,6 +151,9 @@ pub(super) fn obstacle(
 ) -> Option<f32> {
     let MessageId { from, to, .. } = name;
     if scene.is_partitioned(from, to) {
+        if scene.messages.len() * scene.nodes.len() > WALL_SEARCHES_MAX {
+            return Some(0.5);
+        }
         let size = nodes.outlines[0].size();
         let nearest = |point: Point| {
             let distance = |node: &usize| {

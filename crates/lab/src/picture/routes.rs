@@ -2,6 +2,7 @@
 
 use super::arrangement::{Arrangement, Detail};
 use super::geometry::{Point, Rect};
+use std::cell::RefCell;
 
 /// With more nodes than this, all ways are straight.
 const BENT_NODES_MAX: usize = 64;
@@ -17,6 +18,12 @@ const END_GAP: f32 = 3.0;
 const PASSING_GAP: f32 = 5.0;
 const SQUEEZED_GAP: f32 = 2.4;
 
+thread_local! {
+    /// The outlines and the area of the last picture, and the ways that were found between them.
+    /// Nodes do not move, so the next frame needs the same ones.
+    static KNOWN: RefCell<(Vec<Rect>, Rect, Vec<Vec<Point>>)> = RefCell::default();
+}
+
 /// A way, as points from its start to its end.
 pub(super) struct Route(pub(super) Vec<Point>);
 
@@ -28,8 +35,26 @@ impl Route {
             route.0.reverse();
             return route;
         }
+        let count = nodes.outlines.len();
+        if count > BENT_NODES_MAX {
+            return Self::bent(nodes, from, to, 0.0);
+        }
+        KNOWN.with_borrow_mut(|(outlines, area, ways)| {
+            if *outlines != nodes.outlines || *area != nodes.area {
+                (*outlines, *area) = (nodes.outlines.clone(), nodes.area);
+                *ways = vec![Vec::new(); count * count];
+            }
+            let way = &mut ways[from * count + to];
+            if way.is_empty() {
+                *way = Self::search(nodes, from, to).0;
+            }
+            Self(way.clone())
+        })
+    }
+
+    fn search(nodes: &Arrangement, from: usize, to: usize) -> Self {
         let straight = Self::bent(nodes, from, to, 0.0);
-        if nodes.outlines.len() > BENT_NODES_MAX || straight.is_clear(nodes, from, to) {
+        if straight.is_clear(nodes, from, to) {
             return straight;
         }
         let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());

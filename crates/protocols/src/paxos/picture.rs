@@ -10,7 +10,8 @@ use crate::shared::declare::role_groups::nodes;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign, Tint,
+    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Row,
+    Sign, Tint,
 };
 use faultline_kernel::{NodeId, NodeSpec, NodeStorage, ShortText, Value};
 
@@ -19,7 +20,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Paxos>) -> Illustration {
     for (member, NodeStorage { node, disk }) in moment.members.iter().zip(moment.storages) {
         picture.cards.push(card(member, node.as_ref(), disk));
     }
-    picture.figure = Some(Figure::Grid(ballots(moment)));
+    let grid = ballots(moment);
+    // Ballots need width. Above them, three acceptors have space in a column.
+    if grid.rows.len() <= 3 && moment.members.len() > grid.rows.len() {
+        picture.figure_place = FigurePlace::Below(30);
+    }
+    picture.figure = Some(Figure::Grid(grid));
     picture
 }
 

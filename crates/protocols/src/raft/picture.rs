@@ -12,6 +12,8 @@ use faultline_kernel::{NodeId, NodeStorage, ShortText, Time};
 
 /// How many of the last indexes the grid has; no stage has space for more.
 const INDEXES_MAX: u64 = 24;
+/// For more logs than these, no stage has space.
+const LOGS_MAX: usize = 40;
 /// A log of this many empty entries is about terms alone, as in Figure 7 of the paper.
 const ONLY_TERMS_MIN: u64 = 3;
 
@@ -21,7 +23,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Raft>) -> Illustration {
         picture.cards.push(card(moment, member.id, node.as_ref(), disk));
     }
     picture.hue_field = Some("term");
-    picture.figure = Some(Figure::Grid(logs(moment)));
+    picture.figure = (moment.members.len() <= LOGS_MAX).then(|| Figure::Grid(logs(moment)));
     picture
 }
 
@@ -96,10 +98,18 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     let mut grid = Grid::new(title, &nodes).with_key("is-committed", "not-committed");
     let committed = logs().map(|(_, committed)| committed).max();
+    let (mut begin, snapshot) = (first, snapshot_cell());
     for index in first..=last {
         let cells = moment.storages.iter().map(|storage| cell(storage, index, only_terms));
         let mut column = Column::new(Phrase::of(index), cells.collect());
         column.line_after = (committed == Some(index)).then(|| Phrase::new("commit-line"));
+        // Indexes that are in the same snapshots, and in no log, share a column.
+        let is_compacted = column.cells.iter().flatten().all(|cell| *cell == snapshot);
+        if grid.columns.pop_if(|before| is_compacted && before.cells == column.cells).is_some() {
+            column.heading = Phrase::text(format!("{begin}–{index}"));
+        } else {
+            begin = index;
+        }
         grid.columns.push(column);
     }
     let results: Vec<Vec<Phrase>> = moment.storages.iter().map(variables).collect();
@@ -109,10 +119,14 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     grid
 }
 
+fn snapshot_cell() -> Cell {
+    Cell::new(Phrase::new("in-snapshot"), Tint::Plain, true)
+}
+
 fn cell(storage: &NodeStorage<Raft>, index: u64, only_terms: bool) -> Option<Cell> {
     let (log, committed) = log_of(storage);
     if index <= log.before().index {
-        return Some(Cell::new(Phrase::new("in-snapshot"), Tint::Plain, true));
+        return Some(snapshot_cell());
     }
     let entry = log.iter_from(index).next()?;
     let text = match entry.command {

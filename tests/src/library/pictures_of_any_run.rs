@@ -1,0 +1,65 @@
+//! Whatever the knobs and the faults, a run has a picture: with every node at a fixed place under a
+//! name of its own, and with words for all that it says.
+
+use super::pictures::{go_to, outlines, texts};
+use crate::parallel::for_each_on_all_cores;
+use crate::support::iterations::iterations;
+use faultline_kernel::Time;
+use faultline_lab::chaos::ExtremeRun;
+use faultline_lab::picture::{Point, Shape};
+use faultline_lab::{Scenario, Session, protocols};
+use std::collections::BTreeSet;
+
+const STAGES: [Point; 2] = [Point::new(900.0, 520.0), Point::new(280.0, 200.0)];
+
+fn is_finite(shape: &Shape) -> bool {
+    match shape {
+        Shape::Path(points, _) => points.iter().all(|it| (it.x + it.y).is_finite()),
+        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => {
+            rect.size().x >= 0.0 && rect.size().y >= 0.0
+        }
+    }
+}
+
+fn check(id: &str, mut session: Session, times_ms: &[u64]) {
+    let names = session.node_names();
+    assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
+    let first = STAGES.map(|size| outlines(&session.picture(size)));
+    for time in times_ms {
+        go_to(&mut session, Time(time * 1_000));
+        for (size, first) in STAGES.iter().zip(&first) {
+            let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
+            assert_eq!(first.len(), names.len(), "{id}: a node is missing");
+            let places = outlines(&picture).into_iter().zip(first);
+            assert!(places.into_iter().all(|(now, first)| now.1 == first.1), "{id}: a node moves");
+            let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
+            assert_eq!(shapes.find(|shape| !is_finite(shape)), None, "{id}");
+            let table = session.figure_table().concat();
+            let all = table.iter().chain(&picture.left_out).map(String::as_str);
+            let mut all = all.chain(texts(&picture, |_| true));
+            assert_eq!(all.find(|text| text.contains("-picture-")), None, "{id}");
+        }
+    }
+}
+
+#[test]
+fn every_protocol_has_a_picture_with_each_knob_at_its_ends_and_under_extreme_faults() {
+    for_each_on_all_cores(&protocols().collect::<Vec<_>>(), |(about, knobs)| {
+        let json = serde_json::json!({
+            "format": 1, "protocol": about.id, "version": about.version, "seed": 1,
+        });
+        let plain = Scenario::from_json(&json.to_string()).expect("it needs nothing else");
+        for (knob, value) in knobs.iter().flat_map(|it| [(it.id, it.min), (it.id, it.max)]) {
+            let config = [(knob.to_owned(), value)].into();
+            // Some ends contradict the defaults of other knobs.
+            if let Ok(session) = Session::open(Scenario { config, ..plain.clone() }) {
+                check(&format!("{} with {knob} = {value}", about.id), session, &[60]);
+            }
+        }
+        for seed in 0..iterations("FAULTLINE_PICTURE_SEEDS", 4) {
+            let run = ExtremeRun::of(&plain, seed).expect("the scenario is sound");
+            let session = Session::open(run.scenario).expect("so is this one");
+            check(&format!("{}, seed {seed}", about.id), session, &[150, 700, 1_600]);
+        }
+    });
+}
