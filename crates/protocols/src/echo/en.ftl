@@ -16,9 +16,11 @@ echo-badge = { $number ->
 echo-message-ask = echo request
     .article = an
     .meaning = A node sends a number to its neighbour and asks for it back.
+    .short = Echo { $number }?
 echo-message-reply = echo reply
     .article = an
     .meaning = The neighbour sends the number back.
+    .short = Reply { $number }
 echo-timer-patience = retry
     .meaning = If it runs out before the reply arrives, the node sends its request again.
 
@@ -32,6 +34,7 @@ echo-note-asks-again = { $node } has had no reply for { $waited }, so it sends t
 echo-note-echoed = The number { $number } has come back to { $node }.
 
 echo-request-send = { $client } asks { $node } to send the number { $number }.
+    .short = send { $number }
 
 echo-answer-echoed = the number came back
 echo-answer-busy = busy, because { $node } still waits for another number
@@ -41,3 +44,9 @@ echo-property-only-what-was-asked-says = A node accepts a number only while it w
 
 echo-knob-nodes = nodes
 echo-knob-patience_ms = time without a reply after which a node asks again
+
+## The picture
+
+echo-picture-waits-for = waits for
+echo-picture-retry = retry
+echo-picture-replies = numbers back

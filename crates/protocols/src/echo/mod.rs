@@ -18,6 +18,7 @@ mod protocol_info;
 mod exchange;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 
@@ -25,6 +26,7 @@ pub use message::Message;
 pub use node_state::{ClientAnswer, Config, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -70,6 +72,10 @@ impl faultline_kernel::Protocol for Echo {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
