@@ -72,6 +72,11 @@ impl Config {
         nodes(0..self.resolvers)
     }
 
+    /// How long a resolver keeps an answer that has this time to live.
+    pub(super) fn kept_for(&self, ttl: Span) -> Span {
+        if self.sabotage.stretch_ttl { Span(ttl.0 * 4) } else { ttl }
+    }
+
     /// The server that is responsible for a zone.
     pub(super) fn server_of(&self, zone: Zone) -> NodeId {
         NodeId(self.resolvers + zone as u32)

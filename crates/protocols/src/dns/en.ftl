@@ -23,15 +23,22 @@ dns-strip = addresses
 dns-message-question = query
     .article = a
     .meaning = A resolver wants to know the address of a name.
+    .short = { $name }?
 dns-message-referral = referral
     .article = a
     .meaning = The sender does not have the address, and names the server that knows more.
+    .short = { $zone ->
+        [org] Ask .org server
+       *[other] Ask example.org
+    }
 dns-message-address = address
     .article = an
     .meaning = The sender says which address the name has, and how long a resolver may remember it.
+    .short = { $address }
 dns-message-no-such-name = negative answer
     .article = a
     .meaning = There is no such name.
+    .short = No such name
 dns-timer-expire = expiry
     .meaning = When it runs out, the resolver forgets what it knows of a name.
 dns-timer-retry = retry
@@ -51,9 +58,9 @@ dns-word-org = “org”
 dns-word-example = “example.org”
 dns-word-none = does not exist
 
-dns-note-asks = { $node } asks { $server }, the server of { $zone }, for the address of { $name }.
+dns-note-asks = { $node } asks { $server } for the address of { $name }.
 dns-note-asks-again = { $node } has no reply from { $server } about { $name }, and asks again.
-dns-note-is-referred = { $node } is told to ask { $server }, the server of { $zone }.
+dns-note-is-referred = { $node } is referred to { $server }.
 dns-note-learns = { $node } is told that { $name } has the address { $address }. { $took ->
     [none] It may remember this for { $ttl }, counted from its query.
    *[other] The answer has taken { $took }, so its time to live of { $ttl } is over already.
@@ -71,9 +78,12 @@ dns-note-ignores = { $node } ignores a reply, because it has no open query with 
 dns-note-forges = { $node } sends each resolver { $count } forged answers with different numbers, meant for a query about { $name }.
 
 dns-request-find = { $client } asks { $node } for the address of { $name }.
+    .short = { $name }?
 dns-request-set = { $client } gives { $name } the address { $address }, at { $node }.
+    .short = { $name } is { $address }
 
 dns-answer-found = the address
+    .short = has an address
 dns-answer-no-such-name = there is no such name
 dns-answer-set = done
 dns-answer-ask-resolver = ask a resolver
@@ -95,3 +105,30 @@ dns-knob-forge_ms = how often a stranger sends forged answers (0: there is no st
 dns-knob-stretch_ttl = resolvers remember addresses four times as long as they may
 dns-knob-short_numbers = the numbers of queries are below 16, and a stranger can try all of them
 dns-knob-ask_once = resolvers never repeat a query
+
+## The picture
+
+dns-picture-resolver = { $letter ->
+    [none] Resolver
+   *[other] Resolver { $letter }
+    }
+dns-picture-root = Root
+dns-picture-org = .org server
+dns-picture-example = example.org
+dns-picture-stranger = Stranger
+dns-picture-client = Client { $client }
+dns-picture-knows-org = knows who has .org
+dns-picture-knows-example = knows who has example.org
+dns-picture-has-addresses = has the addresses
+dns-picture-guesses = forges answers
+dns-picture-delegates = delegates to
+dns-picture-cache = cache
+dns-picture-is-empty = empty
+dns-picture-time-to-live = time to live
+dns-picture-server-for = server for
+dns-picture-no-such-name = no such name
+dns-picture-asks = asks { $server }
+dns-picture-gave = answered { $address }
+dns-picture-gave-cached = from cache: { $address }
+dns-picture-refers = ask { $server }
+dns-picture-hop = { $hop }. { $reply }

@@ -29,6 +29,7 @@ mod config;
 mod message;
 mod name_server;
 mod node_state;
+mod picture;
 mod properties;
 mod resolver;
 mod show;
@@ -44,6 +45,7 @@ pub use node_state::{ClientAnswer, Disk, Given, Lookup, Node, Request, Resolver,
 pub use properties::CheckerState;
 pub use zone::{Address, DomainName, Zone};
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -123,6 +125,10 @@ impl faultline_kernel::Protocol for NameService {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -92,8 +92,7 @@ fn remember(
     (since, ttl): (Time, Span),
     cx: &mut impl Cx<NameService>,
 ) {
-    let factor = if cx.config().sabotage.stretch_ttl { 4 } else { 1 };
-    let expires = since + Span(ttl.0 * factor);
+    let expires = since + cx.config().kept_for(ttl);
     if expires > cx.now() {
         resolver.addresses.insert(name, address, expires);
     }

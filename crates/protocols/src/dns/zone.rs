@@ -64,6 +64,12 @@ impl DomainName {
         Self(Decree::new(name.as_str()).unwrap_or(Decree::sample(0)))
     }
 
+    /// The name as the zone `example.org` lists it: `www` for `www.example.org`.
+    pub(super) fn in_zone_file(self) -> ShortText {
+        let name = self.0.label();
+        name.as_str().strip_suffix(".example.org").map_or(name, ShortText::new)
+    }
+
     /// The address that it has at the beginning of a run, if it has one.
     pub(super) fn first_address(self) -> Option<Address> {
         match self.0.label().as_str() {

@@ -3,4 +3,5 @@
 
 pub(crate) mod progress_deadlines;
 pub(crate) mod role_groups;
+pub(crate) mod service_cards;
 pub(crate) mod traitors;
