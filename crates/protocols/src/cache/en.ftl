@@ -16,18 +16,23 @@ cache-strip = pages
 cache-message-fetch = question
     .article = a
     .meaning = The edge needs a page that it does not have.
+    .short = Page { $page }?
 cache-message-page = page
     .article = a
     .meaning = The page, with its version.
+    .short = Page, version { $version }
 cache-message-write = change
     .article = a
     .meaning = A client has changed a page at the edge.
+    .short = Write page { $page }
 cache-message-written = confirmation
     .article = a
     .meaning = The origin has the change on its disk.
+    .short = Stored as version { $version }
 cache-message-purge = purge
     .article = a
     .meaning = A page has changed, so the edge should remove its copy.
+    .short = Purge page { $page }
 cache-timer-expire = expiry
     .meaning = When it runs out, the time to live of a copy is over, and the edge removes it.
 cache-timer-retry = retry
@@ -62,9 +67,12 @@ cache-note-own-change = { $node } answers with its own change of page { $page },
 cache-note-lacks-lease = A purge of page { $page } has reached { $node } while it waited for this answer. So its lease is void, and it keeps no copy.
 
 cache-request-read = { $client } asks { $node } for page { $page }.
+    .short = page { $page }?
 cache-request-write = { $client } changes page { $page } at { $node }.
+    .short = write page { $page }
 
 cache-answer-page = the page
+    .short = has the page
 cache-answer-written = stored
 
 cache-property-never-too-old = Never older than its time to live
@@ -86,3 +94,39 @@ cache-knob-renew_on_use = the time to live begins anew whenever a copy is used
 cache-knob-write_back = edges answer before the origin has a change (write back)
 cache-knob-ask_once = edges never repeat a question
 cache-knob-leases = with purges: an edge keeps no page that it had asked for before a purge of it (leases)
+
+## The picture
+
+cache-picture-edge = { $letter ->
+    [none] Edge
+   *[other] Edge { $letter }
+    }
+cache-picture-origin = Origin
+cache-picture-client = Reader { $client }
+cache-picture-origin-status = { $count ->
+    [0] has all pages
+    [one] works on 1 fetch
+   *[other] { $count } fetches to answer
+    }
+cache-picture-counts = hits { $hits }, misses { $misses }
+cache-picture-page = page { $page }
+cache-picture-version = version { $version }
+cache-picture-stale = stale (v{ $version })
+cache-picture-all-pages = all pages
+cache-picture-other-pages = other pages
+cache-picture-more = { $count } more pages
+cache-picture-cache = cache
+cache-picture-is-empty = empty
+cache-picture-queue = queue
+cache-picture-waiting = waiting
+cache-picture-unsaved = not at origin
+cache-picture-requests = Each request, in order
+cache-picture-edges = Edges
+cache-picture-waited = Waited
+cache-picture-evicted = Evicted
+cache-picture-at-once = 0 ms
+cache-picture-hit = hit
+cache-picture-stale-hit = stale hit
+cache-picture-miss = miss
+cache-picture-joins = joins
+cache-picture-write = write

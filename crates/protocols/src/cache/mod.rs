@@ -31,6 +31,7 @@ mod edge;
 mod message;
 mod node_state;
 mod origin;
+mod picture;
 mod properties;
 mod show;
 mod writes;
@@ -44,6 +45,7 @@ pub use node_state::{ClientAnswer, Disk, Edge, Node, OpenRead, OpenWrite, Origin
 pub use properties::CheckerState;
 
 use config::ORIGIN;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -121,6 +123,10 @@ impl faultline_kernel::Protocol for Caching {
 
     fn write(disk: &mut Disk, write: Disk) {
         disk.add(&write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
