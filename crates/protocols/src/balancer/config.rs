@@ -98,7 +98,7 @@ pub(super) const BALANCER: NodeId = NodeId(0);
 const MISSED_CHECKS: u64 = 3;
 
 impl Config {
-    fn server_numbers(&self) -> Range<u32> {
+    pub(super) fn server_numbers(&self) -> Range<u32> {
         1..self.servers + 1
     }
 

@@ -21,15 +21,19 @@ balancer-mark-cannot-reach = takes { $about } to be down
 balancer-message-request = request
     .article = a
     .meaning = The receiver is to work on it.
+    .short = request { $request }
 balancer-message-response = response
     .article = a
     .meaning = The sender has done its work on a request.
+    .short = { $request } done
 balancer-message-check = check
     .article = a
     .meaning = The balancer asks whether a server is alive.
+    .short = alive?
 balancer-message-alive = sign of life
     .article = a
     .meaning = The server is alive. It also says how many requests it has.
+    .short = alive, has { $queue }
 balancer-timer-check = check
     .meaning = When it runs out, the balancer checks all servers.
 balancer-timer-response = response
@@ -62,7 +66,7 @@ balancer-note-stops-using = { $node } has had no answer to its checks from { $se
 balancer-note-ignores-silence = { $node } has had no answer to its checks from { $server } for { $silent }, and goes on using it. The rule is broken on purpose.
 balancer-note-uses-again = { $server } has answered a check. { $node } takes it to be up again, and passes it requests.
 
-balancer-request-work = { $client } sends { $node } a request.
+balancer-request-work = { $client } sends a request to { $node }.
 
 balancer-answer-done = done
 balancer-answer-ask-balancer = ask the balancer
@@ -85,3 +89,29 @@ balancer-knob-timeout_ms = how long the balancer waits for a response before it 
 balancer-knob-ignore_silence = the balancer goes on using servers that do not answer
 balancer-knob-never_return = the balancer never uses a server again that was silent
 balancer-knob-pass_once = the balancer passes each request on only once
+
+## The picture
+
+balancer-picture-server = { $letter ->
+    [none] Server
+   *[other] Server { $letter }
+    }
+balancer-picture-balancer = Balancer
+balancer-picture-database = Database
+balancer-picture-random = picks at random
+balancer-picture-round-robin = picks each in turn
+balancer-picture-least-requests = picks the fewest
+balancer-picture-two-choices = compares two
+balancer-picture-open-requests = open requests
+balancer-picture-open = { $count } open
+balancer-picture-reported = reported { $count }
+balancer-picture-is-unused = not used
+balancer-picture-is-silent = silent, { $count } open
+balancer-picture-is-idle = idle, done { $done }
+balancer-picture-is-busy = queue { $queue }, done { $done }
+balancer-picture-is-slow = slow, queue { $queue }
+balancer-picture-queue = queue
+balancer-picture-is-picked = { $count }: picked
+balancer-picture-is-not = { $count } open
+balancer-picture-waits = Time until the answer
+balancer-picture-unanswered = not yet answered

@@ -28,6 +28,7 @@ mod config;
 mod health_checks;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 mod worker;
@@ -42,6 +43,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use config::BALANCER;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -110,6 +112,10 @@ impl faultline_kernel::Protocol for LoadBalancing {
     }
 
     fn write((): &mut (), (): ()) {}
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
+    }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {
         show::node_view(config, node, member)
