@@ -30,33 +30,43 @@ shop-strip = requests and orders
 shop-message-login = login check
     .article = a
     .meaning = Who is this customer?
+    .short = Who is it?
 shop-message-look = request for the goods
     .article = a
     .meaning = Which goods are there?
+    .short = Which goods?
 shop-message-order = order
     .article = an
     .meaning = The order service is to carry out this order.
+    .short = Order { $number }
 shop-message-reserve = reservation
     .article = a
     .meaning = An item is to be taken from the stock.
+    .short = Reserve { $number }
 shop-message-charge = charge
     .article = a
     .meaning = The customer's card is to be charged.
+    .short = Charge { $number }
 shop-message-finish = completion
     .article = a
     .meaning = The order counts as paid, and is to be stored as complete.
+    .short = Complete { $number }
 shop-message-cancel = cancellation
     .article = a
     .meaning = The item is to be put back into the stock.
+    .short = Cancel { $number }
 shop-message-refund = refund
     .article = a
     .meaning = The money is to be returned, if the card was charged.
+    .short = Refund { $number }
 shop-message-yes = “done” reply
     .article = a
     .meaning = The service has done what it was told.
+    .short = OK
 shop-message-no = “not possible” reply
     .article = a
     .meaning = The service cannot do what it was told.
+    .short = No
 shop-timer-reply = reply
     .meaning = How long a service waits for the reply to a call.
 
@@ -72,9 +82,9 @@ shop-field-cancelled = orders cancelled
 shop-field-items = items left
 shop-field-number = number of the request
 
-shop-note-asks-login = { $node } asks { $service }, the login service, who the customer of request { $number } is.
-shop-note-asks-catalogue = { $node } asks { $service }, the catalogue, for the goods (request { $number }).
-shop-note-asks-orders = { $node } passes order { $number } to { $service }, the order service.
+shop-note-asks-login = { $node } asks { $service } who the customer of request { $number } is.
+shop-note-asks-catalogue = { $node } asks { $service } for the goods (request { $number }).
+shop-note-asks-orders = { $node } passes order { $number } to { $service }.
 shop-note-waits = { $node } is working on { $busy ->
     [one] one request
    *[other] { $busy } requests
@@ -111,14 +121,22 @@ shop-note-closes-breaker = { $service } has replied. { $node } closes its circui
 shop-note-is-sold-out = { $node } has no item left for order { $number }, and stores the order as cancelled.
 
 shop-request-look = { $client } asks { $node } for the goods.
+    .short = look
 shop-request-order = { $client } orders an item at { $node }.
+    .short = buy
 shop-request-order-without-money = { $client } orders an item at { $node }, with a card on which there is no money.
+    .short = buy
 
 shop-answer-goods = these are the goods
+    .short = sees the goods
 shop-answer-receipt = the order is complete, here is the receipt
+    .short = has the receipt
 shop-answer-cancelled = the order is not possible; if the card was charged, the money comes back
+    .short = order cancelled
 shop-answer-sorry = something went wrong, please check later what has become of the request
+    .short = gets an error
 shop-answer-busy = too many customers, please come back later
+    .short = shop is too busy
 shop-answer-ask-gateway = { $node } is not the gateway
 
 shop-property-orders-are-paid = No order without payment
@@ -136,3 +154,52 @@ shop-knob-breaker_ms = how long the circuit breaker stays open before a single c
 shop-knob-assume_paid = an order counts as paid if the payment service does not reply
 shop-knob-skip_refund = the money is not returned if the payment service did not reply in time
 shop-knob-forget_orders = the order service forgets its open orders when it restarts
+
+## The picture
+
+shop-picture-gateway = Gateway
+shop-picture-login = Login
+shop-picture-catalogue = Catalogue
+shop-picture-orders = Orders
+shop-picture-payment = Payment
+shop-picture-database = Database
+shop-picture-client = Customer { $client }
+shop-picture-knows-customers = knows customers
+shop-picture-shows-goods = shows the goods
+shop-picture-charges-cards = charges cards
+shop-picture-stock = { $count } items in stock
+shop-picture-workers = { $count } of { $workers } workers busy
+shop-picture-look = look
+shop-picture-buy = buy
+shop-picture-free = free
+shop-picture-waiting = waiting
+shop-picture-fails-fast = fails orders at once
+shop-picture-is-idle = idle
+shop-picture-charges = { $count ->
+    [one] waits for Payment
+   *[other] { $count } wait for Payment
+    }
+shop-picture-undoes = { $count ->
+    [one] undoes an order
+   *[other] undoes { $count } orders
+    }
+shop-picture-waits-for-database = waits for Database
+shop-picture-open-orders = open orders
+shop-picture-failures = timeouts in a row
+shop-picture-breaker = breaker
+shop-picture-is-closed = closed
+shop-picture-is-open = open
+shop-picture-is-half-open = half-open
+shop-picture-no-charges = breaker open
+shop-picture-order = order { $number }
+shop-picture-reserved = reserved
+shop-picture-sold-out = sold out
+shop-picture-charged = charged
+shop-picture-declined = declined
+shop-picture-complete = complete
+shop-picture-cancelled = cancelled
+shop-picture-refunded = refunded
+shop-picture-not-charged = not charged
+shop-picture-saga = Order { $number } so far: { $steps }
+shop-picture-no-orders = No orders yet
+shop-picture-totals = Orders: { $complete } complete, { $cancelled } cancelled, { $reserved } half done

@@ -26,6 +26,7 @@ mod gateway;
 mod message;
 mod node_state;
 mod orders;
+mod picture;
 mod properties;
 mod services;
 mod show;
@@ -40,6 +41,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -116,6 +118,10 @@ impl faultline_kernel::Protocol for Shop {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
