@@ -27,27 +27,35 @@ queue-strip = payments
 queue-message-put = payment
     .article = a
     .meaning = The producer wants the payment to be put into the queue.
+    .short = Put { $payment }
 queue-message-stored = confirmation
     .article = a
     .meaning = The payment is in the queue.
+    .short = { $payment } stored
 queue-message-full = refusal
     .article = a
     .meaning = The queue was full when the payment first came.
+    .short = Full: no { $payment }
 queue-message-fetch = fetch request
     .article = a
     .meaning = The consumer is free, and asks for the next payment.
+    .short = Next?
 queue-message-deliver = delivery
     .article = a
     .meaning = A payment from the queue, on which the consumer is to work.
+    .short = Check { $payment }
 queue-message-acknowledge = acknowledgement
     .article = an
     .meaning = The consumer says that it has done its work on a payment, so the broker can delete it.
+    .short = Ack { $payment }
 queue-message-record = checked payment
     .article = a
     .meaning = The ledger is to record it.
+    .short = Record { $payment }
 queue-message-recorded = receipt
     .article = a
     .meaning = The payment is recorded.
+    .short = { $payment } recorded
 queue-timer-retry = retry
     .meaning = If it runs out before a reply has come, the node asks again, or gives up.
 queue-timer-work = work
@@ -63,7 +71,7 @@ queue-field-payment = payment
 queue-field-done = payments done since its start
 queue-field-payments = payments recorded
 
-queue-note-puts = { $node } sends payment { $payment } to { $broker }, which keeps the queue.
+queue-note-puts = { $node } sends payment { $payment } to { $broker }.
 queue-note-puts-again = { $node } has waited { $waited } for a confirmation of payment { $payment }, and sends it again.
 queue-note-stores = { $node } puts payment { $payment } into the queue, { $ahead ->
     [0] which was empty
@@ -96,11 +104,15 @@ queue-note-refuses-again = { $node } has refused payment { $payment } before, an
 queue-note-has-late-receipt = { $node } is not waiting for this receipt, but it shows that payment { $payment } is recorded. So { $node } acknowledges the payment.
 
 queue-request-pay = { $client } sends { $node } a payment from account { $account }.
+    .short = pay
 queue-request-faulty = { $client } sends { $node } a payment from account { $account } with a mistake in it: the program of every consumer will fail on it.
+    .short = pay
 
 queue-answer-accepted = accepted
 queue-answer-sent = sent, without a confirmation
+    .short = sent
 queue-answer-try-later = the queue is full, try again later
+    .short = try again later
 queue-answer-ask-producer = ask the producer
 
 queue-property-nothing-lost = No payment is lost
@@ -126,3 +138,35 @@ queue-knob-acknowledge_early = consumers acknowledge a payment before they have 
 queue-knob-forget_numbers = the ledger forgets the numbers of its payments when it restarts
 queue-knob-ignore_partitions = the broker delivers a payment before the previous one of its partition is done
 queue-knob-deliver_once = the broker never delivers a payment again
+
+## The picture
+
+queue-picture-producer = Producer
+queue-picture-broker = Broker
+queue-picture-consumer = Consumer { $number }
+queue-picture-ledger = Ledger
+queue-picture-client = Client { $client }
+queue-picture-unconfirmed = { $count ->
+    [0] takes payments
+   *[other] { $count } unconfirmed
+    }
+queue-picture-queued = { $count ->
+    [0] queue is empty
+   *[other] { $count } in the queue
+    }
+queue-picture-is-full = queue is full
+queue-picture-redelivered = { $payment }: delivery { $count }
+queue-picture-waiting = waiting
+queue-picture-delivered = delivered
+queue-picture-dead-letters = dead letters
+queue-picture-work = work
+queue-picture-is-idle = idle, { $count } done
+queue-picture-checks = checks { $payment }
+queue-picture-checks-slowly = checks { $payment }, slowly
+queue-picture-records = records { $payment }
+queue-picture-has-failed = failed on { $payment }
+queue-picture-recorded = { $count } recorded
+queue-picture-has-duplicate = recorded { $payment } again
+queue-picture-tally = Put into the queue: { $stored }. In the ledger: { $recorded }.
+queue-picture-lengths = Payments in the queue
+queue-picture-capacity = full

@@ -38,6 +38,7 @@ mod ledger;
 mod message;
 mod node_state;
 mod producer;
+mod picture;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -52,6 +53,7 @@ pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};
 pub use producer::Producer;
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, ProtocolRequest, RequestId,
     StripCell,
@@ -134,6 +136,10 @@ impl faultline_kernel::Protocol for MessageQueue {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.apply(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
