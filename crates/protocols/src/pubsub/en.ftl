@@ -21,30 +21,39 @@ pubsub-strip = events
 pubsub-message-subscribe = subscription
     .article = a
     .meaning = The subscriber names the topics of which it wants to hear.
+    .short = Subscribe { $filter }
 pubsub-message-subscribed = confirmation
     .article = a
     .meaning = The subscriber will get the events on these topics.
+    .short = Subscribed
 pubsub-message-publish = event
     .article = an
     .meaning = Something has happened. The broker is to pass it on.
+    .short = { $event }: { $topic }
 pubsub-message-stored = acknowledgement
     .article = an
     .meaning = The broker has stored the event.
+    .short = Ack { $event }
 pubsub-message-deliver = event
     .article = an
     .meaning = Something has happened of which the subscriber wants to hear.
+    .short = { $event }: { $topic }
 pubsub-message-acknowledge = acknowledgement
     .article = an
     .meaning = The subscriber has processed the event.
+    .short = Ack { $event }
 pubsub-message-no-session = “no session” notice
     .article = a
     .meaning = The broker has restarted, and has no subscription of this node.
+    .short = No session
 pubsub-message-release = release
     .article = a
     .meaning = The sender has the acknowledgement, and will not send the event again (PUBREL in MQTT).
+    .short = Release { $event }
 pubsub-message-complete = completion
     .article = a
     .meaning = The receiver has the release, which ends the exchange about this event (PUBCOMP in MQTT).
+    .short = Complete { $event }
 pubsub-timer-retry = retry
     .meaning = If it runs out before an acknowledgement has come, the node sends the event again. On the level “at most once” a receiver waits so long for an event that a later one has overtaken.
 pubsub-timer-work = work
@@ -86,12 +95,16 @@ pubsub-note-subscribes-again = { $node } learns that { $broker } has restarted w
 pubsub-note-releases = { $receiver } has acknowledged event { $event }. { $node } begins the second handshake: from now on it sends only the release, and never the event.
 pubsub-note-releases-again = { $node } sent the release of event { $event } to { $receiver } { $waited } ago, and has had no completion. It sends the release again.
 
-pubsub-request-order = { $client } sends { $node } an order.
+pubsub-request-order = { $client } sends an order to { $node }.
+    .short = order
 pubsub-request-pay = { $client } pays { $node } for an order.
+    .short = pay
 pubsub-request-set-price = { $client } gives { $node } a new price for the lamp.
+    .short = new price
 
 pubsub-answer-accepted = accepted
 pubsub-answer-sent = sent, without an acknowledgement
+    .short = sent
 pubsub-answer-ask-publisher = ask the publisher
 
 pubsub-property-nothing-lost = No event is lost
@@ -117,3 +130,36 @@ pubsub-knob-forget_numbers = subscribers forget the numbers of their events when
 pubsub-knob-ignore_filters = the broker passes every event to every subscriber
 pubsub-knob-send_once = the broker sends each event to a subscriber only once
 pubsub-knob-second_handshake = on level 2, a release and a completion follow each acknowledgement: four messages, as in MQTT
+
+## The picture
+
+pubsub-picture-publisher = Shop
+pubsub-picture-broker = Broker
+pubsub-picture-mailer = { $count ->
+    [one] Mailer
+   *[other] Mailer { $count }
+    }
+pubsub-picture-warehouse = { $count ->
+    [one] Warehouse
+   *[other] Warehouse { $count }
+    }
+pubsub-picture-analytics = { $count ->
+    [one] Analytics
+   *[other] Analytics { $count }
+    }
+pubsub-picture-client = Client { $client }
+pubsub-picture-published = published
+pubsub-picture-has-queues = a queue for each
+pubsub-picture-sends-once = sends once, no queues
+pubsub-picture-retained = retained
+pubsub-picture-wants = wants { $filter }
+pubsub-picture-wants-slowly = wants { $filter }, is slow
+pubsub-picture-has-no-subscription = not subscribed
+pubsub-picture-has-repeated = did event { $event } again
+pubsub-picture-has-unwanted = unwanted: { $topic }
+pubsub-picture-done = done
+pubsub-picture-working = doing
+pubsub-picture-event = { $event }
+pubsub-picture-new-order = { $event }: order
+pubsub-picture-paid-order = { $event }: paid
+pubsub-picture-price = { $event }: price

@@ -31,6 +31,7 @@ mod config;
 mod message;
 mod node_state;
 mod ordering;
+mod picture;
 mod properties;
 mod publisher;
 mod show;
@@ -50,6 +51,7 @@ pub use publisher::Publisher;
 pub use subscriber::Subscriber;
 pub use topic::{Filter, Topic};
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -135,6 +137,10 @@ impl faultline_kernel::Protocol for PubSub {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.apply(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
