@@ -13,12 +13,15 @@ mail-strip = queue
 mail-message-mail = email
     .article = an
     .meaning = The next server is to take this email.
+    .short = “{ $text }”
 mail-message-bounce = bounce
     .article = a
     .meaning = A server has given up on the email, and sends it back. If only the acceptances were lost, the recipient gets it all the same.
+    .short = Bounce: “{ $text }”
 mail-message-accepted = acceptance
     .article = an
     .meaning = The server has the email on disk, and is responsible for it from now on.
+    .short = Accepted
 mail-timer-retry = retry
     .meaning = When it runs out, the server sends the email in its queue again, or gives up.
 
@@ -43,6 +46,7 @@ mail-note-accepts-early = { $node } accepts “{ $mail }” before it has it on 
 mail-note-deletes-early = { $node } deletes “{ $mail }” before { $next } has accepted it. The rule is broken on purpose.
 
 mail-request-send = { $client } asks { $node } to send “{ $mail }” to a mailbox at { $to }.
+    .short = “{ $mail }”
 
 mail-answer-accepted = accepted
 mail-answer-unknown = there is no such server
@@ -61,3 +65,32 @@ mail-knob-give_up_ms = time after which an email is returned to its sender
 mail-knob-ignore_ids = the recipient’s server does not recognise an email that it already has
 mail-knob-delete_early = servers delete an email as soon as they have sent it
 mail-knob-accept_early = servers accept an email before they have it on disk
+
+## The picture
+
+mail-picture-first = Ann’s server
+mail-picture-last = Ben’s server
+mail-picture-only-relay = Relay
+mail-picture-relay = Relay { $number }
+mail-picture-client = Sender { $client }
+mail-picture-keeps = { $count ->
+    [one] keeps 1 email
+   *[other] keeps { $count } emails
+    }
+mail-picture-has-inbox = { $count ->
+    [0] has no email
+   *[other] { $count } in the inbox
+    }
+mail-picture-has-duplicate = has a duplicate
+mail-picture-queue = queue
+mail-picture-inbox = inbox
+mail-picture-retry = retry
+mail-picture-bounce = bounce
+mail-picture-stores = stores it
+mail-picture-delivers = in the inbox
+mail-picture-delivers-again = a second copy
+mail-picture-delivers-bounce = bounce in the inbox
+mail-picture-discards = known ID
+mail-picture-gives-up = gives up
+mail-picture-deletes = deletes it
+mail-picture-sent-accepted = accepted

@@ -25,6 +25,7 @@ mod mail_set;
 mod mailbox;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod queue;
 mod show;
@@ -37,6 +38,7 @@ pub use message::{Mail, MailId, MailKind, Message};
 pub use node_state::{ClientAnswer, Disk, Node, QueuedMail, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -83,6 +85,10 @@ impl faultline_kernel::Protocol for StoreAndForward {
 
     fn write(disk: &mut Disk, write: Disk) {
         disk.apply(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
