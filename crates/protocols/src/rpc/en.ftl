@@ -21,12 +21,15 @@ rpc-strip = orders
 rpc-message-call = call
     .article = a
     .meaning = The server is to pay for an order.
+    .short = Pay order { $order }
 rpc-message-reply = reply
     .article = a
     .meaning = The order is paid.
+    .short = { $order } is paid
 rpc-message-refuse = refusal
     .article = a
     .meaning = The server has too much to do, and does not carry out this call.
+    .short = Busy
 rpc-timer-work = work
     .meaning = When it runs out, the server pays for the first order in its queue.
 rpc-timer-retry = retry
@@ -54,10 +57,12 @@ rpc-note-recognises = { $node } recognises the key of order { $order }. It has p
 rpc-note-has-call = The call for order { $order } is in the queue of { $node } already, so { $node } ignores this one.
 rpc-note-forgets-keys = { $node } starts without the keys of the calls that it has carried out. The rule is broken on purpose.
 
-rpc-request-pay = { $client } sends { $node } an order.
+rpc-request-pay = { $client } sends an order to { $node }.
+    .short = order
 
 rpc-answer-paid = paid
 rpc-answer-given-up = no reply, perhaps paid, perhaps not
+    .short = no reply in time
 rpc-answer-ask-caller = ask a caller
 
 rpc-property-paid-once = Paid at most once
@@ -79,3 +84,41 @@ rpc-knob-forget_keys = the server forgets the keys when it restarts
 rpc-knob-change_key = each attempt has a new key
 rpc-knob-reply_early = the server replies before the payment is on disk
 rpc-knob-call_once = callers never call again
+
+## The picture
+
+rpc-picture-shop = { $number ->
+    [none] Shop
+   *[other] Shop { $number }
+    }
+rpc-picture-bank = Bank
+rpc-picture-client = Client { $client }
+rpc-picture-attempt = order { $order }, attempt { $attempt }
+rpc-picture-open = open orders
+rpc-picture-retry = retry
+rpc-picture-queue = queue
+rpc-picture-paid = paid
+rpc-picture-keys = known keys
+rpc-picture-skipped = skipped
+rpc-picture-key = { $attempt ->
+    [0] { $order }
+   *[other] { $order }/{ $attempt }
+    }
+rpc-picture-payments = { $count ->
+    [0] no payments
+    [one] 1 payment
+   *[other] { $count } payments
+    }
+rpc-picture-has-repeated = paid order { $order } again
+rpc-picture-pays = pays { $order }
+rpc-picture-pays-again = pays { $order } again
+rpc-picture-recognises = knows key { $order }
+rpc-picture-retries = retry
+rpc-picture-gives-up = gives up
+rpc-picture-skips = skips { $order }
+rpc-picture-forgets = keys lost
+rpc-picture-rates = Calls in the last second
+rpc-picture-all-calls = calls with retries
+rpc-picture-new-orders = new orders
+rpc-picture-capacity = what the bank can do
+rpc-picture-call = order { $order }

@@ -27,6 +27,7 @@ mod caller;
 mod config;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod server;
 mod show;
@@ -40,6 +41,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -99,6 +101,10 @@ impl faultline_kernel::Protocol for RemoteCalls {
 
     fn write(disk: &mut Disk, payment: Payment) {
         disk.add(payment);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
