@@ -154,6 +154,7 @@ partitioning-picture-changes = changes the list
 partitioning-picture-divides = { $key } mod { $servers } = { $remainder }
 partitioning-picture-routes = key { $key } is on { $to }
 partitioning-picture-holds = key { $key } must wait
+partitioning-picture-missed = found no key { $key }
 partitioning-picture-unused = not in use
 partitioning-picture-bucket = remainder { $remainder }
 partitioning-picture-keys = { $count ->

@@ -184,7 +184,10 @@ impl<'a> Cluster<'a> {
             (Some((key, to)), _) => Phrase::new("routes").with("key", key).with("to", letter(to)),
             (None, Some(open)) => Phrase::new("holds").with("key", open.key),
             (None, None) if self.is_changing() => Phrase::new("changes"),
-            (None, None) => Phrase::new("lists").with("count", servers),
+            (None, None) => match router.last_missing {
+                Some(key) => Phrase::new("missed").with("key", key),
+                None => Phrase::new("lists").with("count", servers),
+            },
         });
         card
     }

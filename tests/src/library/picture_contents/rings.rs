@@ -1,8 +1,10 @@
 //! The pictures of keys, trees and batches.
 
 use crate::library::pictures::{picture_at, texts};
-use faultline_kernel::NodeId;
+use crate::support::random_commands::{apply, open};
+use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
+use faultline_lab::{Command, Scenario, words};
 
 fn in_figure(picture: &Picture) -> Vec<&str> {
     texts(picture, |it| matches!(it, Subject::Figure | Subject::InFigure(_)))
@@ -76,4 +78,22 @@ fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
     let Some(picture) = picture_at("supervision", "mailbox", 225_000) else { return };
     let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
     assert!(worker.contains("busy, 3 to do mailbox 3 4 5 orders done 2"), "{worker}");
+}
+
+#[test]
+fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which() {
+    let rows = [
+        ("partitioning", "ring", "17|", "|Server E"),
+        ("blockchain", "two-at-once", "Block 3, by Cem|Block 2, by Eli|", "|Bo, Cem, Dee"),
+    ];
+    for (protocol, story, start, end) in rows {
+        if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
+            continue;
+        }
+        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+        let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+        apply(&mut session, Command::RunTo(Time(200_000)));
+        let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+        assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
+    }
 }

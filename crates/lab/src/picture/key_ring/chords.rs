@@ -44,8 +44,8 @@ impl<'a> Stage<'a> {
         let depth = ((end - start).length() * BOW).min(inwards.length() * 0.4);
         let aside = inwards.unit() * depth;
         let at = |share: f32| start.towards(end, share) + aside * (4.0 * share * (1.0 - share));
-        let shares = (0..80_u8).map(|step| f32::from(step) / 160.0);
-        let cut = shares.into_iter().find(|it| (at(*it) - start).length() >= self.radius + 2.0)?;
+        let mut shares = (0..80_u8).map(|step| f32::from(step) / 160.0);
+        let cut = shares.find(|it| (at(*it) - start).length() >= self.radius + 2.0)?;
         let share = |piece: u8| cut + (1.0 - 2.0 * cut) * f32::from(piece) / f32::from(PIECES);
         Some(Route((0..=PIECES).map(|piece| at(share(piece))).collect()))
     }

@@ -31,7 +31,7 @@ const MARKED_SEATS_MAX: usize = 120;
 /// At so many places the band counts as taken.
 const BAND_STEPS: usize = 56;
 /// Where the lines in the middle may stand, in radii from the centre, the best first.
-const CENTRES: [[f32; 2]; 9] = [
+const CENTRES: [[f32; 2]; 11] = [
     [0., 0.],
     [0., -0.25],
     [0., 0.25],
@@ -39,6 +39,8 @@ const CENTRES: [[f32; 2]; 9] = [
     [-0.4, 0.],
     [0.35, 0.35],
     [-0.35, 0.35],
+    [0.3, -0.3],
+    [-0.3, -0.3],
     [0., 0.5],
     [0., -0.5],
 ];
@@ -137,7 +139,7 @@ impl<'a> Stage<'a> {
         let reach = space.size() * 0.5 - margin;
         let ring_radius = reach.x.min(reach.y).max(1.0);
         let share = ring_radius * std::f32::consts::TAU / float(positions.len().max(1));
-        let radius = (share * 0.3).clamp(2.0, if has_names { 17.0 } else { 15.0 });
+        let radius = (share * 0.36).clamp(2.0, if has_names { 17.0 } else { 15.0 });
         // Names need space between two nodes, and so does an arrow.
         let pitch = 2.0 * radius + if has_names { 34.0 } else { 26.0 };
         let circle = Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch);

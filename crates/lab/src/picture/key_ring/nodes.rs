@@ -64,7 +64,9 @@ impl Stage<'_> {
                 (Paint::outline(Colour::Warning, 1.8).dashed_if(true), Colour::Warning)
             }
             (_, Colour::Quiet) => (Paint::outline(Colour::Quiet, 1.8), Colour::Soft),
-            (_, colour) => (Paint::area(colour), Colour::Paper),
+            (_, colour) => {
+                (Paint { fill: Some(colour), ..Paint::line(Colour::Paper, 1.2) }, Colour::Paper)
+            }
         };
         canvas.boxed(self.outline(at), self.radius, paint);
         if node.condition == Condition::Down {

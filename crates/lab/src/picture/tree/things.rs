@@ -118,7 +118,7 @@ impl Thing {
         }
         if let Some(size) = self.remark.as_ref().map(|remark| Font::SMALL_BOLD.measure(remark)) {
             rects.push(Rect::at(Point::new(size.x / -2.0, top), size));
-            top += size.y + 1.0;
+            top += size.y + 3.0;
         }
         let sizes: Vec<Point> = self.tags.iter().map(|tag| tag_size(&tag.1)).collect();
         let length = |row: &[Point]| row.iter().map(|it| it.x + TAG_GAP).sum::<f32>() - TAG_GAP;
