@@ -16,7 +16,7 @@ rumour-strip = rumour
 rumour-message-push = rumour (push)
     .article = the
     .meaning = A site that spreads the rumour sends it to a partner chosen at random.
-    .short = rumour
+    .short = Rumour
 rumour-message-pull = pull request
     .article = a
     .meaning = A site asks a partner, chosen at random, for the rumour.
@@ -24,7 +24,7 @@ rumour-message-pull = pull request
 rumour-message-tell = rumour (pull)
     .article = the
     .meaning = A site that spreads the rumour answers a pull request with it.
-    .short = rumour
+    .short = Rumour
 rumour-message-new = feedback “new”
     .article = the
     .meaning = The receiver of the rumour replies that it did not know it before.
@@ -32,7 +32,7 @@ rumour-message-new = feedback “new”
 rumour-message-knew = feedback “known”
     .article = the
     .meaning = The receiver of the rumour replies that it knew it already.
-    .short = I knew it
+    .short = Knew it
 rumour-timer-round = round
     .meaning = When it runs out, the next round begins and the site contacts a random partner.
 
@@ -72,8 +72,10 @@ rumour-note-forgets = { $node } has the rumour on its disk and ignores it. The r
 rumour-request-tell = { $client } tells { $node } the rumour.
     .short = a rumour
 
-rumour-answer-spreading = { $node } will spread the rumour
+rumour-answer-spreading = the rumour was new to { $node }
+    .short = heard it
 rumour-answer-known = { $node } knew the rumour already
+    .short = knew it already
 
 rumour-property-has-a-source = A rumour has a source
 rumour-property-has-a-source-says = No site knows the rumour before a client has told it to a site.
@@ -103,5 +105,16 @@ rumour-badge = { $number ->
 
 ## The picture
 
-rumour-picture-heard = Sites that have heard it
+rumour-picture-epidemic = The epidemic: how many sites …
+rumour-picture-knowing = know it
+rumour-picture-spreading = spread it
+rumour-picture-received = { $all ->
+    [0] No message has brought the rumour yet
+    [1000] The last 1000 messages: { $news } brought news, { $vain } in vain
+   *[other] Messages: { $news } brought news, { $vain } in vain
+}
+rumour-picture-role-susceptible = has not heard
+rumour-picture-role-infective = spreads it
+rumour-picture-role-removed = has stopped
 rumour-picture-trace = told
+rumour-picture-weak-trace = in vain
