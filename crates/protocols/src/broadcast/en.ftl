@@ -17,33 +17,44 @@ broadcast-mark-misses = misses a broadcast that { $about } has
 
 broadcast-message-join = JOIN
     .meaning = A node without neighbours asks another one to be its first neighbour.
+    .short = JOIN
 broadcast-message-forward-join = FORWARDJOIN
     .meaning = It walks from node to node at random, to find one more neighbour for a new node.
+    .short = FORWARDJOIN { $new }
 broadcast-message-neighbour = NEIGHBOR
     .meaning = A node asks another one for a link, over which they will pass on broadcasts.
+    .short = NEIGHBOR?
 broadcast-message-accept = acceptance
     .article = an
     .meaning = It replies to JOIN or NEIGHBOR that the two nodes are neighbours now.
+    .short = Accepted
 broadcast-message-refuse = NEIGHBOR reply (refused)
     .article = a
     .meaning = It replies that the sender has no space for another neighbour.
+    .short = No, full
 broadcast-message-disconnect = DISCONNECT
     .meaning = The sender ends the link: the two nodes are no longer neighbours.
 broadcast-message-alive = heartbeat
     .article = a
     .meaning = A node shows a neighbour that it is still running.
+    .short = ♥
 broadcast-message-shuffle = SHUFFLE
     .meaning = A node names some of the nodes that it knows, and asks for others in return.
+    .short = shuffle
 broadcast-message-shuffle-reply = SHUFFLEREPLY
     .meaning = It answers a SHUFFLE with some of the nodes that the sender knows.
+    .short = shuffle
 broadcast-message-gossip = GOSSIP
     .meaning = It carries the broadcast itself to a neighbour.
+    .short = Message { $number }
 broadcast-message-i-have = IHAVE
     .meaning = It only announces a broadcast, which the receiver can then ask for.
+    .short = IHAVE { $number }
 broadcast-message-prune = PRUNE
     .meaning = It replies to a duplicate: from now on, broadcasts are only announced over this link.
 broadcast-message-graft = GRAFT
     .meaning = It asks for an announced broadcast that has not arrived, and for later ones in full.
+    .short = GRAFT { $number }
 broadcast-timer-join = join
     .meaning = If it runs out before the node has a neighbour, the node sends JOIN.
 broadcast-timer-tick = heartbeat
@@ -86,8 +97,10 @@ broadcast-note-is-pruned = { $peer } had this broadcast already, so { $node } ma
 broadcast-note-is-grafted = { $peer } asks for a broadcast that it is missing. { $node } makes its link to { $peer } eager.
 
 broadcast-request-broadcast = { $client } asks { $node } to broadcast a message.
+    .short = broadcast
 
 broadcast-answer-sent = the broadcast has started
+    .short = started
 
 broadcast-property-views-disjoint = Views are disjoint
 broadcast-property-views-disjoint-says = No node is in both views of another, or twice in one of them, and no node is in its own views.
@@ -108,3 +121,26 @@ broadcast-knob-shuffle_ms = time between shuffles
 broadcast-knob-missing_ms = time from IHAVE to GRAFT
 broadcast-knob-overlap = keep neighbours in the passive view
 broadcast-knob-deliver_again = deliver duplicates
+
+## The picture
+
+broadcast-picture-eager = eager
+broadcast-picture-lazy = lazy
+broadcast-picture-has = has message { $number }
+broadcast-picture-links = { $count ->
+    [one] 1 link
+   *[other] { $count } links
+}
+broadcast-picture-passive = spare
+broadcast-picture-neighbours = { $count ->
+    [0] no neighbours
+    [one] 1 neighbour
+   *[other] { $count } neighbours
+}
+broadcast-picture-misses = lacks message { $number }
+broadcast-picture-repeats = delivered { $times }×
+broadcast-picture-no-broadcast = No broadcast yet
+broadcast-picture-copies = Message { $number } of { $origin }: { $useful } useful, { $duplicates ->
+    [one] 1 duplicate
+   *[other] { $duplicates } duplicates
+}

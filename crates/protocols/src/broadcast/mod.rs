@@ -35,6 +35,7 @@ mod message;
 mod node_state;
 mod partial_views;
 mod plumtree;
+mod picture;
 mod properties;
 mod show;
 mod shuffle;
@@ -51,6 +52,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -111,6 +113,10 @@ impl faultline_kernel::Protocol for Broadcast {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.sequence = write.sequence;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

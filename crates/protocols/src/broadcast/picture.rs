@@ -1,0 +1,114 @@
+//! The picture: eager and lazy links, the way that the last broadcast took, and what it cost.
+
+use super::protocol_info::note;
+use super::{Broadcast, BroadcastId, Config, Node};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Illustrated, Illustration, PastNote, Phrase, Row, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Value};
+
+/// Among how many of its last deliveries a node is searched for the latest broadcast.
+const RECENT_MAX: usize = 32;
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
+    let notes = moment.past.notes(&[note::BEGINS_BROADCAST, note::DELIVERS, note::PRUNES]);
+    let begin = notes.iter().rposition(|(.., it)| it.kind == note::BEGINS_BROADCAST);
+    let latest = begin.map_or(&[][..], |begin| &notes[begin..]);
+    let mut picture = Illustration::default();
+    let cards = moment.nodes().map(|(_, node, _)| card(moment.config, node, latest.first()));
+    picture.cards = cards.collect();
+    picture.traces = Some(links(moment, latest));
+    picture.tally = Some((tally(latest), Tint::Plain));
+    picture
+}
+
+/// Whether a note about the beginning of a broadcast is about this one.
+fn has_begun((_, origin, begins): &PastNote, id: BroadcastId) -> bool {
+    id.origin == *origin && begins.args[0] == id.sequence.into()
+}
+
+fn card(config: &Config, node: Option<&Node>, latest: Option<&PastNote>) -> Card {
+    let mut card = Card::default();
+    card.rows.push(Row::memory("passive", node.map(passive_view).unwrap_or_default()));
+    let Some(node) = node else { return card };
+    let recent = node.delivered.iter_from(node.delivered.len().saturating_sub(RECENT_MAX));
+    let times = recent.filter(|id| latest.is_some_and(|it| has_begun(it, **id))).count() as u64;
+    let neighbours = node.active_view.len() as u64;
+    let status = match (node.missing.first(), latest, times) {
+        (Some(missing), ..) => Phrase::new("misses").with("number", missing.id.sequence),
+        (_, _, 2..) => Phrase::new("repeats").with("times", times),
+        (_, Some((.., begins)), 1) => Phrase::new("has").with("number", begins.args[0]),
+        _ => Phrase::new("neighbours").with("count", neighbours),
+    };
+    card.tint = Some(match (node.missing.is_empty(), times) {
+        (true, 0) => Tint::Plain,
+        (true, 1) => Tint::Good,
+        _ => Tint::Warning,
+    });
+    if times > 0 && neighbours < config.active_view.into() {
+        let count = Phrase::new("links").with("count", neighbours);
+        card.chip = Some((count, Tint::Warning));
+    }
+    card.status = Some(status);
+    card
+}
+
+/// A neighbour does not belong in the passive view, so it stands out and comes first.
+fn passive_view(node: &Node) -> Content {
+    let cell = |id: &NodeId| match node.has_neighbour(*id) {
+        true => Cell::new(Phrase::of(*id), Tint::Warning, true),
+        false => Cell::new(Phrase::of(*id), Tint::Quiet, false),
+    };
+    let mut cells: Vec<Cell> = node.passive_view.iter().map(cell).collect();
+    cells.sort_by_key(|cell| !cell.filled);
+    Content::Cells(cells, 0)
+}
+
+/// Every link that one of its ends knows. It is eager unless one of them takes it for lazy, and an
+/// arrow if it has brought the last broadcast.
+fn links(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote]) -> Vec<Trace> {
+    let ends = |one: NodeId, other: NodeId| (one.min(other), one.max(other));
+    let mut links = BTreeMap::new();
+    for (member, node, _) in moment.nodes() {
+        for peer in node.iter().flat_map(|node| &node.active_view) {
+            let (from, to) = ends(member.id, peer.id);
+            let link = links.entry((from, to));
+            link.or_insert_with(|| Trace::line(from, to)).is_weak |= !peer.eager;
+        }
+    }
+    let broadcast = latest.first().map(|(_, origin, begins)| [(*origin).into(), begins.args[0]]);
+    for (_, to, delivers) in latest.iter().filter(|(.., it)| it.kind == note::DELIVERS) {
+        if let [origin, number, Value::Node(from), _] = delivers.args
+            && broadcast == Some([origin, number])
+            && let Some(link) = links.get_mut(&ends(from, *to))
+            && !link.is_weak
+        {
+            *link = Trace::arrow(from, *to, Tint::Good);
+        }
+    }
+    let mut links: Vec<Trace> = links.into_values().collect();
+    if !latest.is_empty() {
+        for link in links.iter_mut().filter(|link| !link.is_weak) {
+            link.tint = Tint::Good;
+        }
+        // One link of each kind says what it is. Those across the ring have most space for that.
+        for (kind, is_weak) in [("eager", false), ("lazy", true)] {
+            let is_long = |link: &Trace| (3..=6).contains(&link.from.0.abs_diff(link.to.0));
+            let alike = links.iter_mut().filter(|link| link.is_weak == is_weak);
+            if let Some(link) = alike.max_by_key(|link| is_long(link)) {
+                link.words = Some(Phrase::new(kind));
+            }
+        }
+    }
+    links
+}
+
+/// The copies that have arrived since the last broadcast began.
+fn tally(latest: &[PastNote]) -> Phrase {
+    let Some((_, origin, begins)) = latest.first() else { return Phrase::new("no-broadcast") };
+    let count = |kind| latest.iter().filter(|(.., it)| it.kind == kind).count() as u64;
+    let phrase = Phrase::new("copies").with("origin", *origin).with("number", begins.args[0]);
+    phrase.with("useful", count(note::DELIVERS)).with("duplicates", count(note::PRUNES))
+}
