@@ -21,30 +21,47 @@ swim-mark-thinks-dead = counts { $about } as faulty
 swim-message-ping = ping
     .article = a
     .meaning = A member asks another one whether it is alive.
+    .short = Ping
 swim-message-ping-news = ping with updates
     .article = a
     .meaning = A member asks whether another is alive, and passes on news about members.
+    .short = Ping: { $rumour-about } { $rumour }{ $incarnation-of ->
+        [none] {""}
+        [0] {""}
+       *[other] {" "}#{ $incarnation-of }
+    }
 swim-message-ack = ack
     .article = an
     .meaning = It answers a ping: the member that was pinged is alive.
+    .short = Ack
 swim-message-ack-news = ack with updates
     .article = an
     .meaning = It answers that the pinged member is alive, and passes on news about members.
+    .short = Ack: { $rumour-about } { $rumour }{ $incarnation-of ->
+        [none] {""}
+        [0] {""}
+       *[other] {" "}#{ $incarnation-of }
+    }
 swim-message-ping-req = ping-req
     .article = a
     .meaning = A member has had no ack, so it asks another one to ping the silent member.
+    .short = Ping { $target } for me
 swim-message-nack = nack
     .article = a
     .meaning = A member that was asked to ping another replies that it has received no ack.
+    .short = No ack here
 swim-message-join = join request
     .article = a
     .meaning = A node asks another for its list of members, usually in order to join the group.
+    .short = May I join?
 swim-message-sync = member list
     .article = a
     .meaning = It answers a join request with the members that the sender knows.
+    .short = Member list
 swim-message-notice = status notice
     .article = a
     .meaning = It says that the receiver no longer counts as a member, or that the sender has left.
+    .short = Status notice
 swim-timer-period = protocol period
     .meaning = When it runs out, the next period begins and the member pings another one.
 swim-timer-ping = ping
@@ -116,12 +133,18 @@ swim-note-speaks-for = { $node } refutes the suspicion in the place of { $about 
 swim-note-keeps-silent = { $node } learns from { $from } that { $by } suspects { $node }, and does not refute that. The rule is broken on purpose.
 
 swim-request-join = { $client } asks { $node } to join the group.
+    .short = join
 swim-request-leave = { $client } asks { $node } to leave the group.
+    .short = leave
 swim-request-change = { $client } asks { $node } to leave the group if it is a member, and to join it if it is not.
+    .short = join or leave
 
 swim-answer-joins = { $node } joins the group
+    .short = joining
 swim-answer-left = { $node } has left the group
+    .short = has left
 swim-answer-already = there is nothing to do
+    .short = nothing to do
 
 swim-property-own-incarnation = Only its own incarnation
 swim-property-own-incarnation-says = Only the member itself raises its incarnation, starts its next generation, or says that it has left.
@@ -153,3 +176,25 @@ swim-knob-no_indirect = suspect a member without a ping-req
 
 swim-badge = incarnation { $number }
     .meaning = Only the member itself raises it, to refute a suspicion that it has crashed.
+
+## The picture
+
+swim-picture-incarnation = incarnation
+swim-picture-number = #{ $number }
+swim-picture-generation = generation { $number }
+swim-picture-time-to-refute = time left
+swim-picture-timeouts = timeouts
+swim-picture-factor = ×{ $factor }
+swim-picture-probes = waits for { $target }
+swim-picture-suspects = suspects { $members }
+swim-picture-suspects-many = suspects { $count } others
+swim-picture-no-ack = no ack
+swim-picture-beliefs = What each row believes of each column
+swim-picture-doubts = Beliefs about members down or in doubt
+swim-picture-beliefs-about = Members that believe that { $member } is …
+swim-picture-alive = alive
+swim-picture-suspected = suspected
+swim-picture-faulty = faulty
+swim-picture-left = gone
+swim-picture-role-member = suspects none
+swim-picture-role-suspicious = suspects some

@@ -37,6 +37,7 @@ mod message;
 mod node_state;
 mod opinion;
 mod probe;
+mod picture;
 mod properties;
 mod show;
 mod suspect;
@@ -54,6 +55,7 @@ pub use node_state::{
 pub use opinion::{Opinion, State, Update};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -116,6 +118,10 @@ impl faultline_kernel::Protocol for Swim {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.generation = u16::try_from(write.generation).unwrap_or(u16::MAX);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -1,0 +1,124 @@
+//! The picture: who waits in vain for whom, and what each member believes of the others.
+
+use super::{Config, Node, Opinion, State, Swim};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bars, Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign,
+    Structure, Tint, Trace,
+};
+use faultline_kernel::{NodeId, NodeSpec};
+
+/// Up to this size every member has a column; in a larger group only those in doubt.
+const COLUMNS_MAX: usize = 6;
+/// Up to this size every member has a row; of a larger group the opinions are counted.
+const ROWS_MAX: usize = 18;
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
+    let size = moment.members.len();
+    let mut picture = Illustration::default();
+    picture.structure = Structure::Ring;
+    picture.discs = size > COLUMNS_MAX;
+    let cards = moment.nodes().map(|(member, node, _)| card(moment.config, member.id, node));
+    picture.cards = cards.collect();
+    let unanswered = moment.nodes().filter_map(|(member, node, _)| {
+        let probe = node?.probe.as_ref().filter(|probe| probe.asked.is_some())?;
+        let arrow = Trace::arrow(member.id, probe.target, Tint::Warning).weak();
+        Some(arrow.saying(Phrase::new("no-ack")))
+    });
+    picture.traces = Some(unanswered.collect());
+    picture.figure = Some(match size {
+        ..=ROWS_MAX => Figure::Grid(beliefs(moment)),
+        _ => Figure::Bars(counted_beliefs(moment)),
+    });
+    picture
+}
+
+fn card(config: &Config, me: NodeId, node: Option<&Node>) -> Card {
+    let mut card = Card::new(Sign::SERVER, None);
+    let own = node.map(|node| node.opinion(me)).filter(|own| own.is_member());
+    let incarnation = own.map(|own| Content::plain(incarnation(own)));
+    card.rows.push(Row::memory("incarnation", incarnation.unwrap_or_default()));
+    card.rows.push(match node.is_some_and(|node| !node.suspicions.is_empty()) {
+        true => Row::memory("time-to-refute", Content::Timer),
+        false => Row::blank(),
+    });
+    if config.lifeguard {
+        let factor = |node: &Node| Phrase::new("factor").with("factor", node.health_multiplier + 1);
+        let factor = node.map(|node| Content::plain(factor(node)));
+        card.rows.push(Row::memory("timeouts", factor.unwrap_or_default()));
+    }
+    let generation = own.map(|own| own.generation).filter(|generation| *generation > 1);
+    card.chip = generation.map(|it| (Phrase::new("generation").with("number", it), Tint::Hue(2)));
+    card.status = node.and_then(status);
+    card
+}
+
+fn status(node: &Node) -> Option<Phrase> {
+    let suspects = Phrase::list(node.suspicions.iter().take(2).map(|it| Phrase::of(it.about)));
+    match node.suspicions.len() as u64 {
+        0 => node.probe.as_ref().map(|probe| Phrase::new("probes").with("target", probe.target)),
+        1 | 2 => Some(Phrase::new("suspects").with_phrase("members", suspects)),
+        count => Some(Phrase::new("suspects-many").with("count", count)),
+    }
+}
+
+fn incarnation(opinion: Opinion) -> Phrase {
+    Phrase::new("number").with("number", opinion.incarnation())
+}
+
+/// The cell of a state, with its meaning as its text.
+fn look(state: State) -> Option<Cell> {
+    let (meaning, sign, tint, filled) = match state {
+        State::Unknown => return None,
+        State::Alive => ("alive", Sign::new("Check"), Tint::Good, false),
+        State::Suspect => ("suspected", Sign::new("CircleHelp"), Tint::Warning, true),
+        State::Faulty => ("faulty", Sign::new("X"), Tint::Quiet, true),
+        State::Left => ("left", Sign::new("LogOut"), Tint::Quiet, false),
+    };
+    let mut cell = Cell::new(Phrase::new(meaning), tint, filled);
+    cell.sign = Some(sign);
+    Some(cell)
+}
+
+fn cell(opinion: Opinion) -> Option<Cell> {
+    let mut cell = look(opinion.state())?;
+    let has_refuted = opinion.is_member() && opinion.incarnation() > 0;
+    cell.text = if has_refuted { incarnation(opinion) } else { Phrase::default() };
+    Some(cell)
+}
+
+fn beliefs(moment: &Illustrated<'_, Swim>) -> Grid {
+    let members: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
+    let is_small = members.len() <= COLUMNS_MAX;
+    let mut grid = Grid::new(Phrase::new(if is_small { "beliefs" } else { "doubts" }), &members);
+    let mut has_left = false;
+    for (about, subject, _) in moment.nodes() {
+        let opinion = |(member, node, _): (&NodeSpec, Option<&Node>, _)| {
+            let node = node.filter(|node| node.is_member(member.id) || member.id == about.id)?;
+            Some(node.opinion(about.id))
+        };
+        let opinions: Vec<Option<Opinion>> = moment.nodes().map(opinion).collect();
+        let mut states = opinions.iter().flatten().map(|opinion| opinion.state());
+        has_left |= states.clone().any(|state| state == State::Left);
+        if is_small || subject.is_none() || states.any(|state| state != State::Alive) {
+            let cells = opinions.iter().map(|opinion| opinion.and_then(cell)).collect();
+            grid.columns.push(Column::new(Phrase::of(about.id), cells));
+        }
+    }
+    let states = [State::Alive, State::Suspect, State::Faulty].into_iter();
+    grid.key = states.chain(has_left.then_some(State::Left)).filter_map(look).collect();
+    grid
+}
+
+/// What the members believe of the one that crashed last, or else of the first.
+fn counted_beliefs(moment: &Illustrated<'_, Swim>) -> Bars {
+    let about = moment.past.crashes().last().map_or(NodeId(0), |(_, member)| *member);
+    let bar = |state| {
+        let (look, running) = (look(state)?, moment.nodes().filter_map(|(_, node, _)| node));
+        let count = running.filter(|node| node.opinion(about).state() == state).count();
+        Some((look.text, count as u64, look.tint))
+    };
+    let states = [State::Alive, State::Suspect, State::Faulty, State::Left];
+    let title = Phrase::new("beliefs-about").with("member", about);
+    Bars::new(title, states.into_iter().filter_map(bar).collect())
+}
