@@ -14,6 +14,7 @@ detector-mark-suspects = suspects { $about }
 detector-message-heartbeat = heartbeat
     .article = a
     .meaning = A node sends it at regular intervals, to show that it is running.
+    .short = ♥ { $number }
 detector-timer-beat = heartbeat
     .meaning = When it runs out, the node sends a heartbeat to every other node.
 detector-timer-watch = suspicion
@@ -40,9 +41,12 @@ detector-note-ignores-old = { $node } ignores heartbeat { $number } of { $about 
 detector-note-accepts-old = { $node } counts heartbeat { $number } of { $about }, although it is no newer than the last one. The rule is broken on purpose.
 
 detector-request-ask = { $client } asks { $node } which nodes it suspects.
+    .short = any suspects?
 
 detector-answer-none = { $node } suspects no node
+    .short = none
 detector-answer-some = { $node } suspects at least one node
+    .short = at least one
 
 detector-property-crash-suspected = Crashes are suspected
 detector-property-crash-suspected-says = Every running node suspects a crashed one as soon as its suspicion timeout is over.
@@ -59,3 +63,25 @@ detector-knob-deviation_min_ms = smallest standard deviation
 detector-knob-acceptable_pause_ms = acceptable pause, added to the mean interval
 detector-knob-skip_failures = keep an interval that spans a failure out of the sampling window
 detector-knob-accept_old = count old heartbeats as well
+
+## The picture
+
+detector-picture-silent-for = silent for
+detector-picture-silence = { $silence } of { $timeout } ms
+detector-picture-too-long = { $silence } ms
+detector-picture-suspects = { $count ->
+    [0] trusts all
+    [1] suspects { $nodes }
+    [2] suspects { $nodes }
+   *[other] suspects { $count } nodes
+}
+detector-picture-suspicion = suspects
+detector-picture-suspicions = { $all ->
+    [0] No suspicion so far
+    [1000] The last 1000 suspicions: { $withdrawn } taken back
+    [one] 1 suspicion so far, { $withdrawn } taken back
+   *[other] { $all } suspicions so far, { $withdrawn } taken back
+}
+detector-picture-silences = Silence as { $observer } hears it, in ms
+detector-picture-phi = Suspicion level φ at { $observer }
+detector-picture-threshold = suspected above this

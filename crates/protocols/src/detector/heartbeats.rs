@@ -101,7 +101,7 @@ fn start_generation(peer: &mut Peer, about: NodeId, cx: &mut impl Cx<Detector>) 
 ///
 /// If the next interval is as long again it is no failure any more. Heartbeats have become slower,
 /// and the window has to follow.
-fn record_interval(peer: &mut Peer, interval: Span, config: &Config) {
+pub(super) fn record_interval(peer: &mut Peer, interval: Span, config: &Config) {
     // Heartbeats that arrive together have waited together, while the receiver stood still.
     if interval == Span::ZERO && config.skip_failures {
         return;

@@ -26,6 +26,7 @@ mod message;
 mod node_state;
 mod phi;
 mod heartbeats;
+mod picture;
 mod properties;
 mod show;
 mod window;
@@ -38,6 +39,7 @@ pub use node_state::{ClientAnswer, Disk, Node, Peer, Request, Timer};
 pub use properties::CheckerState;
 pub use window::SamplingWindow;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -83,6 +85,10 @@ impl faultline_kernel::Protocol for Detector {
 
     fn write(disk: &mut Disk, generation: u64) {
         disk.generation = generation;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
