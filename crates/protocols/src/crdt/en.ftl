@@ -18,12 +18,18 @@ crdt-strip = data
 crdt-message-seen = version vector
     .article = a
     .meaning = The sender says which updates it has. If it lacks some, the receiver sends them.
+    .short = Anything new?
 crdt-message-state = copy of the data
     .article = a
     .meaning = All data of the sender. The receiver should merge them with its own.
+    .short = Copy: { $updates ->
+        [one] 1 update
+       *[other] { $updates } updates
+    }
 crdt-message-update = update
     .article = an
     .meaning = A single update. The receiver should apply it once, and after all updates that the author had.
+    .short = Update { $change }
 crdt-timer-compare = comparison
     .meaning = When it runs out, the replica asks another one whether it has missed any updates.
 
@@ -50,18 +56,27 @@ crdt-note-applies-early = { $node } applies an update before an earlier one has 
 crdt-note-takes-new-name = The disk of { $node } is empty, so { $node } cannot know which numbers it has given to updates. It will number the next ones under a new name.
 
 crdt-request-increment = { $client } adds { $amount } to the counter at { $node }.
+    .short = +{ $amount }
 crdt-request-decrement = { $client } subtracts { $amount } from the counter at { $node }.
+    .short = −{ $amount }
 crdt-request-write = { $client } writes { $value } into the register at { $node }.
+    .short = write { $value }
 crdt-request-add = { $client } adds { $item } to the set at { $node }.
+    .short = add { $item }
 crdt-request-remove = { $client } removes { $item } from the set at { $node }.
+    .short = remove { $item }
 crdt-request-type = { $client } types “{ $text }” into the text at { $node }, after { $at } characters.
+    .short = type “{ $text }”
 crdt-request-erase = { $client } asks { $node } to erase { $count ->
         [one] one character
        *[other] { $count } characters
     } of the text, from position { $at } on.
+    .short = erase { $count }
 
 crdt-answer-done = done at { $node }
+    .short = done
 crdt-answer-not-there = there is nothing to remove at { $node }
+    .short = not there
 
 crdt-property-same-updates-same-data = Same updates, same data
 crdt-property-same-updates-same-data-says = The data of a replica depend only on which updates it has: not on their order, nor on how often or in what way they came.
@@ -74,3 +89,26 @@ crdt-knob-compare_ms = how long a replica waits until it asks the next one what 
 crdt-knob-overwrite = replicas replace older data by newer data, and do not merge them
 crdt-knob-unite_sets = when sets are merged, all items stay that one of them has
 crdt-knob-apply_at_once = replicas apply every update that arrives, even twice or too early
+
+## The picture
+
+crdt-picture-equal = All copies are the same
+crdt-picture-different = The copies differ
+crdt-picture-updates = { $all ->
+    [0] no updates yet
+    [one] { $has } of 1 update
+   *[other] { $has } of { $all } updates
+}
+crdt-picture-data = data
+crdt-picture-counter = counter
+crdt-picture-register = value
+crdt-picture-set = set
+crdt-picture-text = text
+crdt-picture-held-back = held back
+crdt-picture-counts = Inside each copy: a count per replica
+crdt-picture-entries = Inside each copy: entries with tags
+crdt-picture-up = by { $author }
+crdt-picture-down = − by { $author }
+crdt-picture-sum = sum
+crdt-picture-tag = { $author }:{ $clock }
+crdt-picture-removed = removed, but remembered

@@ -32,6 +32,7 @@ mod pn_counter;
 mod exchange;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod lww_register;
 mod replica;
@@ -56,6 +57,7 @@ pub use request::{ClientAnswer, Request};
 pub use rga_text::{Character, RgaText};
 pub use update::{Change, Stamp, Update};
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -102,6 +104,10 @@ impl faultline_kernel::Protocol for Crdt {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
