@@ -20,18 +20,23 @@ byzantine-strip = what he has been told
 byzantine-message-order-attack = order to attack
     .article = an
     .meaning = The commander tells a lieutenant to attack.
+    .short = Attack!
 byzantine-message-order-retreat = order to retreat
     .article = an
     .meaning = The commander tells a lieutenant to retreat.
+    .short = Retreat!
 byzantine-message-report-attack = “attack” report
     .article = an
     .meaning = A lieutenant says that he has been told: attack.
+    .short = He said attack
 byzantine-message-report-retreat = “retreat” report
     .article = a
     .meaning = A lieutenant says that he has been told: retreat.
+    .short = He said retreat
 byzantine-message-forgery = forged order
     .article = a
     .meaning = A traitor has changed a signed order, so one of its signatures is not valid.
+    .short = Forged: { $order }
 byzantine-timer-decide = decision
     .meaning = When it runs out, messages about the order no longer count, and a loyal lieutenant decides.
 
@@ -43,7 +48,7 @@ byzantine-field-path = said by
 byzantine-word-attack = attack
 byzantine-word-retreat = retreat
 
-byzantine-note-gives-order = { $node } is the commander. He is to give the order to { $order }.
+byzantine-note-gives-order = { $node } is to give the order to { $order }.
 byzantine-note-lies = { $node } is a traitor. He has been told to { $order }, and passes on whatever he likes.
 byzantine-note-comes-too-late = A message from { $from } reaches { $node } too late, and does not count.
 byzantine-note-attacks = { $node } attacks: { $of ->
@@ -62,11 +67,16 @@ byzantine-note-accepts-forgery = { $node } has an order to { $order } from { $fr
 byzantine-note-trusts-commander = { $node } does what the commander told him, to { $order }, whatever the others say. The rule is broken on purpose.
 
 byzantine-request-attack = { $client } tells { $node } to order an attack.
+    .short = attack
 byzantine-request-retreat = { $client } tells { $node } to order a retreat.
+    .short = retreat
 
 byzantine-answer-all-have-decided = the generals decide now
+    .short = time is up
 byzantine-answer-busy = busy, because messages about another order may still be on their way
+    .short = busy
 byzantine-answer-not-commander = { $node } is not the commander
+    .short = ask the commander
 
 byzantine-property-same-order = Loyal lieutenants do the same
 byzantine-property-same-order-says = No loyal lieutenant attacks while another one retreats. This is promised only if the clocks agree, every message arrives within the time of a round, and there are not too many traitors. A general who crashes counts as one. With t traitors, m must be at least t, and if orders are not signed, there must be more than 2 t + m generals.
@@ -82,3 +92,27 @@ byzantine-knob-round_ms = the longest that a message may take
 byzantine-knob-too_many_traitors = there may be more traitors than the algorithm copes with
 byzantine-knob-trust_commander = lieutenants do what the commander tells them, whatever the others say
 byzantine-knob-skip_signature_check = generals do not check signatures
+
+## The picture
+
+byzantine-picture-name = { $number ->
+    [1] Commander
+    [2] Ben
+    [3] Carl
+    [4] Dan
+    [5] Eli
+    [6] Finn
+    [7] Gus
+    [8] Hal
+    [9] Ivo
+   *[other] Jon
+}
+byzantine-picture-commander = Cmdr
+byzantine-picture-signed = from { $general }
+byzantine-picture-majority = { $order ->
+    [attack] attacks
+   *[retreat] retreats
+}: { $count } of { $of }
+byzantine-picture-forged = forged
+byzantine-picture-lie = lie: { $order }
+byzantine-picture-reports = What each row has from each column

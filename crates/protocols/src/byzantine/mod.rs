@@ -28,6 +28,7 @@ mod config;
 mod message;
 mod node_state;
 mod oral_messages;
+mod picture;
 mod properties;
 mod show;
 mod signed_messages;
@@ -41,6 +42,7 @@ pub use node_state::{ClientAnswer, KnownOrder, Node, Timer};
 pub use properties::CheckerState;
 
 use core::convert::Infallible;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -84,6 +86,10 @@ impl faultline_kernel::Protocol for Byzantine {
 
     fn write((): &mut (), write: Infallible) {
         match write {}
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {

@@ -37,7 +37,7 @@ pub(super) fn node_view(config: &Config, node: Option<&Node>, member: &NodeSpec)
 ///
 /// With oral messages that is one report from each of the others. Until the last round is over, it
 /// is what each of them has told him directly.
-fn votes(config: &Config, known_order: &KnownOrder, me: NodeId) -> Vec<(NodeId, Order)> {
+pub(super) fn votes(config: &Config, known_order: &KnownOrder, me: NodeId) -> Vec<(NodeId, Order)> {
     if known_order.decided.is_some() && me != COMMANDER && !config.signed {
         return oral_messages::votes(known_order, &[COMMANDER], me, config);
     }
