@@ -22,9 +22,15 @@ generals-badge = { $number ->
 generals-message-plan = attack plan
     .article = an
     .meaning = The first general tells the second when they are to attack.
+    .short = Attack at { $attack-at }
 generals-message-confirmation = confirmation
     .article = a
     .meaning = A general has received the last message, and tells the other one so.
+    .short = { $number ->
+        [2] Got the plan
+        [3] Got your reply
+       *[other] Confirmed (no. { $number })
+    }
 generals-timer-attack = attack
     .meaning = When it runs out, the general attacks, or stays if confirmations are missing.
 
@@ -48,18 +54,48 @@ generals-note-stays = { $node } does not attack. He wants { $wanted ->
 }, and has { $confirmations }.
 
 generals-request-take-city = { $client } asks { $node } to attack the city.
+    .short = take the city
 
 generals-answer-attacks = { $node } attacks
+    .short = attacks
 generals-answer-stays = { $node } does not attack
+    .short = stays
 generals-answer-busy = busy, an attack is planned already
+    .short = busy
 generals-answer-not-first = { $node } makes no plans
+    .short = makes no plans
 
 generals-property-both-or-neither = Both attack, or neither
 generals-property-both-or-neither-says = No general attacks while the other one stays. This is promised only if their clocks agree, if the plan and all confirmations, one after the other, arrive before the time of the attack, and only to generals who have not crashed since the plan was made. If messages can be lost, no protocol with which they ever attack can promise it.
 generals-property-attack-if-all-arrive = If all messages arrive, both attack
 generals-property-attack-if-all-arrive-says = A general stays only if a message can have been lost or late. Without this, two generals who never attack would solve the problem.
 
-generals-knob-first_wants = confirmations that n1 wants before he attacks
-generals-knob-second_wants = confirmations that n2 wants before he attacks
+generals-knob-first_wants = confirmations that General A wants before he attacks
+generals-knob-second_wants = confirmations that General B wants before he attacks
 generals-knob-messengers = messengers with each message
 generals-knob-attack_ms = time from the plan to the attack
+
+## The picture
+
+generals-picture-general = General { $number ->
+    [1] A
+   *[other] B
+}
+generals-picture-sent-plan = plan
+generals-picture-sent-confirmation = got it
+generals-picture-no-plan = knows no plan
+generals-picture-unsure = not sure
+generals-picture-ready = will attack
+generals-picture-attacks = attacks
+generals-picture-stays = stays in camp
+generals-picture-confirmations = confirmed
+generals-picture-count = { $wanted ->
+    [0] no need
+   *[other] { $has } of { $wanted }
+}
+generals-picture-attack-in = time left
+generals-picture-nights = { $nights ->
+    [0] The first night is not over yet
+    [1000] The last 1000 nights: { $both } together, { $alone } alone, { $neither } no attack
+   *[other] Nights: { $both } together, { $alone } alone, { $neither } no attack
+}

@@ -23,6 +23,7 @@ mod protocol_info;
 mod exchange;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 
@@ -31,6 +32,7 @@ pub use node_state::{ClientAnswer, Config, KnownPlan, Node, Request, Timer};
 pub use properties::CheckerState;
 
 use core::convert::Infallible;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -73,6 +75,10 @@ impl faultline_kernel::Protocol for Generals {
 
     fn write((): &mut (), write: Infallible) {
         match write {}
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {
