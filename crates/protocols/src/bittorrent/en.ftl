@@ -23,30 +23,39 @@ bittorrent-mark-damages = damages the pieces that it sends
 bittorrent-message-bitfield = bitfield
     .article = a
     .meaning = It says which pieces the sender has.
+    .short = My pieces
 bittorrent-message-have = “have” message
     .article = a
     .meaning = The sender has a new piece.
+    .short = Have { $piece }
 bittorrent-message-interested = “interested” message
     .article = an
     .meaning = The receiver has a piece that the sender lacks.
+    .short = Interested
 bittorrent-message-not-interested = “not interested” message
     .article = a
     .meaning = The sender wants no more pieces from the receiver.
+    .short = Not interested
 bittorrent-message-unchoke = “unchoke” message
     .article = an
     .meaning = The receiver may ask the sender for pieces.
+    .short = Unchoke
 bittorrent-message-choke = “choke” message
     .article = a
     .meaning = For now the receiver may not ask the sender for pieces.
+    .short = Choke
 bittorrent-message-request = request for a piece
     .article = a
     .meaning = The sender asks for one of the pieces.
+    .short = Piece { $piece }?
 bittorrent-message-cancel = cancellation
     .article = a
     .meaning = The sender has got the piece from another peer, and no longer needs it.
+    .short = Cancel { $piece }
 bittorrent-message-piece = last part of a piece
     .article = the
     .meaning = A piece is large, and takes a while to send. With its last part the receiver has all of it.
+    .short = Piece { $piece }
 bittorrent-timer-upload = upload
     .event = { $node } comes to the end of the piece that it is sending.
     .meaning = When it runs out, the peer has sent a whole piece.
@@ -88,8 +97,10 @@ bittorrent-note-seed-sends = This was piece { $piece }, for { $peer }. Since { $
     }.
 
 bittorrent-request-file = { $client } asks { $node } for the whole file.
+    .short = the file
 
 bittorrent-answer-complete = here is the file
+    .short = here it is
 
 bittorrent-property-right-pieces = Every piece is right
 bittorrent-property-right-pieces-says = Each piece that a peer keeps is the same as in the original file.
@@ -106,3 +117,20 @@ bittorrent-knob-free_rider = node that never sends a piece (0: none)
 bittorrent-knob-damages = node that damages every piece that it sends (0: none)
 bittorrent-knob-skip_hash = peers do not check the hashes of pieces
 bittorrent-knob-ask_once = peers wait for ever for what was lost
+
+## The picture
+
+bittorrent-picture-sent = Pieces sent: { $count } by { $seed }, { $others } by the others
+bittorrent-picture-piece = piece { $piece }
+bittorrent-picture-free-rider = free rider
+bittorrent-picture-damages = damages pieces
+bittorrent-picture-pieces = Who has which piece
+bittorrent-picture-has = has it
+bittorrent-picture-from-seed = sent by { $seed }
+bittorrent-picture-coming = on its way
+bittorrent-picture-damaged = damaged
+bittorrent-picture-cross = ×
+bittorrent-picture-counts = Pieces that each peer has, of { $pieces }
+bittorrent-picture-progress = Pieces
+bittorrent-picture-held = at all leechers
+bittorrent-picture-trace = sends a piece

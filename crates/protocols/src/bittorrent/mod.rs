@@ -28,6 +28,7 @@ mod connections;
 mod downloading;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod sending;
 mod show;
@@ -39,6 +40,7 @@ pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, Node, Peer, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -85,6 +87,10 @@ impl faultline_kernel::Protocol for BitTorrent {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

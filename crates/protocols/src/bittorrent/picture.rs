@@ -1,0 +1,140 @@
+//! The picture: who is sending to whom, and who has which pieces.
+
+use super::config::FIRST_SEED;
+use super::protocol_info::note;
+use super::{BitTorrent, Disk, Message};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bars, Cell, Chart, Column, Figure, Grid, Illustrated, Illustration, Phrase, Region, Series,
+    Structure, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Value};
+
+/// Up to so many peers and pieces, each peer has a cell for each piece.
+const GRID_MAX: u32 = 10;
+/// Up to so many peers, each has a bar; the pieces of more are added up.
+const BARS_MAX: u32 = 20;
+/// The colours of what the first seed has sent, and of all other pieces.
+const FROM_SEED: Tint = Tint::Hue(2);
+const FROM_OTHERS: Tint = Tint::Good;
+
+type Moment<'a> = Illustrated<'a, BitTorrent>;
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let config = moment.config;
+    let mut picture = Illustration::default();
+    (picture.discs, picture.structure) = (true, Structure::Ring);
+    picture.traces = Some(uploads(moment));
+    for (peer, name) in [(config.free_rider, "free-rider"), (config.damages, "damages")] {
+        let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
+        picture.regions.extend(peer.map(region));
+    }
+    let mut sent = moment.nodes().map(|(_, node, _)| node.map_or(0, |node| u64::from(node.sent)));
+    // A crash resets its own count, and of a long run only the latest notes are known.
+    let count = moment.past.notes(&[note::SEED_SENDS]).len() as u64;
+    let count = count.max(sent.next().unwrap_or(0));
+    let tally = Phrase::new("sent").with("others", sent.sum::<u64>());
+    picture.tally = Some((tally.with("seed", FIRST_SEED).with("count", count), Tint::Plain));
+    picture.figure = Some(match config.leechers + 1 {
+        ..=GRID_MAX if config.pieces <= GRID_MAX => Figure::Grid(pieces(moment)),
+        ..=BARS_MAX => Figure::Bars(counts(moment)),
+        _ => Figure::Chart(progress(moment)),
+    });
+    picture
+}
+
+/// Each peer with its pieces.
+fn files<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = (NodeId, &'a Disk)> {
+    moment.nodes().map(|(peer, node, disk)| (peer.id, node.map_or(disk, |node| &node.file)))
+}
+
+/// The piece that each peer is sending: sender, receiver and piece.
+fn under_way(moment: &Moment<'_>) -> impl Iterator<Item = (NodeId, NodeId, u32)> {
+    moment.nodes().filter_map(|(peer, node, _)| {
+        let (to, piece) = node?.uploads.front()?;
+        Some((peer.id, *to, *piece))
+    })
+}
+
+fn uploads(moment: &Moment<'_>) -> Vec<Trace> {
+    let arrow = |(from, to, piece): (NodeId, NodeId, u32)| {
+        let mut arrow =
+            Trace::arrow(from, to, if from == FIRST_SEED { FROM_SEED } else { FROM_OTHERS });
+        let words = Phrase::new("piece").with("piece", piece);
+        arrow.words = (moment.config.leechers < GRID_MAX).then_some(words);
+        arrow
+    };
+    under_way(moment).map(arrow).collect()
+}
+
+fn pieces(moment: &Moment<'_>) -> Grid {
+    let peers: Vec<NodeId> = moment.members.iter().map(|peer| peer.id).collect();
+    let mut coming: BTreeSet<_> = under_way(moment).map(|(_, to, piece)| (to, piece)).collect();
+    for (_, to, message) in &moment.in_flight {
+        if let Message::Piece { piece, .. } = message {
+            coming.insert((*to, *piece));
+        }
+    }
+    let sends = moment.past.notes(&[note::SEED_SENDS]).into_iter().filter_map(|(.., sends)| {
+        let [Value::Number(piece), Value::Node(to), ..] = sends.args else { return None };
+        Some((to, piece))
+    });
+    let from_seed: BTreeSet<(NodeId, u64)> = sends.collect();
+    let mut grid = Grid::new(Phrase::new("pieces"), &peers);
+    for piece in 1..=moment.config.pieces {
+        let cell = |(peer, file): (NodeId, &Disk)| {
+            let (tint, filled) = match file.pieces.contains(&piece) {
+                true if file.damaged.contains(&piece) => {
+                    return Some(Cell::new(Phrase::new("cross"), Tint::Warning, true));
+                }
+                true if from_seed.contains(&(peer, piece.into())) => (FROM_SEED, true),
+                true => (FROM_OTHERS, true),
+                false if coming.contains(&(peer, piece)) => (Tint::Quiet, false),
+                false => return None,
+            };
+            Some(Cell::new(Phrase::of(piece), tint, filled))
+        };
+        grid.columns.push(Column::new(Phrase::of(piece), files(moment).map(cell).collect()));
+    }
+    let look = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
+    grid.key = Vec::from([
+        look("has", FROM_OTHERS, true),
+        look("from-seed", FROM_SEED, true),
+        look("coming", Tint::Quiet, false),
+    ]);
+    grid.key.extend(moment.config.skip_hash.then(|| look("damaged", Tint::Warning, true)));
+    grid
+}
+
+fn counts(moment: &Moment<'_>) -> Bars {
+    let bar = |(peer, file): (NodeId, &Disk)| {
+        let is_free_rider = moment.config.free_rider == Some(peer);
+        let tint = if is_free_rider { Tint::Warning } else { FROM_OTHERS };
+        (Phrase::of(peer), file.pieces.len() as u64, tint)
+    };
+    let title = Phrase::new("counts").with("pieces", moment.config.pieces);
+    Bars::new(title, files(moment).map(bar).collect())
+}
+
+/// The pieces that all leechers have together, and those that the first seed has sent.
+fn progress(moment: &Moment<'_>) -> Chart {
+    // Only the latest notes are known, so the curve is counted back from the present.
+    let held: u64 = files(moment).skip(1).map(|(_, file)| file.pieces.len() as u64).sum();
+    let arrivals = moment.past.notes(&[note::HAS_PIECE]);
+    let counted = arrivals.iter().rev().zip((1..=held).rev());
+    let mut all: Vec<_> = counted.map(|((time, ..), count)| (*time, count)).collect();
+    all.reverse();
+    let sent = moment.past.notes(&[note::SEED_SENDS]).into_iter().filter_map(|(time, _, sends)| {
+        let Value::Number(count) = sends.args[2] else { return None };
+        Some((time, count))
+    });
+    let name = |id| Some(Phrase::new(id).with("seed", FIRST_SEED));
+    let series = Vec::from([
+        Series::steps(name("held"), FROM_OTHERS, all),
+        Series::steps(name("from-seed"), FROM_SEED, sent.collect()),
+    ]);
+    let mut chart = Chart::new(Phrase::new("progress"), series);
+    chart.whole = Some(u64::from(moment.config.leechers * moment.config.pieces));
+    chart
+}
