@@ -144,3 +144,6 @@ broadcast-picture-copies = Message { $number } of { $origin }: { $useful } usefu
     [one] 1 duplicate
    *[other] { $duplicates } duplicates
 }
+broadcast-picture-role-informed = receiver
+broadcast-picture-trace = eager
+broadcast-picture-weak-trace = lazy
