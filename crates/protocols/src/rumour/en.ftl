@@ -115,6 +115,6 @@ rumour-picture-received = { $all ->
 }
 rumour-picture-role-susceptible = has not heard
 rumour-picture-role-infective = spreads it
-rumour-picture-role-removed = has stopped
+rumour-picture-role-removed = knows, stopped
 rumour-picture-trace = told
 rumour-picture-weak-trace = in vain
