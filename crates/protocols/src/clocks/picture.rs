@@ -9,7 +9,7 @@ use faultline_kernel::illustration::{
     Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
     Lanes, Phrase, Row, Sign, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many notes are drawn: the latest.
 const NOTES_MAX: usize = 60;
@@ -53,8 +53,8 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
             0..1_000 => Content::Words(Phrase::new("right"), Tint::Quiet),
             _ => Content::Words(Phrase::new(id).with("error", error), Tint::Warning),
         };
-        card.rows.push(Row::new(Phrase::new("wall"), Content::plain(time)).on_disk());
-        card.rows.push(Row::new(Phrase::default(), error).on_disk());
+        card.rows.push(clock("wall", time));
+        card.rows.push(Row::disk("error", error));
     }
     let (status, tint) = match (post_order::misplaced(&disk.posts).next(), latest.as_slice()) {
         (Some(_), _) => (Some(Phrase::new("misplaced")), Tint::Warning),
@@ -99,7 +99,7 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
     let (notes, mut requests) = (moment.past.notes(&kinds), moment.past.requests());
     requests.drain(..requests.len().saturating_sub(4 * NOTES_MAX));
     for &(time, node, told) in &notes[notes.len().saturating_sub(NOTES_MAX)..] {
-        let [first, second, ..] = told.args;
+        let [first, second, _, error] = told.args;
         let warning = |words| LaneEvent::new(node, time, Some(words), Tint::Warning);
         let mut event = LaneEvent::new(node, time, None, Tint::node(node));
         match told.kind {
@@ -115,7 +115,11 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
                 lanes.arrows.extend(text.map(|_| LaneArrow::sent(node, time, None, event.tint)));
             }
             note::SETS_CLOCK => {
-                event.words = Some(Phrase::new("sets").with("before", first).with("after", second));
+                if let (Value::Span(estimate), Value::Span(error)) = (second, error) {
+                    let words = Phrase::new("it-is").with("time", Span(estimate.0 - error.0));
+                    lanes.arrows.push(LaneArrow::received(node, time, Some(words), Tint::Plain));
+                }
+                event.words = Some(Phrase::new("sets").with("after", second));
             }
             note::IGNORES_TIME => event = warning(Phrase::new("too-slow")),
             _ => event = warning(Phrase::new("refuses").with("text", first)),

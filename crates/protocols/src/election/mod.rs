@@ -25,6 +25,7 @@ mod bully;
 mod config;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod ring;
 mod show;
@@ -34,6 +35,7 @@ pub use message::{Message, RingMessage};
 pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
 };
@@ -169,6 +171,10 @@ impl faultline_kernel::Protocol for Election {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, _: &Disk, member: &NodeSpec) -> NodeView {

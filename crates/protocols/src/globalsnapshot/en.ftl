@@ -20,15 +20,19 @@ globalsnapshot-strip = recorded money
 
 globalsnapshot-message-money = money
     .meaning = The sender pays this amount to the receiver.
+    .short = ${ $amount }
 globalsnapshot-message-marker = marker
     .article = a
     .meaning = The sender has recorded its balance. What it sent before belongs to the snapshot, and what it sends after this does not.
+    .short = Marker
 globalsnapshot-message-report = report
     .article = a
     .meaning = The money that the sender has recorded for the snapshot.
+    .short = Report ${ $part }
 globalsnapshot-message-question = question
     .article = a
     .meaning = The sender wants to know how much money the receiver has.
+    .short = Balance?
 globalsnapshot-message-acknowledge = acknowledgement
     .article = an
     .meaning = Everything up to a number has arrived. Without it, a message is sent again.
@@ -56,14 +60,20 @@ globalsnapshot-note-takes-early = An earlier message from { $from } has not arri
 globalsnapshot-note-sends-again = { $to } has not acknowledged everything. A message may be lost, so { $node } sends it again.
 
 globalsnapshot-request-pay = { $client } asks { $node } to pay { $amount } dollars to { $to }.
+    .short = pay ${ $amount }
 globalsnapshot-request-pay-any = { $client } asks { $node } to pay { $amount } dollars to another server.
+    .short = pay ${ $amount }
 globalsnapshot-request-balance = { $client } asks { $node } how much money it has.
+    .short = balance?
 globalsnapshot-request-snapshot = { $client } asks { $node } how much money there is.
+    .short = sum?
 
 globalsnapshot-answer-paid = paid
 globalsnapshot-answer-refused = not possible
 globalsnapshot-answer-told = its balance is { $value } dollars
+    .short = ${ $value }
 globalsnapshot-answer-counted = the parts add up to { $value } dollars
+    .short = ${ $value } in all
 globalsnapshot-answer-busy = busy
 
 globalsnapshot-property-sum-is-right = The sum is right
@@ -78,3 +88,22 @@ globalsnapshot-knob-money = money that each server has at first
 globalsnapshot-knob-retry_ms = time after which a message is sent again
 globalsnapshot-knob-no_markers = servers are asked for their balances, without markers
 globalsnapshot-knob-ignore_order = messages may overtake one another
+
+## The picture
+
+globalsnapshot-picture-dollars = ${ $amount }
+globalsnapshot-picture-has = has now
+globalsnapshot-picture-recorded = recorded
+globalsnapshot-picture-in-channels = in channels
+globalsnapshot-picture-markers = markers
+globalsnapshot-picture-not-recorded = has not recorded
+globalsnapshot-picture-says = says
+globalsnapshot-picture-records = records
+globalsnapshot-picture-in-channel = in channel
+globalsnapshot-picture-sum = adds up
+globalsnapshot-picture-pays = pays
+globalsnapshot-picture-cut = cut
+globalsnapshot-picture-money = ${ $held } on the servers, ${ $way } on its way
+globalsnapshot-picture-so-far = Recorded so far: ${ $held } on servers + ${ $way } in channels
+globalsnapshot-picture-snapshot = Snapshot: ${ $held } on servers + ${ $way } in channels = ${ $sum }
+globalsnapshot-picture-miscounted = Snapshot: ${ $held } + ${ $way } in channels = ${ $sum }, not ${ $all }

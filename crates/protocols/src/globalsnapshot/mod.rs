@@ -28,6 +28,7 @@ mod config;
 mod marker_rules;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod local_snapshot;
 mod show;
@@ -43,6 +44,7 @@ pub use node_state::{Accounts, ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 pub use reliable_channel::ReliableChannel;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -97,6 +99,10 @@ impl faultline_kernel::Protocol for GlobalSnapshot {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -58,7 +58,7 @@ fn channels(local: &LocalSnapshot) -> impl Iterator<Item = (NodeId, &ChannelStat
 }
 
 /// From how many servers a marker has come.
-fn markers(local: &LocalSnapshot, me: NodeId) -> Option<VoteCount> {
+pub(super) fn markers(local: &LocalSnapshot, me: NodeId) -> Option<VoteCount> {
     let closed = channels(local).filter(|(from, channel)| *from != me && !channel.is_open);
     let yes: Vec<NodeId> = closed.map(|(from, _)| from).collect();
     let of = u32::try_from(local.channels.len()).unwrap_or(u32::MAX).saturating_sub(1);

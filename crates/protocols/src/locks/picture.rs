@@ -4,15 +4,13 @@
 use super::config::{LOCK_SERVICE, STORE};
 use super::protocol_info::note;
 use super::{Config, Disk, Locks, Node, TaskPhase, WorkerTask};
+use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow,
-    LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
+    Lanes, PastNote, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, NodeSpec, ShortText, Time, Value};
-
-/// How many notes, crashes and requests are read: the latest.
-const PAST_MAX: usize = 200;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
     let mut picture = Illustration::default();
@@ -93,10 +91,6 @@ fn worker_card(config: &Config, member: &NodeSpec, task: Option<&WorkerTask>) ->
     card
 }
 
-fn latest<T>(mut all: Vec<T>) -> Vec<T> {
-    all.split_off(all.len().saturating_sub(PAST_MAX))
-}
-
 fn lanes(moment: &Illustrated<'_, Locks>) -> Lanes {
     let workers = moment.members.iter().map(|member| member.id).filter(|node| *node > STORE);
     let mut lanes = Lanes::new([LOCK_SERVICE].into_iter().chain(workers).chain([STORE]).collect());
@@ -122,26 +116,15 @@ fn lanes(moment: &Illustrated<'_, Locks>) -> Lanes {
     for told in latest(moment.past.notes(&kinds)) {
         add_note(&mut lanes, moment.config, told);
     }
-    for bar in &mut lanes.bars {
-        let later = ends.iter().filter(|it| it.1 == bar.node && it.0 > bar.from);
-        bar.until = later.map(|it| it.0).chain(bar.until).min();
-    }
+    end_at(&mut lanes.bars, &ends);
     // A client that has given up hears no answer.
     for (member, ..) in moment.nodes().filter(|it| it.0.id > STORE && task(it.1).is_none()) {
         let stored = lanes.arrows.iter().rev().find(|it| it.peer == Some(member.id));
         let time = stored.map_or(moment.now, |it| it.time);
-        end_bar(&mut lanes.bars, member.id, time);
+        switch(&mut lanes.bars, member.id, time, None);
     }
-    if !moment.config.compare_and_set {
-        lanes.bands = overlaps(&lanes.bars);
-    }
+    lanes.bands = overlaps(&lanes.bars, "two-holders");
     lanes
-}
-
-fn end_bar(bars: &mut [Bar], node: NodeId, time: Time) {
-    if let Some(bar) = bars.iter_mut().rev().find(|bar| bar.node == node) {
-        bar.until.get_or_insert(time.max(bar.from));
-    }
 }
 
 fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
@@ -149,10 +132,7 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
     let peer = |value| if let Value::Node(peer) = value { peer } else { node };
     let received = |words, tint| LaneArrow::received(node, time, Some(words), tint);
     let mut event = |words, tint| lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
-    let mut bar = |cell: Option<Cell>| {
-        end_bar(&mut lanes.bars, node, time);
-        lanes.bars.extend(cell.map(|cell| Bar::new(node, time, cell)));
-    };
+    let mut bar = |cell| switch(&mut lanes.bars, node, time, cell);
     match told.kind {
         note::GRANTS => {
             bar(Some(Cell::new(Phrase::new("lease").with("holder", first), tint(second), false)));
@@ -167,7 +147,7 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
             if config.compare_and_set {
                 bar(Some(Cell::new(
                     Phrase::new("works").with("value", first),
-                    Tint::node(node),
+                    Tint::Hue(u64::from(node.0 - STORE.0)),
                     false,
                 )));
             }
@@ -177,7 +157,9 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
         note::STORES => {
             event(Phrase::new("stores").with("value", first), Tint::Good);
             let words = Phrase::new("write").with("value", first);
-            lanes.arrows.push(received(words, Tint::Good).with_peer(peer(second)));
+            let writer = lanes.bars.iter().rev().find(|bar| bar.node == peer(second));
+            let tint = writer.map_or(Tint::Plain, |bar| bar.cell.tint);
+            lanes.arrows.push(received(words, tint).with_peer(peer(second)));
         }
         note::REFUSES_TOKEN => {
             event(
@@ -197,19 +179,4 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
         }
         _ => bar(None),
     }
-}
-
-/// The times in which two workers believe that they hold the lock.
-fn overlaps(bars: &[Bar]) -> Vec<Band> {
-    let held: Vec<&Bar> = bars.iter().filter(|bar| bar.node > STORE).collect();
-    let mut bands: Vec<Band> = Vec::new();
-    for (place, bar) in held.iter().enumerate() {
-        let ends = held[..place].iter().map(|it| it.until.unwrap_or(Time(u64::MAX)));
-        if let Some(end) = ends.max().filter(|end| *end > bar.from) {
-            let mut band = Band::new(bar.from, Phrase::new("two-holders"), Tint::Warning);
-            band.until = bar.until.into_iter().chain((end.0 < u64::MAX).then_some(end)).min();
-            bands.push(band);
-        }
-    }
-    bands
 }

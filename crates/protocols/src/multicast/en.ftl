@@ -19,15 +19,22 @@ multicast-mark-sequencer = sequencer
 multicast-message-multicast = message
     .article = a
     .meaning = A message to the whole group. Each of the other servers gets a copy.
+    .short = { $number-of-sender ->
+        [1] { $text }
+       *[other] no. { $number-of-sender }: { $text }
+    }
 multicast-message-number = number
     .article = a
     .meaning = The sequencer has given a message this number. All servers should deliver in the order of the numbers.
+    .short = Number { $number }
 multicast-message-proposal = proposal
     .article = a
     .meaning = A timestamp that the sender proposes for a message.
+    .short = Proposal { $timestamp }
 multicast-message-timestamp = timestamp
     .article = a
     .meaning = The final timestamp of a message. All servers should deliver in the order of the timestamps.
+    .short = Final: { $timestamp }
 multicast-message-seen = summary
     .article = a
     .meaning = The sender says which messages it has. If it lacks some, the receiver sends them.
@@ -53,7 +60,7 @@ multicast-note-waits-for-earlier = { $node } holds back “{ $text }”: an earl
 multicast-note-waits-for-cause = { $node } holds back “{ $text }”: before { $by } sent it, { $by } had delivered a message from { $of } that { $node } has not delivered yet.
 multicast-note-overtakes = “{ $text }” has overtaken an earlier message from { $by }, which { $node } has not delivered yet.
 multicast-note-lacks-cause = Before { $by } sent “{ $text }”, it had delivered a message from { $of }. { $node } has not delivered that one yet.
-multicast-note-numbers = { $node } is the sequencer, and gives “{ $text }” from { $by } the number { $number }.
+multicast-note-numbers = { $node } gives “{ $text }” from { $by } the number { $number }.
 multicast-note-proposes = { $node } proposes the timestamp { $clock } for “{ $text }”.
 multicast-note-agrees = All have proposed a timestamp for “{ $text }”. { $node } takes the highest one, { $clock } from { $of }.
 multicast-note-delivers-copy = { $node } receives “{ $text }” again, and delivers it again. The rule is broken on purpose.
@@ -63,8 +70,11 @@ multicast-note-skips-number = “{ $text }” has the number { $number }, and a 
 multicast-note-ignores-proposals = { $node } takes its own proposal { $clock } as the timestamp of “{ $text }”, and does not wait for the others. The rule is broken on purpose.
 
 multicast-request-post = { $client } posts “{ $text }” at { $node }.
+    .short = “{ $text }”
 multicast-request-deposit = { $client } pays { $amount } into the account at { $node }.
+    .short = +{ $amount }
 multicast-request-interest = { $client } adds { $percent } % interest to the account at { $node }.
+    .short = +{ $percent }%
 
 multicast-answer-delivered = { $node } has delivered the message
 
@@ -87,3 +97,23 @@ multicast-knob-skip_missing = with FIFO order, servers do not wait for earlier m
 multicast-knob-ignore_causes = with causal order, servers wait only for earlier messages of the sender
 multicast-knob-skip_numbers = with a sequencer, servers do not wait for messages with lower numbers
 multicast-knob-ignore_proposals = with agreed timestamps, the sender does not wait for the proposals of the others
+
+## The picture
+
+multicast-picture-sequencer = Sequencer
+multicast-picture-delivered = delivered
+multicast-picture-held-back = held back
+multicast-picture-balance = balance: { $balance }
+multicast-picture-sends = sends
+multicast-picture-sends-after = sends, after “{ $cause }”
+multicast-picture-delivers = delivers
+multicast-picture-holds-back = holds back
+multicast-picture-waits-for = waits for { $of }
+multicast-picture-needs-number = waits for a number
+multicast-picture-numbers = gives number { $number }
+multicast-picture-proposes = proposes { $clock }
+multicast-picture-agrees = final: { $clock }, { $of }
+multicast-picture-decides = takes { $clock } alone
+multicast-picture-again = delivers again
+multicast-picture-too-early = delivers too early
+multicast-picture-makes = = { $balance }

@@ -37,6 +37,7 @@ mod delivery;
 mod exchange;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod sequencer;
 mod show;
@@ -49,6 +50,7 @@ pub use message::{GroupMessage, Message, MessageId};
 pub use node_state::{ClientAnswer, Disk, DiskWrite, HistoryEvent, Node, Place, Timer};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -106,6 +108,10 @@ impl faultline_kernel::Protocol for Multicast {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

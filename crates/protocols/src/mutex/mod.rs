@@ -32,6 +32,7 @@ mod lamport;
 mod logical_clock;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod ricart_agrawala;
 mod show;
@@ -46,6 +47,7 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -125,6 +127,10 @@ impl faultline_kernel::Protocol for Mutex {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -176,8 +176,9 @@ fn words_and_colour(run: &ViewOfRun<'_>, message: &SceneMessage) -> (Option<Stri
     }
 }
 
+/// The latest arrows come first: a step that points at a link means the first of its marks.
 pub(super) fn draw_ways(canvas: &mut Canvas, ways: &[Way<'_>]) {
-    for Way { link, ends: [start, end], colour, state, .. } in ways {
+    for Way { link, ends: [start, end], colour, state, .. } in ways.iter().rev() {
         match state {
             State::Arrived { .. } => {
                 canvas.begin(*link);
@@ -268,7 +269,11 @@ pub(super) fn write_past(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way
         });
         let best = free.filter(is_off_lanes).map(|it| (crossings(it), it)).min_by_key(|it| it.0);
         if let Some((_, rect)) = best.filter(|it| it.0 <= if has_own(&way) { 3 } else { 1 }) {
-            canvas.begin(way.link);
+            // What the protocol says of a message can be pointed at, on the lane of its sender.
+            canvas.begin(match way.link {
+                Subject::Link(from, _) if has_own(&way) => Subject::InFigure(from),
+                link => link,
+            });
             draw_note(canvas, rect, words, font, colour);
             written.push((start, words));
         }

@@ -25,7 +25,7 @@ const TIME_WIDTH_MAX: f32 = 130.0;
 const HALF_OPEN: f32 = 0.03;
 /// How far the widths of times are stretched or squeezed, and then those of words squeezed, before
 /// the earliest events leave the picture.
-const TIME_SCALES: [f32; 2] = [0.36, 2.4];
+const TIME_SCALES: [f32; 2] = [0.36, 4.5];
 const WORDS_SCALE_MIN: f32 = 0.62;
 /// A linear axis shows at least so many latencies.
 const LINEAR_LATENCIES_MIN: u64 = 16;

@@ -1,9 +1,9 @@
 //! What happened on a lane: a dot, with its stamp and its words above or below it.
 
-use super::{Diagram, EVENTS_MAX, NOTE_HEIGHT, draw_note, latest, note_size, periods};
+use super::{Diagram, EVENTS_MAX, NOTE_HEIGHT, latest, note_size, periods};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::plain;
-use crate::picture::canvas::Canvas;
+use crate::picture::canvas::{Align, Canvas};
 use crate::picture::cells::{CELL_HEIGHT, SmallBox};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
@@ -164,16 +164,14 @@ fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_sta
     let edge = rect.grown(-4.0).nearest_to(dot);
     let start = dot + (edge - dot).unit() * if event.is_crash { 8.0 } else { DOT_RADIUS };
     canvas.path([start, edge], Paint::line(event.colour, 1.0));
+    canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
     let mut corner = stamp_at - stamp * 0.5;
     for cell in &event.stamp {
         let rect = Rect::at(corner, cell.size());
-        canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
         cell.draw(canvas, rect);
         corner.x = rect.right + 1.0;
     }
-    if !event.words.is_empty() {
-        let rect = Rect::around(words_at, words);
-        draw_note(canvas, rect, &event.words, Font::SMALL_BOLD, event.colour);
-    }
+    let colour = if event.colour == Colour::Quiet { Colour::Soft } else { event.colour };
+    canvas.text(words_at, Align::Middle, &event.words, Font::SMALL_BOLD, colour);
     canvas.taken.push(rect);
 }

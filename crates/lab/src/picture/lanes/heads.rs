@@ -14,7 +14,7 @@ use crate::picture::{cards, draw_node};
 /// The least gap between two heads, and the one between a head and its lane.
 const GAP: f32 = 6.0;
 /// The width of a card on a stage of at least this width.
-const CARD_WIDTHS: [(f32, f32); 3] = [(800.0, 164.0), (560.0, 140.0), (0.0, 104.0)];
+const CARD_WIDTHS: [(f32, f32); 3] = [(800.0, 182.0), (560.0, 140.0), (0.0, 104.0)];
 const ROWS_MAX: usize = 6;
 
 /// Writes the names, and returns where the lanes begin.

@@ -37,6 +37,8 @@ const BAND: f32 = 18.0;
 const PITCH_MIN: f32 = 26.0;
 const PITCH_MIN_ALONE: f32 = 20.0;
 const PITCH_MAX: f32 = 170.0;
+/// The width that a client needs beside the line "now".
+const CALLOUT_WIDTH: f32 = 130.0;
 /// The height of words that stand on a ground of their own.
 const NOTE_HEIGHT: f32 = 16.0;
 
@@ -70,6 +72,9 @@ impl Drawn for Lanes {
         // Clients and violations belong to the present, so they stand at that point of a lane.
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
         let outlines = all().map(|node| Rect::around(present(node), Point::new(8.0, 8.0)));
+        // Where the future has space for them, they cover nothing of the past.
+        let future = Rect { left: diagram.axis.x(diagram.now), ..area };
+        let area = if future.size().x >= CALLOUT_WIDTH { future } else { area };
         let nodes = Arrangement { detail: Detail::Disc(4.0), outlines: outlines.collect(), area };
         Some(FigureStage { nodes, is_complete: true })
     }
@@ -183,7 +188,7 @@ impl<'a> Diagram<'a> {
         }
         knots.iter_mut().for_each(|knot| knot.0 = knot.0.max(from).min(now));
         let width = rows.area.size().x;
-        let future = if is_alone { (width * 0.2).clamp(50.0, 150.0) } else { 30.0 };
+        let future = if is_alone { (width * 0.21).clamp(50.0, 150.0) } else { 30.0 };
         let ends = [rows.area.left, rows.area.right - future];
         let latency = mean_latency(run.play.network());
         let axis = match (lanes.window, lanes.messages) {
@@ -202,12 +207,12 @@ impl<'a> Diagram<'a> {
         faults::draw_lines(canvas, self);
         let arrows = arrows::of(self);
         arrows::draw_ways(canvas, &arrows);
-        periods::draw_bars(canvas, self);
+        let bars = periods::draw_bars(canvas, self);
         periods::draw_cut(canvas, self);
         faults::draw_cut_links(canvas, self);
         events::draw_dots(canvas, self);
         arrows::draw_dots(canvas, &arrows);
-        let too_short = periods::write_in_bars(canvas, self);
+        let too_short = periods::write_in_bars(canvas, self, &bars);
         events::write(canvas, self);
         periods::write_beside(canvas, self, &too_short);
         arrows::write_flying(canvas, self, &arrows);

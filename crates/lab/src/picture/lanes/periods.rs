@@ -6,7 +6,7 @@ use crate::picture::canvas::{Align, Canvas, pill_size};
 use crate::picture::cells::SmallBox;
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::shapes::{Colour, Paint, Shape, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use faultline_kernel::illustration::{Band, Bar, Lanes};
 use faultline_kernel::{NodeId, Time};
@@ -90,15 +90,21 @@ pub(super) fn draw_bands(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     }
 }
 
+/// A bar that is in sight, with its place and the index of its mark.
+pub(super) type DrawnBar<'a> = (&'a Period, Rect, usize);
+
 /// Arrows pass behind the bars.
-pub(super) fn draw_bars(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+pub(super) fn draw_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
+    let mut drawn = Vec::new();
     for bar in &diagram.bars {
         let Some(rect) = bar.rect(diagram) else { continue };
         let radius = (rect.size().x / 2.0).min(4.0);
+        drawn.push((bar, rect, canvas.picture.marks.len()));
         canvas.begin(bar.subject());
         canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
         canvas.boxed(rect, radius, bar.look.paint());
     }
+    drawn
 }
 
 /// The points of the cut, from top to bottom: it crosses each lane at a right angle.
@@ -129,17 +135,20 @@ fn centres_within(rect: Rect, width: f32, y: f32) -> [Point; 9] {
 }
 
 /// Writes the words of bars in them, and returns the bars that have no space for that.
-pub(super) fn write_in_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<&'a Period> {
+pub(super) fn write_in_bars<'a>(
+    canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
+    bars: &[DrawnBar<'a>],
+) -> Vec<&'a Period> {
     let mut too_short = Vec::new();
     // A later bar lies on an earlier one.
-    for bar in diagram.bars.iter().rev() {
-        let Some(rect) = bar.rect(diagram) else { continue };
+    for &(bar, rect, mark) in bars.iter().rev() {
         let (text, size) = (&bar.look.text, Font::SMALL_BOLD.measure(&bar.look.text));
         let centres = centres_within(rect.grown(-2.5), size.x, rect.centre().y);
         let place = diagram.place(canvas, size, centres).filter(|_| size.x + 5.0 <= rect.size().x);
-        if let Some(place) = place {
-            canvas.begin(bar.subject());
-            canvas.text(place.centre(), Align::Middle, text, Font::SMALL_BOLD, bar.look.ink());
+        if let Some(place) = place.filter(|_| !text.is_empty()) {
+            let words = Shape::Text(place, text.clone(), Font::SMALL_BOLD, bar.look.ink());
+            canvas.picture.marks[mark].shapes.push(words);
         } else if !text.is_empty() {
             too_short.push(bar);
         }

@@ -2,6 +2,7 @@
 //! It never knows the data that nodes keep or the rules that they follow.
 
 pub(crate) mod progress_deadlines;
+pub(crate) mod lane_bars;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
 pub(crate) mod traitors;

@@ -1,0 +1,74 @@
+//! Bars on the lanes of a picture, of which a node has one at a time.
+
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Band, Bar, Cell, Phrase, Tint};
+use faultline_kernel::{NodeId, Time};
+
+/// How many notes, crashes or requests a picture with lanes reads.
+const PAST_MAX: usize = 200;
+
+/// The latest part of a list of the past.
+pub(crate) fn latest<T>(mut all: Vec<T>) -> Vec<T> {
+    all.split_off(all.len().saturating_sub(PAST_MAX))
+}
+
+/// Ends the bar of a node, and begins the next one if there is a cell for it.
+pub(crate) fn switch(bars: &mut Vec<Bar>, node: NodeId, time: Time, cell: Option<Cell>) {
+    if let Some(bar) = bars.iter_mut().rev().find(|bar| bar.node == node) {
+        bar.until.get_or_insert(time.max(bar.from));
+    }
+    bars.extend(cell.map(|cell| Bar::new(node, time, cell)));
+}
+
+/// Lets no bar last beyond one of these times of its node, such as its crashes.
+pub(crate) fn end_at(bars: &mut Vec<Bar>, ends: &[(Time, NodeId)]) {
+    for bar in bars.iter_mut() {
+        let later = ends.iter().filter(|end| end.1 == bar.node && end.0 > bar.from);
+        bar.until = later.map(|end| end.0).chain(bar.until).min();
+    }
+    bars.retain(|bar| bar.until != Some(bar.from));
+}
+
+/// A band for each time in which two filled bars last. The bars are in the order of their
+/// beginnings.
+pub(crate) fn overlaps(bars: &[Bar], words: &'static str) -> Vec<Band> {
+    const NEVER: Time = Time(u64::MAX);
+    let (mut bands, mut last_end) = (Vec::<Band>::new(), Time::ZERO);
+    for bar in bars.iter().filter(|bar| bar.cell.filled) {
+        let end = bar.until.unwrap_or(NEVER);
+        if bar.from < last_end {
+            if bands.last().is_none_or(|band| band.until.is_some_and(|until| until < bar.from)) {
+                let mut band = Band::new(bar.from, Phrase::new(words), Tint::Warning);
+                band.until = Some(bar.from);
+                bands.push(band);
+            }
+            if let Some(band) = bands.last_mut() {
+                let until = band.until.unwrap_or(NEVER).max(end.min(last_end));
+                band.until = Some(until).filter(|until| *until != NEVER);
+            }
+        }
+        last_end = last_end.max(end);
+    }
+    bands
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_band_lasts_as_long_as_two_bars_do() {
+        let mut bars = Vec::new();
+        let changes = [(0, 10, true), (1, 20, true), (2, 25, true), (1, 30, false), (2, 40, false)];
+        for (node, time, begins) in changes.into_iter().chain([(1, 50, true)]) {
+            let cell = Cell::new(Phrase::default(), Tint::Plain, true);
+            switch(&mut bars, NodeId(node), Time(time), begins.then_some(cell));
+        }
+        let times = |bars: &[Bar]| -> Vec<_> {
+            overlaps(bars, "").iter().map(|band| (band.from.0, band.until)).collect()
+        };
+        assert_eq!(times(&bars), [(20, Some(Time(40))), (50, None)]);
+        end_at(&mut bars, &[(Time(45), NodeId(0))]);
+        assert_eq!(times(&bars), [(20, Some(Time(40)))]);
+    }
+}
