@@ -77,6 +77,7 @@ multicast-request-interest = { $client } adds { $percent } % interest to the acc
     .short = +{ $percent }%
 
 multicast-answer-delivered = { $node } has delivered the message
+    .short = delivered
 
 multicast-property-once = Each message once
 multicast-property-once-says = A server delivers a message at most once, and only if it was sent. A server that has lost its disk begins again.

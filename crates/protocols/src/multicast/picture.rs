@@ -2,7 +2,7 @@
 //! has a colour of its own.
 
 use super::config::{Order, SEQUENCER};
-use super::protocol_info::note;
+use super::protocol_info::{INFO, note};
 use super::{Content as Change, Disk, GroupMessage, Multicast};
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
@@ -10,16 +10,19 @@ use faultline_kernel::illustration::{
     Bar, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
     Lanes, PastNote, PastRequest, Phrase, Row, Sign, Tint,
 };
-use faultline_kernel::{NodeId, ShortText, Time, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// How many messages a row of a card lists.
 const CELLS_MAX: usize = 8;
+/// How many messages of a hold-back queue are looked at.
+const HELD_MAX: usize = 32;
 /// Up to so many deliveries, the lanes show the balance after each.
 const BALANCES_MAX: u32 = 32;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
     let disks: Vec<&Disk> = moment.nodes().map(|it| it.1.map_or(it.2, |it| &it.durable)).collect();
-    let requests = latest(moment.past.requests());
+    let mut requests = latest(moment.past.requests());
+    requests.retain(|request| is_sent(request, disks[request.node.index()]));
     let mut drawing = Drawing {
         lanes: Lanes::new(moment.members.iter().map(|member| member.id).collect()),
         order: moment.config.order,
@@ -39,11 +42,18 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
     picture
 }
 
+/// Whether a server has sent what a client asked for. One that was down has not.
+fn is_sent(request: &PastRequest, disk: &Disk) -> bool {
+    let own = disk.held_back.iter().take(HELD_MAX).filter(|id| id.server() == request.node);
+    let mut texts = own.filter_map(|id| disk.messages.get(id)).map(|it| it.content.label());
+    request.answer.is_some() || texts.any(|text| text_of(request) == text.into())
+}
+
 /// The text of the message that a client has asked for.
 fn text_of(request: &PastRequest) -> Value {
     let Value::Number(number) = request.args[0] else { return request.args[0] };
     let number = u32::try_from(number).unwrap_or(u32::MAX);
-    let change = match super::protocol_info::INFO.requests[usize::from(request.kind)].id {
+    let change = match INFO.requests[usize::from(request.kind)].id {
         "deposit" => Change::Deposit { deposit: number },
         _ => Change::Interest { interest: number },
     };
@@ -74,11 +84,11 @@ impl Drawing {
             true => Card::new(Sign::new("ListOrdered"), Some(Phrase::new("sequencer"))),
             false => Card::new(Sign::SERVER, None),
         };
-        let label = |message: &GroupMessage| -> ShortText { message.content.label() };
+        let cell = |it: &GroupMessage, filled| self.cell(it.content.label().into(), filled);
         let delivered = disk.last_deliveries(CELLS_MAX).into_iter();
-        let delivered: Vec<Cell> = delivered.map(|it| self.cell(label(it).into(), true)).collect();
+        let delivered: Vec<Cell> = delivered.map(|it| cell(it, true)).collect();
         let held = disk.held_back.iter().take(CELLS_MAX).filter_map(|id| disk.messages.get(id));
-        let held: Vec<Cell> = held.map(|it| self.cell(label(it).into(), false)).collect();
+        let held: Vec<Cell> = held.map(|it| cell(it, false)).collect();
         let before = u64::from(disk.deliveries).saturating_sub(delivered.len() as u64);
         let more = (disk.held_back.len() - held.len()) as u64;
         card.rows.push(Row::disk("delivered", Content::Log(delivered, before)));
@@ -97,7 +107,7 @@ impl Drawing {
                 self.texts.push(text);
             }
         }
-        let kinds: Vec<u8> = (0..).take(super::protocol_info::INFO.notes.len()).collect();
+        let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
         let mut notes = latest(moment.past.notes(&kinds)).into_iter().peekable();
         let first = notes.peek().map_or(Time::ZERO, |told| told.0);
         let is_recent = |it: &&PastRequest| it.asked >= first || requests.len() <= CELLS_MAX;

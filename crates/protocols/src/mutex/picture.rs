@@ -2,7 +2,7 @@
 //! stand next to the graph, which shows who waits for whom.
 
 use super::config::{Algorithm, COORDINATOR};
-use super::protocol_info::note;
+use super::protocol_info::{INFO, note};
 use super::{Config, Disk, Mutex, Node, OwnRequest, Timestamp};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
@@ -43,6 +43,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
     picture
 }
 
+/// The colour of a node's requests.
+fn tint(node: NodeId) -> Tint {
+    Tint::Hue(node.0.into())
+}
+
 fn card(config: &Config, id: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
     let own = node.and_then(|node| node.own.as_ref());
     let mut card = Card::new(Sign::SERVER, None);
@@ -61,7 +66,12 @@ fn card(config: &Config, id: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
         }
         Algorithm::Lamport => [queue("queue"), permissions("heard")].into(),
         Algorithm::RicartAgrawala => [permissions("replies"), queue("delays")].into(),
-        Algorithm::Maekawa => [permissions("needs"), queue("queue")].into(),
+        // Small cards have no space for a cell for each node of a quorum.
+        Algorithm::Maekawa if config.nodes > LANES_ALONE_MAX => {
+            let quorum = Phrase::list(config.permitters(id).into_iter().map(Phrase::of));
+            [Row::memory("asks", Content::plain(quorum)), queue("queue")].into()
+        }
+        Algorithm::Maekawa => [permissions("asks"), queue("queue")].into(),
     };
     let clock = Phrase::new("clock").with("clock", disk.clock);
     let has_chip = config.has_clocks() && config.nodes <= LANES_ALONE_MAX;
@@ -79,6 +89,7 @@ fn card(config: &Config, id: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
         card.sign = Some(Sign::new("Lock"));
     } else if own.is_none() {
         card.tint = Some(Tint::Plain);
+        card.status = card.name.as_ref().map(|_| Phrase::new("decides"));
     }
     card
 }
@@ -96,7 +107,7 @@ fn permissions(config: &Config, id: NodeId, own: Option<&OwnRequest>) -> Content
 /// The requests that a node keeps, the next one first. One that it has granted is filled.
 fn queue(config: &Config, node: Option<&Node>) -> Vec<Cell> {
     let Some(node) = node else { return Vec::new() };
-    let cell = |it: Timestamp, filled| Cell::new(Phrase::of(it.node), Tint::node(it.node), filled);
+    let cell = |it: Timestamp, filled| Cell::new(Phrase::of(it.node), tint(it.node), filled);
     let mut waiting = node.waiting.clone();
     if config.algorithm == Algorithm::Lamport {
         waiting = node.known_requests().collect();
@@ -142,7 +153,7 @@ fn traces(moment: &Illustrated<'_, Mutex>) -> Vec<Trace> {
 
 fn lanes(moment: &Illustrated<'_, Mutex>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
-    let kinds: Vec<u8> = (0..).take(super::protocol_info::INFO.notes.len()).collect();
+    let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
     for told in latest(moment.past.notes(&kinds)) {
         add_note(&mut lanes, moment.config, told);
     }
@@ -155,21 +166,21 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
     let first = told.args[0];
     let other = if let Value::Node(other) = first { other } else { node };
     let Lanes { bars, events, arrows, .. } = lanes;
-    let sent = |id, of| LaneArrow::sent(node, time, Some(Phrase::new(id)), Tint::node(of));
-    let mut event = |id, tint| {
-        events.push(LaneEvent::new(node, time, Some(Phrase::new(id).with("of", first)), tint));
+    let sent = |id, of| LaneArrow::sent(node, time, Some(Phrase::new(id)), tint(of));
+    let mut event = |id, colour| {
+        events.push(LaneEvent::new(node, time, Some(Phrase::new(id).with("of", first)), colour));
     };
     match told.kind {
         note::ASKS | note::WAITS_FOR_TOKEN | note::REQUESTS => {
-            let cell = Cell::new(Phrase::new("waits"), Tint::node(node), false);
+            let cell = Cell::new(Phrase::new("waits"), tint(node), false);
             switch(bars, node, time, Some(cell));
             arrows.push(sent("sent-request", node));
             if told.kind == note::REQUESTS {
-                event("timestamp", Tint::node(node));
+                event("timestamp", tint(node));
             }
         }
         note::ENTERS => {
-            let cell = Cell::new(Phrase::new("inside"), Tint::node(node), true);
+            let cell = Cell::new(Phrase::new("inside"), tint(node), true);
             switch(bars, node, time, Some(cell));
         }
         note::LEAVES => {
@@ -184,8 +195,8 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
         }
         note::ASKS_AGAIN => arrows.push(sent("asks-again", node)),
         note::GRANTS => arrows.push(sent("sent-grant", other).with_peer(other)),
-        note::QUEUES => event("queues", Tint::node(other)),
-        note::DELAYS_REPLY => arrows.push(LaneArrow::received(node, time, None, Tint::node(other))),
+        note::QUEUES => event("queues", tint(other)),
+        note::DELAYS_REPLY => arrows.push(LaneArrow::received(node, time, None, tint(other))),
         note::PASSES_AGAIN => {
             arrows.push(LaneArrow::sent(node, time, Some(Phrase::new("copy")), Tint::Warning));
         }

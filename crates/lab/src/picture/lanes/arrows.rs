@@ -3,15 +3,16 @@
 use super::events::DOT_RADIUS;
 use super::{ARROWS_MAX, Diagram, draw_note, latest, note_size, periods, shows};
 use crate::base::scene::{MessageState, SceneMessage};
-use crate::catalogue::words::{plain, say, word};
+use crate::catalogue::words::{plain, word};
 use crate::picture::canvas::{Canvas, pill_size};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
+use crate::picture::messages::words_and_colour;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use crate::run::space_time::{Arrow, ArrowEnd};
-use faultline_kernel::illustration::{LaneArrow, Lanes, Tint};
-use faultline_kernel::{ExchangeRole, NodeId, Time, Value};
+use faultline_kernel::illustration::{LaneArrow, Lanes};
+use faultline_kernel::{ExchangeRole, NodeId, Time};
 
 /// How far right of the line "now" the arrow of a message ends that has just been sent.
 const AHEAD_MAX: f32 = 110.0;
@@ -19,6 +20,8 @@ const AHEAD_MAX: f32 = 110.0;
 const HELD_AT: f32 = 0.6;
 /// With more messages in flight than these, all are dots.
 const WORDED_MAX: usize = 40;
+/// With more than these, one of the messages that left together with the same words has them.
+const ALL_WORDED_MAX: usize = 6;
 /// How many past arrows get the name of their kind: the latest.
 const NAMED_MAX: usize = 14;
 /// How far words may be from their message, as shares of its arrow.
@@ -39,7 +42,7 @@ enum State<'a> {
         has_own_words: bool,
     },
     Lost,
-    /// It has come this share of its way. Without an arrow it is only a dot.
+    /// It has come this share of its way. Without an arrow it is a dot on a faint line.
     Flying {
         message: &'a SceneMessage,
         share: f32,
@@ -98,6 +101,26 @@ fn clipped(diagram: &Diagram<'_>, start: Point, end: Point) -> Option<[Point; 2]
     (end.x > left + 4.0).then_some([start, end])
 }
 
+/// Where a message was lost: at the wall of a partition, before its receiver, or between two lanes.
+/// On a lane that it only passes, its cross would seem to mean a crash there.
+fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Option<Point> {
+    let Diagram { rows, run, past, .. } = diagram;
+    let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
+    let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
+    let is_walled = run.scene.is_partitioned(arrow.from, arrow.to)
+        && past.partitions.first().is_some_and(|present| present.0 <= time);
+    let way = if is_walled {
+        let beyond = rows.nodes.iter().filter(|it| run.scene.is_partitioned(arrow.from, **it));
+        let ways = beyond.filter_map(|node| rows.y(*node)).map(|y| (y - start) * side);
+        ways.filter(|way| *way > 0.0).fold(whole, f32::min) - rows.pitch / 2.0 - 6.0
+    } else if share > 0.9 {
+        whole - 10.0
+    } else {
+        ((whole * share / rows.pitch).floor() + 0.5) * rows.pitch
+    };
+    Some(Point::new(aim.x, start + way * side))
+}
+
 fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow, is_named: bool) -> Option<Way<'a>> {
     let Diagram { run, lanes, .. } = diagram;
     let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
@@ -108,18 +131,11 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow, is_named: bool) -> Option<Way<
             let has_dot = diagram.events.iter().any(|it| it.node == arrow.to && it.time == time);
             end + (start - end).unit() * if has_dot { DOT_RADIUS } else { 1.0 }
         }
-        ArrowEnd::Lost(time, share) => {
-            // On a lane that it only passes, a cross would seem to mean a crash there.
-            let aim = diagram.at(arrow.to, time)?;
-            let (way, pitch) = (aim.y - start.y, diagram.rows.pitch);
-            let gaps = (way.abs() * share.min(0.99) / pitch).floor();
-            let way = if share > 0.9 { way.abs() - 10.0 } else { (gaps + 0.5) * pitch };
-            Point::new(aim.x, start.y + way * (aim.y - start.y).signum())
-        }
+        ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
     };
     let ends = clipped(diagram, start, end)?;
     let own = described(run, lanes, arrow);
-    let colour = own.and_then(|it| colour_of(it.tint)).unwrap_or(Colour::Quiet);
+    let colour = own.and_then(|it| colour_of(it.tint)).unwrap_or(Colour::Soft);
     let words = match own {
         Some(own) => own.words.as_ref().map(|words| run.say(words)),
         None => is_named.then(|| kind_words(run, arrow)),
@@ -145,7 +161,7 @@ fn flying<'a>(diagram: &Diagram<'a>, message: &'a SceneMessage) -> Option<Way<'a
     let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * (1.0 - progress);
     let [start, end] = clipped(diagram, start, present + Point::new(ahead, 0.0))?;
     let share = (present.x - start.x) / (end.x - start.x).max(0.001);
-    let is_worded = run.scene.messages.len() <= WORDED_MAX && has_arrow;
+    let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
     let (words, colour) = match is_worded {
         true => words_and_colour(run, message),
         false => (None, Colour::Soft),
@@ -161,28 +177,14 @@ fn flying<'a>(diagram: &Diagram<'a>, message: &'a SceneMessage) -> Option<Way<'a
     Some(Way { link, ends: [start, end], colour, words, state })
 }
 
-fn words_and_colour(run: &ViewOfRun<'_>, message: &SceneMessage) -> (Option<String>, Colour) {
-    let fields = run.play.message(&message.name).map(|(_, fields)| fields).unwrap_or_default();
-    let words = run.say_if_known(&[message.word, "short"], &fields);
-    let words = words.unwrap_or_else(|| plain(message.word));
-    let tint = |(id, value): &(&str, Value)| match *value {
-        Value::Number(number) if run.illustration.hue_field == Some(id) => Tint::Hue(number),
-        other => Tint::Of(other),
-    };
-    let colour = fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink);
-    match message.fate {
-        MessageState::Held => (Some(say("picture-held", &[("words", words.into())])), colour),
-        _ => (Some(words), colour),
-    }
-}
-
 /// The latest arrows come first: a step that points at a link means the first of its marks.
 pub(super) fn draw_ways(canvas: &mut Canvas, ways: &[Way<'_>]) {
     for Way { link, ends: [start, end], colour, state, .. } in ways.iter().rev() {
         match state {
             State::Arrived { .. } => {
                 canvas.begin(*link);
-                canvas.arrow(&[*start, *end], Paint::line(*colour, 1.4));
+                let width = if *colour == Colour::Soft { 1.0 } else { 1.6 };
+                canvas.arrow(&[*start, *end], Paint::line(*colour, width));
             }
             State::Lost => {
                 canvas.begin(*link);
@@ -198,7 +200,10 @@ pub(super) fn draw_ways(canvas: &mut Canvas, ways: &[Way<'_>]) {
                     canvas.arrow(&[here, *end], Paint::line(*colour, 1.2).dashed_if(true));
                 }
             }
-            State::Flying { .. } => {}
+            State::Flying { .. } => {
+                canvas.begin(*link);
+                canvas.path([*start, *end], Paint::line(Colour::Rule, 1.0));
+            }
         }
     }
 }
@@ -214,10 +219,19 @@ pub(super) fn draw_dots(canvas: &mut Canvas, ways: &[Way<'_>]) {
 
 /// The words of the messages in flight: on their arrows, or beside them, or else their letters.
 pub(super) fn write_flying(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
+    let is_worded =
+        |way: &&Way<'_>| matches!(way.state, State::Flying { .. }) && way.words.is_some();
+    let are_many = ways.iter().filter(is_worded).count() > ALL_WORDED_MAX;
+    let mut written = Vec::new();
     for Way { ends: [start, end], colour, words, state, .. } in ways {
         let (State::Flying { message, share, subject, .. }, Some(words)) = (state, words) else {
             continue;
         };
+        let sending = (message.name.from, message.name.sent_us, words);
+        if are_many && written.contains(&sending) {
+            continue;
+        }
+        written.push(sending);
         // The head of the arrow stays in sight.
         let last = (1.0 - 26.0 / (*end - *start).length().max(1.0)).max(0.5);
         let place = |text: &str| {
@@ -268,7 +282,8 @@ pub(super) fn write_past(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way
             diagram.rows.area.encloses(*rect) && canvas.is_free(*rect) && !is_short
         });
         let best = free.filter(is_off_lanes).map(|it| (crossings(it), it)).min_by_key(|it| it.0);
-        if let Some((_, rect)) = best.filter(|it| it.0 <= if has_own(&way) { 3 } else { 1 }) {
+        let matters = has_own(&way) || matches!(way.state, State::Lost);
+        if let Some((_, rect)) = best.filter(|it| it.0 <= if matters { 3 } else { 1 }) {
             // What the protocol says of a message can be pointed at, on the lane of its sender.
             canvas.begin(match way.link {
                 Subject::Link(from, _) if has_own(&way) => Subject::InFigure(from),

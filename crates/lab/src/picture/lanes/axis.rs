@@ -27,8 +27,11 @@ const HALF_OPEN: f32 = 0.03;
 /// the earliest events leave the picture.
 const TIME_SCALES: [f32; 2] = [0.36, 4.5];
 const WORDS_SCALE_MIN: f32 = 0.62;
+/// On a shorter axis than this, words are squeezed further, or hardly an event would be in sight.
+const SHORT_AXIS: f32 = 260.0;
+const WORDS_SCALE_MIN_SHORT: f32 = 0.42;
 /// A linear axis shows at least so many latencies.
-const LINEAR_LATENCIES_MIN: u64 = 16;
+const LINEAR_LATENCIES_MIN: u64 = 6;
 /// The least gap between the numbers on the axis.
 const TICK_GAP: f32 = 26.0;
 
@@ -84,7 +87,8 @@ impl Axis {
         };
         let (words, times, space) = (whole([1.0, 0.0]), whole([0.0, 1.0]), right - left - LEAD);
         let time_scale = ((space - words) / times).clamp(TIME_SCALES[0], TIME_SCALES[1]);
-        let words_scale = ((space - times * time_scale) / words).clamp(WORDS_SCALE_MIN, 1.0);
+        let least = if space < SHORT_AXIS { WORDS_SCALE_MIN_SHORT } else { WORDS_SCALE_MIN };
+        let words_scale = ((space - times * time_scale) / words).clamp(least, 1.0);
         let spacing = spacing([words_scale, time_scale]);
         let length = words * words_scale + times * time_scale;
         let mut next = (now, (left + LEAD + length).min(right));
@@ -148,7 +152,11 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let Diagram { axis, now, rows, .. } = diagram;
     let (area, foot) = (rows.area, rows.area.bottom - BAND);
     let mut written: Vec<Rect> = Vec::new();
-    let mut write = |canvas: &mut Canvas, x: f32, text: &str, font: Font| {
+    let mut write = |canvas: &mut Canvas, x: f32, words: &dyn Fn() -> String, font: Font| {
+        if written.iter().any(|it| it.left - TICK_GAP < x && x < it.right + TICK_GAP) {
+            return;
+        }
+        let text = &words();
         let rect = Rect::around(Point::new(x, foot + 11.0), font.measure(text));
         if rect.left >= area.left && written.iter().all(|it| it.gap_to(rect) >= TICK_GAP) {
             let tick = [Point::new(x, foot - 1.0), Point::new(x, foot + 3.0)];
@@ -162,12 +170,14 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     canvas.path([Point::new(area.left, foot), Point::new(x, foot)], Paint::line(Colour::Rule, 1.0));
     let line = [Point::new(x, area.top + BAND), Point::new(x, foot)];
     canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(true));
-    write(canvas, x, &plain("picture-now"), Font::SMALL_BOLD);
+    write(canvas, x, &|| plain("picture-now"), Font::SMALL_BOLD);
     let first = axis.time_at(area.left, *now);
     let roundest = 10_u64.pow(now.since(first).0.max(1_000).ilog10());
-    for step in [roundest, roundest / 2, roundest / 10].into_iter().filter(|it| it % 1_000 == 0) {
+    for step in
+        [1, 2, 10, 20, 100].into_iter().map(|part| roundest / part).filter(|it| it % 1_000 == 0)
+    {
         for time in (first.0.div_ceil(step).max(1)..=now.0 / step).map(|it| Time(it * step)) {
-            write(canvas, axis.x(time), &time_words(time), Font::SMALL);
+            write(canvas, axis.x(time), &|| time_words(time), Font::SMALL);
         }
     }
     canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });

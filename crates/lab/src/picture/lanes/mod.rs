@@ -33,9 +33,9 @@ const ARROWS_MAX: usize = 160;
 const EVENTS_MAX: usize = 60;
 /// The height of the title, of the line for the words of bands, and of the axis.
 const BAND: f32 = 18.0;
-/// The least distance between lanes, beside the nodes and as the stage, and the largest.
-const PITCH_MIN: f32 = 26.0;
-const PITCH_MIN_ALONE: f32 = 20.0;
+/// The least distance between lanes, the one that arrows need beside a graph, and the largest.
+const PITCH_MIN: f32 = 20.0;
+const PITCH_FOR_ARROWS: f32 = 26.0;
 const PITCH_MAX: f32 = 170.0;
 /// The width that a client needs beside the line "now".
 const CALLOUT_WIDTH: f32 = 130.0;
@@ -44,7 +44,9 @@ const NOTE_HEIGHT: f32 = 16.0;
 
 impl Drawn for Lanes {
     fn height_min(&self) -> f32 {
-        frame_height(self) + float(self.nodes.len()) * PITCH_MIN
+        let has_arrows = self.messages != LaneMessages::None;
+        let pitch = if has_arrows { PITCH_FOR_ARROWS } else { PITCH_MIN };
+        frame_height(self) + float(self.nodes.len()) * pitch
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
@@ -60,7 +62,7 @@ impl Drawn for Lanes {
         area: Rect,
     ) -> Option<FigureStage> {
         let all = || run.scene.nodes.iter().map(|node| node.id);
-        if frame_height(self) + float(all().len()) * PITCH_MIN_ALONE > area.size().y {
+        if frame_height(self) + float(all().len()) * PITCH_MIN > area.size().y {
             return None;
         }
         let others = all().filter(|node| !self.nodes.contains(node));
@@ -73,7 +75,7 @@ impl Drawn for Lanes {
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
         let outlines = all().map(|node| Rect::around(present(node), Point::new(8.0, 8.0)));
         // Where the future has space for them, they cover nothing of the past.
-        let future = Rect { left: diagram.axis.x(diagram.now), ..area };
+        let future = Rect { left: diagram.axis.x(diagram.now) + 8.0, ..area };
         let area = if future.size().x >= CALLOUT_WIDTH { future } else { area };
         let nodes = Arrangement { detail: Detail::Disc(4.0), outlines: outlines.collect(), area };
         Some(FigureStage { nodes, is_complete: true })
@@ -202,6 +204,7 @@ impl<'a> Diagram<'a> {
 
     fn draw(&self, canvas: &mut Canvas) {
         periods::draw_bands(canvas, self);
+        periods::draw_before_cut(canvas, self);
         faults::draw_partitions(canvas, self);
         axis::draw(canvas, self);
         faults::draw_lines(canvas, self);

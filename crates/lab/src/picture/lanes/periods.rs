@@ -109,7 +109,7 @@ pub(super) fn draw_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Ve
 
 /// The points of the cut, from top to bottom: it crosses each lane at a right angle.
 fn cut_line(diagram: &Diagram<'_>) -> Vec<Point> {
-    let half = Point::new(0.0, diagram.rows.pitch * 0.2);
+    let half = Point::new(0.0, diagram.rows.pitch * 0.12);
     let crossing = |node: &NodeId| {
         let (_, time) = diagram.lanes.cut.iter().find(|it| it.0 == *node)?;
         diagram.at(*node, *time).map(|point| [point - half, point + half])
@@ -118,6 +118,21 @@ fn cut_line(diagram: &Diagram<'_>) -> Vec<Point> {
     let left = diagram.rows.area.left;
     let is_in_sight = points.iter().any(|point| point.x >= left);
     points.iter().filter(|_| is_in_sight).map(|it| Point::new(it.x.max(left), it.y)).collect()
+}
+
+/// Shades what lies before the cut, once that crosses all lanes.
+pub(super) fn draw_before_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let (line, area) = (cut_line(diagram), diagram.rows.area);
+    let (Some(first), Some(last)) = (line.first(), line.last()) else { return };
+    if line.len() == 2 * diagram.rows.nodes.len() {
+        let (top, bottom) = (area.top + BAND, area.bottom - BAND);
+        let around = [(last.x, bottom), (area.left, bottom), (area.left, top), (first.x, top)];
+        canvas.begin(Subject::Figure);
+        canvas.path(
+            [&line[..], &around.map(|(x, y)| Point::new(x, y))].concat(),
+            Paint::faint(Colour::Good),
+        );
+    }
 }
 
 pub(super) fn draw_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
@@ -149,7 +164,7 @@ pub(super) fn write_in_bars<'a>(
         if let Some(place) = place.filter(|_| !text.is_empty()) {
             let words = Shape::Text(place, text.clone(), Font::SMALL_BOLD, bar.look.ink());
             canvas.picture.marks[mark].shapes.push(words);
-        } else if !text.is_empty() {
+        } else if !text.is_empty() && rect.right > diagram.rows.area.left + size.x / 2.0 {
             too_short.push(bar);
         }
         canvas.taken.push(rect);
