@@ -9,19 +9,20 @@ use std::{env, fs};
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets this variable"));
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets this variable"));
-    let files = ["src/base/page.ftl", "src/concepts/concepts.ftl", "src/pages/swarm/swarm.ftl"]
-        .map(|file| here.join(file));
+    let files = ["src/base/page.ftl", "src/pages/swarm/swarm.ftl"].map(|file| here.join(file));
     // What a part of the page needs that is loaded later stands in a file of its own.
     let settings = [here.join("src/panel/settings.ftl")];
     let lower_view = [here.join("src/views/lower_view.ftl")];
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];
+    let concepts = [here.join("src/concepts/concepts.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),
         ("lower_view", &lower_view[..]),
         ("dialogs", &dialogs[..]),
         ("handling", &handling[..]),
+        ("concepts", &concepts[..]),
     ] {
         let messages = words::write(&words::read(files, |_| true));
         let file = out.join(name).with_extension("txt");

@@ -34,6 +34,7 @@ fn main() {
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &protocols, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, &protocols)).collect());
+    write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
     let swarms = library.entries().iter().filter(|entry| entry.swarm);
@@ -122,6 +123,14 @@ fn bundle(name: &str, protocol: &str, scenarios: &str) -> String {
 fn titles(protocol: &str, protocols: &Path) -> String {
     let line = |ScenarioFile { id, in_path, text }: &ScenarioFile| {
         format!("{protocol}\t{id}\t{in_path}\t{}\n", text_of(text, "title"))
+    };
+    scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
+}
+
+/// The same for their summaries: a line has the protocol, the id and the summary.
+fn summaries(protocol: &str, protocols: &Path) -> String {
+    let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
+        format!("{protocol}\t{id}\t{}\n", text_of(text, "summary").replace('\n', " "))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }

@@ -1,9 +1,13 @@
-// The command palette finds everything by name, with the keyboard alone.
+// The command palette finds everything, with the keyboard alone.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { axeViolations, launch, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+
+const PAXOS_STORY =
+  new URL("../../crates/protocols/src/paxos/scenarios/two-phases.toml", import.meta.url);
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -31,4 +35,40 @@ test("scenarios, nodes and commands are found by words of their names", async (t
   await user.waitForRedraw();
   assert.equal(await user.button("Hold").getAttribute("aria-pressed"), "true");
   assert.deepEqual(user.pageErrors, []);
+});
+
+test("a phone has Find and Help, and Find searches all texts forgivingly", async (t) => {
+  const viewport = { width: 390, height: 844 };
+  const user = await PageUser.open(t, browser, await servePage(t), { viewport, story: true });
+  await user.press("Help");
+  await user.scope.getByRole("dialog", { name: "Help" }).waitFor();
+  await user.page.keyboard.press("Escape");
+  await user.press("Find");
+  await user.scope.locator("[role=listbox][aria-busy=false]").waitFor();
+  const summary = /^summary = "(.*)"/m.exec(await readFile(PAXOS_STORY, "utf8"))[1];
+  for (const [query, first] of [
+    ["R+W>N", /^Concept · Leaderless replication\n.*R \+ W > N/],
+    ["3f+1", /^Concept · PBFT\n.*3f \+ 1/],
+    ["why does two-phase commit block", /^Concept · Two-phase commit\n.*blocked/],
+    ["term", /^Concept · Term\n/],
+    ["qourum", /^Concept · Quorum\n/],
+    // Its protocol is not loaded.
+    [summary, /^Paxos · Two phases\n/],
+  ]) {
+    await user.scope.getByRole("combobox", { name: /^Find a concept/ }).fill(query);
+    assert.match(await user.scope.getByRole("listbox").getByRole("option").first().innerText(),
+      first);
+  }
+  assert.deepEqual(await axeViolations(user.page), []);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("titles are found although the texts cannot be loaded", async (t) => {
+  const prepare = (page) => page.route("**/search.json", (route) => route.abort("aborted"));
+  const user = await PageUser.open(t, browser, await servePage(t), { prepare });
+  await user.press("Find");
+  await user.scope.getByText("only titles are searched").waitFor();
+  await user.scope.getByRole("combobox", { name: /^Find a concept/ }).fill("phases paxos");
+  await user.page.keyboard.press("Enter");
+  await user.heading(/Two phases/).waitFor();
 });

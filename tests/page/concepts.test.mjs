@@ -1,6 +1,7 @@
 // The concepts: a map, a page with a live run for each, and words that are explained everywhere.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { NIGHTLY, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
@@ -23,30 +24,53 @@ async function open(t, fragment, { query = "autoplay=0", ...options } = {}) {
 
 /** The concepts of a map whose titles do not fit into their boxes. */
 const cutTitles = (page) => page.locator(".concept").evaluateAll((boxes) => boxes
-  .filter((box) => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth)
+  .filter((box) => {
+    const range = document.createRange();
+    range.selectNode(box.firstChild);
+    const [text, frame] = [range, box].map((it) => it.getBoundingClientRect());
+    return text.width > frame.width - 4 || text.height > frame.height - 2;
+  })
   .map((box) => box.textContent));
+
+/** How many protocols the catalogue has. */
+async function protocolCount() {
+  const file = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
+  return (await readFile(file, "utf8")).match(/^id = /gm).length;
+}
+
+/** The titles of the concepts that a locator finds on a map. */
+const titles = (links) => links.evaluateAll((all) => all.map((it) => it.firstChild.textContent));
 
 /** Exactly this title: that of the page before may contain it. */
 const heading = (page, name) => page.getByRole("heading", { level: 1, name, exact: true });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
 
+test("the first page says what this is, and its link leads to the map", async (t) => {
+  const { page, pageErrors } = await open(t, "");
+  const introduction = page.getByRole("complementary").filter({ hasText: /^Faultline lets/ });
+  await introduction.getByRole("link", { name: `${await protocolCount()} systems` }).click();
+  await heading(page, "How it all hangs together").waitFor();
+  assert.equal(await introduction.count(), 0);
+  assert.deepEqual(pageErrors, []);
+});
+
 test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {
   const { page, pageErrors, user } = await open(t, "");
   await page.getByRole("link", { name: "Map" }).click();
   await heading(page, "How it all hangs together").waitFor();
-  await map(page).getByRole("link", { name: "Quorum" }).click();
-  await heading(page, "Quorum").waitFor();
+  await map(page).getByRole("link", { name: "Raft" }).click();
+  await heading(page, "Raft").waitFor();
   await user.actOnNode("n1", "Crash");
   await user.press("Open the lab");
-  await heading(page, /Raft/).waitFor();
+  await heading(page, /^Raft·/).waitFor();
   assert.deepEqual(await user.nodesInRole("crashed"), ["n1"], "the lab keeps the moment");
-  await page.getByRole("link", { name: "Quorum" }).click();
-  await heading(page, "Quorum").waitFor();
+  await page.getByRole("link", { name: "Raft" }).click();
+  await heading(page, "Raft").waitFor();
   assert.deepEqual(await user.nodesInRole("crashed"), [], "a link opens the page anew");
   await page.goBack();
-  await heading(page, /Raft/).waitFor();
+  await heading(page, /^Raft·/).waitFor();
   await page.goBack();
-  await heading(page, "Quorum").waitFor();
+  await heading(page, "Raft").waitFor();
   await page.goBack();
   await heading(page, "How it all hangs together").waitFor();
   await page.goBack();
@@ -57,7 +81,11 @@ test("from the first page to the map, to a concept, into the lab, and back again
 /** Looks at the page of a concept, and returns its title. */
 async function readConcept(page, user) {
   const title = await page.getByRole("heading", { level: 1 }).innerText();
-  assert.ok((await user.nodes()).length > 1, title);
+  const isStill = await page.getByRole("figure").filter({ hasText: "A still figure" }).isVisible();
+  assert.equal((await user.nodes()).length > 1, !isStill, title);
+  assert.equal(await page.getByText("Try it.").isVisible(), !isStill, title);
+  assert.ok(await page.getByRole("heading", { level: 1 }).evaluate((it) =>
+    it.getBoundingClientRect().top > 0), `${title} opens at its top`);
   assert.deepEqual(await cutTitles(page), [], title);
   const shown = page.locator(".concept-text");
   assert.ok((await shown.innerText()).length > 1000, title);
@@ -85,16 +113,86 @@ test("links lead through the course, and back to it from the concepts beside it"
   const goToMap = () => page.getByRole("link", { name: "Map", exact: true }).click();
   await goToMap();
   await page.getByText(new RegExp(`You have read ${seen.size} of \\d+\\.`)).waitFor();
-  const unread = map(page).locator(".band .concept:not(.read)");
-  for (let read = 0; read < PAGES_READ && (await unread.count()) > 0; read += 1) {
-    const name = await unread.first().evaluate((link) => link.firstChild.textContent);
-    await unread.first().click();
-    await heading(page, name).waitFor();
-    await readConcept(page, user);
-    assert.equal(await page.getByRole("link", { name: /^Next/ }).count(), 1, name);
+  const unread = map(page).locator(".region-graph .concept:not(.read, .guest)");
+  let read = 0;
+  // The last region has concepts with a run, and others with a still figure.
+  for (const region of (await map(page).getByRole("heading", { level: 2 }).allInnerTexts())
+    .reverse()) {
+    if (read === PAGES_READ) break;
+    await map(page).getByRole("heading", { name: region, exact: true }).getByRole("link").click();
+    await heading(page, region).waitFor();
+    for (const name of (await titles(unread)).slice(0, PAGES_READ - read)) {
+      await unread.first().click();
+      await heading(page, name).waitFor();
+      await readConcept(page, user);
+      const isLast = name === "Blockchain";
+      assert.equal(await page.getByRole("link", { name: /^Next/ }).count(), isLast ? 0 : 1, name);
+      await page.getByRole("banner").getByRole("link", { name: region }).click();
+      await heading(page, region).waitFor();
+      read += 1;
+    }
     await goToMap();
     await heading(page, "How it all hangs together").waitFor();
   }
+  assert.deepEqual(pageErrors, []);
+});
+
+test("a concept lights all that it builds on, and its lines end at the boxes", async (t) => {
+  const { page, pageErrors } = await open(t, "map", { viewport: { width: 1030, height: 800 } });
+  await map(page).getByRole("link", { name: "Raft" }).hover();
+  const lit = map(page).locator(".concept.lit");
+  assert.deepEqual(await titles(lit),
+    ["Distributed systems", "Message passing", "Partial failure", "Quorum", "Raft"]);
+  await map(page).getByRole("link", { name: "Agreement" }).click();
+  await heading(page, "Agreement").waitFor();
+  await page.mouse.move(0, 0);
+  await map(page).getByRole("link", { name: "Term", exact: true }).focus();
+  assert.deepEqual((await titles(lit)).sort(), ["Consensus", "Distributed systems",
+    "Leader election", "Message passing", "Partial failure", "Quorum", "Term", "Timeout"]);
+  // The style sheet and the lines agree on where the boxes are, in the grid and in the list.
+  for (const width of [1030, 320]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.deepEqual(await map(page).locator(".region-graph").evaluate(looseEnds), []);
+    assert.deepEqual(await cutTitles(page), []);
+  }
+  assert.deepEqual(pageErrors, []);
+});
+
+/** The lines of a graph that do not begin at the edge of a box, or do not end at one. */
+function looseEnds(graph) {
+  const svg = [...graph.querySelectorAll("svg")].find((it) => it.checkVisibility());
+  const boxes = [...graph.querySelectorAll(".concept")].map((it) => it.getBoundingClientRect());
+  const isAtBox = (numbers) => {
+    const { x, y } = new DOMPoint(...numbers.map(Number)).matrixTransform(svg.getScreenCTM());
+    return boxes.some(({ left, right, top, bottom }) =>
+      y > top && y < bottom && Math.min(Math.abs(x - left), Math.abs(x - right)) < 1.5);
+  };
+  const paths = [...svg.children].map((it) => it.getAttribute("d")).join("");
+  const lines = paths.split("M").filter((_, place) => place % 2 === 1);
+  return lines.length === 0 ? ["there are no lines"] : lines.filter((line) => {
+    const numbers = line.match(/\d+/g);
+    return !isAtBox(numbers.slice(0, 2)) || !isAtBox(numbers.slice(-2));
+  });
+}
+
+test("the run of a concept is large, and takes any request and other settings", async (t) => {
+  const { page, pageErrors, user } = await open(t, "c=name-service");
+  const { width, height } = await page.locator(".stage").boundingBox();
+  assert.ok(width >= 700 && height >= 450, `the stage has ${width} × ${height} pixels`);
+  await user.press("Request");
+  await page.getByRole("combobox", { name: "Request to send" }).selectOption({ index: 1 });
+  const name = page.locator(".request-choice").getByRole("textbox");
+  await name.fill("no name");
+  await user.nodeButtons().first().click();
+  await page.getByRole("alert").getByRole("button", { name: "Close" }).click();
+  await name.fill("ftp.example.org");
+  await user.nodeButtons().first().click();
+  await user.press("Details");
+  await page.locator(".events").getByText("for the address of ftp.example.org").waitFor();
+  await page.goto(page.url().replace("name-service", "fallacies"));
+  await heading(page, "The eight fallacies").waitFor();
+  await page.locator(".task").getByRole("button", { name: "Settings" }).click();
+  await page.locator(".settings-slot").getByRole("textbox").first().waitFor();
   assert.deepEqual(pageErrors, []);
 });
 
@@ -117,6 +215,8 @@ for (const [width, height, embed] of [[1280, 800, 0], [390, 844, 0], [640, 400, 
 
 test("the map is walked with the arrow keys, and Enter opens a concept", async (t) => {
   const { page, pageErrors } = await open(t, "map");
+  await map(page).getByRole("link", { name: "Communication" }).press("Enter");
+  await heading(page, "Communication").waitFor();
   await map(page).getByRole("link", { name: "Distributed systems", exact: true }).focus();
   await page.keyboard.press("ArrowRight");
   const name = await page.evaluate(() => document.activeElement.firstChild.textContent);
@@ -148,14 +248,17 @@ test("an unknown concept is a message, and the page works", async (t) => {
   await heading(page, /The first leader/).waitFor();
 });
 
+const PLACES = [["map", /hangs together/], ["c=raft", "Raft"],
+  ["c=map-communication", "Communication"], ["c=onion-routing", "Onion routing"]];
 const SIZES = [[1920, 1080, "dark"], [1280, 800, "light"], [390, 844, "dark"], [320, 568, "light"]];
 for (const [width, height, theme] of SIZES) {
-  for (const place of ["map", "c=raft"]) {
+  // A region and a still figure have one layout for wide windows, and one for narrow ones.
+  for (const [place, title] of PLACES.slice(0, [1280, 320].includes(width) ? 4 : 2)) {
     test(`${place} fits into ${width} pixels, and axe finds no violations`, async (t) => {
       const viewport = { width, height };
       const { page, pageErrors } =
         await open(t, place, { viewport, query: `autoplay=0&theme=${theme}` });
-      await heading(page, place === "map" ? /hangs together/ : "Raft").waitFor();
+      await heading(page, title).waitFor();
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);
       assert.ok(wide <= width, `the page is ${wide} pixels wide`);
       assert.deepEqual(await cutTitles(page), [], "every title fits into its box");

@@ -1,5 +1,9 @@
 //! Reads the files in `texts/`, and writes those that the page fetches.
 
+mod atlas_file;
+mod region_lines;
+mod search_file;
+
 use crate::{ConceptSummary, FIRST, Map, Text};
 use anyhow::{Context, Result, ensure};
 use std::collections::BTreeMap;
@@ -19,16 +23,30 @@ pub struct Concepts {
 /// # Errors
 /// Which file is wrong, and why.
 pub fn read() -> Result<Concepts> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("texts");
     let mut files = BTreeMap::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        let id = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let file = fs::read_to_string(&path)?;
+    for (id, file) in files_in(&folder().join("texts"))? {
         let concept = read_concept(&id, &file).with_context(|| format!("texts/{id}.toml"))?;
         files.insert(id, concept);
     }
     in_order(files)
+}
+
+/// The folder of this crate.
+fn folder() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The TOML files in a folder, by their names without the ending.
+fn files_in(folder: &Path) -> Result<BTreeMap<String, String>> {
+    let mut files = BTreeMap::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|ending| ending == "toml") {
+            let id = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+            files.insert(id, fs::read_to_string(&path)?);
+        }
+    }
+    Ok(files)
 }
 
 fn read_concept(id: &str, file: &str) -> Result<(ConceptSummary, Text)> {
@@ -70,13 +88,16 @@ fn in_order(mut files: BTreeMap<String, (ConceptSummary, Text)>) -> Result<Conce
     Ok(ordered)
 }
 
-/// Writes `map.json`, and a file for the text of each concept.
+/// Writes `map.json`, `atlas.json`, `search.json`, and a file for the text of each concept.
 ///
 /// # Errors
-/// Why a file cannot be written.
+/// What is wrong with the regions or a figure, or why a file cannot be written.
 pub fn write(concepts: &Concepts, folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
     fs::write(folder.join("map.json"), serde_json::to_string(&concepts.map)?)?;
+    let atlas = atlas_file::read(&concepts.map)?;
+    fs::write(folder.join("atlas.json"), serde_json::to_string(&atlas)?)?;
+    fs::write(folder.join("search.json"), serde_json::to_string(&search_file::texts(concepts))?)?;
     for (concept, text) in concepts.map.concepts.iter().zip(&concepts.texts) {
         let file = folder.join(&concept.id).with_extension("json");
         fs::write(file, serde_json::to_string(text)?)?;
@@ -158,6 +179,18 @@ mod tests {
             }
             assert!(map.place(&concept.id) < Some(course), "{} leads round in a circle", aside.id);
         }
+    }
+
+    #[test]
+    fn every_concept_builds_on_the_first_one_and_has_an_id_that_means_nothing_else() {
+        let map = concepts().map;
+        for ConceptSummary { id, .. } in &map.concepts {
+            assert!(map.foundations(id).iter().any(|it| it.id == FIRST), "{id}");
+            // These are other files, and the addresses of regions.
+            assert!(!["map", "atlas", "search"].contains(&&**id) && !id.starts_with("map-"));
+        }
+        let lease: Vec<&str> = map.foundations("lease").iter().map(|it| &*it.id).collect();
+        assert!(lease.contains(&"quorum") && !lease.contains(&"distributed-lock"), "{lease:?}");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The concepts of the field: one file each in `texts/`, and the map of how they hang together.
 //!
-//! The page fetches the map once, and the text of a concept when a reader opens it. Both are JSON
-//! files, which the program of this crate writes from `texts/`.
+//! The page fetches the map and the [atlas] once, the text of a concept when a reader opens it, and
+//! all texts for a [search]. These are JSON files, which the program of this crate writes.
 //!
 //! They are not part of the program, whose name in every cache would change with each word. A
 //! concept has no HTML page of its own either: the run on its page is that of the lab, and keeps
@@ -9,6 +9,8 @@
 
 #[cfg(feature = "files")]
 pub mod compile_concepts;
+pub mod atlas;
+pub mod search;
 
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +35,7 @@ pub struct ConceptSummary {
     pub title: String,
     /// What it is, for a reader who knows none of the other concepts.
     pub sentence: String,
-    /// The region of the map in which it is.
+    /// The part of the field to which it belongs. The regions of the [atlas] are finer.
     pub family: Family,
     /// How much a reader should know before.
     pub level: Level,
@@ -55,7 +57,8 @@ pub struct ConceptSummary {
     /// Further words that its page explains.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub terms: Vec<GlossaryTerm>,
-    /// The scenario that runs on its page.
+    /// The scenario that runs on its page. It is empty if the page has a still figure instead.
+    #[serde(default)]
     pub live: Live,
     /// Further scenarios that show it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -76,7 +79,7 @@ pub struct GlossaryTerm {
 }
 
 /// The scenario on the page of a concept.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Live {
     /// Protocol and name, such as `raft/first-leader`.
@@ -85,7 +88,7 @@ pub struct Live {
     pub task: String,
 }
 
-/// A region of the map.
+/// A part of the field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Family {
@@ -188,6 +191,14 @@ pub struct Neighbours<'a> {
     pub related: Vec<&'a ConceptSummary>,
 }
 
+impl ConceptSummary {
+    /// Whether a scenario runs on its page.
+    #[must_use]
+    pub fn has_run(&self) -> bool {
+        !self.live.scenario.is_empty()
+    }
+}
+
 impl Map {
     /// The concept with this id.
     #[must_use]
@@ -206,6 +217,22 @@ impl Map {
     pub fn course(&self) -> &[ConceptSummary] {
         let last = self.concepts.iter().position(|concept| concept.next.is_none());
         last.map_or(&[], |last| &self.concepts[..=last])
+    }
+
+    /// The concept with this id, and then all that it builds on, directly or through others.
+    #[must_use]
+    pub fn foundations(&self, id: &str) -> Vec<&ConceptSummary> {
+        let mut found: Vec<_> = self.get(id).into_iter().collect();
+        let mut next = 0;
+        while let Some(concept) = found.get(next).copied() {
+            for (_, first) in self.neighbours(concept).before {
+                if !found.iter().any(|known| known.id == first.id) {
+                    found.push(first);
+                }
+            }
+            next += 1;
+        }
+        found
     }
 
     /// The concepts around `concept`. Each relation stands in the file of one of the two.

@@ -27,7 +27,8 @@ fn the_pages_of_concepts_name_scenarios_of_the_library() {
         faultline_concepts::compile_concepts::read().expect("all files are right");
     for (concept, text) in map.concepts.iter().zip(&texts) {
         let refutations = text.misconceptions.iter().filter_map(|it| it.scenario.as_ref());
-        for named in concept.more.iter().chain(refutations).chain([&concept.live.scenario]) {
+        let live = concept.has_run().then_some(&concept.live.scenario);
+        for named in concept.more.iter().chain(refutations).chain(live) {
             let (protocol, id) = named.split_once('/').expect("protocol and name");
             let scenario = library_scenario(protocol, id);
             let scenario = scenario.unwrap_or_else(|error| panic!("{}: {error}", concept.id));

@@ -5,7 +5,7 @@
 pub(crate) enum ConceptsPage {
     /// The map of all concepts.
     Map,
-    /// The page of the concept with this id, which may not exist.
+    /// The page of the concept with this id, or a region of the map. It may not exist.
     Concept(String),
 }
 

@@ -72,7 +72,7 @@ fn is_typing(event: &KeyboardEvent) -> bool {
 /// meaning.
 pub(crate) fn is_for_run(event: &KeyboardEvent) -> bool {
     let is_in_text =
-        is_within(event, "body:has(.with-map, .with-concept)") && !is_within(event, ".run");
+        is_within(event, "body:has(.with-map, .with-concept)") && !is_within(event, ".run, .story");
     !(is_typing(event) || event.alt_key() || is_in_text)
 }
 

@@ -165,5 +165,9 @@ page-events-selected = Only the selected node
 page-events-none = No events yet.
 page-events-older = Go back in time to see older events.
 
+page-map = Map
+page-more-about = More about { $concept }
+page-introduction = Faultline lets you watch and break distributed systems. The map leads to
+page-systems = { $count } systems.
 page-find = Find
 page-help = Help

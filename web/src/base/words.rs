@@ -105,7 +105,9 @@ mod tests {
         let lower_view = table(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));
         let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
         let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
-        let all = || [&*WORDS, &settings, &lower_view, &dialogs, &handling].into_iter().flatten();
+        let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
+        let later = [&settings, &lower_view, &dialogs, &handling, &concepts];
+        let all = || WORDS.iter().chain(later.into_iter().flatten());
         // Some ids are put together from a prefix such as `page-theme-` and a name.
         let matches =
             |used: &str, id: &str| used == id || used.ends_with('-') && id.starts_with(used);

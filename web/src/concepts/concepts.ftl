@@ -1,31 +1,28 @@
-# The map of concepts and their pages.
+# The map of concepts and their pages. They are loaded with them.
 
-page-map = Map
-page-concept = Concept
 page-map-title = How it all hangs together
-page-map-hint = Each box is an idea, with a page that explains it and a live run that shows it.
-page-map-lines = A line leads from what to know first to what follows.
+page-map-hint = The ideas behind { $count } systems that run here. Open a region to see what builds on what.
+page-map-lines = A line leads from what to know first to what follows. Point at an idea to light all that it builds on.
 page-map-progress = You have read { $read } of { $count }.
+page-region-progress = { $read } of { $count } read
+page-region-first = { $count } to know first
+page-region-elsewhere = From other regions:
 page-map-read = (read)
 page-map-start = Start: { $concept }
 page-map-next = Next: { $concept }
 page-map-first = Know this first
-page-map-whole = Part of
-page-map-parts = Its parts
 page-map-then = Leads to
 page-map-related = Related
 page-no-concept = the map has no concept “{ $id }”
 page-open-lab = Open the lab
-page-more-about = More about { $concept }
 
-page-family-foundations = Foundations
-page-family-agreement = Agreement
-page-family-gossip = Spreading and noticing
-page-family-data = Data
 page-level-beginner = for beginners
 page-level-intermediate = builds on other ideas
 page-level-advanced = for advanced readers
 
+page-still-figure = A still figure: the lab has no run of this.
+page-request-which = Request to send
+page-request-any = any request
 page-try = Try it.
 page-depths = How deep
 page-depth-child = For a child
@@ -36,6 +33,7 @@ page-misconceptions = Often misunderstood
 page-see-it = See it happen
 page-questions = Can you answer these?
 page-see-it-happen = Watch it in a story
+page-similar-stories = Stories about related ideas
 page-in-the-world = In the world
 page-terms = Words
 page-next-concept = Next · { $place } of { $count }

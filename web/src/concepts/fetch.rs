@@ -1,52 +1,85 @@
-//! Fetches the texts of concepts, and keeps them.
+//! Fetches the atlas and the texts of concepts, and keeps them.
 
 use super::Fetched;
-use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::concepts_page::{ConceptsPage, link};
 use crate::base::lab::link::library_link;
 use crate::base::words::{self, TextArgument};
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::browser::mount_page::add_styles;
 use crate::glossary::{fetch_file, map};
-use faultline_concepts::{ConceptSummary, FIRST, Text};
+use faultline_concepts::Text;
+use faultline_concepts::atlas::{Atlas, Region};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::sync::Once;
+use std::sync::{Once, OnceLock};
+
+/// A region has the address of a concept whose id is this and its own.
+const REGION: &str = "map-";
+
+static ATLAS: OnceLock<Atlas> = OnceLock::new();
 
 thread_local! {
     /// The texts of the concepts that were opened, by their ids.
     static TEXTS: RefCell<BTreeMap<String, Rc<Text>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// A concept and its text, if they are there.
-pub(super) fn concept(id: &str) -> Option<(&'static ConceptSummary, Rc<Text>)> {
-    Some((map()?.get(id)?, TEXTS.with_borrow(|texts| texts.get(id).cloned())?))
+/// The regions and the still figures, once they are there.
+pub(super) fn atlas() -> Option<&'static Atlas> {
+    ATLAS.get()
+}
+
+/// The text of a concept, once it is there.
+pub(super) fn text(id: &str) -> Option<Rc<Text>> {
+    TEXTS.with_borrow(|texts| texts.get(id).cloned())
+}
+
+/// The region that a place shows.
+pub(super) fn region(place: &ConceptsPage) -> Option<&'static Region> {
+    let ConceptsPage::Concept(id) = place else { return None };
+    atlas()?.region(id.strip_prefix(REGION)?)
+}
+
+/// The address of a region.
+pub(super) fn region_link(region: &Region) -> String {
+    link(&[REGION, &region.id].concat())
 }
 
 /// Fetches what a place shows. See [`super::fetch`].
 pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| {
+    static PREPARE: Once = Once::new();
+    PREPARE.call_once(|| {
+        words::add(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
         // Without them the page is ugly, and still says everything.
-        let _ = add_styles(concat!(include_str!("page.css"), include_str!("maps.css")));
+        let _ = add_styles(concat!(
+            include_str!("page.css"),
+            include_str!("text.css"),
+            include_str!("map.css"),
+            include_str!("neighbours.css"),
+            include_str!("still_figure.css"),
+        ));
     });
-    let is_concept = place != ConceptsPage::Map;
+    if atlas().is_none() {
+        let Some(atlas) = fetch_file("atlas").await else { return Fetched::Unavailable };
+        ATLAS.get_or_init(|| atlas);
+    }
+    let is_region = region(&place).is_some();
+    // A place without a run has the first scenario behind it, for the way into the lab.
     let id = match place {
-        ConceptsPage::Concept(id) => id,
-        ConceptsPage::Map => FIRST.to_owned(),
+        ConceptsPage::Concept(id) if !is_region => id,
+        _ => return Fetched::Place(String::new()),
     };
     // The id comes from the address: only one that the map knows becomes the name of a file.
     let Some(concept) = map().and_then(|map| map.get(&id)) else {
         return Fetched::Unknown(words::say("page-no-concept", &[("id", TextArgument::from(id))]));
     };
-    if TEXTS.with_borrow(|texts| !texts.contains_key(&id)) {
+    if text(&id).is_none() {
         let Some(text) = fetch_file(&id).await else { return Fetched::Unavailable };
         TEXTS.with_borrow_mut(|texts| texts.insert(id.clone(), Rc::new(text)));
     }
-    if is_concept {
-        remember_visit(&id);
-    }
-    Fetched::Place(scenario_link(&concept.live.scenario))
+    remember_visit(&id);
+    let run = concept.has_run().then(|| scenario_link(&concept.live.scenario));
+    Fetched::Place(run.unwrap_or_default())
 }
 
 /// The fragment of a link to a scenario such as `raft/first-leader`.

@@ -1,20 +1,28 @@
 //! The concepts of the field: a map of them, and a page for each with a run that shows it.
-//! It draws what surrounds that run, and never knows the run itself.
+//! It draws what surrounds that run.
 //!
 //! All of it is a chunk of the program, which fetches its texts from files beside the page. This
 //! file is the border: the rest of the program calls nothing else.
 
-mod neighbours;
 mod page;
+mod text;
+mod neighbours;
+mod still_figure;
+mod request_choice;
+mod whole_map;
+mod region;
+mod concept_links;
 mod fetch;
 mod linked_text;
-mod whole_map;
 
 use crate::actions::concepts_page::ConceptsPage;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::lab::NodeId;
 use crate::browser::chunk::chunk;
 use crate::browser::theme::Theme;
 use crate::glossary;
+use crate::state::lab_handle::LabHandle;
+use faultline_concepts::ConceptSummary;
 use std::pin::Pin;
 use yew::prelude::*;
 
@@ -22,22 +30,28 @@ use yew::prelude::*;
 pub(crate) struct PlaceProps<'a> {
     pub(crate) place: &'a ConceptsPage,
     pub(crate) theme: Theme,
+    pub(crate) lab: &'a LabHandle,
+    pub(crate) tool: Option<Tool>,
     pub(crate) send: &'a Callback<UserAction>,
 }
 
 /// The parts of a place around the run that it shows.
 #[derive(Default)]
 pub(crate) struct HtmlAroundRun {
-    /// The header and the map.
-    pub(crate) beside: Html,
+    /// The classes that arrange them.
+    pub(crate) class: &'static str,
+    pub(crate) header: Html,
     pub(crate) above_run: Html,
+    pub(crate) over_run: Html,
     pub(crate) below_run: Html,
+    pub(crate) neighbours: Html,
 }
 
 /// The functions of the chunk.
 pub(crate) struct ConceptsChunk {
     fetch: fn(ConceptsPage) -> FetchFuture,
     view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
+    send_request: fn(NodeId) -> bool,
 }
 
 type FetchFuture = Pin<Box<dyn Future<Output = Fetched>>>;
@@ -52,8 +66,11 @@ pub(crate) enum Fetched {
     Unavailable,
 }
 
-static CONCEPTS: ConceptsChunk =
-    ConceptsChunk { fetch: |place| Box::pin(fetch::fetch(place)), view: page::view };
+static CONCEPTS: ConceptsChunk = ConceptsChunk {
+    fetch: |place| Box::pin(fetch::fetch(place)),
+    view: page::view,
+    send_request: request_choice::send,
+};
 
 chunk!(concepts, crate::concepts::CONCEPTS, crate::concepts::ConceptsChunk);
 
@@ -73,10 +90,15 @@ pub(crate) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     concepts::loaded().map(|concepts| (concepts.view)(props)).unwrap_or_default()
 }
 
-/// The title of the place, if it is the page of a concept.
-pub(crate) fn title(place: &ConceptsPage) -> Option<&'static str> {
+/// Sends a node the request that the reader has chosen; `false` if none is chosen.
+pub(crate) fn send_request(node: NodeId) -> bool {
+    concepts::loaded().is_some_and(|concepts| (concepts.send_request)(node))
+}
+
+/// The concept of which the place is the page.
+pub(crate) fn concept(place: &ConceptsPage) -> Option<&'static ConceptSummary> {
     match place {
         ConceptsPage::Map => None,
-        ConceptsPage::Concept(id) => Some(&glossary::map()?.get(id)?.title),
+        ConceptsPage::Concept(id) => glossary::map()?.get(id),
     }
 }

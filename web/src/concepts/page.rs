@@ -1,88 +1,105 @@
-//! The page of a concept: what it is, a run that shows it, and its text.
+//! What a place consists of: the map, one of its regions, or the page of a concept.
 
-use super::fetch::{self, scenario_link};
-use super::linked_text::paragraphs;
-use super::neighbours::NeighbourMap;
+use super::neighbours::view_neighbours;
+use super::region::RegionGraph;
+use super::request_choice::RequestChoice;
+use super::still_figure::view_figure;
+use super::text::{ConceptText, PtrEqText};
 use super::whole_map::WholeMap;
-use super::{HtmlAroundRun, PlaceProps};
-use crate::actions::concepts_page::{ConceptsPage, link};
-use crate::actions::user_actions::UserAction;
-use crate::base::lab::{library, protocol_title};
+use super::{HtmlAroundRun, PlaceProps, fetch};
+use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::words;
-use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
-use crate::browser::theme::Theme;
-use crate::glossary;
-use crate::widgets::header::{find_button, logo, theme_button};
-use faultline_concepts::{ConceptSummary, Family, Level, Text};
-use std::rc::Rc;
+use crate::widgets::header::{find_button, help_button, logo, theme_button};
+use faultline_concepts::atlas::Region;
+use faultline_concepts::{ConceptSummary, Level};
+use gloo::utils::document;
 use yew::prelude::*;
 
 /// See [`super::view`].
 pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
-    let opened = match props.place {
-        ConceptsPage::Map => None,
-        ConceptsPage::Concept(id) => fetch::concept(id),
-    };
-    let header = view_header(opened.as_ref().map(|it| it.0), props.theme, props.send);
+    let top = html! { <OpensAtTop place={props.place.fragment()} /> };
+    let opened = super::concept(props.place).and_then(|it| Some((it, fetch::text(&it.id)?)));
     let Some((concept, text)) = opened else {
+        let region = fetch::region(props.place);
+        let map = match region {
+            Some(region) => html! { <RegionGraph key={region.id.clone()} {region} /> },
+            None => html! { <WholeMap /> },
+        };
         return HtmlAroundRun {
-            beside: html! { <>{ header }<WholeMap /></> },
+            class: "with-map without-run",
+            header: view_header(props, region, None),
+            above_run: html! { <>{ top }{ map }</> },
             ..Default::default()
         };
     };
+    let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
+    let figure = fetch::atlas().and_then(|atlas| atlas.figure(&concept.id));
+    let (key, send) = (concept.id.clone(), props.send.clone());
+    let requests = (props.tool == Some(Tool::Request)).then(|| {
+        html! { <RequestChoice key={key.clone()} lab={props.lab.clone()} send={send.clone()} /> }
+    });
     HtmlAroundRun {
-        beside: html! { <>{ header }<NeighbourMap {concept} /></> },
+        class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
+        header: view_header(props, region, Some(concept)),
         above_run: html! {
-            <div class="concept-head">
-                <small>{ words::plain(level_word(concept.level)) }</small>
-                <h1>{ &concept.title }</h1>
-                <p>{ &concept.sentence }</p>
-            </div>
+            <>
+                { top }
+                <div class="concept-head">
+                    <small>{ words::plain(level_word(concept.level)) }</small>
+                    <h1>{ &concept.title }</h1>
+                    <p>{ &concept.sentence }</p>
+                </div>
+                { figure.map(view_figure).unwrap_or_default() }
+            </>
         },
-        below_run: html! {
-            <ConceptText key={concept.id.clone()} {concept} text={PtrEqText(text)}
-                send={props.send.clone()} />
-        },
+        over_run: requests.unwrap_or_default(),
+        below_run: html! { <ConceptText {key} {concept} text={PtrEqText(text)} {send} /> },
+        neighbours: view_neighbours(concept),
     }
 }
 
-fn view_header(
-    concept: Option<&ConceptSummary>,
-    theme: Theme,
-    send: &Callback<UserAction>,
-) -> Html {
-    let title = |concept: &ConceptSummary| {
-        html! {
-            <>
-                <span class="family">{ words::plain(family_word(concept.family)) }</span>
-                <b>{ &concept.title }</b>
-            </>
+#[derive(Properties, PartialEq)]
+struct OpensAtTopProps {
+    place: String,
+}
+
+/// Scrolls to the top when another place is shown.
+#[component]
+fn OpensAtTop(props: &OpensAtTopProps) -> Html {
+    use_effect_with(props.place.clone(), |_| {
+        // Which of the two scrolls depends on the width of the window.
+        for scrolled in [".place", ".place > .column"] {
+            if let Ok(Some(element)) = document().query_selector(scrolled) {
+                element.set_scroll_top(0);
+            }
         }
-    };
-    let open_lab = send.reform(|_: MouseEvent| UserAction::OpenLab);
+    });
+    Html::default()
+}
+
+fn view_header(
+    props: &PlaceProps<'_>,
+    region: Option<&Region>,
+    concept: Option<&ConceptSummary>,
+) -> Html {
+    let region = region.map(|it| html! { <a href={fetch::region_link(it)}>{ &it.title }</a> });
+    let concept = concept.map(|it| html! { <b>{ &it.title }</b> });
+    let open_lab = props.send.reform(|_: MouseEvent| UserAction::OpenLab);
     html! {
         <header class="header-bar">
             <a class="brand" href="#" aria-label={words::plain("page-brand")}>{ logo() }
                 <span class="brand-name">{ words::plain("page-brand") }</span>
             </a>
             <div class="breadcrumb">
-                <a href="#map">{ words::plain("page-map") }</a>{ for concept.map(title) }
+                <a href="#map">{ words::plain("page-map") }</a>{ for region }{ for concept }
             </div>
-            { find_button(send) }
+            { find_button(props.send) }
             <button type="button" class="primary-button" onclick={open_lab}>
                 { words::plain("page-open-lab") }
             </button>
-            { theme_button(theme, send) }
+            { theme_button(props.theme, props.send) }
+            { help_button(props.send) }
         </header>
-    }
-}
-
-fn family_word(family: Family) -> &'static str {
-    match family {
-        Family::Foundations => "page-family-foundations",
-        Family::Agreement => "page-family-agreement",
-        Family::Gossip => "page-family-gossip",
-        Family::Data => "page-family-data",
     }
 }
 
@@ -91,181 +108,5 @@ fn level_word(level: Level) -> &'static str {
         Level::Beginner => "page-level-beginner",
         Level::Intermediate => "page-level-intermediate",
         Level::Advanced => "page-level-advanced",
-    }
-}
-
-/// A text that is fetched once: comparing its address is enough.
-#[derive(Clone)]
-struct PtrEqText(Rc<Text>);
-
-impl PartialEq for PtrEqText {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct Props {
-    concept: &'static ConceptSummary,
-    text: PtrEqText,
-    send: Callback<UserAction>,
-}
-
-/// The depths of a text, with their names in the browser's storage.
-const DEPTHS: [(&str, &str); 4] = [
-    ("child", "page-depth-child"),
-    ("intuition", "page-depth-intuition"),
-    ("definition", "page-depth-definition"),
-    ("deep", "page-depth-deep"),
-];
-
-/// Everything below the run.
-#[component]
-fn ConceptText(props: &Props) -> Html {
-    let saved = || {
-        let depth = load_setting(StorageKey::Depth);
-        DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or(1)
-    };
-    let depth = use_state(saved);
-    let (concept, text) = (props.concept, &props.text.0);
-    let tab = |(place, (name, word)): (usize, &(&'static str, &str))| {
-        let (depth, name) = (depth.clone(), *name);
-        let chosen = (*depth == place).to_string();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            depth.set(place);
-            // Without storage the choice lasts until another page is opened.
-            let _ = save_setting(StorageKey::Depth, name);
-        });
-        html! {
-            <button type="button" aria-pressed={chosen} {onclick}>{ words::plain(word) }</button>
-        }
-    };
-    let shown = [&text.child, &text.intuition, &text.definition, &text.deep_dive][*depth];
-    html! {
-        <div class="concept-text">
-            <p class="task"><b>{ words::plain("page-try") }</b>{ " " }{ &concept.live.task }</p>
-            <div class="depths" role="group" aria-label={words::plain("page-depths")}>
-                { for DEPTHS.iter().enumerate().map(tab) }
-            </div>
-            <div class="depth-text">{ paragraphs(shown, concept) }</div>
-            { view_misconceptions(text) }
-            { view_questions(text) }
-            { view_scenarios(concept) }
-            { view_systems(text) }
-            { view_terms(concept) }
-            { view_next(concept) }
-            { view_sources(text) }
-        </div>
-    }
-}
-
-fn view_misconceptions(text: &Text) -> Html {
-    let item = |it: &faultline_concepts::Misconception| {
-        let see = it.scenario.as_deref().map(|scenario| {
-            html! {
-                <>{ " " }<a href={["#", &scenario_link(scenario)].concat()}>
-                    { words::plain("page-see-it") }
-                </a></>
-            }
-        });
-        html! { <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }{ for see }</p></li> }
-    };
-    html! {
-        <section>
-            <h2>{ words::plain("page-misconceptions") }</h2>
-            <ul class="misconceptions">{ for text.misconceptions.iter().map(item) }</ul>
-        </section>
-    }
-}
-
-fn view_questions(text: &Text) -> Html {
-    let item = |it: &faultline_concepts::Question| {
-        html! { <details><summary>{ &it.question }</summary><p>{ &it.answer }</p></details> }
-    };
-    html! {
-        <section>
-            <h2>{ words::plain("page-questions") }</h2>
-            { for text.questions.iter().map(item) }
-        </section>
-    }
-}
-
-/// Links to the scenarios that show the concept.
-fn view_scenarios(concept: &ConceptSummary) -> Html {
-    let rows = library();
-    let link = |scenario: &String| {
-        let (protocol, id) = scenario.split_once('/')?;
-        let row = rows.iter().find(|row| row.protocol == protocol && row.id == id)?;
-        Some(html! {
-            <li><a href={["#", &scenario_link(scenario)].concat()}>
-                <small>{ protocol_title(row.protocol) }</small><b>{ &row.title }</b>
-            </a></li>
-        })
-    };
-    html! {
-        <section>
-            <h2>{ words::plain("page-see-it-happen") }</h2>
-            <ul class="scenario-cards">{ for concept.more.iter().filter_map(link) }</ul>
-        </section>
-    }
-}
-
-fn view_systems(text: &Text) -> Html {
-    let item = |it: &faultline_concepts::System| {
-        html! { <li><b>{ &it.name }</b>{ " " }{ &it.choice }</li> }
-    };
-    html! {
-        <section>
-            <h2>{ words::plain("page-in-the-world") }</h2>
-            <ul class="systems">{ for text.systems.iter().map(item) }</ul>
-        </section>
-    }
-}
-
-fn view_terms(concept: &ConceptSummary) -> Html {
-    if concept.terms.is_empty() {
-        return Html::default();
-    }
-    let item = |it: &faultline_concepts::GlossaryTerm| {
-        html! { <div><dt>{ &it.words[0] }</dt><dd>{ &it.sentence }</dd></div> }
-    };
-    html! {
-        <section>
-            <h2>{ words::plain("page-terms") }</h2>
-            <dl class="terms">{ for concept.terms.iter().map(item) }</dl>
-        </section>
-    }
-}
-
-/// The concept to read next, with its place if it is in the course.
-fn view_next(concept: &ConceptSummary) -> Html {
-    let Some(map) = glossary::map() else { return Html::default() };
-    let count = map.course().len();
-    let next = concept.next.as_ref().and_then(|next| map.get(next)).map(|next| {
-        let place = map.place(&next.id).filter(|place| *place < count);
-        let title = place.map_or_else(
-            || words::plain("page-next-beside"),
-            |place| {
-                let position = [("place", (place + 1).into()), ("count", count.into())];
-                words::say("page-next-concept", &position)
-            },
-        );
-        html! {
-            <a class="next-concept" href={link(&next.id)}>
-                <small>{ title }</small>
-                <b>{ &next.title }</b>
-                <span>{ &next.sentence }</span>
-            </a>
-        }
-    });
-    next.unwrap_or_default()
-}
-
-fn view_sources(text: &Text) -> Html {
-    html! {
-        <section class="sources">
-            <h2>{ words::plain("page-sources") }</h2>
-            <ul>{ for text.sources.iter().map(|source| html! { <li>{ source }</li> }) }</ul>
-        </section>
     }
 }

@@ -1,35 +1,69 @@
-//! The command palette: finds concepts, scenarios, nodes and commands by name.
+//! The command palette: finds concepts, scenarios, nodes and commands by their words.
 
 use super::Modal;
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::early_keys;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
-use crate::base::lab::{Command, Input, Session, library, protocol_title};
+use crate::base::lab::{Command, Input, LibraryRow, Session, library, protocol_title};
 use crate::base::words::{self, TextArgument};
+use crate::browser::chunk::chunk;
+use crate::browser::mount_page::add_styles;
 use crate::glossary;
 use crate::state::lab_handle::LabHandle;
+use faultline_concepts::search::{Query, SearchTexts, Searchable};
+use std::rc::Rc;
+use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// How many results are shown.
 const RESULTS_MAX: usize = 12;
 
+/// The texts of all concepts, once they are there.
+static TEXTS: OnceLock<SearchTexts> = OnceLock::new();
+
+/// Lists the stories with the summaries of all protocols, which are a chunk of their own.
+pub(crate) type ListStories = fn() -> Vec<LibraryRow>;
+static STORIES: ListStories = faultline_lab::library_with_summaries;
+
+chunk!(
+    story_summaries,
+    crate::dialog::command_palette::STORIES,
+    crate::dialog::command_palette::ListStories
+);
+
 /// Something that can be found.
-#[derive(Clone)]
 pub(crate) struct PaletteEntry {
-    pub(crate) name: String,
-    /// More words by which it is found, which are not shown.
-    pub(crate) about: String,
+    name: String,
+    /// What is shown below the name.
+    summary: String,
+    /// From this a sentence is shown instead, if only that has the words of the query.
+    text: &'static str,
+    words: Searchable,
     /// What choosing it does.
-    pub(crate) action: UserAction,
+    action: UserAction,
 }
 
 impl PaletteEntry {
     /// An entry that is found by its name alone.
     pub(crate) fn new(name: String, action: UserAction) -> Self {
-        Self { name, about: String::new(), action }
+        let words = Searchable::new("", &name, "", "");
+        Self { name, summary: String::new(), text: "", words, action }
+    }
+
+    /// An entry whose name begins with what it belongs to.
+    fn in_group(group: &str, title: &str, summary: &str, action: UserAction) -> Self {
+        let (name, words) = ([group, " · ", title], Searchable::new(group, title, summary, ""));
+        Self { name: name.concat(), summary: summary.to_owned(), text: "", words, action }
+    }
+
+    /// The line below the name.
+    fn about(&self, query: &Query) -> String {
+        let shown = [&self.name, " ", &*self.summary].concat();
+        query.excerpt(&shown, self.text).unwrap_or(&self.summary).to_owned()
     }
 }
 
@@ -77,12 +111,10 @@ impl TypedAhead {
 pub(crate) fn CommandPalette(props: &Props) -> Html {
     let typed = use_state(|| TypedAhead::of(&early_keys::take()));
     let query = use_state(|| typed.text.clone());
-    let mut results = props.entries.emit(());
-    results.retain(|entry| matches(&[&*entry.name, " ", &*entry.about].concat(), &query));
-    // What has all words in its name comes first.
-    let (by_name, by_text): (Vec<_>, Vec<_>) =
-        results.into_iter().partition(|entry| matches(&entry.name, &query));
-    let mut results = [by_name, by_text].concat();
+    let (listed, has_texts) = use_entries(&props.entries);
+    let (entries, all) = &*listed;
+    let asked = Query::new(&query, all);
+    let mut results: Vec<_> = asked.rank(all).into_iter().map(|place| &entries[place]).collect();
     let more = results.len().saturating_sub(RESULTS_MAX);
     results.truncate(RESULTS_MAX);
     let highlighted = use_state(|| typed.down.rem_euclid(results.len().max(1) as isize) as usize);
@@ -121,14 +153,25 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
             event.prevent_default();
         })
     };
-    let row = |(index, entry): (usize, &PaletteEntry)| {
+    // The list scrolls on a low window, and the focus stays in the field.
+    use_effect_with(*highlighted, |index| {
+        let row = gloo::utils::document().get_element_by_id(&format!("palette-result-{index}"));
+        let dialog = row.as_ref().and_then(|row| row.closest("dialog").ok()?);
+        if let Some((row, dialog)) = row.zip(dialog) {
+            let [own, outer] = [&row, &dialog].map(|it| it.get_bounding_client_rect().bottom());
+            dialog.set_scroll_top(dialog.scroll_top() + (own - outer) as i32 + 20);
+        }
+    });
+    let row = |(index, entry): (usize, &&PaletteEntry)| {
         let (choose, action) = (choose.clone(), entry.action.clone());
         let onclick = Callback::from(move |_: MouseEvent| choose(action.clone()));
         let current = index == *highlighted;
         html! {
             <li key={index} id={format!("palette-result-{index}")} role="option" {onclick}
                 class={classes!(current.then_some("current"))}
-                aria-selected={current.to_string()}>{ &entry.name }</li>
+                aria-selected={current.to_string()}>
+                { &entry.name }<small>{ entry.about(&asked) }</small>
+            </li>
         }
     };
     html! {
@@ -139,22 +182,38 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
                 aria-label={words::plain("page-find-hint")} {oninput} {onkeydown}
                 value={(*query).clone()} placeholder={words::plain("page-find-hint")} />
             <ul id="palette-results" class="palette-results" role="listbox"
-                aria-label={words::plain("page-find")}>
+                aria-label={words::plain("page-find")} aria-busy={has_texts.is_none().to_string()}>
                 { for results.iter().enumerate().map(row) }
             </ul>
-            <p class="secondary-text" hidden={!results.is_empty()}>
+            <p class="secondary-text" hidden={!results.is_empty() || has_texts.is_none()}>
                 { words::plain("page-find-nothing") }
+            </p>
+            <p class="secondary-text" hidden={has_texts != Some(false)}>
+                { words::plain("page-find-titles-only") }
             </p>
             { words::and_more(more) }
         </Modal>
     }
 }
 
-/// Whether a text contains every word of the query, in any order. Ignores the case of ASCII letters
-/// only: names are English, and the tables for other scripts are larger than this dialog.
-fn matches(text: &str, query: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    query.to_ascii_lowercase().split_whitespace().all(|word| text.contains(word))
+/// The entries, and apart from them their words. They are listed again when the texts have come.
+type Listed = (Vec<PaletteEntry>, Vec<Searchable>);
+
+/// Everything that can be found, and whether the texts are there once that is known.
+#[hook]
+fn use_entries(entries: &Callback<(), Vec<PaletteEntry>>) -> (Rc<Listed>, Option<bool>) {
+    let has_texts = use_state_eq(|| None);
+    let fetched = has_texts.setter();
+    use_effect_with((), |()| spawn_local(async move { fetched.set(Some(fetch_texts().await)) }));
+    let listed = use_memo((entries.clone(), *has_texts), |(entries, _)| {
+        static STYLES: Once = Once::new();
+        // Without them the list is ugly, and still works.
+        STYLES.call_once(|| drop(add_styles(include_str!("command_palette.css"))));
+        let entries = entries.emit(());
+        let words = entries.iter().map(|entry| entry.words.clone()).collect();
+        (entries, words)
+    });
+    (listed, *has_texts)
 }
 
 /// Everything that can be found from a run: commands, nodes, concepts and scenarios. Commands that
@@ -192,10 +251,14 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
     let allowed = |(_, action): &(&str, UserAction)| editable || !action.intervenes();
     let commands = commands.into_iter().filter(allowed);
     let commands = commands.map(|(word, action)| PaletteEntry::new(words::plain(word), action));
+    let names = lab.names();
     let nodes = lab.read(Session::scene).nodes.into_iter().map(|node| {
-        let name = [("node", TextArgument::from(node.id.to_string()))];
+        let name = [("node", TextArgument::from(names.of(node.id)))];
         let action = UserAction::Select(Some(Selection::Node(node.id)));
-        PaletteEntry::new(words::say("page-find-select", &name), action)
+        let name = words::say("page-find-select", &name);
+        // A node with a name is found by its id as well.
+        let words = Searchable::new(&node.id.to_string(), &name, "", "");
+        PaletteEntry { words, ..PaletteEntry::new(name, action) }
     });
     let conditions = if editable { lab.read(Session::stop_conditions) } else { Vec::new() };
     let until = conditions.into_iter().map(|(text, condition)| {
@@ -204,37 +267,43 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
     });
     let settings = if editable { lab.read(Session::setting_names) } else { Vec::new() };
     let settings = settings.into_iter().map(|name| {
-        let name = [&words::plain("page-settings"), " · ", &name].concat();
-        PaletteEntry::new(name, UserAction::OpenTab(Some(Tab::Settings)))
+        let action = UserAction::OpenTab(Some(Tab::Settings));
+        PaletteEntry::in_group(&words::plain("page-settings"), &name, "", action)
     });
     commands.chain(settings).chain(until).chain(nodes).chain(other_pages()).collect()
 }
 
-/// All concepts, once the map is there, and all scenarios of the library.
+/// What every page finds: all concepts once the map is there, all scenarios, and the theme.
 pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
-    let concepts = glossary::map().into_iter().flat_map(|map| &map.concepts).map(|concept| {
-        let name = [&words::plain("page-concept"), " · ", &concept.title].concat();
+    let texts = TEXTS.get();
+    let concepts = glossary::map().into_iter().flat_map(|map| &map.concepts);
+    let concepts = concepts.map(move |concept| {
         let page = ConceptsPage::Concept(concept.id.clone());
-        let terms = concept.terms.iter().flat_map(|term| &term.words);
-        let words: Vec<&str> = concept.words.iter().chain(terms).map(String::as_str).collect();
-        let about = [&concept.sentence, " ", &*words.join(" ")].concat();
-        let action = UserAction::Request(ScenarioRequest::link(page.fragment()));
-        PaletteEntry { name, about, action }
+        PaletteEntry {
+            name: [&words::plain("page-concept"), " · ", &concept.title].concat(),
+            summary: concept.sentence.clone(),
+            text: texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default(),
+            words: Searchable::concept(concept, texts),
+            action: UserAction::Request(ScenarioRequest::link(page.fragment())),
+        }
     });
-    let scenarios = library().into_iter().map(|row| {
-        let name = [&protocol_title(row.protocol), " · ", &row.title].concat();
+    let rows = story_summaries::loaded().map_or_else(library, |list| list());
+    let scenarios = rows.into_iter().map(|row| {
         let action = UserAction::Request(ScenarioRequest::library(row.protocol, row.id));
-        PaletteEntry { name, about: row.summary, action }
+        let protocol = protocol_title(row.protocol);
+        PaletteEntry::in_group(&protocol, &row.title, &row.summary, action)
     });
-    concepts.chain(scenarios)
+    let theme = PaletteEntry::new(words::plain("page-find-theme"), UserAction::NextTheme);
+    concepts.chain(scenarios).chain([theme])
 }
 
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_name_matches_if_it_contains_every_word_of_the_query() {
-        assert!(super::matches("Raft · A leader crashes", "crash raft"));
-        assert!(!super::matches("Raft · A leader crashes", "crash paxos"));
-        assert!(super::matches("anything", " "));
+/// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.
+async fn fetch_texts() -> bool {
+    let has_map = glossary::fetch().await;
+    let has_stories = story_summaries::load().await;
+    if TEXTS.get().is_none() {
+        let Some(texts) = glossary::fetch_file("search").await else { return false };
+        TEXTS.get_or_init(|| texts);
     }
+    has_map && has_stories
 }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(crate) struct OverlayProps<'a> {
     pub(crate) lab: &'a LabHandle,
     pub(crate) view_version: ViewVersion,
-    /// Whether the page shows the run, and not the map.
+    /// Whether the page shows the run, and not the map or a still figure.
     pub(crate) shows_run: bool,
     /// Whether the user may change the run.
     pub(crate) editable: bool,
@@ -45,7 +45,9 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         Dialog::Share => html! { <Share key={page.view_version.epoch} {lab} {send} /> },
         Dialog::Help => html! {
             <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}>
-                <Legend key={page.view_version.epoch} {lab} />
+                if page.shows_run {
+                    <Legend key={page.view_version.epoch} {lab} />
+                }
             </Help>
         },
         Dialog::CommandPalette => {

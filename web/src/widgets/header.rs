@@ -14,6 +14,9 @@ pub(crate) struct Props {
     /// The link and the title of the concept from which the reader came.
     #[prop_or_default]
     pub(crate) concept: Option<[String; 2]>,
+    /// Whether a sentence below it says what Faultline is.
+    #[prop_or_default]
+    pub(crate) introduces: bool,
     pub(crate) theme: Theme,
     pub(crate) send: Callback<UserAction>,
 }
@@ -24,9 +27,8 @@ pub(crate) fn Header(props: &Props) -> Html {
     let [protocol, title] = props.titles.clone();
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let show = |dialog: Dialog| onclick(UserAction::ShowDialog(Some(dialog)));
-    let help = words::plain("page-help");
     let large = words::plain("page-full-screen");
-    html! {
+    let bar = html! {
         <header class="header-bar">
             <span class="brand">
                 { logo() }
@@ -49,9 +51,18 @@ pub(crate) fn Header(props: &Props) -> Html {
                 { icon(Icon::FullScreen) }
             </button>
             { theme_button(props.theme, &props.send) }
-            <button type="button" class="square-button help" title={help.clone()} aria-label={help}
-                onclick={show(Dialog::Help)}>{ icon(Icon::Help) }</button>
+            { help_button(&props.send) }
         </header>
+    };
+    html! { <>{ bar }{ props.introduces.then(introduction).unwrap_or_default() }</> }
+}
+
+fn introduction() -> Html {
+    let systems = words::say("page-systems", &[("count", faultline_lab::protocol_count().into())]);
+    html! {
+        <aside class="introduction">
+            { words::plain("page-introduction") + " " }<a href="#map">{ systems }</a>
+        </aside>
     }
 }
 
@@ -64,7 +75,19 @@ pub(crate) fn find_button(send: &Callback<UserAction>) -> Html {
     let open = |_: MouseEvent| UserAction::ShowDialog(Some(Dialog::CommandPalette));
     html! {
         <button type="button" class="palette-button" onclick={send.reform(open)}>
-            { words::plain("page-find") }<kbd aria-hidden="true">{ "Ctrl K" }</kbd>
+            { icon(Icon::Find) }{ words::plain("page-find") }
+            <kbd aria-hidden="true">{ "Ctrl K" }</kbd>
+        </button>
+    }
+}
+
+/// The button that opens the help.
+pub(crate) fn help_button(send: &Callback<UserAction>) -> Html {
+    let name = words::plain("page-help");
+    html! {
+        <button type="button" class="square-button help" title={name.clone()} aria-label={name}
+            onclick={send.reform(|_: MouseEvent| UserAction::ShowDialog(Some(Dialog::Help)))}>
+            { icon(Icon::Help) }
         </button>
     }
 }

@@ -22,6 +22,7 @@ pub(crate) enum Icon {
     Heal,
     FullScreen,
     Theme,
+    Find,
     Help,
     Close,
 }
@@ -46,6 +47,7 @@ pub(crate) fn icon(icon: Icon) -> Html {
         Icon::Heal => ("M3 9h12M9 3v12", true),
         Icon::FullScreen => ("M3 7V3h4M11 3h4v4M15 11v4h-4M7 15H3v-4", true),
         Icon::Theme => ("M9 2a7 7 0 1 0 0 14zM9 2a7 7 0 0 1 0 14", true),
+        Icon::Find => ("M11.5 11.5a5 5 0 1 0-7.1 0 5 5 0 0 0 7.1 0l4 4", true),
         Icon::Help => ("M6.2 6.6a2.8 2.8 0 1 1 4.4 2.3C9.5 9.7 9 10 9 11.2M9 14v.3", true),
         Icon::Close => ("M5 5l8 8M13 5l-8 8", true),
     };

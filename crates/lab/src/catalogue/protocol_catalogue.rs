@@ -83,6 +83,11 @@ pub(crate) fn titles() -> &'static str {
     include_str!(concat!(env!("OUT_DIR"), "/titles.txt"))
 }
 
+/// The summaries of all scenarios. The page has them in a part of their own, for searching.
+pub(crate) fn summaries() -> &'static str {
+    include_str!(concat!(env!("OUT_DIR"), "/summaries.txt"))
+}
+
 /// Protocols that solve the same problem as others: in each line the id and the problem. The page
 /// has them in the part that compares runs.
 pub(crate) fn problems() -> &'static str {

@@ -29,6 +29,20 @@ pub fn rows() -> Vec<LibraryRow> {
     protocol_catalogue::titles().lines().filter_map(row).collect()
 }
 
+/// Every scenario with its summary, also if its protocol is not loaded.
+#[must_use]
+pub fn library_with_summaries() -> Vec<LibraryRow> {
+    let mut rows = rows();
+    for line in protocol_catalogue::summaries().lines() {
+        let mut parts = line.splitn(3, '\t');
+        let name = (parts.next(), parts.next());
+        if let Some(row) = rows.iter_mut().find(|row| (Some(row.protocol), Some(row.id)) == name) {
+            parts.next().unwrap_or_default().clone_into(&mut row.summary);
+        }
+    }
+    rows
+}
+
 /// The story to read after the one with this title: the next one in the path through its protocol,
 /// or the first one of the next protocol.
 pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {
@@ -75,6 +89,12 @@ pub(crate) fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'sta
 /// The ids of all protocols, loaded or not.
 pub(crate) fn protocol_ids() -> Vec<&'static str> {
     protocol_catalogue::entries().iter().map(|entry| entry.id).collect()
+}
+
+/// How many protocols there are, loaded or not.
+#[must_use]
+pub fn protocol_count() -> usize {
+    protocol_catalogue::entries().len()
 }
 
 /// The ids of the scenarios of a protocol; none if it is not loaded.

@@ -1,48 +1,55 @@
 //! The map and the pages of concepts, which show the run within their texts.
 
 use super::RunPage;
-use crate::actions::concepts_page::ConceptsPage;
 use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::concepts::{self, PlaceProps};
+use faultline_concepts::ConceptSummary;
 use yew::prelude::*;
 
+/// Within a text the run looks as in a page that embeds it, and *Details* shows its panels.
+const IN_A_TEXT: &str = "embed=1&panels=inspector,properties,events,captions,sentence";
+
 impl RunPage {
-    /// The run as the place shows it: in the middle of a text, or alone.
-    pub(super) fn view_place(&self, run: Html) -> Html {
-        let (class, role) = match &self.place {
-            None => ("", None),
-            Some(ConceptsPage::Map) => ("with-map", None),
-            Some(ConceptsPage::Concept(_)) => ("with-concept", Some("main")),
-        };
-        let props = |place| PlaceProps { place, theme: self.theme, send: &self.common.send };
+    /// The run as the place shows it: in the middle of a text, or alone. The text has the `story`.
+    pub(super) fn view_place(&self, run: Html, story: Html) -> Html {
+        let (lab, send) = (&self.lab, &self.common.send);
+        let props = |place| PlaceProps { place, theme: self.theme, lab, tool: self.tool, send };
         let parts = self.place.as_ref().map(|it| concepts::view(&props(it))).unwrap_or_default();
+        let story = if self.shows_run() { story } else { Html::default() };
         // The run is always at the same place of the document: it goes on when its place changes.
         html! {
-            <div class={classes!("place", class)}>
-                <div class="beside">{ parts.beside }</div>
-                <div class="column" {role}>
+            <div class={classes!("place", parts.class)}>
+                <div class="beside">{ parts.header }</div>
+                <div class="column" role={self.place.as_ref().map(|_| "main")}>
                     <div class="above-run">{ parts.above_run }</div>
-                    <div class="run">{ run }</div>
-                    <div class="below-run">{ parts.below_run }</div>
+                    <div class="run">{ run }{ parts.over_run }</div>
+                    <div class="below-run">{ story }{ parts.below_run }</div>
                 </div>
+                <div class="beside">{ parts.neighbours }</div>
             </div>
         }
     }
 
-    /// The options for the run. Within a text it looks as in a page that embeds it.
+    /// Whether the run is seen: the map has none, and some concepts have a still figure.
+    pub(super) fn shows_run(&self) -> bool {
+        let has_run = |place| concepts::concept(place).is_some_and(ConceptSummary::has_run);
+        self.place.as_ref().is_none_or(has_run)
+    }
+
+    /// The options for the run.
     pub(super) fn options_of_run(&self, view_options: &ViewOptions) -> ViewOptions {
         if self.place.is_none() {
             return view_options.clone();
         }
         let ViewOptions { reduced_motion, editable, .. } = *view_options;
-        ViewOptions { editable, ..ViewOptions::parse("embed=1", reduced_motion) }
+        ViewOptions { editable, ..ViewOptions::parse(IN_A_TEXT, reduced_motion) }
     }
 
     /// The link and the title of the concept from which the reader came to the run.
     pub(super) fn concept_link(&self) -> Option<[String; 2]> {
         let place = self.came_from.as_ref()?;
-        Some([place.fragment(), concepts::title(place)?.to_owned()])
+        Some([place.fragment(), concepts::concept(place)?.title.clone()])
     }
 
     /// Shows the run in the lab.

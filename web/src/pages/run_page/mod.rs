@@ -15,7 +15,7 @@ use crate::base::words;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
 use crate::browser::live_region::{Announcement, LiveRegion};
-use crate::browser::page_url::ViewOptions;
+use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::dialog::dialogs;
@@ -36,6 +36,7 @@ use crate::widgets::shared_widgets::start_button;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use overlays::ChunkStatus;
+use std::mem::take;
 use yew::prelude::*;
 
 /// The state of the page. The state of the run is in `lab`.
@@ -57,6 +58,8 @@ pub(crate) struct RunPage {
     place: Option<ConceptsPage>,
     /// The place from which the run was opened.
     came_from: Option<ConceptsPage>,
+    /// Whether the page was opened without a link to anything.
+    is_first_visit: bool,
     /// Whether the words of the page can be explained.
     glossary: bool,
     theme: Theme,
@@ -125,6 +128,7 @@ impl Component for RunPage {
             lower_view: None,
             place: place.clone(),
             came_from: None,
+            is_first_visit: !view_options.embed && page_url::link() == "#",
             glossary: place.is_some(),
             theme: Theme::initial(view_options),
             shortcuts: shortcuts_enabled(),
@@ -180,13 +184,18 @@ impl Component for RunPage {
         let has_story = lab.has_story();
         let titles = lab.read(|it| [protocol_title(it.protocol()), it.title().to_owned()]);
         let editable = view_options.has_tools();
+        let mut story = html! {
+            <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
+                glossary={self.glossary} send={send.clone()} />
+        };
+        let in_text = if self.place.is_some() { take(&mut story) } else { Html::default() };
+        let introduces = self.is_first_visit && view_version.epoch == 0;
         let run = html! {
             <div class={page_class(view_options, self.details, has_story)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
-                <Header {titles} concept={self.concept_link()} theme={self.theme}
+                <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
                     send={send.clone()} />
-                <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
-                    glossary={self.glossary} send={send.clone()} />
+                { story }
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
                     has_handling={stage_handling::loaded().is_some()} is_main={self.place.is_none()}
                     {editable} escape_count={self.escape_count} send={send.clone()} />
@@ -200,7 +209,7 @@ impl Component for RunPage {
                 <div class="overlays">{ self.view_overlays(ctx, editable) }</div>
             </div>
         };
-        self.view_place(run)
+        self.view_place(run, in_text)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {

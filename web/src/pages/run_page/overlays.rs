@@ -1,7 +1,6 @@
 //! The sentence bar under the diagram, and what is shown on top of the page.
 
 use super::{Msg, RunPage};
-use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
@@ -56,7 +55,7 @@ impl RunPage {
         let page = OverlayProps {
             lab: &self.lab,
             view_version: self.view_version,
-            shows_run: self.place != Some(ConceptsPage::Map),
+            shows_run: self.shows_run(),
             editable,
             shortcuts: self.shortcuts,
             send,

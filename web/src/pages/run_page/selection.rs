@@ -3,6 +3,7 @@
 use super::RunPage;
 use crate::actions::user_actions::{Selection, Tool};
 use crate::base::lab::{Command, Condition, Input, NodeId};
+use crate::concepts;
 
 impl RunPage {
     pub(super) fn select(&mut self, selection: Option<Selection>) {
@@ -23,6 +24,7 @@ impl RunPage {
         let input = match self.tool {
             Some(Tool::Crash) if condition == Some(Condition::Down) => Input::Restart { node },
             Some(Tool::Crash) => Input::Crash { node },
+            Some(Tool::Request) if concepts::send_request(node) => return,
             Some(Tool::Request) => Input::request(node, None),
             Some(Tool::Cut) | None => {
                 let clicked = Some(Selection::Node(node));

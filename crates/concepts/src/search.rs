@@ -1,0 +1,266 @@
+//! What *Find* does with the words that a reader types: it forgives endings, spaces in formulas and
+//! a typing error, and puts what has them in its title first.
+
+use crate::ConceptSummary;
+use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
+
+/// Only so many characters of a query count, and so many terms.
+const QUERY_MAX: usize = 200;
+const TERMS_MAX: usize = 10;
+/// The signs that make a formula of the words beside them.
+const OPERATORS: [char; 4] = ['+', '=', '<', '>'];
+/// The words of a question that say nothing about its subject.
+const FILLERS: &str = " a an and are can do does for how i in is it of on or the to what when \
+                       where which who why with ";
+
+/// The file `search.json`: the texts that the page does not have before they are opened.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SearchTexts {
+    /// All that the page of each concept says.
+    pub concepts: Vec<SearchText>,
+}
+
+/// The text of a concept.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SearchText {
+    /// Whose text it is.
+    pub id: String,
+    /// Plain text.
+    pub text: String,
+}
+
+impl SearchTexts {
+    /// The text of a concept.
+    #[must_use]
+    pub fn concept(&self, id: &str) -> Option<&str> {
+        Some(&self.concepts.iter().find(|it| it.id == id)?.text)
+    }
+}
+
+/// Something that can be found. All its parts are in the form that [`words`] gives.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Searchable {
+    title: String,
+    /// What it belongs to, and other words for it.
+    keywords: String,
+    summary: String,
+    text: String,
+    /// Of two that fit equally well, a concept is first.
+    is_concept: bool,
+}
+
+impl Searchable {
+    /// Something in a `group`, such as a story of a protocol. Any part may be empty.
+    #[must_use]
+    pub fn new(group: &str, title: &str, summary: &str, text: &str) -> Self {
+        let [keywords, title, summary, text] = [group, title, summary, text].map(words);
+        Self { title, keywords, summary, text, is_concept: false }
+    }
+
+    /// A concept, with its whole text if the texts are there.
+    #[must_use]
+    pub fn concept(concept: &ConceptSummary, texts: Option<&SearchTexts>) -> Self {
+        let terms = concept.terms.iter().flat_map(|term| &term.words);
+        let keywords: Vec<&str> = concept.words.iter().chain(terms).map(String::as_str).collect();
+        let text = texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default();
+        let plain = Self::new(&keywords.join(" "), &concept.title, &concept.sentence, text);
+        Self { is_concept: true, ..plain }
+    }
+
+    fn parts(&self) -> [&str; 4] {
+        [&self.title, &self.keywords, &self.summary, &self.text]
+    }
+
+    /// How well a term fits; 0 if it is not there.
+    fn score(&self, term: &Term) -> usize {
+        let scores = [[120, 80], [70, 45], [36, 24], [10, 2]];
+        let mut parts = self.parts().into_iter().zip(scores);
+        let best = parts.find_map(|(part, [whole, beginning])| {
+            let is_there = part.contains(&term.beginning);
+            is_there.then(|| if term.count(part) > 0 { whole } else { beginning })
+        });
+        best.map_or(0, |best| best + term.count(&self.text).min(8))
+    }
+}
+
+/// A word or a formula of a query.
+#[derive(Debug)]
+struct Term {
+    /// A space, and the word without its ending.
+    beginning: String,
+}
+
+impl Term {
+    fn new(word: &str) -> Self {
+        let mut stems = ["ing", "ed", "es", "s"].iter().filter_map(|it| word.strip_suffix(it));
+        let stem = stems.find(|stem| stem.len() >= 4).unwrap_or(word);
+        Self { beginning: [" ", stem].concat() }
+    }
+
+    /// How often it is in a text as a whole word, with any ending.
+    fn count(&self, text: &str) -> usize {
+        let endings = [" ", "s ", "e ", "es ", "d ", "ed ", "ing "];
+        let has_ending = |rest: &&str| endings.iter().any(|ending| rest.starts_with(ending));
+        let rests = text.match_indices(&self.beginning).map(|(at, it)| &text[at + it.len()..]);
+        rests.filter(has_ending).count()
+    }
+}
+
+/// What a reader has typed.
+#[derive(Debug)]
+pub struct Query {
+    terms: Vec<Term>,
+}
+
+impl Query {
+    /// Reads a query. A word that is nowhere in `all` is taken for the most similar one that is.
+    #[must_use]
+    pub fn new(typed: &str, all: &[Searchable]) -> Self {
+        let typed = words(&typed.chars().take(QUERY_MAX).collect::<String>());
+        let mut phrases: Vec<String> = Vec::new();
+        for word in typed.split_whitespace() {
+            match phrases.last_mut() {
+                Some(last) if last.ends_with(OPERATORS) || word.ends_with(OPERATORS) => {
+                    last.extend([" ", word]);
+                }
+                _ => phrases.push(word.to_owned()),
+            }
+        }
+        let is_filler = |word: &String| FILLERS.contains(&[" ", word, " "].concat());
+        if !phrases.iter().all(is_filler) {
+            phrases.retain(|word| !is_filler(word));
+        }
+        let term = |word: &String| {
+            let term = Term::new(word);
+            let mut parts = all.iter().flat_map(Searchable::parts);
+            let is_known = parts.any(|part| part.contains(&term.beginning));
+            if is_known { term } else { most_similar(word, all).map_or(term, Term::new) }
+        };
+        Self { terms: phrases.iter().take(TERMS_MAX).map(term).collect() }
+    }
+
+    /// The places in `all` of what is found, the best first. If nothing has all terms, it is what
+    /// has the most, and more than half. An empty query finds everything, in its order.
+    #[must_use]
+    pub fn rank(&self, all: &[Searchable]) -> Vec<usize> {
+        if self.terms.is_empty() {
+            return (0..all.len()).collect();
+        }
+        let rate = |(place, it): (usize, &Searchable)| {
+            let scores: Vec<usize> = self.terms.iter().map(|term| it.score(term)).collect();
+            let found = scores.iter().filter(|score| **score > 0).count();
+            // A title that consists of the terms beats one that mentions them.
+            let length = it.title.split_whitespace().count().max(1);
+            let share = 60 * self.count_in(&it.title).min(length) / length;
+            let score = scores.iter().sum::<usize>() + share + if it.is_concept { 5 } else { 0 };
+            (found, Reverse(score), place)
+        };
+        let mut rated: Vec<_> = all.iter().enumerate().map(rate).collect();
+        let most = rated.iter().map(|it| it.0).max().unwrap_or(0);
+        rated.retain(|it| it.0 == most && 2 * most > self.terms.len());
+        rated.sort_unstable();
+        rated.into_iter().map(|(.., place)| place).collect()
+    }
+
+    /// The sentence of `text` that has the most of the terms that `shown` lacks, if any has one.
+    #[must_use]
+    pub fn excerpt<'a>(&self, shown: &str, text: &'a str) -> Option<&'a str> {
+        let shown = words(shown);
+        let lacking = || self.terms.iter().filter(|term| !shown.contains(&term.beginning));
+        lacking().next()?;
+        let rate = |sentence: &'a str| {
+            let words = words(sentence);
+            let found = lacking().filter(|term| words.contains(&term.beginning)).count();
+            (found > 0).then_some((Reverse(found), sentence.trim()))
+        };
+        let sentences = text.lines().flat_map(|line| line.split_inclusive(". "));
+        Some(sentences.filter_map(rate).min_by_key(|it| it.0)?.1)
+    }
+
+    fn count_in(&self, words: &str) -> usize {
+        self.terms.iter().filter(|term| words.contains(&term.beginning)).count()
+    }
+}
+
+/// The words and operators of a text in lower case, each between two spaces. Only the case of ASCII
+/// letters is ignored: the texts are English, and the tables for other scripts are large.
+fn words(text: &str) -> String {
+    let mut words = String::from(" ");
+    for letter in text.chars().chain([' ']) {
+        if letter.is_alphanumeric() {
+            words.push(letter.to_ascii_lowercase());
+            continue;
+        }
+        if !words.ends_with(' ') {
+            words.push(' ');
+        }
+        if OPERATORS.contains(&letter) {
+            words.extend([letter, ' ']);
+        }
+    }
+    words
+}
+
+/// The word of `all` that is one typing error away, or two in a long word. Of several, it is the
+/// one in a title. In running text only words with the same first letter are tried.
+fn most_similar<'a>(typed: &str, all: &'a [Searchable]) -> Option<&'a str> {
+    let errors_max = match typed.len() {
+        0..4 => return None,
+        4..8 => 1,
+        _ => 2,
+    };
+    let in_part = |part: usize| {
+        let words = all.iter().flat_map(move |it| it.parts()[part].split(' '));
+        words.filter(move |word| part < 2 || word.bytes().next() == typed.bytes().next())
+    };
+    let near = (0..4).flat_map(in_part).filter(|it| it.len().abs_diff(typed.len()) <= errors_max);
+    let rated = near.map(|word| (strsim::osa_distance(typed, word), word));
+    Some(rated.filter(|it| it.0 <= errors_max).min_by_key(|it| it.0)?.1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn found(typed: &str) -> Vec<usize> {
+        let all = [
+            Searchable::new("Paxos", "Two phases", "A leader is not needed.", ""),
+            Searchable::new("Raft", "A leader crashes", "What becomes of its writes?", ""),
+            Searchable::new("", "Leader", "", "It sends heartbeats."),
+        ];
+        Query::new(typed, &all).rank(&all)
+    }
+
+    #[test]
+    fn titles_come_first_and_words_may_be_in_any_order_and_form() {
+        assert_eq!(found("leader"), [2, 1, 0]);
+        assert_eq!(found("crashed raft"), [1]);
+        assert_eq!(found("heartbeat"), [2]);
+        assert_eq!(found("lea"), [2, 1, 0]);
+        assert_eq!(found(" "), [0, 1, 2]);
+    }
+
+    #[test]
+    fn one_of_three_words_may_be_missing_but_not_one_of_two() {
+        assert_eq!(found("why do raft leaders explode"), [1]);
+        assert_eq!(found("crash paxos"), [0; 0]);
+    }
+
+    #[test]
+    fn any_query_is_read() {
+        for typed in ["+", "+++>", "φφφφφ", "ßing", "\0", "’s", &"é+".repeat(100_000)] {
+            assert!(found(typed).len() <= 3);
+        }
+    }
+
+    #[test]
+    fn an_excerpt_has_what_the_title_lacks() {
+        let text = "It is a set. Reads meet writes if R + W > N. Majorities are usual.";
+        let excerpt = |typed| Query::new(typed, &[]).excerpt("Quorum", text);
+        assert_eq!(excerpt("quorum r+w>n"), Some("Reads meet writes if R + W > N."));
+        assert_eq!(excerpt("quorum"), None);
+    }
+}

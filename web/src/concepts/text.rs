@@ -1,0 +1,213 @@
+//! The text of a concept: what to try, four depths, and all that follows them.
+
+use super::fetch::scenario_link;
+use super::linked_text::paragraphs;
+use crate::actions::concepts_page::link;
+use crate::actions::user_actions::{Tab, UserAction};
+use crate::base::lab::{library, protocol_title};
+use crate::base::words;
+use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
+use crate::glossary;
+use faultline_concepts::{ConceptSummary, Text};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A text that is fetched once: comparing its address is enough.
+#[derive(Clone)]
+pub(super) struct PtrEqText(pub(super) Rc<Text>);
+
+impl PartialEq for PtrEqText {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) concept: &'static ConceptSummary,
+    pub(super) text: PtrEqText,
+    pub(super) send: Callback<UserAction>,
+}
+
+/// The depths of a text, with their names in the browser's storage.
+const DEPTHS: [(&str, &str); 4] = [
+    ("child", "page-depth-child"),
+    ("intuition", "page-depth-intuition"),
+    ("definition", "page-depth-definition"),
+    ("deep", "page-depth-deep"),
+];
+
+/// Everything below the story.
+#[component]
+pub(super) fn ConceptText(props: &Props) -> Html {
+    let saved = || {
+        let depth = load_setting(StorageKey::Depth);
+        DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or(1)
+    };
+    let depth = use_state(saved);
+    let (concept, text) = (props.concept, &props.text.0);
+    let tab = |(place, (name, word)): (usize, &(&'static str, &str))| {
+        let (depth, name) = (depth.clone(), *name);
+        let chosen = (*depth == place).to_string();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            depth.set(place);
+            // Without storage the choice lasts until another page is opened.
+            let _ = save_setting(StorageKey::Depth, name);
+        });
+        html! {
+            <button type="button" aria-pressed={chosen} {onclick}>{ words::plain(word) }</button>
+        }
+    };
+    let shown = [&text.child, &text.intuition, &text.definition, &text.deep_dive][*depth];
+    html! {
+        <div class="concept-text">
+            { view_task(&concept.live.task, &props.send) }
+            <div class="depths" role="group" aria-label={words::plain("page-depths")}>
+                { for DEPTHS.iter().enumerate().map(tab) }
+            </div>
+            <div class="depth-text">{ paragraphs(shown, concept) }</div>
+            { view_misconceptions(text) }
+            { view_questions(text) }
+            { view_scenarios(concept) }
+            { view_systems(text) }
+            { view_terms(concept) }
+            { view_next(concept) }
+            { view_sources(text) }
+        </div>
+    }
+}
+
+/// What to try in the run, if there is one. Where it names the settings, it has a button for them.
+fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html {
+    let settings = words::plain("page-settings");
+    let text = task.split_once(&settings).map_or_else(
+        || html! { task },
+        |(before, after)| {
+            let onclick = send.reform(|_| UserAction::OpenTab(Some(Tab::Settings)));
+            html! {
+                <>
+                    { before }
+                    <button type="button" class="text-button" {onclick}>{ &settings }</button>
+                    { after }
+                </>
+            }
+        },
+    );
+    html! {
+        <p class="task" hidden={task.is_empty()}>
+            <b>{ words::plain("page-try") }</b>{ " " }{ text }
+        </p>
+    }
+}
+
+fn view_misconceptions(text: &Text) -> Html {
+    let item = |it: &faultline_concepts::Misconception| {
+        let see = it.scenario.as_deref().map(|scenario| {
+            html! {
+                <>{ " " }<a href={["#", &scenario_link(scenario)].concat()}>
+                    { words::plain("page-see-it") }
+                </a></>
+            }
+        });
+        html! { <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }{ for see }</p></li> }
+    };
+    html! {
+        <section>
+            <h2>{ words::plain("page-misconceptions") }</h2>
+            <ul class="misconceptions">{ for text.misconceptions.iter().map(item) }</ul>
+        </section>
+    }
+}
+
+fn view_questions(text: &Text) -> Html {
+    let item = |it: &faultline_concepts::Question| {
+        html! { <details><summary>{ &it.question }</summary><p>{ &it.answer }</p></details> }
+    };
+    html! {
+        <section>
+            <h2>{ words::plain("page-questions") }</h2>
+            { for text.questions.iter().map(item) }
+        </section>
+    }
+}
+
+/// Links to the scenarios that show the concept.
+fn view_scenarios(concept: &ConceptSummary) -> Html {
+    let title = if concept.has_run() { "page-see-it-happen" } else { "page-similar-stories" };
+    let rows = library();
+    let link = |scenario: &String| {
+        let (protocol, id) = scenario.split_once('/')?;
+        let row = rows.iter().find(|row| row.protocol == protocol && row.id == id)?;
+        Some(html! {
+            <li><a href={["#", &scenario_link(scenario)].concat()}>
+                <small>{ protocol_title(row.protocol) }</small><b>{ &row.title }</b>
+            </a></li>
+        })
+    };
+    html! {
+        <section>
+            <h2>{ words::plain(title) }</h2>
+            <ul class="scenario-cards">{ for concept.more.iter().filter_map(link) }</ul>
+        </section>
+    }
+}
+
+fn view_systems(text: &Text) -> Html {
+    let item = |it: &faultline_concepts::System| {
+        html! { <li><b>{ &it.name }</b>{ " " }{ &it.choice }</li> }
+    };
+    html! {
+        <section>
+            <h2>{ words::plain("page-in-the-world") }</h2>
+            <ul class="systems">{ for text.systems.iter().map(item) }</ul>
+        </section>
+    }
+}
+
+fn view_terms(concept: &ConceptSummary) -> Html {
+    if concept.terms.is_empty() {
+        return Html::default();
+    }
+    let item = |it: &faultline_concepts::GlossaryTerm| {
+        html! { <div><dt>{ &it.words[0] }</dt><dd>{ &it.sentence }</dd></div> }
+    };
+    html! {
+        <section>
+            <h2>{ words::plain("page-terms") }</h2>
+            <dl class="terms">{ for concept.terms.iter().map(item) }</dl>
+        </section>
+    }
+}
+
+/// The concept to read next, with its place if it is in the course.
+fn view_next(concept: &ConceptSummary) -> Html {
+    let Some(map) = glossary::map() else { return Html::default() };
+    let count = map.course().len();
+    let next = concept.next.as_ref().and_then(|next| map.get(next)).map(|next| {
+        let place = map.place(&next.id).filter(|place| *place < count);
+        let title = place.map_or_else(
+            || words::plain("page-next-beside"),
+            |place| {
+                let position = [("place", (place + 1).into()), ("count", count.into())];
+                words::say("page-next-concept", &position)
+            },
+        );
+        html! {
+            <a class="next-concept" href={link(&next.id)}>
+                <small>{ title }</small>
+                <b>{ &next.title }</b>
+                <span>{ &next.sentence }</span>
+            </a>
+        }
+    });
+    next.unwrap_or_default()
+}
+
+fn view_sources(text: &Text) -> Html {
+    html! {
+        <section class="sources">
+            <h2>{ words::plain("page-sources") }</h2>
+            <ul>{ for text.sources.iter().map(|source| html! { <li>{ source }</li> }) }</ul>
+        </section>
+    }
+}
