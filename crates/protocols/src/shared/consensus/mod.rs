@@ -3,4 +3,5 @@
 
 pub(crate) mod ballot;
 pub(crate) mod ballot_history;
+pub(crate) mod ballot_picture;
 pub(crate) mod quorum;

@@ -5,4 +5,5 @@ pub(crate) mod progress_deadlines;
 pub(crate) mod lane_bars;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
+pub(crate) mod state_bars;
 pub(crate) mod traitors;
