@@ -31,42 +31,60 @@ commit-mark-aborted = has aborted
 
 commit-message-prepare = Prepare
     .meaning = The coordinator asks whether the participant can do its part.
+    .short = Prepare?
 commit-message-vote-yes = yes vote
     .article = a
     .meaning = The participant is prepared. From now on it waits for the outcome.
+    .short = Yes
 commit-message-vote-no = no vote
     .article = a
     .meaning = The participant cannot do its part, and has aborted.
+    .short = No
 commit-message-precommit = PreCommit
     .meaning = All participants have voted yes. They learn this before anyone commits.
+    .short = PreCommit
 commit-message-precommitted = reply to PreCommit
     .article = a
     .meaning = The node knows that all have voted yes.
+    .short = OK
 commit-message-commit = Commit
     .meaning = The transaction is committed: the participant makes its changes.
+    .short = Commit
 commit-message-abort = Abort
     .meaning = The transaction is aborted: the participant makes no changes.
+    .short = Abort
 commit-message-acknowledge = acknowledgement
     .article = an
     .meaning = The participant has committed.
+    .short = Done
 commit-message-inquire = inquiry
     .article = an
     .meaning = A node that does not learn the outcome asks the others for it.
+    .short = Commit or abort?
 commit-message-report = report
     .article = a
     .meaning = The answer to an inquiry: how far the transaction is at this node.
+    .short = I don’t know
 commit-message-new-ballot = new ballot (1a)
     .article = a
     .meaning = A node that does not know the outcome asks the acceptors for the votes.
+    .short = Which votes?
 commit-message-promise = Promise (1b)
     .meaning = The acceptor reports the votes that it has. It will accept nothing in a lower ballot.
+    .short = { $yes } voted yes
 commit-message-accept = Accept (2a)
     .meaning = The acceptors are to accept these votes. A vote that was not found is a no.
+    .short = Accept: { $yes } voted yes
 commit-message-accepted = Accepted (2b)
     .meaning = The acceptor has accepted the votes of all participants. A majority of acceptors is enough.
+    .short = { $ballot ->
+        [none] All voted yes
+       *[other] Accepted
+    }
 commit-message-refuse = refusal
     .article = a
     .meaning = The acceptor has promised a higher ballot to another node.
+    .short = No, promised { $ballot }
 commit-timer-answer = answer
     .meaning = If it runs out, a vote, an answer or the outcome has not come in time.
 
@@ -134,3 +152,61 @@ commit-knob-timeout_ms = how long a node waits for answers
 commit-knob-places = places that each participant can book
 commit-knob-vote_unsaved = participants vote before their vote is on disk
 commit-knob-give_up = participants that do not learn the outcome abort
+
+## The picture
+
+commit-picture-client = Traveller { $client }
+commit-picture-coordinator = Coordinator
+commit-picture-company = { $number ->
+    [1] Airline
+    [2] Hotel
+    [3] Car rental
+    [4] Railway
+    [5] Ferry
+    [6] Bus line
+    [7] Museum
+    [8] Theatre
+   *[9] Restaurant
+    }
+commit-picture-place = { $number ->
+    [2] bed
+    [3] car
+    [7] ticket
+    [9] table
+   *[other] seat
+    }
+commit-picture-acceptor = Acceptor { $number }
+commit-picture-decision = decision
+commit-picture-undecided = none
+commit-picture-commit = commit
+commit-picture-abort = abort
+commit-picture-yes = yes
+commit-picture-no = no
+commit-picture-is-late = too late
+commit-picture-is-asked = vote?
+commit-picture-votes = votes
+commit-picture-yes-votes = voted yes
+commit-picture-acceptors = acceptors
+commit-picture-held = held
+commit-picture-booked = booked
+commit-picture-sold-out = sold out
+commit-picture-free = free
+commit-picture-blocked = blocked
+commit-picture-is-idle = idle
+commit-picture-collects-votes = collects the votes
+commit-picture-precommits = says: all voted yes
+commit-picture-announces = announces commit
+commit-picture-needs-acceptors = needs the acceptors
+commit-picture-has-not-voted = has not voted
+commit-picture-is-prepared = voted yes, waits
+commit-picture-knows-all-yes = knows: all voted yes
+commit-picture-inquires = asks the others
+commit-picture-is-blocked = blocked
+commit-picture-keeps-votes = keeps the votes
+commit-picture-has-promised = promised ballot { $ballot }
+commit-picture-sent-vote-yes = Yes
+commit-picture-sent-vote-no = No
+commit-picture-sent-precommitted = OK
+commit-picture-sent-acknowledge = Done
+commit-picture-sent-inquire = Commit or abort?
+commit-picture-sent-report = I don’t know

@@ -36,6 +36,7 @@ mod disk;
 mod message;
 mod node_state;
 mod participant;
+mod picture;
 mod properties;
 mod show;
 mod takeover;
@@ -49,6 +50,7 @@ pub use message::{Content, Message};
 pub use node_state::{ClientAnswer, InDoubtReport, Node, Request, Timer, Waiting};
 pub use properties::CheckerState;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -142,6 +144,10 @@ impl faultline_kernel::Protocol for Commit {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
