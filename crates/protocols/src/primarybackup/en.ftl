@@ -22,27 +22,38 @@ primarybackup-strip = updates
 primarybackup-message-ping = ping
     .article = a
     .meaning = The server shows the view service that it runs.
+    .short = ping
 primarybackup-message-new-view = new view
     .article = a
     .meaning = The view service says who is the primary from now on, and who the backups are.
+    .short = View { $view }: { $primary } is primary
 primarybackup-message-copy = copy of the data
     .article = a
     .meaning = At the beginning of a view, the primary sends its backups all updates that it has.
+    .short = All data, view { $view }
 primarybackup-message-update = update
     .article = an
     .meaning = The backup is to store this update.
+    .short = { $update }, view { $view }
 primarybackup-message-confirm = confirmation
     .article = a
     .meaning = The backup has this update on disk, and all earlier ones.
+    .short = { $updates ->
+        [0] OK
+       *[other] Have update { $updates }
+    }
 primarybackup-message-ask-backup = “still primary?” question
     .article = a
     .meaning = A client wants to read. The primary has to know whether another server has taken its place.
+    .short = Am I still primary?
 primarybackup-message-agree = “still primary” reply
     .article = a
     .meaning = The backup knows of no newer view.
+    .short = You are
 primarybackup-message-refuse = refusal
     .article = a
     .meaning = The server is in a newer view. It tells the sender who the primary is there.
+    .short = No, view { $view }
 primarybackup-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not confirmed.
 primarybackup-timer-silence = silence
@@ -57,14 +68,14 @@ primarybackup-field-confirmed = confirmed up to update
 primarybackup-field-update = update
 primarybackup-field-number = number
 
-primarybackup-note-asks-for-view = { $node } may have missed updates while it was down, and does not know who the primary is now. It asks { $service }, the view service.
+primarybackup-note-asks-for-view = { $node } may have missed updates while it was down, and does not know who the primary is now. It asks { $service }.
 primarybackup-note-is-silent = { $node } has heard nothing from { $server } for { $waited }, and takes it to have crashed.
 primarybackup-note-has-restarted = { $server } has restarted, and may have missed updates. So { $node } begins a new view.
 primarybackup-note-lets-join = { $node } hears from { $server }, which is not in the current view, and lets it join.
 primarybackup-note-begins-view = { $node } begins view { $view }. Primary: { $first }. Backups: { $others }.
 primarybackup-note-lacks-data = No running server is known to have all the data. So { $node } cannot begin a new view, and view { $view } stays.
 primarybackup-note-knows-request = { $node } has already carried out this request of client { $client }, or a later one. So { $update } has no effect now.
-primarybackup-note-starts-empty = { $node } finds its disk empty, while the other nodes may have gone on. It tells { $service }, the view service, and waits for a view.
+primarybackup-note-starts-empty = { $node } finds its disk empty, while the other nodes may have gone on. It tells { $service }, and waits for a view.
 primarybackup-note-is-empty = { $server } has started with an empty disk. { $node } no longer counts it among the servers that have the data.
 primarybackup-note-loses-data = No server is left that is known to have all the data. { $node } goes on with what { $first } has, so confirmed updates may be lost.
 primarybackup-note-forgets-view = { $node } finds its disk empty, and does not know the view. It begins none until it has heard from every server.
@@ -101,18 +112,22 @@ primarybackup-request-write = { $client } asks { $node } to write { $key } = { $
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = write { $key }={ $value }
 primarybackup-request-read = { $client } asks { $node } to read { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = read { $key }
 primarybackup-request-compare-and-set = { $client } asks { $node } to set { $key } = { $value }, on condition that { $key } { $expected ->
     [none] was never set
    *[other] is { $expected }
     }.
+    .short = set { $key }={ $value } if { $expected }
 primarybackup-request-append = { $client } asks { $node } to append { $value } to { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = append { $value } to { $key }
 
 primarybackup-answer-done = done
 primarybackup-answer-read = { $value ->
@@ -142,3 +157,37 @@ primarybackup-knob-timeout_ms = silence after which a server is taken to have cr
 primarybackup-knob-asynchronous = the primary answers before its backups have the update
 primarybackup-knob-local_reads = every server reads its own copy, without asking any other
 primarybackup-knob-obey_old_views = backups also obey the primary of an old view
+
+## The picture
+
+primarybackup-picture-view = view { $view }
+primarybackup-picture-no-view = knows no view
+primarybackup-picture-view-service = View service
+primarybackup-picture-silent = presumed down
+primarybackup-picture-value = value
+primarybackup-picture-pending = pending
+primarybackup-picture-updates = updates
+primarybackup-picture-is-outside = not in the view
+primarybackup-picture-no-op = no-op
+primarybackup-picture-reads = read { $key }
+primarybackup-picture-waits = The last requests: milliseconds until the answer
+primarybackup-picture-request = { $kind ->
+    [read] read { $key }
+    [append] append { $value } to { $key }
+   *[other] write { $key }={ $value }
+    } at { $node }: { $answer }
+primarybackup-picture-answer = { $kind ->
+    [read] { $value ->
+        [none] no value
+       *[other] got { $value }
+    }
+    [differs] not set
+    [elsewhere] sent elsewhere
+    [busy] busy
+   *[other] done
+    }
+primarybackup-picture-no-answer = no answer yet
+primarybackup-picture-primary = primary
+primarybackup-picture-backups = backups
+primarybackup-picture-copies = stored by
+primarybackup-picture-obeys = obeys
