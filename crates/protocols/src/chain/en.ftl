@@ -26,24 +26,37 @@ chain-strip = updates
 chain-message-ping = ping
     .article = a
     .meaning = The server shows the view service that it runs.
+    .short = ping
 chain-message-new-view = new view
     .article = a
     .meaning = The view service says which servers are in the chain from now on.
+    .short = Chain: { $servers }
 chain-message-copy = copy of the data
     .article = a
     .meaning = All updates, for a server that joins the chain.
+    .short = All data
 chain-message-update = update
     .article = an
     .meaning = An update on its way down the chain.
+    .short = { $update }
 chain-message-acknowledge = acknowledgement
     .article = an
     .meaning = All updates up to this number have reached the tail.
+    .short = { $acknowledged ->
+        [0] OK
+       *[other] Ack { $acknowledged }
+    }
 chain-message-ask-tail = version query
     .article = a
     .meaning = A client wants to read here. The server has an update of the variable, and has to know whether the tail has it, too.
+    .short = Which version?
 chain-message-version = version
     .article = the
     .meaning = The tail has all updates up to this number.
+    .short = { $acknowledged ->
+        [0] No update yet
+       *[other] Update { $acknowledged }
+    }
 chain-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not acknowledged.
 chain-timer-silence = silence
@@ -59,14 +72,14 @@ chain-field-behind = server behind
 chain-field-update = update
 chain-field-number = number
 
-chain-note-asks-for-view = { $node } may have missed updates while it was down, and does not know whether it is still in the chain. It asks { $service }, the view service.
+chain-note-asks-for-view = { $node } may have missed updates while it was down, and does not know whether it is still in the chain. It asks { $service }.
 chain-note-is-silent = { $node } has heard nothing from { $server } for { $waited }, and takes it to have crashed.
 chain-note-has-restarted = { $server } has restarted, and may have missed updates. So { $node } begins a new view.
 chain-note-lets-join = { $node } hears from { $server }, which is not in the chain, and lets it join at the end.
 chain-note-begins-view = { $node } begins view { $view }. The chain is now { $all }.
 chain-note-lacks-data = No running server is known to have all the data. So { $node } cannot begin a new view, and view { $view } stays.
 chain-note-knows-request = { $node } has already carried out this request of client { $client }, or a later one. So { $update } has no effect now.
-chain-note-starts-empty = { $node } finds its disk empty, while the other nodes may have gone on. It tells { $service }, the view service, and waits for a view.
+chain-note-starts-empty = { $node } finds its disk empty, while the other nodes may have gone on. It tells { $service }, and waits for a view.
 chain-note-is-empty = { $server } has started with an empty disk. { $node } no longer counts it among the servers that have the data.
 chain-note-loses-data = No server is left that is known to have all the data. { $node } goes on with what { $first } has, so confirmed updates may be lost.
 chain-note-forgets-view = { $node } finds its disk empty, and does not know the view. It begins none until it has heard from every server.
@@ -107,18 +120,22 @@ chain-request-write = { $client } asks { $node } to write { $key } = { $value }{
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = write { $key }={ $value }
 chain-request-read = { $client } asks { $node } to read { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = read { $key }
 chain-request-compare-and-set = { $client } asks { $node } to set { $key } = { $value }, on condition that { $key } { $expected ->
     [none] was never set
    *[other] is { $expected }
     }.
+    .short = set { $key }={ $value } if { $expected }
 chain-request-append = { $client } asks { $node } to append { $value } to { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = append { $value } to { $key }
 
 chain-answer-done = done
 chain-answer-read = { $value ->
@@ -149,3 +166,36 @@ chain-knob-read_anywhere = every server answers reads, not only the tail (CRAQ)
 chain-knob-answer_early = the head answers before an update has reached the tail
 chain-knob-dirty_reads = every server answers reads with the newest value that it has
 chain-knob-no_resend = when a server has crashed, the one in front of it sends nothing again
+
+## The picture
+
+chain-picture-view = view { $view }
+chain-picture-no-view = knows no view
+chain-picture-view-service = View service
+chain-picture-silent = presumed down
+chain-picture-value = value
+chain-picture-pending = pending
+chain-picture-updates = updates
+chain-picture-is-outside = not in the view
+chain-picture-no-op = no-op
+chain-picture-reads = read { $key }
+chain-picture-waits = The last requests: milliseconds until the answer
+chain-picture-request = { $kind ->
+    [read] read { $key }
+    [append] append { $value } to { $key }
+   *[other] write { $key }={ $value }
+    } at { $node }: { $answer }
+chain-picture-answer = { $kind ->
+    [read] { $value ->
+        [none] no value
+       *[other] got { $value }
+    }
+    [differs] not set
+    [elsewhere] sent elsewhere
+    [busy] busy
+   *[other] done
+    }
+chain-picture-no-answer = no answer yet
+chain-picture-chain = chain
+chain-picture-is-head = head: takes writes
+chain-picture-is-tail = tail: answers reads

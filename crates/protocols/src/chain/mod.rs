@@ -27,6 +27,7 @@ mod protocol_info;
 mod config;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod reads;
 mod show;
@@ -51,6 +52,7 @@ use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::Command;
 use crate::shared::replication::replica_group::{GroupNotes, GroupProperties, ReplicaGroup};
 use crate::shared::replication::view_service;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 use protocol_info::{note, property};
 
@@ -171,6 +173,10 @@ impl faultline_kernel::Protocol for Chain {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
