@@ -17,20 +17,29 @@ leaderless-mark-hint = keeps a copy for { $about }
 
 leaderless-message-read = Read
     .meaning = The coordinator asks a node for its copy.
+    .short = { $key }?
 leaderless-message-found = copy
     .article = a
     .meaning = The copy of the node, with its version.
+    .short = { $value ->
+        [none] nothing
+       *[other] It is { $value }
+    }
 leaderless-message-store = Write
     .meaning = The node is to store this copy, unless it has a newer one. A client waits for it.
+    .short = Write { $copy }
 leaderless-message-repair = read repair
     .article = a
     .meaning = The replica has answered a read with an older copy. This is a newer one.
+    .short = Repair: { $copy }
 leaderless-message-handoff = handoff
     .article = a
     .meaning = The replica has not confirmed a write, so the copy is sent to it again.
+    .short = Handoff: { $copy }
 leaderless-message-stored = confirmation
     .article = a
     .meaning = The copy, or a newer one, is on the disk of the node.
+    .short = Stored { $copy }
 leaderless-timer-handoff = handoff
     .meaning = When it runs out, copies that were not confirmed are sent again.
 leaderless-timer-late-copies = read-repair
@@ -79,7 +88,7 @@ leaderless-note-is-stored = { $count ->
     } { $copy } or a newer copy on disk, which is enough. { $node } answers the client.
 leaderless-note-lacks-quorum = { $node } has waited { $waited }{ $other ->
     [none] {""}
-   *[other] {" "}since it last asked { $other } to stand in
+   *[other] {" "}since it last asked { $other }
     }, and only { $count } of the { $enough } replicas that it needs { $count ->
     [one] has
    *[other] have
@@ -91,7 +100,7 @@ leaderless-note-keeps-siblings = { $node } has { $copy } now. { $count ->
     }
 leaderless-note-repairs = The answer of { $replica } was an older copy, so { $replica } is to store { $copy }.
 leaderless-note-hands-off = { $node } has no confirmation from { $replica } for { $copy }, so it sends the copy there.
-leaderless-note-asks-stand-in = { $replica } does not answer. { $node } asks { $other } to stand in for it.
+leaderless-note-asks-stand-in = { $replica } does not answer. { $node } asks { $other } to take its place.
 leaderless-note-stands-in = { $node } takes { $copy } in place of { $replica }, with a hint that it belongs there.
 
 leaderless-request-write = { $client } asks { $node } to write { $key } = { $value }{ $replicas ->
@@ -99,11 +108,13 @@ leaderless-request-write = { $client } asks { $node } to write { $key } = { $val
     [one] , and wants one replica to store it
    *[other] , and wants { $replicas } replicas to store it
     }.
+    .short = write { $key }={ $value }
 leaderless-request-read = { $client } asks { $node } to read { $key }{ $replicas ->
     [none] {""}
     [one] , and needs an answer from only one replica
    *[other] , and needs answers from { $replicas } replicas
     }.
+    .short = read { $key }
 
 leaderless-answer-stored = stored
 leaderless-answer-found = { $value ->
@@ -133,3 +144,42 @@ leaderless-knob-early_reads = reads are answered before enough replicas have wha
 leaderless-knob-clock_versions = the version of a write is the time on the clock of a node
 leaderless-knob-sloppy = another node stands in for a replica that does not answer
 leaderless-knob-read_context = with vector clocks: a write replaces only what the last read at the same node returned (its context)
+
+## The picture
+
+leaderless-picture-stand-in = Stand-in
+leaderless-picture-is-no-replica = not a replica
+leaderless-picture-copy = copy
+leaderless-picture-version = version
+leaderless-picture-time = written at
+leaderless-picture-clock = clock
+leaderless-picture-replies = replies
+leaderless-picture-hints = hint for
+leaderless-picture-clock-entry = { $node }:{ $counter }
+leaderless-picture-reading = reads { $key }
+leaderless-picture-asking = asks for versions
+leaderless-picture-writing = writes { $copy }
+leaderless-picture-writing-back = writes back { $copy }
+leaderless-picture-write-set = acknowledged { $key }={ $value }
+leaderless-picture-read-set = answered the read
+leaderless-picture-only-reads = Read quorum R = { $read } of N = { $all }
+leaderless-picture-overlap = Read quorum R = { $read }, write quorum W = { $write }: R + W > N = { $all }
+leaderless-picture-may-miss = Read quorum R = { $read }, write quorum W = { $write }: R + W ≤ N = { $all }
+leaderless-picture-waits = The last requests: milliseconds until the answer
+leaderless-picture-request = { $kind ->
+    [read] read { $key }
+   *[other] write { $key }={ $value }
+    } at { $node }{ $replicas ->
+    [none] {""}
+   *[other] , needs { $replicas }
+    }: { $answer }
+leaderless-picture-answer = { $kind ->
+    [stored] done
+    [no-quorum] no quorum
+    [busy] busy
+   *[other] { $value ->
+        [none] no value
+       *[other] got { $value }
+    }
+    }
+leaderless-picture-no-answer = no answer yet

@@ -35,6 +35,7 @@ mod earlier_operations;
 mod hinted_handoff;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod replica;
 mod show;
@@ -51,6 +52,7 @@ pub use properties::CheckerState;
 pub use versions::{Stamp, Version, Versions};
 
 use alloc::vec::Vec;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -116,6 +118,10 @@ impl faultline_kernel::Protocol for Leaderless {
 
     fn earlier_operations(config: &Config, disks: &[Disk]) -> Vec<EarlierOperation> {
         earlier_operations::on_disks(config, disks)
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

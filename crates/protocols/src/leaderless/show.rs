@@ -54,7 +54,7 @@ fn cells(key: Key, copy: &Versions, disk: &Disk) -> Vec<StripCell> {
 }
 
 /// The replicas that have answered the oldest request that the node coordinates.
-fn vote_count(config: &Config, node: &Node) -> Option<VoteCount> {
+pub(super) fn vote_count(config: &Config, node: &Node) -> Option<VoteCount> {
     let mut operations = node.operations.values();
     let operation = operations.find(|operation| operation.phase != RequestPhase::Answered)?;
     let yes = match operation.phase {
