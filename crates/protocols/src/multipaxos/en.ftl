@@ -19,31 +19,42 @@ multipaxos-mark-behind = missing chosen slots
 
 multipaxos-message-prepare = Prepare (1a)
     .meaning = A candidate asks for a promise to accept nothing in a lower ballot.
+    .short = Prepare { $ballot }
 multipaxos-message-promise = Promise (1b)
     .meaning = The server promises to accept nothing in a lower ballot.
+    .short = Promise { $ballot }
 multipaxos-message-report = Promise (1b) with accepted commands
     .meaning = The server promises to accept nothing in a lower ballot. It reports what it has accepted.
+    .short = Promise { $ballot } (slot { $slot }: { $command })
 multipaxos-message-refused = refusal
     .meaning = The server has already promised a higher ballot.
     .article = a
+    .short = No, promised { $promised }
 multipaxos-message-accept = Accept (2a)
     .meaning = The leader asks the server to accept this command for a slot of the log.
+    .short = Accept slot { $slot }: { $command }
 multipaxos-message-accepted = Accepted (2b)
     .meaning = The server has accepted the command. Once a quorum has, the command is chosen.
+    .short = Accepted slot { $slot }
 multipaxos-message-chosen = Chosen
     .meaning = A quorum has accepted these commands, so they must not change any more.
+    .short = Slot { $slot } is chosen
 multipaxos-message-heartbeat = heartbeat
     .meaning = The leader shows that it is up, so that no other server tries to take over.
     .article = a
+    .short = heartbeat
 multipaxos-message-granted = lease
     .meaning = The server promises that for some time it will not help another one to become the leader.
     .article = a
+    .short = lease
 multipaxos-message-ask = request for chosen commands
     .meaning = The server is missing part of the log, from the slot in this message on.
     .article = a
+    .short = Slots from { $slot } on?
 multipaxos-message-snapshot = snapshot
     .meaning = The server has deleted the old commands from its log, so it sends their result.
     .article = a
+    .short = Snapshot up to { $chosen-slots }
 multipaxos-timer-election = election
     .meaning = If it runs out before a leader is heard from, the server tries to take over.
 multipaxos-timer-heartbeat = heartbeat
@@ -149,18 +160,22 @@ multipaxos-request-write = { $client } asks { $node } to write { $key } = { $val
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = write { $key }={ $value }
 multipaxos-request-read = { $client } asks { $node } to read { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = read { $key }
 multipaxos-request-compare-and-set = { $client } asks { $node } to set { $key } = { $value }, on condition that { $key } { $expected ->
     [none] was never set
    *[other] is { $expected }
     }.
+    .short = set { $key }={ $value } if { $expected }
 multipaxos-request-append = { $client } asks { $node } to append { $value } to { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = append { $value } to { $key }
 
 multipaxos-answer-done = done
 multipaxos-answer-read = { $value ->
@@ -225,3 +240,27 @@ multipaxos-knob-parallel_writes = leaders send commands and heartbeats while the
 
 multipaxos-badge = ballot { $number }
     .meaning = Each attempt to lead has a number. The server accepts nothing with a lower one.
+
+## The picture
+
+multipaxos-picture-ballot = ballot { $ballot }
+multipaxos-picture-promises = promises
+multipaxos-picture-accepted = accepted
+multipaxos-picture-follows = follows
+multipaxos-picture-timeout = timeout
+multipaxos-picture-chosen = chosen
+multipaxos-picture-slot = slot { $slot }
+multipaxos-picture-log = log
+multipaxos-picture-own-lease = lease
+multipaxos-picture-granted = granted
+multipaxos-picture-expired = expired
+multipaxos-picture-logs = Logs, by slot
+multipaxos-picture-is-chosen = chosen
+multipaxos-picture-not-chosen = not known to be chosen
+multipaxos-picture-values = values
+multipaxos-picture-in-snapshot = snapshot
+multipaxos-picture-gap = gap
+multipaxos-picture-no-op = no-op
+multipaxos-picture-reads = read { $key }
+multipaxos-picture-leads = leads
+multipaxos-picture-has-chosen = { $command } chosen

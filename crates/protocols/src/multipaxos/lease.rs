@@ -91,18 +91,18 @@ pub(super) fn on_granted(
 
 /// When the last heartbeat was sent that a quorum has answered with leases. A quorum of phase 2 is
 /// enough, because every quorum of phase 1 intersects it.
-fn last_renewal(leader: &Leader, cx: &impl Cx<MultiPaxos>) -> Option<Time> {
+fn last_renewal(leader: &Leader, config: &Config) -> Option<Time> {
     let mut sent: Vec<Time> = leader.last_grant.iter().copied().flatten().collect();
     sent.sort_unstable();
-    let quorum = cx.config().phase2_quorum.enough as usize;
+    let quorum = config.phase2_quorum.enough as usize;
     sent.get(sent.len().checked_sub(quorum)?).copied()
 }
 
 /// Until when the leader may answer reads from memory, by its own clock.
-pub(super) fn valid_until(node: &Node, cx: &impl Cx<MultiPaxos>) -> Option<Time> {
-    let lease = cx.config().lease?;
-    let renewed = last_renewal(node.leading()?, cx)?;
-    Some(renewed + Span(lease.0 / cx.config().clock_ratio))
+pub(super) fn valid_until(node: &Node, config: &Config) -> Option<Time> {
+    let lease = config.lease?;
+    let renewed = last_renewal(node.leading()?, config)?;
+    Some(renewed + Span(lease.0 / config.clock_ratio))
 }
 
 /// For how long no quorum has renewed the leader's lease, if the leader has to stop because of
@@ -114,7 +114,8 @@ pub(super) fn valid_until(node: &Node, cx: &impl Cx<MultiPaxos>) -> Option<Time>
 pub(super) fn lost_for(node: &Node, cx: &impl Cx<MultiPaxos>) -> Option<Span> {
     let patience = patience(cx.config())?;
     let leader = node.leading()?;
-    let renewed = last_renewal(leader, cx).map_or(leader.since, |sent| sent.max(leader.since));
+    let renewed =
+        last_renewal(leader, cx.config()).map_or(leader.since, |sent| sent.max(leader.since));
     let not_renewed = cx.now().since(renewed);
     (not_renewed > patience).then_some(not_renewed)
 }
@@ -181,13 +182,13 @@ mod tests {
         let mut cx = cx_with_leases();
         let mut node = leader();
         on_granted(&mut node, NodeId(0), Ballot(4), Time(9_000), &cx);
-        assert_eq!(valid_until(&node, &cx), None, "one of three servers is no quorum");
+        assert_eq!(valid_until(&node, &cx.config), None, "one of three servers is no quorum");
         on_granted(&mut node, NodeId(2), Ballot(4), Time(3_000), &cx);
         on_granted(&mut node, NodeId(2), Ballot(4), Time(2_000), &cx);
         on_granted(&mut node, NodeId(1), Ballot(1), Time(8_000), &cx);
-        assert_eq!(valid_until(&node, &cx), Some(Time(103_000)));
+        assert_eq!(valid_until(&node, &cx.config), Some(Time(103_000)));
         cx.config.clock_ratio = 1;
-        assert_eq!(valid_until(&node, &cx), Some(Time(403_000)));
+        assert_eq!(valid_until(&node, &cx.config), Some(Time(403_000)));
     }
 
     #[test]

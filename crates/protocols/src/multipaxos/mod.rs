@@ -41,6 +41,7 @@ mod lease;
 mod log;
 mod message;
 mod node_state;
+mod picture;
 mod prepare;
 mod properties;
 mod propose;
@@ -66,6 +67,7 @@ pub use properties::CheckerState;
 
 use crate::shared::kv::kv_requests;
 use alloc::vec::Vec;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -130,6 +132,10 @@ impl faultline_kernel::Protocol for MultiPaxos {
 
     fn earlier_operations(_: &Config, disks: &[Disk]) -> Vec<faultline_kernel::EarlierOperation> {
         earlier_operations::on_disks(disks)
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

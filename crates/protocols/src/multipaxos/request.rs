@@ -43,7 +43,7 @@ fn read_from_memory(
 ) -> bool {
     let Operation::Get { key } = command.operation else { return false };
     let caught_up = node.leading().is_some_and(|leader| node.log.chosen() >= leader.recovered_upto);
-    let left = lease::valid_until(node, cx).map(|valid_until| valid_until.since(cx.now()));
+    let left = lease::valid_until(node, cx.config()).map(|valid_until| valid_until.since(cx.now()));
     let leased = left.is_some_and(|left| left.0 > 0) && caught_up;
     if !leased && !cx.config().sabotage.stale_reads {
         return false;

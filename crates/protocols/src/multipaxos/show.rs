@@ -33,7 +33,7 @@ pub(super) fn node_view(config: &Config, node: Option<&Node>, disk: &Disk) -> No
 }
 
 /// Promises for a candidate; for a leader the acceptances in its first open slot.
-fn vote_count(node: &Node, config: &Config) -> Option<VoteCount> {
+pub(super) fn vote_count(node: &Node, config: &Config) -> Option<VoteCount> {
     let (yes, quorum) = match &node.role {
         Role::Candidate(candidate) => (candidate.promised, config.phase1_quorum),
         Role::Leader(leader) => (leader.proposals.front()?.accepted, config.phase2_quorum),
@@ -63,7 +63,7 @@ fn vote_cell(vote: Vote, chosen: bool) -> StripCell {
 }
 
 /// Whether a leader knows that a slot after a hole is chosen.
-fn leader_knows_chosen(node: Option<&Node>, slot: u64) -> bool {
+pub(super) fn leader_knows_chosen(node: Option<&Node>, slot: u64) -> bool {
     let Some(leader) = node.and_then(Node::leading) else { return false };
     let mut proposals = leader.proposals.iter();
     proposals.any(|proposal| proposal.slot == slot && proposal.chosen)
