@@ -31,29 +31,39 @@ fastpaxos-mark-any = may accept any value
 
 fastpaxos-message-prepare = Prepare (1a)
     .meaning = A coordinator asks for a promise to accept nothing in a lower round.
+    .short = Prepare { $round }
 fastpaxos-message-promise = Promise (1b)
     .meaning = The acceptor will accept nothing in a lower round. It has no accepted value to report.
+    .short = Promise { $round }
 fastpaxos-message-report = Promise (1b) with an accepted value
     .meaning =
         The acceptor will accept nothing in a lower round. It reports the last value it accepted.
+    .short = Promise { $round } ({ $accepted-round }: { $accepted-value })
 fastpaxos-message-refused = refusal
     .meaning = The acceptor has already promised a higher round.
     .article = a
+    .short = No, promised { $promised }
 fastpaxos-message-any = “any” message (2a)
     .meaning = The acceptor may accept the first value that it receives from a proposer.
     .article = an
+    .short = Accept { $round }: any
 fastpaxos-message-accept = Accept (2a)
     .meaning = The coordinator asks the acceptor to accept this value.
+    .short = Accept { $round }: { $value }
 fastpaxos-message-propose = proposal
     .meaning = A proposer sends its client’s value to every acceptor and coordinator.
     .article = a
+    .short = { $value }
 fastpaxos-message-accepted = Accepted (2b)
     .meaning = The acceptor has accepted the value. Once a quorum has, the value is chosen.
+    .short = Accepted { $round }: { $value }
 fastpaxos-message-chosen = Chosen
     .meaning = A quorum of acceptors has accepted this value, so the choice will not change.
+    .short = { $value } is chosen
 fastpaxos-message-ask = request for accepted values
     .meaning = A learner that may have missed messages asks what was accepted or chosen.
     .article = a
+    .short = What did you accept?
 fastpaxos-timer-retry = retry
     .meaning = When it runs out, a node that still waits for promises, or for a value to be chosen, tries again.
 
@@ -100,9 +110,10 @@ fastpaxos-note-ignores = An acceptor has reported that it accepted { $told } in 
 fastpaxos-note-forgets = The disk of { $node } says that it has promised round { $promised }, but { $node } starts without that promise. The rule is broken on purpose.
 fastpaxos-note-refers = { $node } is not a proposer. It tells the client to ask { $proposer }.
 fastpaxos-note-declines = { $node } does not accept { $value }: it has already accepted { $accepted } in round { $round }.
-fastpaxos-note-asks = { $node }, a learner, asks the acceptors which value they have accepted.
+fastpaxos-note-asks = { $node } asks the acceptors which value they have accepted.
 
 fastpaxos-request-propose = { $client } asks { $node } to propose { $value }.
+    .short = propose { $value }
 
 fastpaxos-answer-chosen = { $value } is chosen
 fastpaxos-answer-other = { $value } is chosen instead
@@ -143,3 +154,41 @@ fastpaxos-knob-share_ballots = coordinators use the same round numbers
 
 fastpaxos-badge = round { $number }
     .meaning = Each attempt to get a value chosen has a number: odd if it is fast, even if classic.
+
+## The picture
+
+fastpaxos-picture-coordinator = { $count ->
+    [one] Coordinator
+   *[other] Coordinator { $number }
+    }
+fastpaxos-picture-proposer = Proposer { $letter }
+fastpaxos-picture-acceptor = Acceptor { $number }
+fastpaxos-picture-learner = { $count ->
+    [one] Learner
+   *[other] Learner { $number }
+    }
+fastpaxos-picture-wants = wants
+fastpaxos-picture-chosen = learned
+fastpaxos-picture-promised = promise
+fastpaxos-picture-promises = promises
+fastpaxos-picture-accepted = accepted
+fastpaxos-picture-agree = agree
+fastpaxos-picture-ballot = round { $ballot }
+fastpaxos-picture-vote = { $ballot }: { $value }
+fastpaxos-picture-stands-by = stands by
+fastpaxos-picture-prepares = prepares round { $ballot }
+fastpaxos-picture-has-opened = fast round { $ballot }
+fastpaxos-picture-proposes = proposes { $ballot }: { $value }
+fastpaxos-picture-preempted = round { $ballot } refused
+fastpaxos-picture-takes-any = takes any value
+fastpaxos-picture-is-free = no promise
+fastpaxos-picture-is-bound = refuses below { $ballot }
+fastpaxos-picture-waits = is listening
+fastpaxos-picture-knows = knows the value
+fastpaxos-picture-two-values = { $first }, { $last }
+fastpaxos-picture-rounds = Rounds: fast needs { $fast }, classic { $classic }
+fastpaxos-picture-fast = { $ballot } fast
+fastpaxos-picture-classic = { $ballot } classic
+fastpaxos-picture-has-accepted = accepted
+fastpaxos-picture-has-promised = only promised
+fastpaxos-picture-is-chosen = chosen

@@ -33,6 +33,7 @@ mod learn;
 mod message;
 mod node_state;
 mod pick_value;
+mod picture;
 mod properties;
 mod request;
 mod role_assignment;
@@ -52,6 +53,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -115,6 +117,10 @@ impl faultline_kernel::Protocol for FastPaxos {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(&write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

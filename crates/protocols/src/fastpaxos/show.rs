@@ -61,7 +61,7 @@ fn round_of(node: &Node) -> Ballot {
 
 /// Promises for a coordinator in phase 1, and acceptances for it in phase 2 and for a learner. In a
 /// fast round those of the value with most votes count as yes.
-fn vote_count(node: &Node, config: &Config) -> Option<VoteCount> {
+pub(super) fn vote_count(node: &Node, config: &Config) -> Option<VoteCount> {
     let (yes, no, quorum): (Vec<NodeId>, Vec<NodeId>, Quorum) = match &node.role {
         Role::Coordinator(Coordinator { phase: Phase::Preparing(reports), .. }) => {
             (reports.keys().copied().collect(), Vec::new(), config.classic_quorum)
@@ -148,7 +148,7 @@ fn marks(node: &Node) -> Vec<StatusWord> {
     chosen.into_iter().chain(own).collect()
 }
 
-fn may_accept_any(acceptor: &Acceptor) -> bool {
+pub(super) fn may_accept_any(acceptor: &Acceptor) -> bool {
     let voted = acceptor.accepted.map(|vote| vote.ballot).unwrap_or_default();
     acceptor.open_round > voted && acceptor.open_round >= acceptor.promised
 }
