@@ -22,36 +22,47 @@ pbft-strip = requests
 pbft-message-request = request
     .article = a
     .meaning = A client asks for something, or a replica passes its request on to the primary.
+    .short = { $command }
 pbft-message-pre-prepare = pre-prepare
     .article = a
     .meaning = Phase 1: the primary gives a request a number.
+    .short = #{ $number } is { $command }
 pbft-message-prepare = prepare
     .article = a
     .meaning = Phase 2: a backup tells the others which number the primary has told it.
+    .short = Prepare #{ $number }: { $command }
 pbft-message-commit = commit
     .article = a
     .meaning = Phase 3: a replica tells the others that it has prepared the request.
+    .short = Commit #{ $number }: { $command }
 pbft-message-reply = reply
     .article = a
     .meaning = The result of a request.
+    .short = { $result }
 pbft-message-checkpoint = checkpoint
     .article = a
     .meaning = A replica tells the others its state after a certain number of requests.
+    .short = Checkpoint #{ $number }
 pbft-message-view-change = view-change
     .article = a
     .meaning = A replica wants another primary, and says which requests it has prepared.
+    .short = View { $view }, please
 pbft-message-new-view = new-view
     .article = a
     .meaning = A new primary begins its view, and proves that a quorum wants it.
+    .short = New view { $view }
 pbft-message-status = status
     .article = a
     .meaning = A replica waits for something, and says how far it is. The others repeat what it may lack.
+    .short = status
 pbft-message-committed = proof of a commit
     .article = a
     .meaning = A request with its number, and the signatures of a quorum that has prepared it.
+    .short = Proof #{ $number }: { $command }
 pbft-message-stable-checkpoint = stable checkpoint
     .article = a
     .meaning = The state after a certain number of requests, and the signatures of a quorum that has it.
+    .short = Stable up to #{ $number }
 pbft-timer-patience = view-change
     .meaning = If it runs out before the request is executed, the replica wants another primary.
 pbft-timer-retry = retry
@@ -113,18 +124,22 @@ pbft-request-write = { $client } tells { $node } to write { $key } = { $value }{
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = write { $key }={ $value }
 pbft-request-read = { $client } tells { $node } to read { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = read { $key }
 pbft-request-compare-and-set = { $client } tells { $node } to set { $key } = { $value }, on condition that { $key } { $expected ->
     [none] was never set
    *[other] is { $expected }
     }.
+    .short = set { $key }={ $value } if { $expected }
 pbft-request-append = { $client } tells { $node } to append { $value } to { $key }{ $session ->
     [none] {""}
    *[other] , as client { $session }
     }.
+    .short = append { $value } to { $key }
 
 pbft-answer-done = done
 pbft-answer-read = { $value ->
@@ -155,3 +170,50 @@ pbft-knob-small_quorums = quorums of 2 f replicas instead of 2 f + 1
 pbft-knob-execute_early = replicas execute a request before it is committed
 pbft-knob-believe_first = clients believe the first reply
 pbft-knob-keep_primary = the primary is never replaced
+
+## The picture
+
+pbft-picture-client = User { $client }
+pbft-picture-client-node = { $count ->
+    [one] Client
+   *[other] Client { $letter }
+    }
+pbft-picture-view = view { $view }
+pbft-picture-lying-primary = primary, traitor
+pbft-picture-needs-votes = primary, needs { $count }
+pbft-picture-was-told = backup, told #{ $number }: { $command }
+pbft-picture-may-lie = may say anything
+pbft-picture-prepares = prepares
+pbft-picture-commits = commits
+pbft-picture-view-changes = agree
+pbft-picture-executed = log
+pbft-picture-no-op = no-op
+pbft-picture-reads = read { $key }
+pbft-picture-is-idle = idle
+pbft-picture-needs-replies = { $count ->
+    [one] takes any reply
+   *[other] needs { $count } equal replies
+    }
+pbft-picture-believes = { $result ->
+    [done] has its answer
+    [differs] has its answer
+   *[other] believes: { $result }
+    }
+pbft-picture-replies = replies
+pbft-picture-reply = { $result ->
+    [done] OK
+    [differs] no
+    [never-set] –
+   *[other] { $result }
+    }
+pbft-picture-request = request
+pbft-picture-pre-prepare = pre-prepare
+pbft-picture-prepare = prepare
+pbft-picture-commit = commit
+pbft-picture-reply-phase = reply
+pbft-picture-view-change = view change
+pbft-picture-new-view = new view
+pbft-picture-numbered = #{ $number }: { $command }
+pbft-picture-prepared = prepared
+pbft-picture-executes = executes
+pbft-picture-lie = lie: { $value }

@@ -30,6 +30,7 @@ mod client;
 mod config;
 mod message;
 mod node_state;
+mod picture;
 mod properties;
 mod show;
 mod traitor;
@@ -44,6 +45,7 @@ pub use node_state::{Client, ClientAnswer, Disk, DiskWrite, Node, Replica, Reque
 pub use properties::CheckerState;
 
 use crate::shared::kv::kv_requests;
+use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };
@@ -165,6 +167,10 @@ impl faultline_kernel::Protocol for Pbft {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

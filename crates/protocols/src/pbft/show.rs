@@ -97,7 +97,7 @@ fn first_number(replica: &Replica, first: u64) -> u64 {
 
 /// Who has voted for the first request that is not executed: who was told its number, and then who
 /// has prepared it. While the view changes: who wants that.
-fn vote_count(config: &Config, replica: &Replica) -> Option<VoteCount> {
+pub(super) fn vote_count(config: &Config, replica: &Replica) -> Option<VoteCount> {
     let enough = u32::try_from(config.quorum()).unwrap_or(u32::MAX);
     if replica.changing {
         let wants = replica.view_changes.values().filter(|change| change.view >= replica.view);
