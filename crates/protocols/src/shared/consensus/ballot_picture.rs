@@ -1,4 +1,4 @@
-//! What the pictures of single-decree protocols share: an acceptor's rows, and the table of ballots.
+//! What the pictures of single values share: the rows of an acceptor, and the table of ballots.
 
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use alloc::collections::BTreeMap;
@@ -57,7 +57,7 @@ impl BallotTable {
         }
     }
 
-    /// A column for each ballot. `about` gives its heading, and how many votes choose a value in it.
+    /// A column for each ballot. `about` gives its heading, and how many votes choose a value.
     pub(crate) fn grid(
         &self,
         title: Phrase,
