@@ -39,7 +39,7 @@ test("whatever the title holds, a picture is XML and has a usable name", async (
   for (const [protocol, title, name, shown] of [
     ["echo", "", "run", ""],
     ["raft", "Выборы лидера", "Выборы-лидера", "Выборы лидера"],
-    ["echo", "1\u00a0: <a/b> & \u001b\ufffec", "1-a-b-c", "1\u00a0: <a/b> &   c"],
+    ["echo", "1\u00a0: <a/b> & \u001b\ufffec", "1-a-b-c", "1\u00a0: <a/b> & c"],
   ]) {
     await user.dropFile(JSON.stringify({ format: 1, protocol, version: 1, seed: 1, title }));
     await user.heading(new RegExp(protocol, "i")).waitFor();
@@ -48,7 +48,7 @@ test("whatever the title holds, a picture is XML and has a usable name", async (
     const { error, namespace, texts } = await readSvg(user, svg.bytes);
     assert.deepEqual([svg.name, error], [`${name}.svg`, undefined]);
     assert.equal(namespace, "http://www.w3.org/2000/svg");
-    assert.ok(texts.includes(shown) && texts.includes("n1"), texts.join("|"));
+    assert.ok(texts.some((text) => text.replace(/ +/g, " ").includes(shown)) && texts.includes("n1"), texts.join("|"));
     const png = await download(user, "Picture (PNG)");
     assert.deepEqual([png.name, png.bytes.toString("latin1", 1, 4)], [`${name}.png`, "PNG"]);
     assert.equal((await download(user, "Save as a file")).name, `${name}.faultline.json`);
@@ -65,6 +65,29 @@ test("a picture has only colours that every reader of SVG knows", async (t) => {
   assert.ok(colours.length > 4);
   assert.deepEqual(colours.filter((colour) => !/^(#[0-9a-f]{6}|none)$/.test(colour)), []);
 });
+
+for (const colorScheme of ["light", "dark"]) {
+  test(`a picture has the texts of the stage, in their colours: ${colorScheme}`, async (t) => {
+    const options = { fragment: "p=raft&scene=leader-cut-off&t=545000", colorScheme };
+    const user = await PageUser.open(t, browser, await servePage(t), options);
+    await user.waitUntilStill();
+    await user.press("Share");
+    const { bytes } = await download(user, "Picture (SVG)");
+    const [onStage, inFile] = await user.page.evaluate((file) => {
+      const hex = (rgb) => rgb.match(/\d+/g).map((it) => Number(it).toString(16).padStart(2, "0"));
+      const parsed = new DOMParser().parseFromString(file, "image/svg+xml");
+      return [
+        [...document.querySelectorAll(".stage .picture text")].map((text) =>
+          `${text.textContent} #${hex(getComputedStyle(text).fill).join("")}`),
+        [...parsed.querySelectorAll("text")].map((text) =>
+          `${text.textContent} ${text.getAttribute("fill")}`),
+      ];
+    }, bytes.toString());
+    assert.ok(onStage.length > 30);
+    // The caption follows.
+    assert.deepEqual(inFile.slice(0, onStage.length), onStage);
+  });
+}
 
 test("a film is named after the container that the browser records", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });

@@ -145,8 +145,8 @@ test("a run is compared with the same run under another protocol", async (t) => 
   await comparison.getByText(/the same network, clients and faults/i).waitFor();
   // The leader has crashed in both, and both have another one.
   for (const picture of [comparison, user.page.locator(".stage")]) {
-    await picture.locator(".node.down").first().waitFor({ state: "attached" });
-    await picture.locator(".node.crowned").first().waitFor({ state: "attached" });
+    await picture.locator(".node", { hasText: "crashed" }).first().waitFor();
+    await picture.locator(".node > rect[stroke='var(--focus-text)']").first().waitFor();
   }
   await user.waitUntilStill();
   const cost = comparison.getByRole("row", { name: /Longest time without an answer/ });

@@ -15,39 +15,55 @@ async function open(t, scene, options) {
   return PageUser.open(t, browser, site, { scene, ...options });
 }
 
-/** Reads the nodes, links, messages and partition lines from the diagram. */
+/** Reads the nodes, links, messages and walls from the diagram, in pixels of the window. */
 function readDiagram(user) {
   return user.page.evaluate(() => {
-    const text = (node, part) => node.querySelector(part)?.textContent ?? "";
-    const position = (element) =>
-      /translate\((\S+) (\S+)\)/.exec(element.getAttribute("transform")).slice(1).map(Number);
-    const timeLeft = (node) =>
-      Number.parseFloat(node.querySelector(".timer-arc").getAttribute("stroke-dasharray"));
-    const nodes = [...document.querySelectorAll(".picture .node")].map((node) => ({
-      name: text(node, ".name"),
-      role: text(node, ".role-label"),
-      badge: text(node, ".badge"),
-      classes: [...node.classList],
-      yesVotes: node.querySelectorAll(".vote.yes").length,
-      votes: node.querySelectorAll(".vote").length,
-      entries: node.querySelectorAll(".cell").length,
-      committed: node.querySelectorAll(".cell.committed").length,
-      memoryLost: node.querySelector(".storage-icons.memory-lost") !== null,
-      timeLeft: node.classList.contains("has-timer") ? timeLeft(node) : null,
-      at: position(node),
-    }));
-    const links = [...document.querySelectorAll(".picture .link")].map((link) => link.classList[1]);
-    const messages = [...document.querySelectorAll(".picture .message")].map((message) => ({
-      classes: [...message.classList],
-      at: position(message),
-    }));
-    const lines = [...document.querySelectorAll(".picture .partition-line")].map((line) =>
-      line.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number)));
-    return { nodes, links: links.map((kind) => kind ?? "open"), messages, lines };
+    const all = (selector, within = document.querySelector(".picture")) =>
+      [...within.querySelectorAll(selector)];
+    const centre = (element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return [x + width / 2, y + height / 2];
+    };
+    const timeLeft = (node) => {
+      const [whole] = all("rect[fill='var(--line)']", node);
+      const share = whole?.nextSibling.width.baseVal.value / whole?.width.baseVal.value;
+      return whole ? Math.round(100 * share) : null;
+    };
+    const nodes = all(".node").map((node) => {
+      const texts = all("text", node).map((text) => text.textContent);
+      const cells = all(`.in-figure[data-of=${node.dataset.of}] rect`);
+      return {
+        name: node.dataset.of,
+        role: texts.find((text) => /^(follower|candidate|leader|crashed)$/.test(text)),
+        term: texts.find((text) => text.startsWith("term")),
+        votes: texts.find((text) => text.includes(" of ")),
+        isCrowned: node.firstChild.getAttribute("stroke") === "var(--focus-text)",
+        isDashed: node.firstChild.hasAttribute("stroke-dasharray"),
+        entries: cells.length,
+        committed: cells.filter((cell) => !cell.hasAttribute("stroke")).length,
+        timeLeft: timeLeft(node),
+        at: centre(node.firstChild),
+      };
+    });
+    const links = all(".link").map((link) => {
+      const isCut = link.querySelector("g") !== null;
+      const hasHead = link.querySelector("path[fill]") !== null;
+      const kind = isCut ? ["cut", "one-way"][Number(hasHead)] : "open";
+      return { ends: [link.dataset.of, link.dataset.to], kind, hasHead };
+    });
+    const messages = all(".message").map((message) =>
+      ({ text: message.textContent, at: centre(message.querySelector("rect")) }));
+    const { x, y } = document.querySelector(".picture").getBoundingClientRect();
+    const walls = all(".partition path[stroke]").map((wall) =>
+      wall.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number))
+        .map(([across, down]) => [x + across, y + down]));
+    return { nodes, links, messages, walls };
   });
 }
 
-const nodesWithClass = ({ nodes }, name) => nodes.filter(({ classes }) => classes.includes(name));
+const withRole = ({ nodes }, wanted) => nodes.filter(({ role }) => role === wanted);
+const cutLinks = ({ links }) => links.filter(({ kind }) => kind !== "open");
+const pairs = (links) => new Set(links.map(({ ends }) => ends.toSorted().join()));
 
 /** How often a line crosses the segment from `a` to `b`. */
 function crossings(line, a, b) {
@@ -66,10 +82,9 @@ test("an election is drawn with timers, votes, a crown, terms and logs", async (
 
   await user.stepUntil(EVENTS.becameCandidate());
   const election = await readDiagram(user);
-  const [candidate, ...others] = nodesWithClass(election, "dashed");
+  const [candidate, ...others] = withRole(election, "candidate");
   assert.deepEqual(others, []);
-  const { role, badge, yesVotes, votes } = candidate;
-  assert.deepEqual([role, badge, yesVotes, votes], ["candidate", "1", 1, 5]);
+  assert.deepEqual([candidate.term, candidate.votes], ["term 1", "1 of 5"]);
   const followers = election.nodes.filter(({ name }) => name !== candidate.name);
   assert.ok(followers.every(({ timeLeft }) => timeLeft > 0 && timeLeft < 60), "time has passed");
   assert.equal(election.messages.length, 4);
@@ -83,58 +98,51 @@ test("an election is drawn with timers, votes, a crown, terms and logs", async (
 
   await user.stepUntil(EVENTS.becameLeader);
   const elected = await readDiagram(user);
-  const leaders = nodesWithClass(elected, "crowned");
+  const leaders = elected.nodes.filter(({ isCrowned }) => isCrowned);
   assert.deepEqual(leaders.map(({ name, role }) => [name, role]), [[candidate.name, "leader"]]);
-  assert.deepEqual(elected.nodes.map(({ badge }) => badge), Array(5).fill("1"));
+  assert.deepEqual(elected.nodes.map(({ term }) => term), Array(5).fill("term 1"));
   assert.deepEqual([leaders[0].entries, leaders[0].committed], [1, 0]);
   await user.stepUntil(EVENTS.committed);
-  assert.equal(nodesWithClass(await readDiagram(user), "crowned")[0].committed, 1);
+  assert.equal(withRole(await readDiagram(user), "leader")[0].committed, 1);
 
   await user.actOnNode(candidate.name, "Crash");
   const crashed = await readDiagram(user);
-  const down = nodesWithClass(crashed, "down").map(({ name, role }) => [name, role]);
+  const down = crashed.nodes.filter(({ isDashed }) => isDashed).map(({ name, role }) => [name, role]);
   assert.deepEqual(down, [[candidate.name, "crashed"]]);
-  assert.deepEqual(nodesWithClass(crashed, "crowned"), []);
-  const withoutMemory = crashed.nodes.filter(({ memoryLost }) => memoryLost);
-  assert.deepEqual(withoutMemory.map(({ name }) => name), [candidate.name]);
+  assert.deepEqual(crashed.nodes.filter(({ isCrowned }) => isCrowned), []);
+  // What it knew to be committed was in its memory; the entry is on its disk.
+  const [{ entries, committed }] = withRole(crashed, "crashed");
+  assert.deepEqual([entries, committed], [1, 0]);
 });
 
-test("a partition line is drawn between the sides, and a click on it heals the network",
+test("walls are drawn between the sides, and a click on one heals the network",
   async (t) => {
     const user = await open(t, "first-leader");
     await user.leader();
-    assert.deepEqual((await readDiagram(user)).links, Array(10).fill("open"));
+    const before = await readDiagram(user);
+    assert.deepEqual([pairs(before.links).size, cutLinks(before)], [10, []]);
     const side = ["n1", "n3"];
     await user.partition(side);
-    const { nodes, links, lines } = await readDiagram(user);
-    assert.equal(links.filter((kind) => kind === "partitioned").length, 6);
-    assert.equal(lines.length, 1);
+    const { nodes, links, messages, walls } = await readDiagram(user);
+    const places = ({ nodes }) => nodes.map(({ at }) => at);
+    assert.deepEqual(places({ nodes }), places(before), "no node has moved");
+    const joinsSides = ({ ends }) => side.includes(ends[0]) !== side.includes(ends[1]);
+    assert.deepEqual(links.filter((link) => joinsSides(link) && !link.hasHead), []);
     for (const one of nodes) {
       for (const other of nodes.filter(({ name }) => name > one.name)) {
         const separated = side.includes(one.name) !== side.includes(other.name);
-        const odd = crossings(lines[0], one.at, other.at) % 2 === 1;
-        assert.equal(odd, separated, `${one.name} and ${other.name}`);
+        const crossed = walls.reduce((sum, wall) => sum + crossings(wall, one.at, other.at), 0);
+        assert.equal(crossed % 2 === 1, separated, `${one.name} and ${other.name}`);
       }
     }
-    // The point of the line that is nearest to the centre and not close to a message.
-    const point = await user.page.evaluate(() => {
-      const diagram = document.querySelector(".picture").getBoundingClientRect();
-      const line = document.querySelector(".partition-line");
-      const fromCentre = ({ x, y }) => Math.hypot(x - diagram.width / 2, y - diagram.height / 2);
-      const messages = [...document.querySelectorAll(".message")].map((message) =>
-        message.getBoundingClientRect());
-      const isFree = ({ x, y }) => messages.every((it) => Math.hypot(
-        it.x + it.width / 2 - diagram.x - x, it.y + it.height / 2 - diagram.y - y) > 60);
-      const length = line.getTotalLength();
-      const points = Array.from({ length: 400 }, (_, at) =>
-        line.getPointAtLength(length * at / 400));
-      const [best] = points.filter(isFree).sort((a, b) => fromCentre(a) - fromCentre(b));
-      return { x: diagram.x + best.x, y: diagram.y + best.y };
-    });
-    await user.page.mouse.click(point.x, point.y);
+    // The middle of the wall that is furthest from all messages.
+    const space = ([x, y]) =>
+      Math.min(...messages.map(({ at }) => Math.hypot(at[0] - x, at[1] - y)));
+    const middles = walls.map(([[x, y], [u, v]]) => [(x + u) / 2, (y + v) / 2]);
+    await user.page.mouse.click(...middles.sort((a, b) => space(b) - space(a))[0]);
     await user.waitForRedraw();
     assert.match((await user.events()).at(-1), EVENTS.healed);
-    assert.equal((await readDiagram(user)).lines.length, 0);
+    assert.equal((await readDiagram(user)).walls.length, 0);
     assert.deepEqual(user.pageErrors, []);
   });
 
@@ -151,10 +159,10 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
     };
     // One message is selected in the diagram, the others in the list of the node.
     await user.stepUntil(EVENTS.receivedVoteRequest());
-    const box = await user.page.locator(".picture .message .shape").first().boundingBox();
+    const box = await user.page.locator(".picture .message rect").first().boundingBox();
     await user.page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
     assert.match(await actOnMessage(ACTIONS.drop), EVENTS.droppedByUser);
-    const isLost = ({ classes }) => classes.includes("lost");
+    const isLost = ({ text }) => text === "lost";
     assert.equal((await readDiagram(user)).messages.filter(isLost).length, 1);
     const select = async (index) => {
       await user.node(candidate).click();
@@ -180,8 +188,9 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
     const link = user.scope.getByRole("group", { name: `${one} – ${other}` });
     await link.getByRole("button", { name: `Cut ${one} → ${other}` }).click();
     await user.waitForRedraw();
-    const { links } = await readDiagram(user);
-    assert.deepEqual(links.filter((kind) => kind !== "open"), ["one-way"]);
+    // The arrow shows the direction that still works.
+    assert.deepEqual(cutLinks(await readDiagram(user)),
+      [{ ends: [other, one], kind: "one-way", hasHead: true }]);
 
     await user.actOnNode(one, ACTIONS.fireElectionTimer);
     await user.stepUntil(EVENTS.becameCandidate(one));
@@ -202,14 +211,10 @@ test("the actions never cover the node to which they belong", async (t) => {
       await user.waitForRedraw();
       const covered = await user.page.evaluate((name) => {
         const actions = document.querySelector(".actions").getBoundingClientRect();
-        const node = [...document.querySelectorAll(".picture .node")]
-          .find((node) => node.querySelector(".name").textContent === name);
-        return [".disc", ".log-strip"].some((part) => {
-          const shape = node.querySelector(part).getBoundingClientRect();
-          const middle = shape.top + shape.height / 2;
-          return actions.left < shape.right && actions.right > shape.left
-            && actions.top < middle && actions.bottom > middle;
-        });
+        const card = document.querySelector(`.picture .node[data-of=${name}] rect`)
+          .getBoundingClientRect();
+        return actions.left < card.right && actions.right > card.left
+          && actions.top < card.bottom && actions.bottom > card.top;
       }, name);
       assert.equal(covered, false, `${name} at ${width}×${height}`);
     }
@@ -231,6 +236,6 @@ test("with a thousand nodes only some links are drawn, and the page still works"
   await user.scope.getByRole("group", { name: "n500 – n2" })
     .getByRole("button", { name: "Cut both directions" }).click();
   await tools.getByRole("button", { name: "Heal" }).waitFor();
-  assert.ok((await readDiagram(user)).links.includes("cut"));
+  assert.ok(cutLinks(await readDiagram(user)).some(({ kind }) => kind === "cut"));
   assert.deepEqual(user.pageErrors, []);
 });

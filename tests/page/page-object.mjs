@@ -53,11 +53,14 @@ export class PageUser {
     await this.waitForRedraw();
   }
 
-  /** Waits for the nodes, and for the panels if their place is kept free. */
+  /** Waits for the nodes and their handling, and for the panels if their place is kept free. */
   async waitUntilBuilt() {
     // Not by role, which takes seconds for a thousand nodes.
     await this.scope.locator(".node-button").first().waitFor();
     await this.scope.locator("div.right-column").waitFor({ state: "detached" });
+    // The page loads the handling of the stage when a pointer comes near.
+    await this.scope.locator(".stage").dispatchEvent("pointermove");
+    await this.scope.locator(".zoom-buttons").waitFor({ state: "attached" });
   }
 
   /** The page, or the frame with the lab, which is drawn at times of its own. */
@@ -77,8 +80,9 @@ export class PageUser {
     return this.scope.getByRole("list", { name: "Nodes" }).getByRole("button");
   }
 
-  node(name) {
-    return this.nodeButtons().and(this.scope.getByRole("button", { name: `${name},` }));
+  /** The button of a node, by its id. */
+  node(id) {
+    return this.scope.locator(`.node-button[data-node="${id}"]`);
   }
 
   /** The title of the page, with the protocol and the scenario. */
@@ -86,13 +90,13 @@ export class PageUser {
     return this.scope.getByRole("heading", { level: 1, name });
   }
 
-  /** The list of nodes: `{ name, role, text }` for each. */
+  /** The list of nodes: `{ name, called, role, text }` for each, where `name` is its id. */
   async nodes() {
     const texts = await this.nodeButtons().evaluateAll((buttons) =>
-      buttons.map((button) => button.getAttribute("aria-label")));
-    return texts.map((text) => {
-      const [name, role] = text.split(", ");
-      return { name, role, text };
+      buttons.map((button) => [button.dataset.node, button.getAttribute("aria-label")]));
+    return texts.map(([name, text]) => {
+      const [called, role] = text.split(", ");
+      return { name, called, role, text };
     });
   }
 
@@ -130,7 +134,8 @@ export class PageUser {
 
   /** Selects a node and presses one of the buttons beside it. */
   async actOnNode(node, action) {
-    const actions = this.scope.getByRole("group", { name: new RegExp(`^${node} · `) });
+    const [called] = (await this.node(node).getAttribute("aria-label")).split(", ");
+    const actions = this.scope.getByRole("group", { name: new RegExp(`^${called} · `) });
     if (!(await actions.isVisible())) await this.node(node).click();
     await actions.getByRole("button", { name: action, exact: true }).click();
     await this.waitForRedraw();
@@ -191,12 +196,11 @@ export class PageUser {
     await this.press("Cut");
     await this.press("Choose the sides in a list");
     await this.scope.getByRole("dialog").waitFor();
-    for (const { name } of await this.nodes()) {
-      const group = this.scope.getByRole("group", { name, exact: true });
+    for (const { name, called } of await this.nodes()) {
+      const group = this.scope.getByRole("group", { name: called, exact: true });
       await group.getByRole("radio", { name: side.includes(name) ? "A" : "B" }).check();
     }
     await this.scope.getByRole("dialog").getByRole("button", { name: "Partition" }).click();
-    // Some nodes move to other places.
     await this.waitUntilStill();
   }
 
@@ -210,13 +214,13 @@ export class PageUser {
     await this.waitForRedraw();
   }
 
-  /** The positions of the nodes by their names. */
+  /** The positions of the nodes by their ids. */
   async nodePositions() {
     await this.waitUntilStill();
     const positions = {};
     for (const button of await this.nodeButtons().all()) {
       const { x, y, width, height } = await button.boundingBox();
-      const [name] = (await button.getAttribute("aria-label")).split(",");
+      const name = await button.getAttribute("data-node");
       positions[name] = { x: x + width / 2, y: y + height / 2 };
     }
     return positions;
@@ -227,7 +231,7 @@ export class PageUser {
     const { n1, n2, n3, n4 } = await this.nodePositions();
     const middle = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
     const [one, two] = [middle(n1, n2), middle(n3, n4)];
-    const beyond = (from, to) => ({ x: to.x + (to.x - from.x) / 4, y: to.y + (to.y - from.y) / 4 });
+    const beyond = (from, to) => ({ x: to.x + (to.x - from.x) / 8, y: to.y + (to.y - from.y) / 8 });
     return [beyond(two, one), beyond(one, two)];
   }
 

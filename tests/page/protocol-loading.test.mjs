@@ -31,7 +31,7 @@ async function open(t, address = "?autoplay=0") {
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
   files.filter((name) =>
-    !/^(shared|chunk_|(dialogs|concepts|glossary|scenario_files)$)/.test(name));
+    !/^(shared|chunk_|(dialogs|concepts|glossary|scenario_files|stage_handling)$)/.test(name));
 const isSamePage = (page) => page.evaluate(() => globalThis.isSamePage === true);
 const heading = (page, name) => page.getByRole("heading", { level: 1, name });
 const openPaxos = (page) => openStory(page, "Paxos", "Two phases");

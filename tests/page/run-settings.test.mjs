@@ -121,12 +121,12 @@ test("an intervention happens at another time, or not at all", async (t) => {
   const split = happens.getByRole("spinbutton", { name: /^The network splits/ });
   await split.fill("5");
   await user.page.keyboard.press("Tab");
-  await user.page.locator(".partition-line").first().waitFor({ state: "attached" });
+  await user.page.locator(".picture .partition").first().waitFor({ state: "attached" });
   assert.equal(await split.inputValue(), "5");
   // It is the first one now.
   await happens.getByRole("button", { name: "Leave out" }).first().click();
   await split.waitFor({ state: "detached" });
-  await user.page.locator(".partition-line").waitFor({ state: "detached" });
+  await user.page.locator(".picture .partition").first().waitFor({ state: "detached" });
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -135,7 +135,7 @@ test("a broken rule is switched on, and a short run is found that shows it", asy
   await user.page.getByRole("switch", { name: /without checking that they still lead/ }).click();
   await user.page.getByRole("button", { name: "Find a run that shows it" }).click();
   user.page.setDefaultTimeout(60_000);
-  await user.page.locator(".picture .node.violates").first().waitFor();
+  await user.page.locator(".picture .node > rect[stroke='var(--bad)']").first().waitFor();
   await user.page.getByRole("button", { name: "Run", exact: true }).click();
   await user.page.getByRole("region", { name: "Properties" }).getByText("broken").first().waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -23,13 +23,23 @@ test("a pointer that rests on a mark is told what it means", async (t) => {
   // The pointer rests only where the test says so.
   const { user, n4, tooltip } = await open(t, { prepare: holdTimers(450) });
   const { mouse } = user.page;
-  const message = await user.page.locator(".message .shape").first().boundingBox();
-  const badge = await user.page.locator(".node .badge").nth(3).boundingBox();
+  const card = user.page.locator(".picture .node[data-of=n4]");
+  const [message, status, term, votes, timer, disk] = await Promise.all([
+    user.page.locator(".picture .message text").first(),
+    card.getByText("candidate"),
+    card.getByText(/^term/),
+    card.getByText(/^\d of 5/),
+    card.getByText("timeout"),
+    user.page.locator(".picture .node[data-of=n1] > g").last(),
+  ].map((part) => part.boundingBox()));
   const middle = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
   for (const [{ x, y }, text] of [
-    [n4, /^candidate\s+It asks the other servers/],
+    [middle(status), /^candidate\s+It asks the other servers/],
     [middle(message), /^RequestVote\s+A candidate asks for a vote/],
-    [middle(badge), /^term \d\s/],
+    [middle(term), /^term \d\s/],
+    [middle(votes), /^\d of 3 votes that it needs/],
+    [middle(timer), /^election timer, .* left/],
+    [middle(disk), /^on disk/],
   ]) {
     await mouse.move(x + 60, y - 60);
     await tooltip.waitFor({ state: "hidden" });
@@ -44,8 +54,9 @@ test("a pointer that rests on a mark is told what it means", async (t) => {
 });
 
 test("a finger that rests on a mark is told too", async (t) => {
-  const { user, n4, tooltip } = await open(t, { hasTouch: true });
-  const at = { clientX: n4.x, clientY: n4.y };
+  const { user, tooltip } = await open(t, { hasTouch: true });
+  const { x, y } = await user.page.locator(".picture").getByText("candidate").boundingBox();
+  const at = { clientX: x + 10, clientY: y + 5 };
   const finger = { pointerType: "touch", pointerId: 7, bubbles: true, ...at };
   await user.node("n4").dispatchEvent("pointerdown", finger);
   await tooltip.waitFor();
@@ -54,19 +65,18 @@ test("a finger that rests on a mark is told too", async (t) => {
   await tooltip.waitFor({ state: "hidden" });
 });
 
-test("the help names and draws every kind of mark that is on the stage", async (t) => {
+test("the help explains every role, message and sign that is on the stage", async (t) => {
   const { user } = await open(t);
   await user.press("Help");
   const dialog = user.page.getByRole("dialog", { name: "Help" });
   await dialog.waitFor();
   const names = await dialog.getByRole("term").evaluateAll((terms) =>
     terms.map((term) => term.lastChild.textContent));
-  for (const name of ["follower", "candidate", "memory and disk", "RequestVote"]) {
+  for (const name of ["follower", "candidate", "on disk", "RequestVote"]) {
     assert.ok(names.includes(name), `${name}: ${names}`);
   }
-  const drawn = await dialog.locator(".mark-picture").evaluateAll((pictures) =>
-    pictures.map((picture) => picture.querySelectorAll("*").length));
-  assert.ok(drawn.length === names.length && drawn.every((count) => count > 1), `${drawn}`);
+  const meanings = await dialog.getByRole("definition").allInnerTexts();
+  assert.equal(meanings.filter((meaning) => meaning.endsWith(".")).length, names.length);
   assert.deepEqual(await axeViolations(user.page), []);
   assert.deepEqual(user.pageErrors, []);
 });
@@ -96,7 +106,8 @@ test("the details open without touching the clock, and show the latest events", 
 test("clients, their requests and the written values are in sight", async (t) => {
   const { user } = await open(t, { fragment: "p=raft&scene=stale-leader-answers" });
   const clients = user.page.getByRole("list", { name: "Clients" });
-  const written = user.page.locator(".cell text").filter({ hasText: /^x=\d$/ });
+  const written = user.page.locator(".picture .in-figure text").filter({ hasText: /^x=\d$/ });
+  await user.seekUntil(() => user.page.locator(".picture .client", { hasText: /^c1/ }).count());
   await user.seekUntil(async () => (await clients.getByText(/^c1 asks .* done$/).count()) > 0);
   await written.first().waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -212,7 +212,14 @@ impl HandlingProps {
         let size = self.viewport().picture_size();
         let thousandths = |share: f32| (share.clamp(0.0, 1.0) * 1_000.0 + 0.5) as u16;
         let place = [centre.x / size.x, centre.y / size.y].map(thousandths);
-        self.stage.lab.change(|session| session.place_node(node, Some(place)));
+        let (lab, outline) = (&self.stage.lab, self.outline(node));
+        let before = lab.read(|session| session.node_place(node));
+        lab.change(|session| session.place_node(node, Some(place)));
+        lab.draw();
+        // In lanes or on a ring a node has no other place, and the link need not keep one.
+        if self.outline(node) == outline {
+            lab.change(|session| session.place_node(node, before));
+        }
         self.stage.send.emit(UserAction::Redraw);
     }
 }

@@ -30,8 +30,6 @@ pub(super) fn handle(props: &HandlingProps, event: &KeyboardEvent) -> bool {
         (_, Some(direction), Some(node)) => {
             let Some(outline) = props.outline(node) else { return false };
             props.place_node(node, outline.centre() + direction * MOVE_PX);
-            // The next key may come before the next frame.
-            props.stage.lab.draw();
             props.bring_in_sight(node);
         }
         ("Delete" | "Backspace", _, Some(node)) => {

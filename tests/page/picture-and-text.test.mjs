@@ -1,0 +1,123 @@
+// The picture and texts: its widths are the browser's, it can be read without eyes, and the names
+// in a step light its nodes.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { axeViolations, launch, servePage } from "./harness.mjs";
+import { PageUser, scenarioFragment } from "./page-object.mjs";
+
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser?.close());
+
+const FRAGMENT = `${scenarioFragment("leader-cut-off")}&t=545000`;
+const open = async (t, options) =>
+  PageUser.open(t, browser, await servePage(t), { fragment: FRAGMENT, ...options });
+
+/** The tables of widths in the layout's source: a number for each character from the space on. */
+async function assumedWidths() {
+  const file = new URL("../../crates/lab/src/picture/font.rs", import.meta.url);
+  const tables = (await readFile(file, "utf8")).matchAll(/(REGULAR|BOLD): \[u16; 95\] = \[([^\]]+)/g);
+  return Object.fromEntries([...tables].map(([, name, list]) =>
+    [name === "BOLD" ? "bold" : "normal", list.match(/\d+/g).map(Number)]));
+}
+
+test("the widths that the layout assumes are those of the browser", async (t) => {
+  const user = await open(t);
+  const assumed = await assumedWidths();
+  assert.deepEqual(Object.values(assumed).map(({ length }) => length), [95, 95]);
+  const { letters, texts } = await user.page.evaluate((assumed) => {
+    const picture = document.querySelector(".picture");
+    const context = document.createElement("canvas").getContext("2d");
+    const letters = Object.entries(assumed).flatMap(([weight, widths]) => {
+      context.font = `${weight} 1000px ${picture.getAttribute("font-family")}`;
+      return widths.map((width, place) => {
+        const letter = String.fromCharCode(32 + place);
+        return [`${weight} ${letter}`, width, context.measureText(letter).width];
+      });
+    });
+    const texts = [...picture.querySelectorAll("text")].map((text) => {
+      const width = text.textLength.baseVal.value;
+      text.removeAttribute("textLength");
+      return [text.textContent, width, text.getComputedTextLength()];
+    });
+    return { letters, texts };
+  }, assumed);
+  assert.deepEqual(letters.filter(([, width, real]) => Math.abs(width - real) > 1), []);
+  assert.ok(texts.length > 30);
+  assert.deepEqual(texts.filter(([, width, real]) => Math.abs(width - real) > 0.5), []);
+});
+
+test("a screen reader gets the figure as a table, and the words of the cards", async (t) => {
+  // Also where the stage is too small for the figure.
+  const user = await open(t, { viewport: { width: 320, height: 568 } });
+  const table = user.page.getByRole("table", { name: "Figure" });
+  assert.deepEqual(await table.getByRole("rowheader").allTextContents(),
+    ["n1", "n2", "n3", "n4", "n5"]);
+  const row = (name) => table.getByRole("row", { name: new RegExp(`^${name} `) }).textContent();
+  assert.match(await row("n1"), /y=2/);
+  assert.doesNotMatch(await row("n4"), /y=2/);
+  const words = user.page.getByRole("list", { name: "What the diagram says" });
+  assert.match(await words.getByRole("listitem").filter({ hasText: /n4.*leader/ }).textContent(),
+    /term 2/);
+  await user.page.keyboard.press("Home");
+  await user.waitForRedraw();
+  assert.doesNotMatch(await table.textContent(), /y=2/);
+  assert.deepEqual(await axeViolations(user.page), []);
+});
+
+test("a row of the figure acts as its node, and a client says why", async (t) => {
+  const user = await open(t);
+  const click = async (locator) => {
+    const { x, y, width, height } = await locator.boundingBox();
+    await user.page.mouse.click(x + width / 2, y + height / 2);
+  };
+  await click(user.page.locator(".picture .in-figure[data-of=n3] rect").first());
+  await user.scope.getByRole("group", { name: /^n3 · / }).waitFor();
+  await user.page.keyboard.press("Escape");
+  await click(user.page.locator(".picture .client text").first());
+  await user.scope.getByRole("region", { name: "Why?" }).getByText(/c1 asks n1/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a name in a step lights its node, and a node lights its names", async (t) => {
+  const user = await open(t, { story: true });
+  const name = user.page.locator("[aria-current=step] .node-name").first();
+  await name.hover();
+  const id = await name.getAttribute("data-node");
+  const centre = ({ x, y, width, height }) => [x + width / 2, y + height / 2].map(Math.round);
+  const ring = await user.page.locator(".picture .lit").boundingBox();
+  assert.deepEqual(centre(ring), centre(await user.node(id).boundingBox()));
+  await user.heading(/./).hover();
+  assert.equal(await user.page.locator(".lit").count(), 0);
+  await user.node(id).hover();
+  const lit = await user.page.locator(".node-name.lit").allTextContents();
+  assert.deepEqual(new Set(lit), new Set([await name.textContent()]));
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the name of a node is text, whatever it holds", async (t) => {
+  const user = await open(t);
+  const name = "<b>&amp;</b>";
+  const scenario = { format: 1, protocol: "raft", version: 1, seed: 1, names: { n1: name } };
+  await user.dropFile(JSON.stringify(scenario));
+  await user.page.locator(".picture .node[data-of=n1]").getByText(name).waitFor();
+  assert.equal(await user.page.locator(".picture b").count(), 0);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("with forced colours the picture has only those of the system", async (t) => {
+  const user = await open(t, { forcedColors: "active" });
+  const colours = await user.page.evaluate(() => {
+    const probe = document.body.appendChild(document.createElement("i"));
+    const system = ["Canvas", "CanvasText", "GrayText", "Highlight"].map((name) => {
+      probe.style.cssText = `forced-color-adjust: none; color: ${name}`;
+      return getComputedStyle(probe).color;
+    });
+    const used = [...document.querySelectorAll(".picture :is(rect, path, text)")]
+      .flatMap((shape) => [getComputedStyle(shape).fill, getComputedStyle(shape).stroke]);
+    return [...new Set(used)].filter((colour) => !system.includes(colour));
+  });
+  assert.deepEqual(colours, ["none"]);
+});
