@@ -29,8 +29,8 @@ test("scenarios, nodes and commands are found by words of their names", async (t
   const user = await PageUser.open(t, browser, site, { fragment });
   await choose(user, "phases paxos");
   await user.heading(/Two phases/).waitFor();
-  await choose(user, "select n", 2);
-  await user.scope.getByRole("group", { name: /^n3 / }).waitFor();
+  await choose(user, "select acceptor", 2);
+  await user.scope.getByRole("group", { name: /^Acceptor 3/ }).waitFor();
   await choose(user, "hold");
   await user.waitForRedraw();
   assert.equal(await user.button("Hold").getAttribute("aria-pressed"), "true");
