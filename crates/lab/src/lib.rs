@@ -82,6 +82,7 @@ pub use session::Session;
 pub use session::clients::RequestRow;
 pub use session::command::{Command, Tempo};
 pub use session::run_until::StopCondition;
+pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, library_with_summaries,

@@ -10,3 +10,4 @@ mod pictures;
 mod pictures_of_any_run;
 mod protocol_declarations;
 mod stories;
+mod tasks;

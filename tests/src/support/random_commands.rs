@@ -7,7 +7,7 @@ use faultline_lab::{Command, Input, Moment, Scenario, Session, Tempo};
 /// How many commands a random session has.
 const COMMANDS_PER_SESSION: u64 = 40;
 
-fn settle(session: &mut Session) {
+pub(crate) fn settle(session: &mut Session) {
     while session.work(100_000) {}
 }
 

@@ -47,9 +47,18 @@ page-story-alone = Go on by yourself
 page-story-right = Right: “{ $answer }”.
 page-story-wrong = The answer is “{ $answer }”.
 page-story-exercise = Your turn.
-page-story-done = Done. The link of this page shows it to others.
+page-story-done = Done.
+page-task-link = The link of this page shows your solution to others.
+page-task-go-back = Go back to where it starts
+page-task-stands = Time stands still until you let it run.
+page-task-watching = Watching what comes of it …
+page-task-run = Run and watch
+page-task-not-yet = Not yet.
+page-task-failed = That did not do it.
+page-task-hint = Hint: { $hint }
+page-task-again = Try again
 page-story-left = { $count ->
-    [0] No intervention left. Go back to the story to try again.
+    [0] No intervention left.
     [one] One intervention left.
    *[other] { $count } interventions left.
 }

@@ -17,6 +17,7 @@ pub(crate) mod settings;
 mod settings_navigation;
 pub(crate) mod story;
 mod story_editor;
+mod task;
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::EventRow;

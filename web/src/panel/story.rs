@@ -2,12 +2,11 @@
 
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{
-    Command, ExerciseView, QuestionView, Session, StepView, StoryPhase, StoryView,
-};
+use crate::base::lab::{Command, QuestionView, Session, StepView, StoryPhase, StoryView, TaskView};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use crate::glossary;
+use crate::panel::task::{view_earlier_task, view_task};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::scroll_story_to;
@@ -32,9 +31,12 @@ pub(crate) struct RunStoryProps {
 pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let RunStoryProps { lab, playing, details, glossary, send, .. } = props.clone();
     let (title, story) = (lab.read(|session| session.title().to_owned()), lab.story());
-    let plays_through = lab.read(Session::plays_through);
     let names = lab.names();
-    html! { <Story {title} {story} {names} {playing} {plays_through} {details} {glossary} {send} /> }
+    let (plays_through, task) = (lab.read(Session::plays_through), lab.read(Session::task));
+    html! {
+        <Story {title} {story} {names} {task} {playing} {plays_through} {details} {glossary}
+            {send} />
+    }
 }
 
 /// What a story is given.
@@ -45,6 +47,9 @@ pub(crate) struct Props {
     /// The names that light their nodes.
     #[prop_or_default]
     pub(crate) names: NodeNames,
+    /// The exercise that the reader works on.
+    #[prop_or_default]
+    pub(crate) task: Option<TaskView>,
     pub(crate) playing: bool,
     /// Whether it was started to play without a reader.
     pub(crate) plays_through: bool,
@@ -65,9 +70,9 @@ pub(crate) fn Story(props: &Props) -> Html {
         let list = list.clone();
         move |_| scroll_to_current(&list)
     });
-    // What the run answers, and that an exercise is done, stands below the text.
+    // What the run answers, and how an exercise stands, is below the text.
     let verdicts = story.as_ref().and_then(|story| story.steps.last()).map(has_verdict);
-    use_effect_with(verdicts, {
+    use_effect_with((verdicts, props.task.as_ref().map(|task| task.state)), {
         let list = list.clone();
         move |_| {
             scroll_story_to(list.cast::<HtmlElement>().and_then(|list| {
@@ -105,7 +110,6 @@ pub(crate) fn Story(props: &Props) -> Html {
 
 fn has_verdict(step: &StepView) -> bool {
     step.question.as_ref().is_some_and(|question| question.outcome.is_some())
-        || step.exercise.as_ref().is_some_and(|exercise| exercise.done)
 }
 
 /// The space above the current step, in pixels.
@@ -128,12 +132,17 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
         // A step that was read leads back to its moment.
         false => html! { <button type="button" onclick={go_there}>{ &step.text }</button> },
     };
+    let exercise = match (props.task.as_ref().filter(|_| current), &step.exercise) {
+        (Some(task), _) => view_task(task, props.playing, place, &props.send),
+        (None, Some(exercise)) => view_earlier_task(&exercise.text),
+        (None, None) => Html::default(),
+    };
     html! {
         <li key={place} class={classes!(current.then_some("current"), question_class(step))}
             aria-current={current.then_some("step")}>
             { text }
             { for step.question.iter().map(|question| view_question(props, story, question)) }
-            { for step.exercise.iter().map(view_exercise) }
+            { exercise }
         </li>
     }
 }
@@ -177,20 +186,6 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
             <p class="question-text">{ &question.text }</p>
             <div class="answers">{ for question.answers.iter().enumerate().map(answer) }</div>
             { for verdict }
-        </div>
-    }
-}
-
-fn view_exercise(exercise: &ExerciseView) -> Html {
-    let left = exercise.interventions_left.filter(|_| !exercise.done);
-    let left = left.map(|left| words::say("page-story-left", &[("count", left.into())]));
-    html! {
-        <div class={classes!("exercise", exercise.done.then_some("done"))}>
-            <p><b>{ words::plain("page-story-exercise") }</b>{ " " }{ &exercise.text }</p>
-            { for left.map(|left| html! { <p class="secondary-text">{ left }</p> }) }
-            <p class="verdict" role="status" hidden={!exercise.done}>
-                <b>{ words::plain("page-story-done") }</b>
-            </p>
         </div>
     }
 }

@@ -1,11 +1,12 @@
-//! How a scenario is presented: what its steps point at, what its nodes are called and where they
-//! stand. Nothing of it changes the run.
+//! How a scenario is presented: what its steps point at, the rules of its exercises, what its nodes
+//! are called and where they stand. Nothing of it changes the run.
 
 use crate::Error;
 use crate::base::read_json::read;
 use crate::scenario::Scenario;
 use crate::scenario::story::Step;
 use crate::scenario::story::pointer::Pointer;
+use crate::scenario::story::task_rules::TaskRules;
 use faultline_kernel::{NodeId, Time};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -36,6 +37,7 @@ type StepKey = (Time, usize);
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct StepStaging {
     pub(crate) point: Option<Pointer>,
+    pub(crate) task: TaskRules,
 }
 
 fn key_of(steps: &[Step], place: usize) -> Option<StepKey> {

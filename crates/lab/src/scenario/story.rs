@@ -3,6 +3,7 @@
 
 pub(crate) mod exercise;
 pub(crate) mod pointer;
+pub(crate) mod task_rules;
 
 use crate::scenario::expectation::Expectation;
 use crate::scenario::input_validation::check_time;
@@ -117,6 +118,10 @@ pub(crate) fn check_steps(
         check_step(step, next, about, members).map_err(|error| error.within(place))?;
         if let Some(pointer) = scenario.pointer(place) {
             pointer.check(members).map_err(|error| error.within("point").within(place))?;
+        }
+        if let Some(staging) = scenario.staging_of(place).filter(|_| step.exercise.is_some()) {
+            let checked = staging.task.check(step.at_us, members);
+            checked.map_err(|error| error.within("exercise").within(place))?;
         }
     }
     Ok(())

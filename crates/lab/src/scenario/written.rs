@@ -3,11 +3,12 @@
 
 use crate::base::scene::Moment;
 use crate::scenario::staging::{Staging, StepStaging};
-use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::exercise::{Exercise, Goal};
 use crate::scenario::story::pointer::Pointer;
+use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::story::{Question, Step};
 use crate::scenario::{Branch, Expectation, Network, OpenView, RNG, Scenario, is_zero};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Counting, ScheduledInput, Workload};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -83,7 +84,47 @@ struct WrittenStep {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     question: Option<Question>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    exercise: Option<Exercise>,
+    exercise: Option<WrittenExercise>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Exercise", deny_unknown_fields)]
+struct WrittenExercise {
+    text: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    interventions_max: Option<u32>,
+    goal: WrittenGoal,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    using: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    start_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    within_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    hint: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    shows: String,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Goal", deny_unknown_fields)]
+struct WrittenGoal {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    broken: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    role: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    nodes: Option<usize>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    waiting_us: Option<Time>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    all_up: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    down: Option<usize>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    up: Vec<NodeId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    settle_us: Option<Time>,
 }
 
 fn rng() -> u32 {
@@ -134,11 +175,32 @@ impl From<Scenario> for WrittenScenario {
 impl WrittenStep {
     fn split(self) -> (Step, StepStaging) {
         let Self { at_us, text, point, question, exercise } = self;
-        (Step { at_us, text, question, exercise }, StepStaging { point })
+        let (exercise, task) = exercise.map(WrittenExercise::split).unzip();
+        let task = task.unwrap_or_default();
+        (Step { at_us, text, question, exercise }, StepStaging { point, task })
     }
 
     fn join(step: Step, staging: StepStaging) -> Self {
         let Step { at_us, text, question, exercise } = step;
+        let exercise = exercise.map(|exercise| WrittenExercise::join(exercise, staging.task));
         Self { at_us, text, point: staging.point, question, exercise }
+    }
+}
+
+impl WrittenExercise {
+    fn split(self) -> (Exercise, TaskRules) {
+        let Self { text, interventions_max, goal, using, start_us, within_us, hint, shows } = self;
+        let WrittenGoal { broken, role, nodes, waiting_us, all_up, down, up, settle_us } = goal;
+        let goal = Goal { broken, role, nodes, waiting_us, all_up };
+        let rules = TaskRules { using, start_us, within_us, hint, shows, down, up, settle_us };
+        (Exercise { text, interventions_max, goal }, rules)
+    }
+
+    fn join(exercise: Exercise, rules: TaskRules) -> Self {
+        let Exercise { text, interventions_max, goal } = exercise;
+        let Goal { broken, role, nodes, waiting_us, all_up } = goal;
+        let TaskRules { using, start_us, within_us, hint, shows, down, up, settle_us } = rules;
+        let goal = WrittenGoal { broken, role, nodes, waiting_us, all_up, down, up, settle_us };
+        Self { text, interventions_max, goal, using, start_us, within_us, hint, shows }
     }
 }

@@ -3,10 +3,14 @@
 use super::Session;
 use crate::catalogue::words::{say, span, word};
 use crate::run::expectation_check::count_role;
-use crate::run::scene_clients::RequestState;
 use crate::scenario::story::exercise::Goal;
-use faultline_kernel::Time;
-use faultline_sim::Condition;
+use faultline_kernel::{Span, Time, Value};
+use faultline_sim::{AnswerFate, Condition, EventKind, Log, Record, RequestFate};
+use std::ops::Range;
+
+/// A waiting client is looked for among so many events, or those of twice the time that it has to
+/// wait if these are more.
+const LOOKBACK_MIN: u32 = 2_000;
 
 impl Session {
     /// What an exercise can ask for, each with a text.
@@ -52,23 +56,69 @@ impl Session {
 
     /// Whether the goal is reached at this moment.
     pub(super) fn reaches(&self, goal: &Goal) -> bool {
-        let about = self.protocol.about;
-        let play = &self.branch_run().play;
-        let world = play.run.view();
-        let has_role = |role: &String| count_role(about, world, role) >= goal.nodes.unwrap_or(1);
-        let is_broken = |property: &String| {
-            self.properties_broken().any(|kind| about.properties[usize::from(kind)].id == property)
-        };
-        let waits = |duration: &Time| {
-            self.clients().iter().any(|client| {
-                let since = self.moment().time.since(client.asked_at);
-                client.state == RequestState::Waiting && since.0 >= duration.0
-            })
-        };
-        goal.broken.as_ref().is_none_or(is_broken)
-            && goal.role.as_ref().is_none_or(has_role)
-            && goal.waiting_us.as_ref().is_none_or(waits)
-            && (!goal.all_up
-                || world.members().iter().all(|it| world.condition(it.id) == Condition::Up))
+        self.goal_lacks(goal).is_empty()
     }
+
+    /// What the goal lacks at this moment, in sentences.
+    pub(super) fn goal_lacks(&self, goal: &Goal) -> Vec<String> {
+        let (about, world) = (self.protocol.about, self.branch_run().play.run.view());
+        let mut lacks = Vec::new();
+        if let Some(property) = &goal.broken
+            && !self.properties_broken().any(|it| about.properties[usize::from(it)].id == property)
+        {
+            let property = word(&[about.id, "property", property]);
+            lacks.push(say("task-holds", &[("property", property.into())]));
+        }
+        if let Some(role) = &goal.role {
+            let (count, wanted) = (count_role(about, world, role), goal.nodes.unwrap_or(1));
+            if count < wanted {
+                let role = ("role", word(&[about.id, "role", role]).into());
+                let arguments = [role, ("count", count.into()), ("wanted", wanted.into())];
+                lacks.push(say("task-roles", &arguments));
+            }
+        }
+        if let Some(time) = goal.waiting_us.filter(|_| self.wait_left(goal) > Span(0)) {
+            lacks.push(say("task-no-wait", &[("time", span(time.since(Time::ZERO)).into())]));
+        }
+        if goal.all_up && world.members().iter().any(|it| world.condition(it.id) != Condition::Up) {
+            lacks.push(word(&["task-not-all-up"]));
+        }
+        lacks
+    }
+
+    /// How much time must pass at least until a client has waited as long as the goal says.
+    pub(super) fn wait_left(&self, goal: &Goal) -> Span {
+        let Some(Time(wanted)) = goal.waiting_us else { return Span(0) };
+        let (log, now) = (self.branch_run().play.run.log(), self.moment());
+        let first = log.count_until(Time(now.time.0.saturating_sub(wanted.saturating_mul(2))));
+        let first = first.min(now.events.saturating_sub(LOOKBACK_MIN));
+        let oldest = oldest_open_request(log, first..now.events, self.scenario.workload.is_some());
+        let longest = oldest.map(|at| now.time.since(at).0);
+        Span(longest.map_or(wanted.max(1), |longest| wanted.saturating_sub(longest)))
+    }
+}
+
+/// When the oldest of the requests among these events was made whose client still waits for it.
+/// A client that asks anew has given up its earlier request, unless there is a workload.
+fn oldest_open_request(log: &Log, events: Range<u32>, has_workload: bool) -> Option<Time> {
+    let mut open: Vec<(Value, &Record)> = Vec::new();
+    for record in log.iter_from(events.start).take(events.len()) {
+        let number = || log.note(record).map_or(Value::Nothing, |note| note.args[0]);
+        let ended = match record.kind() {
+            EventKind::Request => {
+                let fate = record.request_fate();
+                let waits = !matches!(fate, RequestFate::Late | RequestFate::NodeDown);
+                open.retain(|it| has_workload || log.client(it.1) != log.client(record));
+                open.extend(waits.then(|| (number(), record)));
+                continue;
+            }
+            EventKind::Answer if record.answer_fate() == AnswerFate::Heard => {
+                Value::Number(record.other.into())
+            }
+            EventKind::ClientTimeout => number(),
+            _ => continue,
+        };
+        open.retain(|(request, _)| *request != ended);
+    }
+    open.first().map(|(_, request)| request.time)
 }

@@ -80,6 +80,8 @@ impl Session {
             }
         }
         self.redo_stack.clear();
+        // Time stands still while the reader works on an exercise.
+        self.playing &= !self.sets_exercise();
         Ok(())
     }
 
@@ -88,6 +90,8 @@ impl Session {
         check_input(input, self.protocol.about, self.nodes())?;
         let moment = self.cursor;
         let from = self.branch_run().id;
+        // An attempt that leaves the story anew has achieved nothing yet.
+        self.story.exercise_done &= !self.follows_story();
         if self.branch_run().play.run.inputs_done() >= INPUTS_MAX {
             return Err(Error::new(words::plain("lab-too-many-acts")));
         }
@@ -176,6 +180,7 @@ impl Session {
             branch_run.forget_marks_after(moment);
         }
         self.go(moment);
+        self.story.exercise_done = false;
         self.redo_stack.extend(self.undo_stack.drain(first..).rev());
         Ok(())
     }

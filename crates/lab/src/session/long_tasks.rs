@@ -79,7 +79,7 @@ impl Session {
         if self.opening && has_command && !self.is_replaying_acts() {
             self.cancel_navigation();
         }
-        let mut left = budget;
+        let (mut left, had_tasks) = (budget, self.pending());
         while left > 0 {
             let Some(task) = self.tasks.pop_front() else {
                 break;
@@ -98,6 +98,8 @@ impl Session {
         });
         if let Some((id, moment)) = destination {
             self.show(id, moment);
+        } else if had_tasks && !self.pending() {
+            self.mark_exercise();
         }
         self.pending()
     }
@@ -111,7 +113,6 @@ impl Session {
             PlaybackTask::Show(id, moment) => {
                 self.show(id, moment);
                 if std::mem::take(&mut self.opening) {
-                    self.mark_exercise();
                     self.verify_check_value();
                 }
                 (budget, true)

@@ -201,6 +201,9 @@ impl Session {
             Command::Answer(place) => self.answer(place),
             Command::ReturnToStory => self.return_to_story(),
         }
+        if !self.pending() {
+            self.mark_exercise();
+        }
         Ok(())
     }
 

@@ -33,7 +33,7 @@ impl Session {
         )]
         let time = Time(self.cursor.time.0 + whole.clamp(0.0, 1e12) as u64);
         let stop = self.next_stop().unwrap_or(TIME_MAX);
-        self.advance_to(time.min(self.time_limit()).min(stop));
+        self.advance_watching(time.min(self.time_limit()).min(stop));
         self.follow_story(stop);
         true
     }
@@ -45,7 +45,8 @@ impl Session {
             return;
         }
         let stop = self.next_stop().unwrap_or(TIME_MAX);
-        let limit = self.time_limit().min(stop);
+        let (before, watched) = (self.cursor.time, self.next_check());
+        let limit = self.time_limit().min(stop).min(watched.map_or(TIME_MAX, |(check, _)| check));
         match self.next_event_at() {
             Some(next) if next <= limit => {
                 self.step_forward();
@@ -54,16 +55,17 @@ impl Session {
             _ if limit < TIME_MAX => self.advance_to(limit),
             _ => self.playing = false,
         }
+        if let Some((_, deadline)) = watched {
+            self.watch(before, deadline);
+        }
         self.follow_story(stop);
     }
 
-    /// After time has passed: stops at a step of the story, when an exercise is done, and at the
-    /// end.
+    /// After time has passed: stops at a step of the story, and at the end.
     fn follow_story(&mut self, stop: Time) {
         if self.cursor.time >= stop {
             self.arrive_at_stop();
         }
-        self.mark_exercise();
         if self.playing && self.ended() && !self.story.holds_a_step() {
             self.playing = false;
             self.revision += 1;

@@ -5,8 +5,8 @@ use super::values::{add_key, any_of_keys, refer, require, spellings, written};
 use crate::manual::tables::{code_in, names, row, rows_under, set};
 use faultline_lab::scenario::{Branch, Network};
 use faultline_lab::{
-    Exercise, Expectation, Goal, MessageId, Moment, Pointer, PossibleOutcome, Question, Scenario,
-    ScheduledInput, ScopedNetwork,
+    Expectation, MessageId, Moment, Pointer, PossibleOutcome, Question, Scenario, ScheduledInput,
+    ScopedNetwork,
 };
 use faultline_sim::Workload;
 use serde::de::DeserializeOwned;
@@ -120,14 +120,16 @@ const OBJECTS: [Object; 15] = [
     Object {
         name: "exercise",
         section: (STORIES, "Exercises"),
-        keys: "text!:text goal!:goal interventions_max:number",
-        read_keys: || keys_of::<Exercise>(&[]),
+        keys: "text!:text goal!:goal interventions_max:number using:[kind-of-input] start:time \
+               within:time hint:text shows:text",
+        read_keys: || expected_by::<Scenario>(r#"{"steps":[{"exercise":{"?":0}}]}"#),
     },
     Object {
         name: "goal",
         section: (STORIES, "Goals"),
-        keys: "broken:text role:text nodes:number waiting:time all_up:switch",
-        read_keys: || keys_of::<Goal>(&[]),
+        keys: "broken:text role:text nodes:number waiting:time all_up:switch down:number up:[node] \
+               settle:time",
+        read_keys: || expected_by::<Scenario>(r#"{"steps":[{"exercise":{"goal":{"?":0}}}]}"#),
     },
 ];
 

@@ -302,8 +302,9 @@ impl RunPage {
         let intervenes = matches!(command, Command::Intervene(_) | Command::InterveneAll(_));
         if let Err(reason) = self.lab.apply(command) {
             self.warn(reason);
-        } else if intervenes && self.lab.read(Session::sets_exercise) {
-            // The reader wants to see what comes of it.
+        } else if intervenes
+            && self.lab.read(Session::task).is_some_and(|it| it.awaits_only_the_run())
+        {
             self.command(Command::Play);
         }
     }

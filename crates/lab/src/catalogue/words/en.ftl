@@ -146,6 +146,22 @@ fact-holds = “{ $property }” holds
 fact-violated = “{ $property }” is violated
 fact-waits = a client has waited { $time } for an answer
 fact-all-up = all nodes run
+task-holds = “{ $property }” still holds.
+task-roles = The role “{ $role }” is needed at { $wanted ->
+    [one] a node
+   *[other] { $wanted } nodes at once
+}, and { $count ->
+    [0] none has it
+    [one] only one has it
+   *[other] only { $count } have it
+}.
+task-no-wait = No client has waited { $time } for an answer.
+task-not-all-up = Not all nodes are running.
+task-not-up = { $node } has to be running.
+task-few-down = Too few nodes are down.
+task-many-down = More nodes are down than the task needs.
+task-too-many = These are more interventions than the task allows.
+task-not-allowed = The task does not allow this: { $input }
 why-entries = At index { $index }, { $node } has “{ $here }” and { $other } has “{ $there }”.
 why-broken-rule = In this run a rule is broken on purpose: { $rule }.
 story-late = Step { $step } asks a question that is decided only after the next step has begun. Move that step to a later moment.

@@ -8,6 +8,7 @@ use crate::run::stored_values;
 use crate::scenario::expectation::{Expectation, ROLE};
 use crate::scenario::staging::StepStaging;
 use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -241,8 +242,17 @@ impl Session {
                 origins[place] = origins[place].or_else(|| (0..opened.steps.len()).find(is_origin));
             }
         }
-        let staging = |origin: Option<usize>| opened.staging_of(origin?).cloned();
-        origins.into_iter().map(|origin| staging(origin).unwrap_or_default()).collect()
+        let staging = |(origin, step): (Option<usize>, &Step)| {
+            let mut staging = opened.staging_of(origin?)?.clone();
+            // Rules and hints were written for their goal.
+            let goal = |step: &Step| step.exercise.as_ref().map(|exercise| exercise.goal.clone());
+            if goal(step) != goal(&opened.steps[origin?]) {
+                staging.task = TaskRules::default();
+            }
+            staging.task.start_us.take_if(|start| *start > step.at_us);
+            Some(staging)
+        };
+        origins.into_iter().zip(steps).map(|it| staging(it).unwrap_or_default()).collect()
     }
 }
 

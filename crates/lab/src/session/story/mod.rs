@@ -6,4 +6,5 @@ mod playback;
 pub(crate) mod progress;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod task;
 pub(crate) mod view;

@@ -2,7 +2,6 @@
 //! step.
 
 use crate::scenario::expectation::Expectation;
-use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Command, Error, Scenario};
@@ -47,6 +46,9 @@ impl Session {
     /// Tells the story of the scenario, if it has one: from now on the run stops at its steps.
     pub fn tell_story(&mut self) {
         self.story.tell();
+        if !self.pending() {
+            self.mark_exercise();
+        }
     }
 
     /// The command with which a run that is playing goes on after a pause.
@@ -120,12 +122,6 @@ impl Session {
     /// Whether the run is at the moment at which a step of its story begins.
     pub(in crate::session) fn is_at_step(&self) -> bool {
         self.has_story() && self.story.steps.iter().any(|step| step.at_us == self.cursor.time)
-    }
-
-    /// Whether the current step has an exercise that is not done.
-    #[must_use]
-    pub fn sets_exercise(&self) -> bool {
-        self.exercise().is_some() && !self.story.exercise_done
     }
 
     /// Whether the run waits for an answer.
@@ -209,28 +205,10 @@ impl Session {
         self.playing &= self.story.arrive(now, right_answer);
     }
 
-    /// The exercise of the step at which the reader is, or at which he left the story.
-    pub(in crate::session) fn exercise(&self) -> Option<&Exercise> {
-        self.story.exercise(self.current_step())
-    }
-
     /// How many interventions the reader has made on this branch.
     pub(in crate::session) fn interventions(&self) -> usize {
         let run = &self.branch_run().play.run;
         let done = run.inputs().iter().take(run.view().inputs_done());
         done.filter(|input| input.after.is_some()).count()
-    }
-
-    /// Stops the run when the exercise is done.
-    pub(in crate::session) fn mark_exercise(&mut self) {
-        let Some(exercise) = self.exercise() else { return };
-        let interventions = self.interventions();
-        let allowed = exercise.interventions_max.is_none_or(|max| interventions <= max as usize);
-        if interventions > 0 && allowed && !self.story.exercise_done && self.reaches(&exercise.goal)
-        {
-            self.story.exercise_done = true;
-            self.playing = false;
-            self.revision += 1;
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! A story of Raft that stops, asks and sets an exercise.
 
-use crate::{Command, Input, Scenario, Session, StoryPhase};
+use crate::{Command, Input, Scenario, Session, StoryPhase, TaskState};
 use faultline_kernel::{NodeId, Time};
 
 /// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
@@ -133,6 +133,58 @@ fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
     assert!(done(&link), "the link shows it");
 }
 
+/// The story at its exercise, which has these rules too.
+fn at_exercise(rules: &str) -> Session {
+    let limit = r#""interventions_max":4"#;
+    let mut session = open(&STORY.replace(limit, &[limit, ",", rules].concat()));
+    apply(&mut session, Command::RunTo(Time(250_000)));
+    session
+}
+
+fn state(session: &Session) -> Option<TaskState> {
+    session.task().map(|task| task.state)
+}
+
+#[test]
+fn a_task_is_watched_until_it_is_decided_with_and_without_motion() {
+    let ticks: [fn(&mut Session); 2] = [|it| _ = it.tick(16.0), |it| it.tick_in_steps(900.0)];
+    for tick in ticks {
+        let mut session = at_exercise(r#""within_us":150000,"hint":"More.","shows":"Three.""#);
+        let mut attempt = |inputs: Vec<Input>| {
+            apply(&mut session, Command::Play);
+            apply(&mut session, Command::InterveneAll(inputs));
+            assert!(!session.playing(), "time stands still");
+            apply(&mut session, Command::Play);
+            while session.playing() {
+                assert_eq!(state(&session), Some(TaskState::Watching));
+                tick(&mut session);
+            }
+            let task = session.task().expect("it is set");
+            (task.state, task.explanation, task.hint, session.moment().time.0)
+        };
+        let crash = |node| Input::Crash { node: NodeId(node) };
+        let reason = "No client has waited 100 ms for an answer.".into();
+        assert_eq!(attempt(vec![crash(0)]), (TaskState::NotYet, reason, "More.".into(), 400_000));
+        let rest = vec![crash(1), crash(2), Input::request(NodeId(3), None)];
+        assert_eq!(attempt(rest), (TaskState::Done, "Three.".into(), String::new(), 500_000));
+        apply(&mut session, Command::Undo);
+        assert_eq!(state(&session), Some(TaskState::NotYet));
+    }
+}
+
+#[test]
+fn a_task_stays_when_the_reader_goes_back_as_far_as_it_starts() {
+    let mut session = at_exercise(r#""start_us":190000,"using":["crash"]"#);
+    apply(&mut session, Command::SeekTime(Time(189_000)));
+    assert_eq!(state(&session), None);
+    apply(&mut session, Command::SeekTime(Time(190_000)));
+    assert_eq!(state(&session), Some(TaskState::Open));
+    apply(&mut session, Command::Intervene(Input::Pause { node: NodeId(3) }));
+    let task = session.task().expect("it is set");
+    assert_eq!(task.state, TaskState::Failed);
+    assert!(task.explanation.starts_with("The task does not allow this: n4"), "{task:?}");
+}
+
 #[test]
 fn a_link_to_a_moment_does_not_ask_what_came_before_it() {
     let mut session = open(STORY);
@@ -162,6 +214,10 @@ fn a_story_that_cannot_be_told_is_refused() {
             "steps: number 2: question",
         ),
         (r#""value":"leader""#, r#""value":"boss""#, "raft has no role “boss”"),
+        (r#""goal""#, r#""using":["crush"],"goal""#, "using: number 1: there is no “crush”"),
+        (r#""goal""#, r#""start_us":250001,"goal""#, "start_us: it is later than the step"),
+        (r#""waiting_us""#, r#""down":6,"waiting_us""#, "goal: down: there are only 5 nodes"),
+        (r#""waiting_us""#, r#""up":["n6"],"waiting_us""#, "goal: up: there is no n6"),
         ("waiting_us", "patience_us", "there is no such key"),
         (r#"{"waiting_us":100000}"#, "{}", "exercise: goal: it needs broken, role or waiting_us"),
         (r#"{"waiting_us":100000}"#, r#"{"role":"boss"}"#, "goal: role: raft has no role “boss”"),

@@ -10,19 +10,19 @@ use crate::{Error, NodeId};
 use serde_json::{Map, Value};
 
 /// The keys of times, without their `_us`.
-const TIMES: [&str; 17] = [
+const TIMES: [&str; 20] = [
     "at", "open", "until", "golden", "slice", "every", "from", "timeout", "min", "max", "by",
-    "latency", "disk", "waiting", "sent", "time", "awake",
+    "latency", "disk", "waiting", "sent", "time", "awake", "start", "within", "settle",
 ];
 /// The keys whose values are ids, which have no capitals.
-const IDS: [&str; 14] = [
+const IDS: [&str; 16] = [
     "view", "time", "do", "node", "about", "of", "from", "to", "client", "groups", "timer", "role",
-    "property", "broken",
+    "property", "broken", "using", "up",
 ];
 const REQUIRED: [&str; 4] = ["format", "protocol", "version", "seed"];
 const SWITCHES: [&str; 6] = ["both", "on", "random", "holds", "all_up", "copy"];
 /// The keys whose values are numbers, beside times and those that end in `ppm`.
-const NUMBERS: [&str; 16] = [
+const NUMBERS: [&str; 17] = [
     "format",
     "rng",
     "version",
@@ -39,6 +39,7 @@ const NUMBERS: [&str; 16] = [
     "parent",
     "branch",
     "interventions_max",
+    "down",
 ];
 
 /// The scenario as a program would have written it. `protocol` is the one that it names.

@@ -1,0 +1,234 @@
+//! The exercise that the reader works on: which one it is, and whether it is done.
+//!
+//! An intervention stops the run, so the pace of the reader's clicks does not matter. While the run
+//! plays, the goal is checked after every step in which it can come true, at any tempo.
+
+use crate::catalogue::words::{plain, say};
+use crate::run::input_sentences::input_text;
+use crate::scenario::TIME_MAX;
+use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::task_rules::TaskRules;
+use crate::session::Session;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_sim::Condition;
+use std::sync::LazyLock;
+
+/// For how long a run is watched after the last intervention, beyond the times that the goal names,
+/// unless the exercise has its own limit.
+const WATCHED: Span = Span::millis(3_000);
+/// How often the goal is checked in one frame at most. With more events the run slows down.
+const CHECKS_MAX: usize = 400;
+
+static NO_RULES: LazyLock<TaskRules> = LazyLock::new(TaskRules::default);
+
+/// The exercise that the reader works on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct TaskView {
+    /// The index of the step that sets it. It is a later one than the current step if the reader
+    /// has gone back for it.
+    pub step: usize,
+    /// What to do.
+    pub text: String,
+    /// How many interventions are left, if there is a limit.
+    pub interventions_left: Option<usize>,
+    /// The earlier moment at which it starts, if it has one.
+    pub start: Option<Time>,
+    /// How it stands.
+    pub state: TaskState,
+    /// Why it is not done, or what it has shown. Empty as long as the run is watched.
+    pub explanation: String,
+    /// A hint, once an attempt has not been enough. It may be empty.
+    pub hint: String,
+}
+
+impl TaskView {
+    /// Whether the reader has no intervention left, and the run has yet to show the outcome.
+    #[must_use]
+    pub fn awaits_only_the_run(&self) -> bool {
+        self.state == TaskState::Watching && self.interventions_left == Some(0)
+    }
+}
+
+/// How an exercise stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum TaskState {
+    /// The reader has not intervened.
+    Open,
+    /// The run has to show what comes of the interventions.
+    Watching,
+    /// The goal was not reached in time, and the reader may intervene again.
+    NotYet,
+    /// The goal was not reached with all interventions, or one of them is not allowed.
+    Failed,
+    /// The goal was reached.
+    Done,
+}
+
+#[derive(Clone, Copy)]
+struct Task<'a> {
+    step: usize,
+    exercise: &'a Exercise,
+    rules: &'a TaskRules,
+}
+
+/// What the reader has done for a task.
+struct Attempt {
+    interventions: usize,
+    /// The first intervention that is not allowed, as an index into the inputs of the run.
+    forbidden: Option<u32>,
+    is_too_long: bool,
+    /// From when on the goal counts, and until when the run is watched for it.
+    settled: Time,
+    deadline: Time,
+}
+
+impl Attempt {
+    fn counts(&self) -> bool {
+        self.forbidden.is_none() && !self.is_too_long
+    }
+}
+
+impl Session {
+    /// The exercise that the reader works on, if there is one.
+    #[must_use]
+    pub fn task(&self) -> Option<TaskView> {
+        let task = self.current_task()?;
+        let (max, attempt) = (task.exercise.interventions_max, self.attempt(task));
+        let made = attempt.as_ref().map_or(0, |attempt| attempt.interventions);
+        let interventions_left = max.map(|max| (max as usize).saturating_sub(made));
+        let (state, explanation) = match attempt {
+            None => (TaskState::Open, String::new()),
+            Some(_) if self.story.exercise_done => (TaskState::Done, task.rules.shows.clone()),
+            Some(Attempt { forbidden: Some(input), .. }) => {
+                (TaskState::Failed, self.refusal(input))
+            }
+            Some(Attempt { is_too_long: true, .. }) => (TaskState::Failed, plain("task-too-many")),
+            // A reader who plays on may still get there.
+            Some(it) if self.playing || (self.cursor.time < it.deadline && !self.ended()) => {
+                (TaskState::Watching, String::new())
+            }
+            Some(_) if interventions_left == Some(0) => (TaskState::Failed, self.reason(task)),
+            Some(_) => (TaskState::NotYet, self.reason(task)),
+        };
+        let needs_hint = matches!(state, TaskState::NotYet | TaskState::Failed);
+        Some(TaskView {
+            step: task.step,
+            text: task.exercise.text.clone(),
+            interventions_left,
+            start: task.rules.start_us,
+            state,
+            explanation,
+            hint: if needs_hint { task.rules.hint.clone() } else { String::new() },
+        })
+    }
+
+    /// Whether the reader works on an exercise that is not done.
+    #[must_use]
+    pub fn sets_exercise(&self) -> bool {
+        self.current_task().is_some() && !self.story.exercise_done
+    }
+
+    /// The exercise of the step at which the reader is, or at which the reader left the story. Or
+    /// that of a later step which was reached, and which starts before that moment.
+    fn current_task(&self) -> Option<Task<'_>> {
+        let (current, now) =
+            (self.current_step(), self.left_story_at().unwrap_or(self.cursor.time));
+        let reached = self.branch_runs[0].end().time;
+        (current..self.story.steps.len()).find_map(|step| {
+            let exercise = self.story.exercise(step)?;
+            let rules = self.scenario.staging_of(step).map_or(&*NO_RULES, |it| &it.task);
+            let has_gone_back = rules.start_us.is_some_and(|start| start <= now)
+                && self.story.steps[step].at_us <= reached
+                && !self.plays_through();
+            (step == current || has_gone_back).then_some(Task { step, exercise, rules })
+        })
+    }
+
+    fn attempt(&self, Task { exercise, rules, .. }: Task<'_>) -> Option<Attempt> {
+        let run = &self.branch_run().play.run;
+        let done = (0..).zip(run.inputs()).take(run.view().inputs_done());
+        let mut own = done.filter(|(_, input)| input.after.is_some());
+        let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, self.interventions());
+        let span = |time: Time| time.since(Time::ZERO);
+        let settled = last + span(rules.settle_us.unwrap_or_default());
+        let usual = settled + span(exercise.goal.waiting_us.unwrap_or_default()) + WATCHED;
+        Some(Attempt {
+            interventions,
+            forbidden: own.find(|(_, it)| !rules.allows(&it.input)).map(|(number, _)| number),
+            is_too_long: exercise.interventions_max.is_some_and(|max| interventions > max as usize),
+            settled,
+            deadline: rules.within_us.map_or(usual, |within| settled.max(last + span(within))),
+        })
+    }
+
+    /// What the goal lacks at this moment, in sentences.
+    fn lacks(&self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
+        let world = self.branch_run().play.run.view();
+        let mut lacks = self.goal_lacks(&exercise.goal);
+        let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
+        let down = world.members().iter().map(|member| member.id).filter(is_down).count();
+        if let Some(wanted) = rules.down.filter(|wanted| *wanted != down) {
+            lacks.push(plain(if down < wanted { "task-few-down" } else { "task-many-down" }));
+        }
+        for node in rules.up.iter().filter(|node| world.condition(**node) != Condition::Up) {
+            lacks.push(say("task-not-up", &[("node", self.names().node(*node))]));
+        }
+        lacks
+    }
+
+    fn reason(&self, task: Task<'_>) -> String {
+        self.lacks(task).join(" ")
+    }
+
+    fn refusal(&self, input: u32) -> String {
+        let input = self.branch_run().play.input(input);
+        let text = input.map(|input| input_text(self.about(), self.names(), &input));
+        say("task-not-allowed", &[("input", text.unwrap_or_default().into())])
+    }
+
+    /// Stops the run when the exercise is done.
+    pub(in crate::session) fn mark_exercise(&mut self) {
+        let Some(task) = self.current_task().filter(|_| !self.story.exercise_done) else { return };
+        let counts = |it: Attempt| it.counts() && it.settled <= self.cursor.time;
+        if self.attempt(task).is_some_and(counts) && self.lacks(task).is_empty() {
+            self.story.exercise_done = true;
+            self.playing = false;
+            self.revision += 1;
+        }
+    }
+
+    /// Goes on to a later time, but not past a moment at which an exercise is decided.
+    pub(in crate::session) fn advance_watching(&mut self, time: Time) {
+        for _ in 0..CHECKS_MAX {
+            let Some((check, deadline)) = self.next_check() else { return self.advance_to(time) };
+            let before = self.cursor.time;
+            self.advance_to(check.min(time));
+            self.watch(before, deadline);
+            if !self.playing || self.pending() || self.cursor.time >= time {
+                return;
+            }
+        }
+    }
+
+    /// Stops the run if the exercise is done, or its time has run out since `before`.
+    pub(in crate::session) fn watch(&mut self, before: Time, deadline: Time) {
+        self.mark_exercise();
+        if before < deadline && deadline <= self.cursor.time {
+            self.playing = false;
+            self.revision += 1;
+        }
+    }
+
+    /// While a run is watched: the next time at which the goal can be reached, and the deadline.
+    pub(in crate::session) fn next_check(&self) -> Option<(Time, Time)> {
+        let task = self.current_task().filter(|_| !self.story.exercise_done)?;
+        let Attempt { settled, deadline, .. } = self.attempt(task).filter(Attempt::counts)?;
+        let now = self.cursor.time;
+        let wait_left = self.wait_left(&task.exercise.goal);
+        let earliest = Some(settled.max(now + wait_left)).filter(|time| *time > now);
+        let check = earliest.or_else(|| self.next_event_at()).unwrap_or(TIME_MAX).max(now);
+        Some((if now < deadline { check.min(deadline) } else { check }, deadline))
+    }
+}

@@ -1,0 +1,61 @@
+//! The exercise of a story: what to do, how it stands, and the button that goes on with it.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, TaskState, TaskView};
+use crate::base::words;
+use yew::prelude::*;
+
+fn view_text(text: &str) -> Html {
+    html! { <p><b>{ words::plain("page-story-exercise") }</b>{ " " }{ text }</p> }
+}
+
+/// The exercise of a step that the reader has passed.
+pub(super) fn view_earlier_task(text: &str) -> Html {
+    html! { <div class="exercise">{ view_text(text) }</div> }
+}
+
+/// The exercise that the reader works on, below the step with this index.
+pub(super) fn view_task(
+    task: &TaskView,
+    playing: bool,
+    step: usize,
+    send: &Callback<UserAction>,
+) -> Html {
+    let is_done = task.state == TaskState::Done;
+    let (verdict, next) = match task.state {
+        TaskState::Done => ("page-story-done", None),
+        TaskState::Failed => {
+            ("page-task-failed", Some(("page-task-again", Command::ReturnToStory)))
+        }
+        TaskState::NotYet => ("page-task-not-yet", Some(("page-task-run", Command::Play))),
+        TaskState::Watching if playing => {
+            ("page-task-watching", Some(("page-pause", Command::Pause)))
+        }
+        TaskState::Watching => ("page-task-stands", Some(("page-task-run", Command::Play))),
+        _ => {
+            let start = task.start.filter(|_| task.step == step);
+            ("", start.map(|start| ("page-task-go-back", Command::SeekTime(start))))
+        }
+    };
+    let left = task.interventions_left.filter(|_| !is_done);
+    let left = left.map(|left| words::say("page-story-left", &[("count", left.into())]));
+    let remark = if is_done { Some(words::plain("page-task-link")) } else { left };
+    let hint = words::say("page-task-hint", &[("hint", task.hint.as_str().into())]);
+    let label = next.as_ref().map(|(word, _)| words::plain(word));
+    let action = next.map_or(UserAction::Redraw, |(_, command)| UserAction::Do(command));
+    let onclick = send.reform(move |_: MouseEvent| action.clone());
+    // The elements stay, so that the verdict is announced and the button keeps the focus.
+    html! {
+        <div class={classes!("exercise", is_done.then_some("done"))}>
+            { view_text(&task.text) }
+            <p class="secondary-text" hidden={remark.is_none()}>{ remark.unwrap_or_default() }</p>
+            <div class="verdict" role="status" hidden={verdict.is_empty()}>
+                <p><b>{ words::plain(verdict) }</b>{ " " }{ &task.explanation }</p>
+                <p hidden={task.hint.is_empty()}>{ hint }</p>
+            </div>
+            <button type="button" hidden={label.is_none()} {onclick}>
+                { label.unwrap_or_default() }
+            </button>
+        </div>
+    }
+}
