@@ -139,15 +139,20 @@ impl<'a> Pointing<'a> {
 
 /// A dimmed mark is translucent. This lies under it, so that no line shows through its words.
 fn ground_of(mark: &Mark) -> Option<Mark> {
-    let is_opaque = |paint: &Paint| paint.fill.is_some() && !paint.is_faint;
-    let has_words = mark.shapes.iter().any(|shape| matches!(shape, Shape::Text(..)));
-    let ground = mark.shapes.iter().find_map(|shape| match shape {
-        Shape::Box(rect, radius, paint) if mark.is_dimmed && has_words && is_opaque(paint) => {
+    let has_words = |rect: &Rect| {
+        mark.shapes.iter().any(|it| matches!(it, Shape::Text(text, ..) if rect.encloses(*text)))
+    };
+    let ground = |shape: &Shape| match shape {
+        Shape::Box(rect, radius, Paint { fill: Some(_), is_faint: false, .. })
+            if has_words(rect) =>
+        {
             Some(Shape::Box(*rect, *radius, Paint::area(Colour::Paper)))
         }
         _ => None,
-    })?;
-    Some(Mark { subject: Subject::Pointer, shapes: vec![ground], is_dimmed: false })
+    };
+    let shapes: Vec<Shape> =
+        mark.shapes.iter().filter(|_| mark.is_dimmed).filter_map(ground).collect();
+    (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
 }
 
 /// Outlines lie over everything, and the halo of a line lies under it.

@@ -191,7 +191,13 @@ impl Finder<'_> {
         {
             let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
             let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
-            return Spot { mark, rect, radius: Some(5.0) };
+            // A bar below the row belongs to it.
+            let is_bar = |shape: &Shape| match shape {
+                Shape::Box(bar, ..) => bar.size().y < GAP && rect.grown(1.0).encloses(*bar),
+                _ => false,
+            };
+            let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
+            return Spot { mark, rect: Rect { bottom, ..rect }, radius: Some(5.0) };
         }
         let mut boxes = shapes.iter().rev().filter_map(|shape| around_box(mark, shape));
         let cell = boxes.find(|it| it.rect.encloses(text) && it.rect.size().y <= CELL_HEIGHT_MAX);
