@@ -182,7 +182,7 @@ test("the run of a concept is large, and takes any request and other settings", 
   await user.press("Request");
   await page.getByRole("combobox", { name: "Request to send" }).selectOption({ index: 1 });
   const name = page.locator(".request-choice").getByRole("textbox");
-  await name.fill("no name");
+  await name.fill("");
   await user.nodeButtons().first().click();
   await page.getByRole("alert").getByRole("button", { name: "Close" }).click();
   await name.fill("ftp.example.org");

@@ -56,6 +56,8 @@ pub(crate) struct Props {
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
     pub(crate) editable: bool,
+    /// Whether the run is within a text. Then its bar is not the footer of the page.
+    pub(crate) in_text: bool,
     pub(crate) playback_refs: PlaybackRefs,
     pub(crate) send: Callback<UserAction>,
 }
@@ -81,6 +83,7 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
     };
     let refs = &props.playback_refs;
     playback_bar(BarParts {
+        in_text: props.in_text,
         steps,
         clock: html! { <span class="clock" ref={refs.clock.clone()}></span> },
         tempo: html! { <>{ tempo(props) }<span class="speed" ref={refs.speed.clone()}></span></> },
@@ -103,12 +106,14 @@ pub(crate) struct BarParts {
     /// Undo, redo and branches, which are shown if the run is `editable`.
     pub(crate) changes: Html,
     pub(crate) editable: bool,
+    pub(crate) in_text: bool,
 }
 
 /// The layout of the bar.
 pub(crate) fn playback_bar(parts: BarParts) -> Html {
     html! {
-        <footer class="playback-controls" aria-label={words::plain("page-transport")}>
+        <footer class="playback-controls" aria-label={words::plain("page-transport")}
+            role={parts.in_text.then_some("group")}>
             <div class="steps" role="group" aria-label={words::plain("page-transport")}>
                 { parts.steps }
             </div>

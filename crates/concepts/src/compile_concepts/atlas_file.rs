@@ -86,7 +86,7 @@ fn read_region(map: &Map, written: WrittenRegion) -> Result<Region> {
     for id in &highlights {
         ensure!(boxes.iter().any(|it| it.id == *id && !it.is_guest), "{id} is not in the grid");
     }
-    let boxes = in_reading_order(map, boxes);
+    let boxes = in_reading_order(map, &boxes);
     let (lines, gutter) = lines(map, &boxes)?;
     let count = |of: fn(&ConceptBox) -> usize| boxes.iter().map(of).max().map_or(0, |it| it + 1);
     let size = [count(|it| it.column) * CELL[0], count(|it| it.row) * CELL[1]];

@@ -41,8 +41,8 @@ fn has_detour(links: &[[usize; 2]], link: [usize; 2]) -> bool {
 }
 
 /// The boxes, each after what it builds on, and as soon after that as possible.
-pub(super) fn in_reading_order(map: &Map, boxes: Vec<ConceptBox>) -> Vec<ConceptBox> {
-    let links = links(map, &boxes);
+pub(super) fn in_reading_order(map: &Map, boxes: &[ConceptBox]) -> Vec<ConceptBox> {
+    let links = links(map, boxes);
     let mut order: Vec<usize> = Vec::new();
     loop {
         // How late the last box before it has come; `None` if it is not its turn.

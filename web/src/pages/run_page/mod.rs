@@ -203,7 +203,8 @@ impl Component for RunPage {
                 { self.view_sentence(send) }
                 { start_button(send, !self.waits_for_click) }
                 <PlaybackControls lab={lab.clone()} {view_version} {playing} {editable}
-                    playback_refs={self.playback_refs.clone()} send={send.clone()} />
+                    in_text={self.place.is_some()} playback_refs={self.playback_refs.clone()}
+                    send={send.clone()} />
                 { self.view_panels(view_options.panels, editable) }
                 <LiveRegion announcement={self.announcement(playing)} />
                 <div class="overlays">{ self.view_overlays(ctx, editable) }</div>

@@ -28,6 +28,7 @@ impl SwarmPage {
             </>
         };
         playback_bar(BarParts {
+            in_text: false,
             steps,
             clock: html! { <span class="clock">{ self.swarm.clock_text() }</span> },
             tempo: self.view_speeds(),
