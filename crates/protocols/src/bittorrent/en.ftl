@@ -120,11 +120,10 @@ bittorrent-knob-ask_once = peers wait for ever for what was lost
 
 ## The picture
 
-bittorrent-picture-sent = Pieces sent: { $count } by { $seed }, { $others } by the others
+bittorrent-picture-sent = Pieces sent: { $count } by { $seed }, { $others } by others
 bittorrent-picture-piece = piece { $piece }
 bittorrent-picture-free-rider = free rider
 bittorrent-picture-damages = damages pieces
-bittorrent-picture-pieces = Who has which piece
 bittorrent-picture-has = has it
 bittorrent-picture-from-seed = sent by { $seed }
 bittorrent-picture-coming = on its way

@@ -30,18 +30,27 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
         picture.regions.extend(peer.map(region));
     }
-    let mut sent = moment.nodes().map(|(_, node, _)| node.map_or(0, |node| u64::from(node.sent)));
-    // A crash resets its own count, and of a long run only the latest notes are known.
-    let count = moment.past.notes(&[note::SEED_SENDS]).len() as u64;
-    let count = count.max(sent.next().unwrap_or(0));
-    let tally = Phrase::new("sent").with("others", sent.sum::<u64>());
-    picture.tally = Some((tally.with("seed", FIRST_SEED).with("count", count), Tint::Plain));
-    picture.figure = Some(match config.leechers + 1 {
-        ..=GRID_MAX if config.pieces <= GRID_MAX => Figure::Grid(pieces(moment)),
+    let peers = config.leechers + 1;
+    if peers.max(config.pieces) <= GRID_MAX {
+        // The count is the title, because on a phone there is no space for both.
+        picture.figure = Some(Figure::Grid(pieces(moment)));
+        return picture;
+    }
+    picture.tally = Some((sent(moment), Tint::Plain));
+    picture.figure = Some(match peers {
         ..=BARS_MAX => Figure::Bars(counts(moment)),
         _ => Figure::Chart(progress(moment)),
     });
     picture
+}
+
+/// How many pieces the first seed has sent, and how many the others since they started.
+fn sent(moment: &Moment<'_>) -> Phrase {
+    let mut sent = moment.nodes().map(|(_, node, _)| node.map_or(0, |node| u64::from(node.sent)));
+    // A crash resets the seed's own count, and of a long run only the latest notes are known.
+    let noted = moment.past.notes(&[note::SEED_SENDS]).len() as u64;
+    let phrase = Phrase::new("sent").with("count", noted.max(sent.next().unwrap_or(0)));
+    phrase.with("seed", FIRST_SEED).with("others", sent.sum::<u64>())
 }
 
 /// Each peer with its pieces.
@@ -81,7 +90,7 @@ fn pieces(moment: &Moment<'_>) -> Grid {
         Some((to, piece))
     });
     let from_seed: BTreeSet<(NodeId, u64)> = sends.collect();
-    let mut grid = Grid::new(Phrase::new("pieces"), &peers);
+    let mut grid = Grid::new(sent(moment), &peers);
     for piece in 1..=moment.config.pieces {
         let cell = |(peer, file): (NodeId, &Disk)| {
             let (tint, filled) = match file.pieces.contains(&piece) {
