@@ -79,6 +79,26 @@ test("an intervention leaves the story, and one press leads back", async (t) => 
   assert.deepEqual(await user.nodesInRole("crashed"), []);
 });
 
+test("a task waits for the reader, says what is missing, and what it shows", async (t) => {
+  const fragment = "p=raft&scene=first-leader&t=439800";
+  const { user, current } = await open(t, { fragment });
+  const verdict = current.locator(".exercise").getByRole("status");
+  await current.getByText("Your turn.").waitFor();
+  const at = await user.seconds();
+  await user.actOnNode("n1", "Crash");
+  await user.actOnNode("n2", "Crash");
+  await verdict.getByText("Time stands still").waitFor();
+  assert.equal(await user.seconds(), at);
+  await user.press("Run and watch");
+  await verdict.getByText("Not yet.").waitFor();
+  assert.match(await verdict.innerText(), /No client has waited.*Hint: /s);
+  await user.actOnNode("n3", "Crash");
+  await user.actOnNode("n4", "Request");
+  await user.press("Run and watch");
+  await verdict.getByText("Five servers survive two crashes.").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("a story can be read with the keyboard alone", async (t) => {
   const { user, stopped, continued } = await open(t);
   const first = await stopped();

@@ -128,13 +128,17 @@ fn every_task_is_passed_by_its_solution_alone() {
     let (stories, attempts) = (with_exercise(), attempts());
     let flaws = on_all_cores(stories.len() as u64, |number| {
         let (id, scenario) = &stories[usize::try_from(number).expect("there are few")];
-        let found = attempts.get(id).map(|attempts| flaws(scenario, attempts));
+        // `cargo xtask new-protocol` copies the story of echo with its exercise.
+        let original = || attempts.get(&format!("echo/{}", scenario.library_id));
+        let found = attempts.get(id).or_else(original).map(|attempts| flaws(scenario, attempts));
         let found = found.unwrap_or_else(|| vec!["tests/tasks.toml lacks it".to_owned()]);
         found.iter().map(|flaw| format!("{id}: {flaw}")).collect::<Vec<_>>()
     });
     assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
     if !cfg!(feature = "selection") {
-        assert_eq!(attempts.len(), stories.len(), "tests/tasks.toml has a task that is gone");
+        for id in attempts.keys() {
+            assert!(stories.iter().any(|story| story.0 == *id), "{id} has no exercise");
+        }
     }
 }
 
