@@ -191,8 +191,16 @@ test("the run of a concept is large, and takes any request and other settings", 
   await page.locator(".events").getByText("for the address of ftp.example.org").waitFor();
   await page.goto(page.url().replace("name-service", "fallacies"));
   await heading(page, "The eight fallacies").waitFor();
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.locator(".task").getByRole("button", { name: "Settings" }).click();
-  await page.locator(".settings-slot").getByRole("textbox").first().waitFor();
+  const settings = page.locator(".right-column.shows-settings");
+  await settings.getByRole("slider").first().waitFor();
+  const panel = await settings.boundingBox();
+  assert.ok(panel.width === 390 && panel.y > 0, "on a phone they are in sight, and as wide as it");
+  await page.goto(page.url().replace("fallacies", "snapshot"));
+  await heading(page, "Log compaction").waitFor();
+  await user.press("Definition");
+  assert.match(await page.locator(".depth-text").innerText(), /up to index i saves/, "no stars");
   assert.deepEqual(pageErrors, []);
 });
 

@@ -115,7 +115,7 @@ pub enum Level {
 }
 
 /// The text of a concept's page. Paragraphs are separated by empty lines; `**` surrounds the words
-/// that a text defines.
+/// that a text defines, and `*` a variable.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Text {
     /// A picture from everyday life.

@@ -21,7 +21,14 @@ pub(super) fn paragraphs(text: &str, own: &'static ConceptSummary) -> Html {
 
 fn linked(piece: Piece<'_>) -> Html {
     match piece {
-        Piece::Plain(text) => html! { text },
+        Piece::Plain(text) => {
+            // A variable is between two single stars.
+            let part = |(place, part): (usize, &str)| match place % 2 {
+                0 => html! { part },
+                _ => html! { <i>{ part }</i> },
+            };
+            text.split('*').enumerate().map(part).collect()
+        }
         Piece::Explained(text, word) => html! {
             <a class="word" href={link(&word.concept.id)} title={word.sentence}>{ text }</a>
         },

@@ -83,7 +83,13 @@ fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html {
     let text = task.split_once(&settings).map_or_else(
         || html! { task },
         |(before, after)| {
-            let onclick = send.reform(|_| UserAction::OpenTab(Some(Tab::Settings)));
+            let onclick = send.reform(|_| {
+                // In a narrow window the run is further up.
+                if let Ok(Some(run)) = gloo::utils::document().query_selector(".run") {
+                    run.scroll_into_view();
+                }
+                UserAction::OpenTab(Some(Tab::Settings))
+            });
             html! {
                 <>
                     { before }

@@ -14,7 +14,7 @@ pub(super) fn texts(concepts: &Concepts) -> SearchTexts {
 /// sentence that fits is shown.
 fn whole_text((concept, text): (&ConceptSummary, &Text)) -> SearchText {
     let depths = [&text.definition, &text.intuition, &text.deep_dive, &text.child];
-    let mut parts: Vec<String> = depths.map(|it| it.replace("**", "")).into();
+    let mut parts: Vec<String> = depths.map(|it| it.replace('*', "")).into();
     parts.extend(concept.terms.iter().map(|it| format!("{}: {}", it.words[0], it.sentence)));
     // A false claim is never shown without its correction: a sentence ends only before a space.
     parts.extend(text.misconceptions.iter().map(|it| format!("“{}” {}", it.claim, it.correction)));
