@@ -1,4 +1,4 @@
-// Handling the picture: nodes are dragged, the stage is zoomed and panned, and marks of figures act.
+// Handling the picture: nodes are dragged, the stage is zoomed and panned, and figures are used.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -97,7 +97,8 @@ test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) 
 
   await keyboard.press("ArrowLeft");
   await keyboard.press("ArrowLeft");
-  const [focused, scene] = [await drawn(user, "n5"), await user.page.locator(".scene").boundingBox()];
+  const focused = await drawn(user, "n5");
+  const scene = await user.page.locator(".scene").boundingBox();
   assert.ok(focused.x - focused.width / 2 >= scene.x, "a node that gets the focus comes in sight");
   await keyboard.press("0");
   assert.deepEqual(await drawn(user, "n2"), whole);

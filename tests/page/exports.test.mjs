@@ -48,7 +48,8 @@ test("whatever the title holds, a picture is XML and has a usable name", async (
     const { error, namespace, texts } = await readSvg(user, svg.bytes);
     assert.deepEqual([svg.name, error], [`${name}.svg`, undefined]);
     assert.equal(namespace, "http://www.w3.org/2000/svg");
-    assert.ok(texts.some((text) => text.replace(/ +/g, " ").includes(shown)) && texts.includes("n1"), texts.join("|"));
+    const hasTitle = texts.some((text) => text.replace(/ +/g, " ").includes(shown));
+    assert.ok(hasTitle && texts.includes("n1"), texts.join("|"));
     const png = await download(user, "Picture (PNG)");
     assert.deepEqual([png.name, png.bytes.toString("latin1", 1, 4)], [`${name}.png`, "PNG"]);
     assert.equal((await download(user, "Save as a file")).name, `${name}.faultline.json`);

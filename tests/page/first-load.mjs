@@ -5,7 +5,7 @@ import { brotliCompress, constants } from "node:zlib";
 import { openMonitoredPage } from "./harness.mjs";
 import { holdTimers } from "./timing.mjs";
 
-/** The page fetches its glossary this long after it is built. Nothing waits for it. */
+/** The page fetches its glossary and two more chunks this long after it is built. */
 const GLOSSARY_DELAY_MS = 1_500;
 
 async function brotliSize(body) {
@@ -18,8 +18,8 @@ async function brotliSize(body) {
 
 /**
  * Opens the page in a new profile, and returns each file that it fetches until it is built and the
- * network is idle: `path`, and its bytes `raw` and with `brotli` at the highest level. The glossary
- * is held back, so that the result does not depend on the speed of the machine.
+ * network is idle: `path`, and its bytes `raw` and with `brotli` at the highest level. Later chunks
+ * are held back, so that the result does not depend on the speed of the machine.
  */
 export async function firstLoad(t, browser, site) {
   const prepare = holdTimers(GLOSSARY_DELAY_MS);

@@ -107,7 +107,8 @@ test("an election is drawn with timers, votes, a crown, terms and logs", async (
 
   await user.actOnNode(candidate.name, "Crash");
   const crashed = await readDiagram(user);
-  const down = crashed.nodes.filter(({ isDashed }) => isDashed).map(({ name, role }) => [name, role]);
+  const down = crashed.nodes.filter(({ isDashed }) => isDashed)
+    .map(({ name, role }) => [name, role]);
   assert.deepEqual(down, [[candidate.name, "crashed"]]);
   assert.deepEqual(crashed.nodes.filter(({ isCrowned }) => isCrowned), []);
   // What it knew to be committed was in its memory; the entry is on its disk.

@@ -28,10 +28,11 @@ async function open(t, address = "?autoplay=0") {
   return { site, page, pageErrors, files };
 }
 
+const PAGE_CHUNKS =
+  ["dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer"];
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
-  files.filter((name) =>
-    !/^(shared|chunk_|(dialogs|concepts|glossary|scenario_files|stage_handling)$)/.test(name));
+  files.filter((name) => !/^(shared|chunk_)/.test(name) && !PAGE_CHUNKS.includes(name));
 const isSamePage = (page) => page.evaluate(() => globalThis.isSamePage === true);
 const heading = (page, name) => page.getByRole("heading", { level: 1, name });
 const openPaxos = (page) => openStory(page, "Paxos", "Two phases");

@@ -10,17 +10,45 @@
       - button "n4, crashed, term 1, log one entry, 0 committed" [pressed]
     - listitem:
       - button "n5, follower, term 1"
-  - group "Tools":
-    - button "Cut"
-    - button "Crash"
-    - button "Request"
-    - button "Hold"
-  - paragraph: What is that? Rest the pointer or a finger on it.
   - group "n4 · crashed":
     - paragraph: n4 · crashed
     - button "Why?"
     - button "Restart"
     - button "Lose disk"
+  - group "View":
+    - button "Zoom in on the diagram"
+  - list "What the diagram says":
+    - listitem: term 1, n1, follower, voted for, n4, timeout
+    - listitem: term 1, n2, follower, voted for, n4, timeout
+    - listitem: term 1, n3, follower, voted for, n4, timeout
+    - listitem: term 1, n4, crashed, voted for, n4, timeout, –
+    - listitem: term 1, n5, follower, voted for, n4, timeout
+  - table "Figure":
+    - rowgroup:
+      - row "Logs, by index 1":
+        - columnheader "Logs, by index"
+        - columnheader "1"
+    - rowgroup:
+      - row "n1":
+        - rowheader "n1"
+        - cell
+      - row "n2":
+        - rowheader "n2"
+        - cell
+      - row "n3":
+        - rowheader "n3"
+        - cell
+      - row "n4 term 1, empty, does not":
+        - rowheader "n4"
+        - cell "term 1, empty, does not"
+      - row "n5":
+        - rowheader "n5"
+        - cell
+  - group "Tools":
+    - button "Cut"
+    - button "Crash"
+    - button "Request"
+    - button "Hold"
 - region "Latest event":
   - paragraph: n4 crashes and loses its memory.
 - contentinfo "Playback":

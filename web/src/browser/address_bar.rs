@@ -37,13 +37,11 @@ impl AddressBar {
         }
     }
 
-    /// Replaces the fragment by that of the current run. Returns a warning for the user when the
-    /// run has just become too long for an address.
-    pub(crate) fn update(&mut self, fragment: &str) -> Option<String> {
+    /// Replaces the fragment by that of the current run, if there is one. Returns a warning for the
+    /// user when the run has just become too long for an address.
+    pub(crate) fn update(&mut self, fragment: Option<&str>) -> Option<String> {
         self.timer = None;
-        if self.embedded || self.changed_by_user() {
-            return None;
-        }
+        let fragment = fragment.filter(|_| !self.embedded && !self.changed_by_user())?;
         let fitted = self.run_fits;
         self.run_fits = page_url::replace_fragment(fragment);
         self.known_fragment = page_url::fragment();

@@ -14,5 +14,6 @@ pub(super) struct Props {
 pub(super) fn Legend(props: &Props) -> Html {
     let row =
         |[name, meaning]: [String; 2]| html! { <div><dt>{ name }</dt><dd>{ meaning }</dd></div> };
-    html! { <dl class="legend">{ for props.lab.read(mark_meanings::all).into_iter().map(row) }</dl> }
+    let meanings = props.lab.read(mark_meanings::all);
+    html! { <dl class="legend">{ for meanings.into_iter().map(row) }</dl> }
 }

@@ -8,7 +8,9 @@ use super::scenario_library::ScenarioLibrary;
 use super::share::Share;
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Scenario;
+use crate::base::lab::Session;
+use crate::base::words;
+use crate::opening::local_files;
 use crate::panel::cause_chain::CauseChain;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::story_drafts::scenario_to_save;
@@ -30,13 +32,13 @@ pub(crate) struct OverlayProps<'a> {
 /// The functions that the page calls once they are loaded.
 pub(crate) struct OverlaysChunk {
     pub(crate) dialog: fn(Dialog, &OverlayProps<'_>) -> Html,
-    /// The run for a file, with the story that is being written about it.
-    pub(crate) scenario_to_save: fn(&LabHandle) -> Result<Scenario, String>,
+    /// Saves the run as a file, with the story that is being written about it, or says why not.
+    pub(crate) save: fn(&LabHandle) -> Result<(), String>,
     /// The causes of an event.
     pub(crate) causes: fn(u32, &OverlayProps<'_>) -> Html,
 }
 
-pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, scenario_to_save, causes };
+pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save, causes };
 
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
@@ -65,6 +67,21 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         }
         Dialog::Partition => html! { <Partition {lab} {send} /> },
     }
+}
+
+fn save(lab: &LabHandle) -> Result<(), String> {
+    let scenario = scenario_to_save(lab)?;
+    // A story is about one branch: the others get a file of their own.
+    let whole = lab.read(Session::scenario);
+    let rest = (whole.branches.len() > scenario.branches.len()).then_some(whole);
+    let files = [(Some(scenario), ".faultline.json"), (rest, ".branches.faultline.json")];
+    for (scenario, ending) in files {
+        let Some(scenario) = scenario else { continue };
+        let name = local_files::file_name(&scenario.title, ending);
+        local_files::save(&name, &scenario.to_json())
+            .ok_or_else(|| words::plain("page-cannot-save"))?;
+    }
+    Ok(())
 }
 
 fn causes(event: u32, page: &OverlayProps<'_>) -> Html {

@@ -3,6 +3,7 @@
 
 pub(crate) mod host_messages;
 pub(crate) mod host_page;
+pub(crate) mod link_writing;
 pub(crate) mod local_files;
 mod scenario_files;
 pub(crate) mod scenario_loading;

@@ -7,6 +7,7 @@ use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol
 use crate::base::words;
 use crate::browser::page_url;
 use crate::concepts::{self, Fetched};
+use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_files::scenario_files;
 use crate::opening::warnings::unknown_fragment_text;
 use crate::widgets::shared_widgets::close_button;
@@ -53,6 +54,11 @@ impl ScenarioRequest {
                 when_slow();
             }
         });
+        // The history gets the links of the run that is left and of the new one. Without the writer
+        // the scenario still opens.
+        if self.adds_to_history {
+            link_writer::load().await;
+        }
         let loaded = self.load_and_read(load_swarm_page).await;
         drop(timer);
         if is_latest() { loaded } else { LoadOutcome::Superseded }
@@ -103,12 +109,14 @@ impl ScenarioRequest {
     pub(crate) fn fragment(&self) -> String {
         match &self.source {
             Source::Link(text) => text.trim_start_matches('#').to_owned(),
-            Source::File(bytes) => match (self.read(), str::from_utf8(bytes)) {
-                (Ok(scenario), _) => link::encode(&scenario),
-                // What reads it is not loaded. Only JSON fits into a link as it is.
-                (_, Ok(json)) if json.starts_with('{') => link::encode_json(json),
-                _ => page_url::fragment(),
-            },
+            Source::File(bytes) => {
+                match (link_writer::loaded(), self.read(), str::from_utf8(bytes)) {
+                    (Some(writer), Ok(scenario), _) => (writer.scenario)(&scenario),
+                    // What reads it is not loaded. Only JSON fits into a link as it is.
+                    (Some(writer), _, Ok(json)) if json.starts_with('{') => (writer.json)(json),
+                    _ => page_url::fragment(),
+                }
+            }
             Source::ConceptsPage(place) => place.fragment(),
         }
     }

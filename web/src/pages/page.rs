@@ -57,8 +57,8 @@ pub(super) trait Page {
 
     fn common(&mut self) -> &mut CommonState;
 
-    /// The fragment of a link to what the page shows.
-    fn fragment(&self) -> String;
+    /// The fragment of a link to what the page shows; `None` while it cannot be written.
+    fn fragment(&self) -> Option<String>;
 
     /// Replaces the run by that of another scenario. If the scenario is invalid, nothing changes
     /// and the banner says why. Returns whether it was replaced.
@@ -90,7 +90,7 @@ pub(super) trait Page {
     /// Writes what the page shows into the address. Returns whether there is a warning to show.
     fn update_address(&mut self) -> bool {
         let fragment = self.fragment();
-        let warning = self.common().address_bar.update(&fragment);
+        let warning = self.common().address_bar.update(fragment.as_deref());
         let warned = warning.is_some();
         if warned {
             self.common().banner = warning;
@@ -169,7 +169,7 @@ pub(super) trait Page {
         common.banner = join_sentences([common.banner.take(), request.unknown_part()]);
         common.open_tab = None;
         if opened && request.adds_to_history {
-            let fragment = self.fragment();
+            let fragment = self.fragment().unwrap_or_else(|| request.fragment());
             self.common().address_bar.push(&fragment);
         }
     }

@@ -1,9 +1,9 @@
 //! The map and the pages of concepts, which show the run within their texts.
 
 use super::RunPage;
-use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::concepts::{self, PlaceProps};
+use crate::opening::link_writing::fragment_of;
 use faultline_concepts::ConceptSummary;
 use yew::prelude::*;
 
@@ -55,6 +55,7 @@ impl RunPage {
     /// Shows the run in the lab.
     pub(super) fn open_lab(&mut self) {
         self.came_from = self.place.take();
-        self.common.address_bar.push(&self.lab.read(Session::fragment));
+        // An entry without the run gets it with the next update of the address.
+        self.common.address_bar.push(&self.lab.read(fragment_of).unwrap_or_default());
     }
 }

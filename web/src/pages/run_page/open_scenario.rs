@@ -4,12 +4,11 @@ use super::RunPage;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
-use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
 use crate::opening::host_messages::host_messages;
 use crate::opening::host_page::requested_scenario;
-use crate::opening::local_files;
+use crate::opening::link_writing::fragment_of;
 use crate::opening::warnings::cannot_open;
 use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
@@ -24,11 +23,11 @@ impl Page for RunPage {
         &mut self.common
     }
 
-    fn fragment(&self) -> String {
+    fn fragment(&self) -> Option<String> {
         // A place, or else the run at this moment.
         match &self.place {
-            Some(place) => place.fragment(),
-            None => self.lab.read(Session::fragment),
+            Some(place) => Some(place.fragment()),
+            None => self.lab.read(fragment_of),
         }
     }
 
@@ -147,20 +146,8 @@ impl RunPage {
     pub(super) fn save(&mut self) {
         // Only the share dialog has the button.
         let Some(dialogs) = dialogs::loaded() else { return };
-        let scenario = match (dialogs.scenario_to_save)(&self.lab) {
-            Ok(scenario) => scenario,
-            Err(reason) => return self.warn(reason),
-        };
-        // A story is about one branch: the others get a file of their own.
-        let whole = self.lab.read(Session::scenario);
-        let rest = (whole.branches.len() > scenario.branches.len()).then_some(whole);
-        let files = [(Some(scenario), ".faultline.json"), (rest, ".branches.faultline.json")];
-        for (scenario, ending) in files {
-            let Some(scenario) = scenario else { continue };
-            let name = local_files::file_name(&scenario.title, ending);
-            if local_files::save(&name, &scenario.to_json()).is_none() {
-                self.warn(words::plain("page-cannot-save"));
-            }
+        if let Err(reason) = (dialogs.save)(&self.lab) {
+            self.warn(reason);
         }
     }
 

@@ -4,8 +4,10 @@ use super::{Msg, RunPage};
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
+use crate::browser::page_url;
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
+use crate::opening::link_writing::fragment_of;
 use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};
 use crate::widgets::shared_widgets::banner;
 use yew::prelude::*;
@@ -85,7 +87,7 @@ impl RunPage {
                 let action = action.clone();
                 let try_again = self.common.send.reform(move |_| action.clone());
                 let close = ctx.link().callback(|_| Msg::OverlayStatus(ChunkStatus::Hidden));
-                let fragment = self.lab.read(Session::fragment);
+                let fragment = self.lab.read(fragment_of).unwrap_or_else(page_url::fragment);
                 not_loaded_banner(words::plain("page-part"), fragment, try_again, close)
             }
         }

@@ -5,6 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::view_options::VisiblePanels;
 use crate::dialog::dialogs;
 use crate::glossary::FETCH_DELAY_MS;
+use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::SLOW_MS;
 use crate::pages::page::Page;
 use crate::panel::settings::settings;
@@ -22,6 +23,7 @@ enum PageChunk {
     Panels,
     Settings,
     LowerView,
+    /// With it comes the writer of links, in which the address keeps what is done there.
     StageHandling,
 }
 
@@ -46,7 +48,7 @@ impl PageChunk {
             Self::Panels => panels::loaded().is_some(),
             Self::Settings => settings::loaded().is_some(),
             Self::LowerView => lower_view::loaded().is_some(),
-            Self::StageHandling => stage_handling::loaded().is_some(),
+            Self::StageHandling => stage_handling::loaded().and(link_writer::loaded()).is_some(),
         }
     }
 
@@ -57,13 +59,14 @@ impl PageChunk {
             Self::Panels => panels::load().await,
             Self::Settings => settings::load().await,
             Self::LowerView => lower_view::load().await,
-            Self::StageHandling => stage_handling::load().await,
+            Self::StageHandling => link_writer::load().await & stage_handling::load().await,
         }
     }
 }
 
-/// Loads the handling of the stage a while after the page is built, for screen readers and for a
-/// reader who goes offline. If that fails, it is tried again when it is needed.
+/// Loads the handling of the stage a while after the page is built, for the address, for screen
+/// readers and for a reader who goes offline. If that fails, it is tried again when it is
+/// needed.
 pub(super) fn load_handling_later(ctx: &Context<RunPage>) {
     let loaded = ctx.link().callback(|()| Msg::PartLoaded);
     let task = async move {

@@ -19,14 +19,14 @@ impl Page for SwarmPage {
         &mut self.common
     }
 
-    fn fragment(&self) -> String {
+    fn fragment(&self) -> Option<String> {
         let scenario = self.swarm.scenario();
-        if scenario.library_id.is_empty() {
+        Some(if scenario.library_id.is_empty() {
             link::encode(&self.swarm.scenario_here())
         } else {
             // An unchanged scenario of the library keeps its readable name.
             link::library_link_at(&scenario.protocol, &scenario.library_id, self.swarm.time(), None)
-        }
+        })
     }
 
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
@@ -78,7 +78,7 @@ impl SwarmPage {
                 let tab = self.common.open_tab;
                 if self.replace(Ok(scenario), view_options) {
                     self.common.open_tab = tab;
-                    self.common.address_bar.push(&self.fragment());
+                    self.common.address_bar.push(&self.fragment().unwrap_or_default());
                     self.command(Command::Play);
                 }
             }

@@ -50,7 +50,7 @@ pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Me
     }
 }
 
-/// The part of a node at a point, if it has a meaning of its own. Parts are known by what they show.
+/// The part of a node at a point, if it has a meaning of its own. A part is known by its looks.
 fn part_at(
     protocol: &str,
     node: &SceneNode,

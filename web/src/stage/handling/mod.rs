@@ -2,7 +2,7 @@
 //! the tooltip, and the picture as text.
 //!
 //! The first picture needs none of it, so it is a chunk. That is loaded soon after the page is
-//! built, or when a pointer or the focus comes near; what the pointer did until then is carried out.
+//! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
 
 mod actions;
 mod gestures;

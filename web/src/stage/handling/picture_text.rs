@@ -1,4 +1,4 @@
-//! The picture as text for screen readers: what the nodes hold, the clients, and the figure's table.
+//! The picture as text for screen readers: what the nodes hold, the clients, and the figure.
 
 use crate::base::lab::{RequestRow, RequestState, Session};
 use crate::base::words;

@@ -1,0 +1,26 @@
+//! Writing a run into a link, with JSON and compression. A chunk of the program: the first picture
+//! needs no link. It is loaded soon after the page is built, and before another scenario opens.
+
+use crate::base::lab::{Scenario, Session, link};
+use crate::browser::chunk::chunk;
+
+/// The fragments of links.
+pub(crate) struct LinkWriterChunk {
+    pub(crate) session: fn(&Session) -> String,
+    pub(crate) scenario: fn(&Scenario) -> String,
+    pub(crate) json: fn(&str) -> String,
+}
+
+static LINK_WRITER: LinkWriterChunk =
+    LinkWriterChunk { session: Session::fragment, scenario: link::encode, json: link::encode_json };
+
+chunk!(
+    link_writer,
+    crate::opening::link_writing::LINK_WRITER,
+    crate::opening::link_writing::LinkWriterChunk
+);
+
+/// The fragment of a link to the moment of a session, once the chunk is loaded.
+pub(crate) fn fragment_of(session: &Session) -> Option<String> {
+    link_writer::loaded().map(|writer| (writer.session)(session))
+}
