@@ -18,11 +18,11 @@
   - group "View":
     - button "Zoom in on the diagram"
   - list "What the diagram says":
-    - listitem: term 1, n1, follower, voted for, n4, timeout
-    - listitem: term 1, n2, follower, voted for, n4, timeout
-    - listitem: term 1, n3, follower, voted for, n4, timeout
-    - listitem: term 1, n4, crashed, voted for, n4, timeout, –
-    - listitem: term 1, n5, follower, voted for, n4, timeout
+    - listitem: n1, term 1, follower, voted for, n4, timeout
+    - listitem: n2, term 1, follower, voted for, n4, timeout
+    - listitem: n3, term 1, follower, voted for, n4, timeout
+    - listitem: n4, term 1, crashed, voted for, n4, timeout, –
+    - listitem: n5, term 1, follower, voted for, n4, timeout
   - table "Figure":
     - rowgroup:
       - row "Logs, by index 1":

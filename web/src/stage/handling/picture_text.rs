@@ -43,10 +43,14 @@ fn line(mark: &Mark) -> Option<String> {
         _ => return None,
     };
     let texts = mark.shapes.iter().filter_map(|shape| match shape {
-        Shape::Text(_, text, ..) => Some(text.as_str()),
+        Shape::Text(_, text, font, _) => Some((text.as_str(), font.size)),
         _ => None,
     });
-    let texts: Vec<&str> = texts.collect();
+    let largest = texts.clone().map(|(_, size)| size).fold(0.0, f32::max);
+    let name = texts.clone().position(|(_, size)| size >= largest)?;
+    let mut texts: Vec<&str> = texts.map(|(text, _)| text).collect();
+    // The name comes first, though its id or its chip is drawn before it.
+    texts[..=name].rotate_right(1);
     (texts.len() >= texts_min).then(|| texts.join(separator))
 }
 
