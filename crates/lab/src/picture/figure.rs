@@ -12,7 +12,7 @@ use faultline_kernel::illustration::{Figure, FigurePlace, Structure};
 const GAP_BESIDE: f32 = 12.0;
 const GAP_BELOW: f32 = 6.0;
 /// The height that the nodes keep above a figure, and the least if the figure asks for more.
-const NODES_HEIGHT: f32 = 150.0;
+const NODES_HEIGHT: f32 = 132.0;
 const NODES_HEIGHT_MIN: f32 = 84.0;
 
 /// A kind of figure.

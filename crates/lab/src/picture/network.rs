@@ -38,7 +38,9 @@ pub(super) fn draw(
         }
     }
     for link in &scene.cut_links {
-        cut(canvas, link, nodes);
+        let (from, to) = working_direction(link);
+        let route = Route::between(nodes, from.index(), to.index());
+        draw_cut(canvas, link, &route.0, route.at(0.5));
     }
     walls
 }
@@ -101,25 +103,32 @@ fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {
     }
 }
 
-/// A dashed link with a cross. If one direction still works, an arrow shows it.
-fn cut(canvas: &mut Canvas, link: &CutLink, nodes: &Arrangement) {
-    let (from, to) = if link.cut_forth { (link.to, link.from) } else { (link.from, link.to) };
-    let route = Route::between(nodes, from.index(), to.index());
+/// The ends of a cut link, in the direction that still works if there is one.
+pub(super) fn working_direction(link: &CutLink) -> (NodeId, NodeId) {
+    if link.cut_forth { (link.to, link.from) } else { (link.from, link.to) }
+}
+
+/// A dashed way with a cross. If one direction still works, an arrow shows it.
+pub(super) fn draw_cut(canvas: &mut Canvas, link: &CutLink, way: &[Point], cross: Point) {
+    let (from, to) = working_direction(link);
     let paint = Paint::line(Colour::Warning, 1.5).dashed_if(true);
     canvas.begin(Subject::Link(from, to));
     match link.cut_forth == link.cut_back {
-        true => canvas.path(route.0.clone(), paint),
-        false => canvas.arrow(&route.0, paint),
+        true => canvas.path(way, paint),
+        false => canvas.arrow(way, paint),
     }
-    canvas.disc(route.at(0.5), 9.0, Paint::outline(Colour::Warning, 1.5));
-    canvas.sign(route.at(0.5), 13.0, icondata_lu::LuX.data, Colour::Warning);
-    canvas.taken.push(Rect::around(route.at(0.5), Point::new(14.0, 14.0)));
+    canvas.disc(cross, 9.0, Paint::outline(Colour::Warning, 1.5));
+    canvas.sign(cross, 13.0, icondata_lu::LuX.data, Colour::Warning);
+    canvas.taken.push(Rect::around(cross, Point::new(14.0, 14.0)));
+}
+
+pub(super) fn side_colour(side: usize) -> Colour {
+    [Colour::Node, Colour::Warning, Colour::Good, Colour::Hue(2)][side % 4]
 }
 
 /// Each point of the stage belongs to the side of its nearest node, and walls stand where two sides
 /// meet. So any partition can be drawn without moving a node.
 fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Point; 2]> {
-    const SIDE_COLOURS: [Colour; 4] = [Colour::Node, Colour::Warning, Colour::Good, Colour::Hue(2)];
     if scene.sides.is_empty() || scene.nodes.len() > LINKED_NODES_MAX {
         return Vec::new();
     }
@@ -128,7 +137,7 @@ fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Po
     let mut walls = Vec::new();
     for node in 0..scene.nodes.len() {
         let cell = cell(node, &nodes.outlines, nodes.area);
-        let colour = SIDE_COLOURS[side(node).unwrap_or(0) % SIDE_COLOURS.len()];
+        let colour = side_colour(side(node).unwrap_or(0));
         canvas.path(cell.iter().map(|it| it.0).collect::<Vec<_>>(), Paint::faint(colour));
         for (&(start, beyond), &(end, _)) in cell.iter().zip(cell.iter().cycle().skip(1)) {
             if beyond.is_some_and(|other| node < other && side(node) != side(other)) {

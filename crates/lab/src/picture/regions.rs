@@ -11,8 +11,6 @@ use faultline_kernel::illustration::Tint;
 /// How far the first area reaches beyond its nodes, and how much further each that overlaps it.
 const REACH: f32 = 6.0;
 const REACH_STEP: f32 = 4.0;
-/// More data centres than these are not drawn.
-const SITES_MAX: usize = 6;
 
 /// The name of an area, its colour, and the places for the name, the best first.
 pub(super) type Label = (String, Colour, Vec<Point>);
@@ -25,7 +23,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
         let name = say("picture-site", &[("number", number.into()), ("away", away.into())]);
         (name, nodes, Tint::Plain)
     });
-    let sites = sites.filter(|_| (2..=SITES_MAX).contains(&run.play.sites.len()));
+    let sites = sites.filter(|_| run.play.sites.len() > 1);
     let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
     let mut labels = Vec::new();
     for (place, (name, members, tint)) in regions.iter().enumerate() {

@@ -5,7 +5,7 @@ use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
 use crate::run::node_names::NodeNames;
 use crate::scenario::protocol_parts::invalid_config;
-use crate::scenario::scoped_network::{self, Site};
+use crate::scenario::sites::{Site, sites};
 use crate::scenario::stored_positions::first_late_note;
 use crate::{Error, Input, Scenario, Staging};
 use faultline_kernel::{
@@ -84,7 +84,7 @@ impl ScenarioRun {
             protocol,
             given_disks: given_disks.into(),
             earlier_operations: earlier.into(),
-            sites: scoped_network::sites(&scenario.network.overrides, members).into(),
+            sites: sites(&scenario.network.overrides, members).into(),
             log_index: RefCell::default(),
             names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
         })

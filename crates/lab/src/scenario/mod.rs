@@ -14,6 +14,7 @@ pub(crate) mod input_validation;
 pub(crate) mod protocol_parts;
 mod scenario_validation;
 pub(crate) mod scoped_network;
+pub(crate) mod sites;
 pub(crate) mod staging;
 pub(crate) mod stored_positions;
 pub(crate) mod story;

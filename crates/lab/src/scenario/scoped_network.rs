@@ -58,28 +58,6 @@ pub struct ScopedNetwork {
     pub rate_ppm: Option<u32>,
 }
 
-/// A data centre: its nodes, and the least time that a message from the first node takes to it.
-pub(crate) type Site = (Vec<NodeId>, Option<Span>);
-
-/// The nodes that no setting for the latency between groups tells apart. Empty without any.
-pub(crate) fn sites(overrides: &[ScopedNetwork], members: usize) -> Vec<Site> {
-    let mut sites: Vec<Site> = Vec::new();
-    let apart = |one: NodeId, other: NodeId| {
-        overrides.iter().rev().find_map(|setting| {
-            let group = |node| setting.groups.as_ref()?.iter().position(|it| it.contains(&node));
-            (group(one)? != group(other)?).then_some(Span(setting.latency_us?[0]))
-        })
-    };
-    let has_groups = overrides.iter().any(|setting| setting.groups.is_some());
-    for node in (0..).map(NodeId).take(if has_groups { members } else { 0 }) {
-        match sites.iter_mut().find(|site| apart(site.0[0], node).is_none()) {
-            Some(site) => site.0.push(node),
-            None => sites.push((vec![node], apart(NodeId(0), node))),
-        }
-    }
-    sites
-}
-
 impl ScopedNetwork {
     /// Every node that it names.
     pub(crate) fn nodes(&self) -> Vec<NodeId> {

@@ -6,6 +6,7 @@ use crate::catalogue::words::plain;
 use crate::picture::canvas::{Canvas, pill_size};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
+use crate::picture::network;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::run::space_time::{NodeSegment, SpaceTime};
 use faultline_kernel::Time;
@@ -62,7 +63,6 @@ fn walls(diagram: &Diagram<'_>) -> Vec<[Point; 2]> {
 
 /// A band for each time with a partition. During the present one, each side has its colour.
 pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>) {
-    const SIDE_COLOURS: [Colour; 4] = [Colour::Node, Colour::Warning, Colour::Good, Colour::Hue(2)];
     let (rows, sides) = (&diagram.rows, &diagram.run.scene.sides);
     for (place, (from, until)) in diagram.past.partitions.iter().enumerate().take(EVENTS_MAX) {
         let Some([left, right]) = diagram.stretch(*from, *until) else { continue };
@@ -76,7 +76,7 @@ pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             let side = sides.iter().position(|side| side.contains(node)).unwrap_or(0);
             let corner = Point::new(left, rows.middle(row) - rows.pitch / 2.0);
             let strip = Rect::at(corner, Point::new(rows.area.right - left, rows.pitch));
-            canvas.boxed(strip, 0.0, Paint::faint(SIDE_COLOURS[side % SIDE_COLOURS.len()]));
+            canvas.boxed(strip, 0.0, Paint::faint(network::side_colour(side)));
         }
         for wall in walls(diagram) {
             canvas.path(wall, Paint::line(Colour::Warning, 3.0));
@@ -90,19 +90,15 @@ pub(super) fn draw_cut_links(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let rows = &diagram.rows;
     let count = if diagram.is_alone { (rows.area.size().x / CUT_PITCH) as usize / 2 } else { 0 };
     for (place, link) in diagram.run.scene.cut_links.iter().enumerate().take(count) {
-        let (from, to) = if link.cut_forth { (link.to, link.from) } else { (link.from, link.to) };
+        let (from, to) = network::working_direction(link);
         let (Some(start), Some(end)) = (rows.y(from), rows.y(to)) else { continue };
         let at = |y| Point::new(rows.area.right - (float(place) + 0.8) * CUT_PITCH, y);
-        let paint = Paint::line(Colour::Warning, 1.5).dashed_if(true);
-        canvas.begin(Subject::Link(from, to));
-        match link.cut_forth == link.cut_back {
-            true => canvas.path([at(start), at(end)], paint),
-            false => canvas.arrow(&[at(start), at(end)], paint),
-        }
-        let cross = at(start.min(end) + rows.pitch / 2.0);
-        canvas.disc(cross, 8.0, Paint::outline(Colour::Warning, 1.5));
-        canvas.sign(cross, 12.0, icondata_lu::LuX.data, Colour::Warning);
-        canvas.taken.push(Rect::around(cross, Point::new(16.0, 16.0)));
+        network::draw_cut(
+            canvas,
+            link,
+            &[at(start), at(end)],
+            at(start.min(end) + rows.pitch / 2.0),
+        );
     }
 }
 
