@@ -50,9 +50,9 @@
       - row "n3":
         - rowheader "n3"
         - cell
-      - row "n4 term 1, empty, does not":
+      - row "n4 term 1, empty, not known to be committed":
         - rowheader "n4"
-        - cell "term 1, empty, does not"
+        - cell "term 1, empty, not known to be committed"
       - row "n5":
         - rowheader "n5"
         - cell

@@ -253,10 +253,25 @@ pub(crate) fn excerpt(value: &str) -> String {
 /// A speed as it is written in links, such as `0.02` or `1/50`.
 fn parse_speed(text: &str) -> Option<f64> {
     let value = match text.split_once('/') {
-        Some((top, bottom)) => top.parse::<f64>().ok()? / bottom.parse::<f64>().ok()?,
-        None => text.parse().ok()?,
+        Some((top, bottom)) => parse_number(top)? / parse_number(bottom)?,
+        None => parse_number(text)?,
     };
     (0.000_1..=100.0).contains(&value).then_some(value)
+}
+
+/// A decimal number. The browser reads it: Rust's parser brings a table of 10 kB that does not
+/// compress.
+pub(crate) fn parse_number(text: &str) -> Option<f64> {
+    // The browser would also take spaces, other bases, and nothing at all.
+    if text.is_empty()
+        || !text.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte))
+    {
+        None
+    } else if cfg!(target_arch = "wasm32") {
+        Some(wasm_bindgen::JsValue::from_str(text).unchecked_into_f64()).filter(|it| !it.is_nan())
+    } else {
+        text.parse().ok()
+    }
 }
 
 #[cfg(test)]

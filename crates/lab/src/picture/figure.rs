@@ -61,7 +61,10 @@ pub(super) fn draw_apart(
         Structure::Groups => run.scene.nodes.windows(2).any(|two| two[0].group != two[1].group),
         structure => *structure != Structure::Ring,
     };
+    let is_grid = matches!(run.illustration.figure, Some(Figure::Grid(_)));
     let (is_wide, share) = match run.illustration.figure_place {
+        // In a low frame a narrow grid is better than nodes without their cards.
+        FigurePlace::Below(..=30) if is_grid && size.y < 400.0 && size.x >= 580.0 => (true, 0.3),
         FigurePlace::Below(percent) => (false, f32::from(percent) / 100.0),
         _ => (size.x >= 580.0 && size.x >= size.y, 0.3),
     };
