@@ -75,7 +75,7 @@ struct Handling {
     press: Option<Press>,
     /// What the stroke that is being drawn would do.
     stroke_effect: Option<StrokeEffect>,
-    /// Whether the click that follows is the end of a drag.
+    /// Whether a click on a node would be the end of a drag.
     ignores_click: bool,
     /// The node that the reader points at, on the stage or in a text.
     lit: Option<NodeId>,
@@ -200,7 +200,8 @@ impl Handling {
             "click" => {
                 // A key that presses a button is no click of a pointer.
                 let is_of_pointer = event.dyn_ref::<UiEvent>().is_some_and(|it| it.detail() > 0);
-                if std::mem::take(&mut self.ignores_click) && is_of_pointer {
+                let is_on_node = closest(event, ".node-button").is_some();
+                if std::mem::take(&mut self.ignores_click) && is_of_pointer && is_on_node {
                     event.stop_propagation();
                 }
                 false
