@@ -266,12 +266,14 @@ pub(crate) fn parse_number(text: &str) -> Option<f64> {
     if text.is_empty()
         || !text.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte))
     {
-        None
-    } else if cfg!(target_arch = "wasm32") {
-        Some(wasm_bindgen::JsValue::from_str(text).unchecked_into_f64()).filter(|it| !it.is_nan())
-    } else {
-        text.parse().ok()
+        return None;
     }
+    // The tests that include this file have no `wasm_bindgen`.
+    #[cfg(target_arch = "wasm32")]
+    let number = Some(wasm_bindgen::JsValue::from_str(text).unchecked_into_f64());
+    #[cfg(not(target_arch = "wasm32"))]
+    let number = text.parse::<f64>().ok();
+    number.filter(|it| !it.is_nan())
 }
 
 #[cfg(test)]
@@ -298,7 +300,7 @@ mod tests {
             (Some(0.1 + 0.2), Some(50.0))
         );
         assert_eq!((parse_speed("0.0001"), parse_speed("100.000")), (Some(0.000_1), Some(100.0)));
-        for bad in ["", "0", "-1", "1/0", "0/0", ".", "1.+5", "101", "NaN", "inf", "fast"] {
+        for bad in ["", "0", "-1", "1/0", "0/0", ".", "1.+5", "101", "NaN", "inf", "0x1", "fast"] {
             assert_eq!(parse_speed(bad), None, "{bad}");
         }
     }
