@@ -2,6 +2,7 @@
 //! Only this folder changes a session; later ones read it. It never knows a form or a metric.
 
 pub(crate) mod command;
+mod execution;
 mod goals;
 mod interventions;
 mod long_tasks;
@@ -14,7 +15,6 @@ mod session_link;
 mod session_views;
 pub(crate) mod story;
 
-use crate::Input;
 use crate::base::scene::Moment;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
@@ -23,7 +23,7 @@ use crate::run::branch_run::BranchRun;
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::TIME_MAX;
-use crate::session::command::{Command, Tempo};
+use crate::session::command::Tempo;
 use crate::session::interventions::UndoableInput;
 use crate::session::long_tasks::PlaybackTask;
 use crate::session::playback_clock::PlaybackClock;
@@ -36,9 +36,6 @@ use std::collections::VecDeque;
 
 /// How many events one call of [`Session::tick`] plays at most. They take about four milliseconds.
 pub(crate) const TICK_EVENTS: u32 = 4_000;
-
-/// How many commands may wait for the replay that they need.
-const WAITING_COMMANDS_MAX: usize = 64;
 
 /// How many events all branches of a session may have together. What branches share counts once.
 const EVENTS_MAX: u32 = 10_000_000;
@@ -111,100 +108,6 @@ impl Session {
         }
         session.work(TICK_EVENTS);
         Ok(session)
-    }
-
-    /// Executes a command. If it needs a long replay first, [`Session::work`] does that in slices,
-    /// and later commands wait. They also wait while a scenario that is being opened repeats the
-    /// inputs that were applied in it. If a command fails then, a notice says why. A command that
-    /// navigates ends the way to another moment.
-    ///
-    /// # Errors
-    /// Why the command is impossible. Nothing has changed then.
-    pub fn apply(&mut self, command: Command) -> Result<(), Error> {
-        let waiting =
-            self.tasks.iter().filter(|task| matches!(task, PlaybackTask::Execute(_))).count();
-        if waiting >= WAITING_COMMANDS_MAX {
-            return Err(Error::new(words::plain("lab-much-waits")));
-        }
-        if waiting > 0 || (command.cancels_navigation() && self.is_replaying_acts()) {
-            self.tasks.push_back(PlaybackTask::Execute(command));
-            return Ok(());
-        }
-        let before = (self.tasks.clone(), self.notice.take(), self.opening);
-        if command.cancels_navigation() {
-            self.cancel_navigation();
-        }
-        let has_read = self.is_of_a_reader(&command) || before.1.is_some();
-        let outcome = self.execute(command);
-        match outcome {
-            Ok(()) => {
-                self.revision += 1;
-                self.difference.take_if(|_| has_read);
-            }
-            Err(_) => (self.tasks, self.notice, self.opening) = before,
-        }
-        outcome
-    }
-
-    /// Whether a command is one that no page gives by itself when it opens a scenario.
-    fn is_of_a_reader(&self, command: &Command) -> bool {
-        match command {
-            Command::Continue => {
-                self.scenario.steps.first().is_some_and(|first| first.at_us <= self.cursor.time)
-            }
-            Command::StepForward | Command::Intervene(_) | Command::Answer(_) => true,
-            _ => false,
-        }
-    }
-
-    fn execute(&mut self, command: Command) -> Result<(), Error> {
-        if !self.prepare(&command, TICK_EVENTS) {
-            self.tasks.push_back(PlaybackTask::Execute(command));
-            return Ok(());
-        }
-        match command {
-            Command::Play => self.play(),
-            Command::Pause => self.playing = false,
-            Command::StepForward => self.step_forward(),
-            Command::StepBack => self.step_back(),
-            Command::NextMark => self.next_mark(),
-            Command::RunUntil(condition) => self.run_until(condition),
-            Command::PreviousMark => self.previous_mark(),
-            Command::Start => self.go_paused(self.moment_at(Time::ZERO)),
-            Command::End => self.go_paused(self.end()),
-            Command::SeekTime(time) => self.go(self.moment_at(time)),
-            Command::RunTo(time) => self.run_to(time),
-            Command::Seek(moment) => self.go_paused(moment),
-            Command::Tempo(tempo) => self.set_tempo(tempo),
-            Command::Intervene(input) => {
-                let runs_out = matches!(input, Input::Fire { .. });
-                if runs_out || matches!(input, Input::Deliver { .. }) {
-                    self.let_a_moment_pass();
-                }
-                self.act(&[input])?;
-                if runs_out && !self.playing {
-                    // What the node does then is the next event.
-                    self.step_forward();
-                }
-            }
-            Command::InterveneAll(inputs) => self.act(&inputs)?,
-            Command::Undo => self.undo()?,
-            Command::Redo => self.redo()?,
-            Command::Branch(id) => self.go_to_branch(id)?,
-            Command::Continue => self.continue_story(),
-            Command::PreviousStep => self.previous_step(),
-            Command::GoToStep(place) => self.go_to_step(place),
-            Command::ReadAgain => {
-                self.story.forget_replies();
-                self.go_to_step(0);
-            }
-            Command::Answer(place) => self.answer(place),
-            Command::ReturnToStory => self.return_to_story(),
-        }
-        if !self.pending() {
-            self.mark_exercise();
-        }
-        Ok(())
     }
 
     /// Whether time runs.

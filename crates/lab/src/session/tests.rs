@@ -1,7 +1,7 @@
 //! Properties of an open scenario.
 
 use super::*;
-use crate::{Condition, Input, StoryPhase};
+use crate::{Command, Condition, Input, StoryPhase};
 use faultline_kernel::NodeId;
 
 fn played(until: u64) -> Session {
