@@ -19,9 +19,13 @@ const DIAGRAM_BYTES_MAX: usize = 49_800;
 /// pattern that separates runs.
 const SHIVIZ_HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
-/// Mermaid ends a text at a semicolon or a hash sign.
-fn plain_text(text: &str) -> String {
-    plain_line(text).replace([';', '#'], ",")
+/// What begins a comment or a directive, a tag, and a formula in Mermaid, and its codes for them.
+const MARKUP: [(&str, &str); 3] = [("%", "#37;"), ("<", "#60;"), ("$", "#36;")];
+
+/// Mermaid ends a text at a semicolon or a hash sign. `markup` is written as codes.
+fn plain_text(text: &str, markup: &[(&str, &str)]) -> String {
+    let text = plain_line(text).replace([';', '#'], ",");
+    markup.iter().fold(text, |text, (sign, code)| text.replace(sign, code))
 }
 
 impl Session {
@@ -88,13 +92,19 @@ impl Session {
     #[must_use]
     pub fn mermaid(&self) -> String {
         let mut text = String::from("sequenceDiagram\n");
+        // Only names come from outside, and any sentence may have one.
+        let is_in_a_name = |sign| self.names().all().iter().any(|name| name.contains(sign));
+        let markup: Vec<_> = MARKUP.into_iter().filter(|(sign, _)| is_in_a_name(*sign)).collect();
         for (id, name) in (0..).map(|node| NodeId(node).to_string()).zip(self.names().all()) {
-            let alias =
-                if *name == id { String::new() } else { [" as ", &plain_text(name)].concat() };
+            let alias = if *name == id {
+                String::new()
+            } else {
+                [" as ", &plain_text(name, &markup)].concat()
+            };
             text.push_str(&["  participant ", &id, &alias, "\n"].concat());
         }
         let lines: Vec<String> =
-            self.exported_events().iter().filter_map(|row| self.line(row)).collect();
+            self.exported_events().iter().filter_map(|row| self.line(row, &markup)).collect();
         let all = u32::try_from(lines.len()).unwrap_or(u32::MAX);
         let (mut shown, mut bytes) = (0, text.len());
         for line in lines.iter().rev().take(ARROWS_MAX as usize) {
@@ -111,21 +121,22 @@ impl Session {
     }
 
     /// The line of an event in a sequence diagram, if it has one.
-    fn line(&self, row: &EventRow) -> Option<String> {
+    fn line(&self, row: &EventRow, markup: &[(&str, &str)]) -> Option<String> {
         let record = self.branch_run().play.run.log().get(row.event)?;
         let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
             let about = self.about();
             let message =
                 word(&[about.id, "message", about.messages[usize::from(record.subkind())].id]);
-            Some([&from.to_string(), sign, &to.to_string(), ": ", &plain_text(&message)].concat())
+            let message = plain_text(&message, markup);
+            Some([&from.to_string(), sign, &to.to_string(), ": ", &message].concat())
         };
         let (node, other) = (row.node?, NodeId(record.other));
         match record.kind() {
             EventKind::Deliver => arrow(other, "->>", node, record),
             EventKind::Lost => arrow(node, "--x", other, record),
-            _ if row.mark.is_some_and(|mark| mark != MarkLevel::Disturbance) => {
-                Some(["Note over ", &node.to_string(), ": ", &plain_text(&row.text)].concat())
-            }
+            _ if row.mark.is_some_and(|mark| mark != MarkLevel::Disturbance) => Some(
+                ["Note over ", &node.to_string(), ": ", &plain_text(&row.text, markup)].concat(),
+            ),
             _ => None,
         }
     }
@@ -196,6 +207,20 @@ mod tests {
         let place = lines.iter().position(|line| line.contains("receives")).expect("a delivery");
         // The receiver of a message has an entry for its sender.
         assert!(lines[place - 1].contains(','), "{}", lines[place - 1]);
+    }
+
+    #[test]
+    fn a_name_is_no_markup_in_a_diagram() {
+        let names = (1..=5).map(|it| (format!("n{it}"), format!("%%<b>$${it}$$").into()));
+        let names: serde_json::Map<_, _> = names.collect();
+        let scenario = crate::Scenario::from_value(&serde_json::json!({
+            "format": 1, "protocol": "raft", "version": 3, "seed": 1, "names": names,
+        }));
+        let mut session = scenario.and_then(Session::open).expect("it is sound");
+        session.advance_to(faultline_kernel::Time(1_000_000));
+        let diagram = session.mermaid();
+        assert!(diagram.contains("participant n1 as #37;#37;#60;b>#36;#36;1#36;#36;\n"));
+        assert!(diagram.contains("Note over") && !diagram.contains(['%', '<', '$']), "{diagram}");
     }
 
     #[test]
