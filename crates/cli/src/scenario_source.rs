@@ -41,6 +41,7 @@ impl ScenarioChanges {
     /// Changes the scenario.
     pub(crate) fn apply_to(&self, scenario: &mut Scenario) -> Result<(), CliError> {
         self.knobs.iter().try_for_each(|knob| set(scenario, knob))?;
+        scenario.drop_staging_of_missing_nodes();
         self.networks.iter().try_for_each(|network| network.apply_to(scenario))
     }
 }

@@ -195,6 +195,7 @@ impl Sweep {
     fn scenario_for(&self, setting: &[(String, u64)], seed: u64) -> Result<Scenario, CliError> {
         let mut scenario = Scenario { seed, library_id: String::new(), ..self.scenario.clone() };
         scenario.config.extend(setting.iter().cloned());
+        scenario.drop_staging_of_missing_nodes();
         Ok(match self.chaos {
             true => chaos(&scenario, seed, self.until)?,
             false => scenario,

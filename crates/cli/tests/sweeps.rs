@@ -167,3 +167,15 @@ fn a_table_has_the_same_rows_and_can_be_continued() {
     assert_eq!(std::fs::read_to_string(&path).expect("it is there"), table);
     std::fs::remove_file(&path).expect("it is there");
 }
+
+#[test]
+fn names_and_places_go_with_their_node() {
+    let file = br#"{"format": 1, "protocol": "raft", "version": 3, "seed": 1, "until_us": 400000,
+        "names": {"n1": "Oslo", "n5": "Rome"}, "places": {"n4": [0, 0]},
+        "steps": [{"at_us": 1, "text": "Look.", "point": {"on": ["n5"]}}]}"#;
+    let run = common::faultline_with(&["run", "-", "--set", "servers=3"], file);
+    assert!(run.code == 0 && run.stdout.contains("Oslo"), "{}{}", run.stdout, run.stderr);
+    let sweep = ["sweep", "-", "--set", "servers=3,5", "--seeds", "1", "--metrics", "events"];
+    let sweep = common::faultline_with(&sweep, file);
+    assert_eq!((sweep.code, sweep.stdout.lines().count()), (0, 2), "{}", sweep.stderr);
+}

@@ -65,6 +65,7 @@ pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
 #[doc(hidden)]
 pub use former_names::*;
 pub use forms::request_form::{RequestField, RequestForm};
+pub use forms::story::draft_steps::DraftStaging;
 pub use forms::story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
 pub use forms::story::editor::{Fact, StoryDraft};
 pub use run::broken_properties::BrokenProperty;

@@ -123,8 +123,10 @@ impl Component for Settings {
             (session.knob_settings(), network, session.other_settings())
         });
         let interventions = props.lab.read(Session::intervention_settings);
+        let names = props.lab.names();
+        let link_name = |a: NodeId, b: NodeId| [names.of(a), names.of(b)].join(" – ");
         let selected = match props.selection {
-            Some(Selection::Node(node)) => Some((SettingScope::Node(node), node.to_string())),
+            Some(Selection::Node(node)) => Some((SettingScope::Node(node), names.of(node))),
             Some(Selection::Link(a, b)) => Some((SettingScope::Link(a, b), link_name(a, b))),
             _ => None,
         };
@@ -249,8 +251,4 @@ impl Settings {
 /// The button below a broken rule. With other settings the search begins anew.
 fn view_search(props: &SettingsProps) -> Html {
     html! { <RuleSearch key={props.epoch} lab={props.lab.clone()} send={props.send.clone()} /> }
-}
-
-fn link_name(a: NodeId, b: NodeId) -> String {
-    [a.to_string(), b.to_string()].join(" – ")
 }

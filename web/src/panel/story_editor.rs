@@ -233,16 +233,9 @@ fn change(draft: &mut StoryDraft, msg: Msg, now: Time) -> bool {
             }
             return false;
         }
-        Msg::AddStep => {
-            let place = draft.steps.partition_point(|step| step.at_us <= now);
-            let step = Step { at_us: now, text: String::new(), question: None, exercise: None };
-            draft.steps.insert(place, step);
-        }
-        Msg::RemoveStep(step) => drop(draft.steps.remove(step)),
-        Msg::MoveHere(step) => {
-            draft.steps[step].at_us = now;
-            draft.steps.sort_by_key(|step| step.at_us);
-        }
+        Msg::AddStep => draft.add_step(now),
+        Msg::RemoveStep(step) => draft.remove_step(step),
+        Msg::MoveHere(step) => draft.move_step(step, now),
         Msg::ToggleQuestion(step) => {
             let question = &mut draft.steps[step].question;
             *question = question.is_none().then(|| Question {

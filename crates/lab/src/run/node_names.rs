@@ -20,7 +20,16 @@ impl NodeNames {
             let own = || phrase.map(|phrase| Self::default().say(protocol, phrase));
             staging.name(node).map(str::to_owned).or_else(own).unwrap_or_else(|| node.to_string())
         };
-        Self(world.members().iter().map(|member| name(member.id)).collect())
+        let nodes = || world.members().iter().map(|member| member.id);
+        let mut names: Vec<String> = nodes().map(name).collect();
+        // The protocol may call another node by the name that the scenario gives to this one.
+        for node in nodes().filter(|node| staging.name(*node).is_some()) {
+            let place = node.index();
+            while names.iter().filter(|other| **other == names[place]).count() > 1 {
+                names[place] = format!("{} ({node})", names[place]);
+            }
+        }
+        Self(names)
     }
 
     pub(crate) fn all(&self) -> &[String] {
@@ -91,6 +100,16 @@ impl Past for NoPast {
 mod tests {
     use crate::{Command, HeadlessRun, NodeId, Scenario, Session, Time};
     use serde_json::json;
+
+    #[test]
+    fn a_name_that_the_protocol_gives_to_another_node_gets_the_id() {
+        let scenario = Scenario::from_value(&json!({
+            "format": 1, "protocol": "paxos", "version": 1, "seed": 1,
+            "names": { "n3": "Proposer A" },
+        }));
+        let session = scenario.and_then(Session::open).expect("it is sound");
+        assert_eq!(session.node_names()[..3], ["Proposer A", "Proposer B", "Proposer A (n3)"]);
+    }
 
     #[test]
     fn sentences_use_names_and_data_uses_ids() {

@@ -19,7 +19,7 @@ pub(crate) mod staging;
 pub(crate) mod stored_positions;
 pub(crate) mod story;
 pub(crate) mod swarm_validation;
-mod written;
+pub(crate) mod written;
 
 use crate::Error;
 use crate::base::read_json::{parse, read};
@@ -336,6 +336,15 @@ impl Scenario {
         self.remove_descriptions();
         self.library_id.clear();
         self.check()
+    }
+
+    /// After a change to knobs: removes the names and places of nodes that do not exist any more.
+    /// Knobs that contradict each other are left to [`Self::check`].
+    pub fn drop_staging_of_missing_nodes(&mut self) {
+        let protocol = protocol_catalogue::protocol(&self.protocol);
+        if let Ok(members) = protocol.and_then(|protocol| protocol.members(self)) {
+            self.staging.drop_missing_nodes(members);
+        }
     }
 
     /// Removes the disks and settings of nodes that do not exist any more. The disks go together:

@@ -31,7 +31,7 @@ pub struct Staging {
 }
 
 /// The time of a step, and how many steps before it have that time too.
-type StepKey = (Time, usize);
+pub(crate) type StepKey = (Time, usize);
 
 /// What a step has beside the fields of [`Step`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -40,7 +40,18 @@ pub(crate) struct StepStaging {
     pub(crate) task: TaskRules,
 }
 
-fn key_of(steps: &[Step], place: usize) -> Option<StepKey> {
+impl StepStaging {
+    /// Leaves out what a step at this time cannot have in a run with so many nodes.
+    pub(crate) fn fit(&mut self, at_us: Time, members: usize) {
+        self.point = self.point.take().and_then(|point| point.among(members));
+        self.task.start_us.take_if(|start| *start > at_us);
+        self.task.down = self.task.down.map(|down| down.min(members));
+        self.task.up.retain(|node| node.index() < members);
+        self.task.up.truncate(members);
+    }
+}
+
+pub(crate) fn key_of(steps: &[Step], place: usize) -> Option<StepKey> {
     let time = steps.get(place)?.at_us;
     Some((time, steps[..place].iter().rev().take_while(|step| step.at_us == time).count()))
 }
@@ -78,8 +89,9 @@ impl Staging {
     }
 
     pub(super) fn check(&self, members: usize) -> Result<(), Error> {
+        let mut owners = BTreeMap::new();
         for (id, name) in &self.names {
-            let checked = check_id(id, members).and_then(|()| self.check_name(id, name));
+            let checked = check_id(id, members).and_then(|()| check_name(id, name, &mut owners));
             checked.map_err(|error| error.within(&**id).within("names"))?;
         }
         for (id, place) in &self.places {
@@ -88,17 +100,24 @@ impl Staging {
         }
         Ok(())
     }
+}
 
-    fn check_name(&self, id: &str, name: &Value) -> Result<(), Error> {
-        let text: String = read(name)?;
-        check_line(&text, NAME_CHARS_MAX)?;
-        if text != id && NodeId::parse(&text).is_some() {
-            return Err(Error::new("this is the id of another node"));
-        }
-        match self.names.iter().find(|other| other.1 == name) {
-            Some((first, _)) if first != id => Err(Error::new(format!("{first} has this name"))),
-            _ => Ok(()),
-        }
+/// `owners` has the ids of the nodes before this one, by their names. As values they share the code
+/// of the other tables.
+fn check_name(id: &str, name: &Value, owners: &mut BTreeMap<String, Value>) -> Result<(), Error> {
+    let text: String = read(name)?;
+    check_line(&text, NAME_CHARS_MAX)?;
+    let bare = text.trim();
+    if bare != id && NodeId::parse(bare).is_some() {
+        return Err(Error::new("this is the id of another node"));
+    }
+    let number = bare.strip_prefix('c').filter(|digits| !digits.is_empty());
+    if number.is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_digit())) {
+        return Err(Error::new("this is the id of a client"));
+    }
+    match owners.insert(bare.to_owned(), id.into()) {
+        Some(Value::String(first)) => Err(Error::new(format!("{first} has this name"))),
+        _ => Ok(()),
     }
 }
 

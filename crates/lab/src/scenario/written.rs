@@ -76,7 +76,7 @@ pub(super) struct WrittenScenario {
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Step", deny_unknown_fields)]
-struct WrittenStep {
+pub(crate) struct WrittenStep {
     at_us: Time,
     text: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -173,14 +173,14 @@ impl From<Scenario> for WrittenScenario {
 }
 
 impl WrittenStep {
-    fn split(self) -> (Step, StepStaging) {
+    pub(crate) fn split(self) -> (Step, StepStaging) {
         let Self { at_us, text, point, question, exercise } = self;
         let (exercise, task) = exercise.map(WrittenExercise::split).unzip();
         let task = task.unwrap_or_default();
         (Step { at_us, text, question, exercise }, StepStaging { point, task })
     }
 
-    fn join(step: Step, staging: StepStaging) -> Self {
+    pub(crate) fn join(step: Step, staging: StepStaging) -> Self {
         let Step { at_us, text, question, exercise } = step;
         let exercise = exercise.map(|exercise| WrittenExercise::join(exercise, staging.task));
         Self { at_us, text, point: staging.point, question, exercise }

@@ -2,6 +2,7 @@
 //! one link, or between groups of nodes, such as data centres.
 
 use super::SettingUnit;
+use crate::run::node_names::NodeNames;
 use crate::scenario::Network;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::session::Session;
@@ -183,7 +184,7 @@ impl Session {
     #[must_use]
     pub fn network_parts(&self) -> Vec<(SettingScope, String)> {
         let parts = self.opened_scenario().network.overrides.iter().enumerate();
-        parts.map(|(place, part)| (part.scope(place), part.name())).collect()
+        parts.map(|(place, part)| (part.scope(place), part.name(self.names()))).collect()
     }
 
     /// The same run in which these nodes are far from all others, as in a data centre of their own.
@@ -229,9 +230,9 @@ impl ScopedNetwork {
     }
 
     /// The nodes that it is about: `n3`, `n1 – n2`, `n1 → n2` or `n1, n2 | n3`.
-    fn name(&self) -> String {
+    fn name(&self, called: &NodeNames) -> String {
         let names = |nodes: &[NodeId], between: &str| {
-            nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(between)
+            nodes.iter().map(|node| called.of(*node)).collect::<Vec<_>>().join(between)
         };
         match &self.groups {
             Some(groups) => {

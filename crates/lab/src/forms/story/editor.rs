@@ -1,14 +1,13 @@
 //! Writing a story about a run: what can decide a question or be the goal of an exercise, and the
 //! scenario with the new story.
 
+use super::draft_steps::{DraftStaging, WrittenDraft, in_order};
 use crate::base::read_json::read_json;
 use crate::catalogue::words::{TextArgument, say, word};
 use crate::run::event_text;
 use crate::run::stored_values;
 use crate::scenario::expectation::{Expectation, ROLE};
-use crate::scenario::staging::StepStaging;
 use crate::scenario::story::exercise::Exercise;
-use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -16,8 +15,8 @@ use faultline_kernel::{NodeId, Time, Value};
 use serde::{Deserialize, Serialize};
 
 /// A story that is being written. Parts of it may still be empty.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(from = "WrittenDraft", into = "WrittenDraft")]
 pub struct StoryDraft {
     /// The protocol and the title of the run that it is about.
     pub protocol: String,
@@ -30,8 +29,10 @@ pub struct StoryDraft {
     /// Its steps.
     pub steps: Vec<Step>,
     /// The settings of the run for which they were written, or under which they were last read.
-    #[serde(default)]
     pub settings: String,
+    /// What its steps point at, and the rules of their exercises. It is kept under their times, so
+    /// [`Self::add_step`], [`Self::remove_step`] and [`Self::move_step`] change both.
+    pub staging: DraftStaging,
 }
 
 impl StoryDraft {
@@ -77,7 +78,13 @@ impl Session {
         let protocol = self.protocol().to_owned();
         let run = title.clone();
         let settings = self.settings_of_story();
-        StoryDraft { protocol, run, title, summary, steps: self.story_steps().to_vec(), settings }
+        let mut draft =
+            StoryDraft { protocol, run, title, summary, settings, ..StoryDraft::default() };
+        let staged = |(place, step): (usize, &Step)| {
+            (step.clone(), self.opened_scenario().staging_of(place).cloned().unwrap_or_default())
+        };
+        draft.set_steps(self.story_steps().iter().enumerate().map(staged).collect());
+        draft
     }
 
     /// The settings on which it depends whether a story fits this run.
@@ -148,11 +155,15 @@ impl Session {
             return say("fact-roles", &[("count", count.into()), ("role", text(role, "role"))]);
         }
         let node = node.map_or_else(String::new, |node| self.names().of(node));
+        let shown = |stored: &str| match NodeId::parse(stored) {
+            Some(node) => self.names().of(node),
+            None => stored_values::show(about, stored),
+        };
         let (name, value) = match field.as_deref() {
             Some(ROLE) => (word(&["fact-role"]), text(value, "role")),
             field => (
                 event_text::label(about, self.names(), field.unwrap_or_default(), *of),
-                stored_values::show(about, value.as_deref().unwrap_or_default()).into(),
+                shown(value.as_deref().unwrap_or_default()).into(),
             ),
         };
         say("fact-field", &[("node", node.into()), ("field", name.into()), ("value", value)])
@@ -163,8 +174,12 @@ impl Session {
     /// # Errors
     /// What is missing in the story: the number of the step, and which field.
     pub fn with_story(&self, draft: &StoryDraft) -> Result<Scenario, Error> {
-        let StoryDraft { title, summary, mut steps, .. } = draft.clone();
-        steps.sort_by_key(|step| step.at_us);
+        let StoryDraft { title, summary, .. } = draft;
+        let mut staged = in_order(draft.staged_steps());
+        for (step, staging) in &mut staged {
+            staging.fit(step.at_us, self.nodes());
+        }
+        let (mut steps, stagings): (Vec<Step>, _) = staged.into_iter().unzip();
         let empty = |text: &str| text.trim().is_empty();
         let unwritten = steps.iter().position(|step| {
             let question = step.question.as_ref();
@@ -186,7 +201,7 @@ impl Session {
         if let Some(place) = undecided {
             return Err(Error::new(say("story-undecided", &[("step", (place as u64 + 1).into())])));
         }
-        let (run, stagings) = (self.branch_as_scenario(), self.stagings_for(&steps));
+        let run = self.branch_as_scenario();
         // What was done at the moment of a step belongs to it, though it is done a moment later.
         for step in &mut steps {
             let later = Time(step.at_us.0 + 1);
@@ -222,37 +237,6 @@ impl Session {
         scenario.stage_steps(stagings);
         scenario.check()?;
         Ok(scenario)
-    }
-
-    /// What each of these steps keeps of the story that was opened. An edited step is known by its
-    /// text, or else by its time.
-    fn stagings_for(&self, steps: &[Step]) -> Vec<StepStaging> {
-        let opened = self.opened_scenario();
-        let likenesses: [fn(&Step, &Step) -> bool; 3] = [
-            |old, new| old.text == new.text && old.at_us == new.at_us,
-            |old, new| old.text == new.text,
-            |old, new| old.at_us == new.at_us,
-        ];
-        let mut origins = vec![None; steps.len()];
-        for is_like in likenesses {
-            for (place, step) in steps.iter().enumerate() {
-                let is_origin = |old: &usize| {
-                    is_like(&opened.steps[*old], step) && !origins.contains(&Some(*old))
-                };
-                origins[place] = origins[place].or_else(|| (0..opened.steps.len()).find(is_origin));
-            }
-        }
-        let staging = |(origin, step): (Option<usize>, &Step)| {
-            let mut staging = opened.staging_of(origin?)?.clone();
-            // Rules and hints were written for their goal.
-            let goal = |step: &Step| step.exercise.as_ref().map(|exercise| exercise.goal.clone());
-            if goal(step) != goal(&opened.steps[origin?]) {
-                staging.task = TaskRules::default();
-            }
-            staging.task.start_us.take_if(|start| *start > step.at_us);
-            Some(staging)
-        };
-        origins.into_iter().zip(steps).map(|it| staging(it).unwrap_or_default()).collect()
     }
 }
 

@@ -1,5 +1,6 @@
 //! Writing a story about a run, and keeping it until it is finished.
 
+pub(crate) mod draft_steps;
 pub(crate) mod draft_store;
 pub(crate) mod editor;
 mod unfinished;

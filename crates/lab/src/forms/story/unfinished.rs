@@ -1,5 +1,6 @@
 //! Sharing a story that is not finished: whatever was written is in the scenario.
 
+use super::draft_steps::in_order;
 use super::editor::StoryDraft;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
@@ -21,14 +22,15 @@ impl Session {
     /// # Errors
     /// If even that is no scenario, such as with too many steps.
     pub fn with_unfinished_story(&self, draft: &StoryDraft) -> Result<Scenario, Error> {
-        let mut steps = draft.steps.clone();
-        steps.sort_by_key(|step| step.at_us);
-        let next_times: Vec<Time> = steps.iter().skip(1).map(|step| step.at_us).collect();
-        for (place, step) in steps.iter_mut().enumerate() {
+        let mut steps = in_order(draft.staged_steps());
+        let next_times: Vec<Time> = steps.iter().skip(1).map(|(step, _)| step.at_us).collect();
+        for (place, (step, _)) in steps.iter_mut().enumerate() {
             self.make_readable(step, next_times.get(place).copied());
         }
-        steps.retain(|step| !is_empty(&step.text));
-        self.with_story(&StoryDraft { steps, ..draft.clone() })
+        steps.retain(|(step, _)| !is_empty(&step.text));
+        let mut readable = draft.clone();
+        readable.set_steps(steps);
+        self.with_story(&readable)
     }
 
     fn make_readable(&self, step: &mut Step, next: Option<Time>) {

@@ -46,8 +46,8 @@ fn a_point_stays_with_its_step_when_others_are_removed() {
 fn an_edited_story_keeps_its_points() {
     let session = Session::open(staged()).expect("it is sound");
     let mut draft = session.written_story();
-    draft.steps[0].at_us = Time(20_000);
     draft.steps[2].text = "Three, in other words.".into();
+    draft.move_step(0, Time(20_000));
     let edited = session.with_story(&draft).expect("it is complete");
     assert_eq!(first_targets(&edited), ["", "n2>*", "n1"]);
     assert_eq!(edited.staging.name(NodeId(1)), Some("Oslo"));
@@ -79,6 +79,7 @@ fn what_is_wrong_is_named() {
         ("/names", json!({ "n1": "A", "n2": "A" }), "names: n2: n1 has this name"),
         ("/names", json!({ "n1": "n2" }), "the id of another node"),
         ("/names", json!({ "n1": "A\u{1b}[2J" }), "without control characters"),
+        ("/names", json!({ "n1": "c1" }), "names: n1: this is the id of a client"),
         ("/names", json!({ "n1": 7 }), "names: n1: 7 is not a text"),
         ("/places", json!({ "n1": [0, 1001] }), "places: n1: both numbers must be from 0 to 1000"),
         ("/places", json!({ "n1": [0] }), "a list of 1 is not a list of 2"),
@@ -104,4 +105,29 @@ fn a_node_that_was_moved_is_in_the_link_and_changes_no_run() {
     assert_eq!((&shared.check, &shared.branches), (&before.check, &before.branches));
     session.place_node(NodeId(1), None);
     assert_eq!(session.fragment(), short_link);
+}
+
+#[test]
+fn the_names_of_a_swarm_are_checked_in_one_pass() {
+    let mut staging = super::Staging::default();
+    staging.names.extend((1..=50_000).map(|it| (format!("n{it}"), format!("Town {it}").into())));
+    assert_eq!(staging.check(50_000), Ok(()));
+    staging.names.insert("n9999".into(), "Town 1".into());
+    let error = staging.check(50_000).expect_err("two have one name").to_string();
+    assert!(error.contains("n9999: n1 has this name"), "{error}");
+}
+
+#[test]
+fn forms_call_nodes_by_their_names() {
+    let mut scenario = staged();
+    scenario.remove_descriptions();
+    scenario.staging.names.extend((1..=5).map(|it| (format!("n{it}"), format!("T{it}").into())));
+    let mut session = Session::open(scenario).expect("it is sound");
+    session.apply(Command::RunTo(Time(400_000))).expect("it can be played");
+    while session.work(100_000) {}
+    let named = |fact: crate::Fact| Some((NodeId::parse(&fact.condition.value?)?, fact.text));
+    let (node, text) = session.facts().into_iter().find_map(named).expect("a node has voted");
+    assert!(text.ends_with(&format!(" T{}", node.0 + 1)), "{text}");
+    let apart = session.with_group(&[NodeId(1)]).and_then(Session::open).expect("it is sound");
+    assert_eq!(apart.network_parts()[0].1, "T2 | T1, T3, T4, T5");
 }

@@ -70,6 +70,15 @@ impl Pointer {
         self.on.iter().filter_map(|written| parse(written))
     }
 
+    /// The same without what a run with so many nodes does not have. The words go with the first
+    /// thing.
+    pub(crate) fn among(mut self, members: usize) -> Option<Self> {
+        let exists = |written: &String| check_target(written, members).is_ok();
+        self.words = self.words.filter(|_| self.on.first().is_some_and(exists));
+        self.on.retain(exists);
+        (!self.on.is_empty()).then_some(self)
+    }
+
     pub(crate) fn check(&self, members: usize) -> Result<(), Error> {
         if !(1..=TARGETS_MAX).contains(&self.on.len()) {
             let message = format!("a step points at one to {TARGETS_MAX} things");

@@ -1,0 +1,204 @@
+//! The steps of a draft with what they point at and the rules of their exercises. The editor has no
+//! fields for these, so they follow their step through every change.
+
+use super::editor::StoryDraft;
+use crate::scenario::staging::{StepKey, StepStaging, key_of};
+use crate::scenario::story::Step;
+use crate::scenario::story::exercise::Goal;
+use crate::scenario::story::task_rules::TaskRules;
+use crate::scenario::written::WrittenStep;
+use faultline_kernel::Time;
+use serde::{Deserialize, Serialize};
+
+/// What the steps of a draft point at, and the rules of their exercises.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct DraftStaging(Vec<(StepKey, Option<Goal>, StepStaging)>);
+
+pub(super) type StagedStep = (Step, StepStaging);
+
+fn goal_of(step: &Step) -> Option<Goal> {
+    step.exercise.as_ref().map(|exercise| exercise.goal.clone())
+}
+
+impl StoryDraft {
+    /// Adds an empty step after all steps of the same or an earlier time.
+    pub fn add_step(&mut self, at_us: Time) {
+        let step = Step { at_us, text: String::new(), question: None, exercise: None };
+        let mut steps = self.staged_steps();
+        insert_by_time(&mut steps, (step, StepStaging::default()));
+        self.set_steps(steps);
+    }
+
+    /// Removes the step with this index, if there is one.
+    pub fn remove_step(&mut self, place: usize) {
+        let mut steps = self.staged_steps();
+        if place < steps.len() {
+            steps.remove(place);
+        }
+        self.set_steps(steps);
+    }
+
+    /// Gives the step with this index another time, and puts the steps in the order of their times.
+    pub fn move_step(&mut self, place: usize, at_us: Time) {
+        let mut steps = self.staged_steps();
+        if let Some((step, _)) = steps.get_mut(place) {
+            step.at_us = at_us;
+        }
+        self.set_steps(in_order(steps));
+    }
+
+    pub(super) fn staged_steps(&self) -> Vec<StagedStep> {
+        let staged = |(place, step): (usize, &Step)| {
+            let key = key_of(&self.steps, place);
+            let staging = match self.staging.0.iter().find(|known| Some(known.0) == key) {
+                Some((_, goal, staging)) if *goal == goal_of(step) => staging.clone(),
+                // Rules and hints were written for their goal.
+                Some((.., staging)) => {
+                    StepStaging { point: staging.point.clone(), task: TaskRules::default() }
+                }
+                None => StepStaging::default(),
+            };
+            (step.clone(), staging)
+        };
+        self.steps.iter().enumerate().map(staged).collect()
+    }
+
+    pub(super) fn set_steps(&mut self, steps: Vec<StagedStep>) {
+        (self.steps, self.staging) = Default::default();
+        for (place, (step, staging)) in steps.into_iter().enumerate() {
+            let goal = goal_of(&step);
+            self.steps.push(step);
+            if staging != StepStaging::default() {
+                self.staging.0.extend(key_of(&self.steps, place).map(|key| (key, goal, staging)));
+            }
+        }
+    }
+}
+
+/// What was staged for a step that is gone makes no difference.
+impl PartialEq for StoryDraft {
+    fn eq(&self, other: &Self) -> bool {
+        fn texts(draft: &StoryDraft) -> [&String; 5] {
+            [&draft.protocol, &draft.run, &draft.title, &draft.summary, &draft.settings]
+        }
+        texts(self) == texts(other) && self.staged_steps() == other.staged_steps()
+    }
+}
+
+fn insert_by_time(steps: &mut Vec<StagedStep>, step: StagedStep) {
+    steps.insert(steps.partition_point(|other| other.0.at_us <= step.0.at_us), step);
+}
+
+/// Steps of the same time keep their order.
+pub(super) fn in_order(steps: Vec<StagedStep>) -> Vec<StagedStep> {
+    let mut ordered = Vec::new();
+    for step in steps {
+        insert_by_time(&mut ordered, step);
+    }
+    ordered
+}
+
+/// A draft as it is kept: its steps have the keys of those in a file.
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "StoryDraft", deny_unknown_fields)]
+pub(super) struct WrittenDraft {
+    protocol: String,
+    run: String,
+    title: String,
+    summary: String,
+    steps: Vec<WrittenStep>,
+    #[serde(default)]
+    settings: String,
+}
+
+impl From<WrittenDraft> for StoryDraft {
+    fn from(written: WrittenDraft) -> Self {
+        let WrittenDraft { protocol, run, title, summary, steps, settings } = written;
+        let mut draft = Self { protocol, run, title, summary, settings, ..Self::default() };
+        draft.set_steps(steps.into_iter().map(WrittenStep::split).collect());
+        draft
+    }
+}
+
+impl From<StoryDraft> for WrittenDraft {
+    fn from(draft: StoryDraft) -> Self {
+        let steps = draft.staged_steps().into_iter();
+        let steps = steps.map(|(step, staging)| WrittenStep::join(step, staging)).collect();
+        let StoryDraft { protocol, run, title, summary, settings, .. } = draft;
+        Self { protocol, run, title, summary, steps, settings }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Scenario, Session, StoryDraft, Time};
+    use serde_json::{Value, json};
+
+    fn open(nodes: u64, steps: &Value) -> Session {
+        let written = json!({
+            "format": 1, "protocol": "raft", "version": 3, "seed": 1,
+            "config": { "servers": nodes }, "steps": steps,
+        });
+        Session::open(Scenario::from_value(&written).expect("it is sound")).expect("it opens")
+    }
+
+    fn steps() -> Value {
+        let goal = json!({ "role": "leader", "down": 4, "up": ["n1", "n5"] });
+        json!([
+            { "at_us": 10, "text": "One.", "point": { "on": ["n5", "n1"], "words": "Last" } },
+            { "at_us": 10, "text": "Two.", "point": { "on": ["n1>n4"] } },
+            { "at_us": 90, "text": "Three.", "point": { "on": ["n2"] },
+              "exercise": { "text": "Do it.", "goal": goal, "start_us": 50, "hint": "Wait." } },
+        ])
+    }
+
+    /// The steps of a draft that was kept, read again and shared with a run that has no story.
+    fn shared(draft: &StoryDraft, nodes: u64) -> Value {
+        let draft = StoryDraft::from_json(&draft.to_json()).expect("it was just written");
+        let scenario = open(nodes, &json!([])).with_unfinished_story(&draft).expect("it is sound");
+        let read = Scenario::from_json(&scenario.to_json()).expect("it can be read");
+        serde_json::to_value(read).expect("it can be written")["steps"].take()
+    }
+
+    #[test]
+    fn points_and_rules_follow_their_step() {
+        let mut draft = open(5, &steps()).written_story();
+        assert_eq!(shared(&draft, 5), steps());
+        draft.steps[0].text = "Other words.".into();
+        draft.move_step(0, Time(200));
+        draft.remove_step(0);
+        draft.add_step(Time(10));
+        draft.steps[0].text = "New.".into();
+        draft.add_step(Time(90));
+        let moved = json!({ "at_us": 200, "text": "Other words.", "point": steps()[0]["point"] });
+        assert_eq!(shared(&draft, 5), json!([{ "at_us": 10, "text": "New." }, steps()[2], moved]));
+    }
+
+    #[test]
+    fn what_does_not_fit_any_more_is_left_out() {
+        let mut draft = open(5, &steps()).written_story();
+        draft.move_step(2, Time(20));
+        let fewer = shared(&draft, 3);
+        assert_eq!(
+            [&fewer[0]["point"], &fewer[1]["point"]],
+            [&json!({"on": ["n1"]}), &Value::Null]
+        );
+        let goal = json!({ "role": "leader", "down": 3, "up": ["n1"] });
+        assert_eq!(
+            fewer[2]["exercise"],
+            json!({ "text": "Do it.", "goal": goal, "hint": "Wait." })
+        );
+        draft.steps[2].exercise.as_mut().expect("it has one").goal.all_up = true;
+        let other_goal = &shared(&draft, 5)[2];
+        assert!(other_goal["exercise"]["hint"].is_null() && other_goal["point"].is_object());
+    }
+
+    #[test]
+    fn a_draft_without_points_has_no_further_keys() {
+        let kept = concat!(
+            r#"{"protocol":"raft","run":"R","title":"T","summary":"","steps":[{"at_us":1,"#,
+            r#""text":"A","exercise":{"text":"B","goal":{"role":"leader"}}}],"settings":"1"}"#
+        );
+        assert_eq!(StoryDraft::from_json(kept).expect("it is a draft").to_json(), kept);
+    }
+}
