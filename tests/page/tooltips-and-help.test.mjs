@@ -109,6 +109,6 @@ test("clients, their requests and the written values are in sight", async (t) =>
   const written = user.page.locator(".picture .in-figure text").filter({ hasText: /^x=\d$/ });
   await user.seekUntil(async () => (await clients.getByText(/^c1 asks .* done$/).count()) > 0);
   await written.first().waitFor();
-  await user.seekUntil(() => user.page.locator(".picture .client", { hasText: /^c1/ }).count());
+  await user.seekUntil(() => user.page.locator(".picture .client", { hasText: "c1:" }).count());
   assert.deepEqual(user.pageErrors, []);
 });

@@ -117,13 +117,14 @@ test("invalid values in the address are reported, shortened if they are long", a
 async function multiTouch(user, strokes, order) {
   const debug = await user.page.context().newCDPSession(user.page);
   const down = new Map();
-  const touch = (type) => debug.send("Input.dispatchTouchEvent", {
-    type, touchPoints: [...down].map(([id, { x, y }]) => ({ id: Number(id), x, y })),
+  const touch = (type, fingers = [...down]) => debug.send("Input.dispatchTouchEvent", {
+    type, touchPoints: fingers.map(([id, { x, y }]) => ({ id: Number(id), x, y })),
   });
   for (const [id, what] of order) {
     const [from, to] = strokes[id];
     if (what === "down") { down.set(id, from); await touch("touchStart"); }
-    if (what === "up") { down.delete(id); await touch("touchEnd"); }
+    // The end of a touch names the fingers that are lifted, not those that stay.
+    if (what === "up") { await touch("touchEnd", [[id, down.get(id)]]); down.delete(id); }
     for (let step = 1; what === "move" && step <= 8; step += 1) {
       const share = (a, b) => a + (b - a) * step / 8;
       down.set(id, { x: share(from.x, to.x), y: share(from.y, to.y) });
