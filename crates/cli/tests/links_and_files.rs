@@ -13,12 +13,12 @@ fn found(name: &str, input: &[u8]) -> String {
 
 #[test]
 fn a_link_is_read_from_an_argument_and_from_a_text() {
-    let clean = found("#p=raft&scene=figure-8-lost", b"");
+    let clean = found("#p=raft&scene=split-vote", b"");
     for name in [
-        "Raft/Figure-8-Lost",
-        "raft&scene=figure-8-lost",
-        "<https://example.org/lab/#p=Raft&amp;scene=figure-8-lost>.",
-        "https%3A%2F%2Fexample.org%2F%23p%3Draft%26scene%3Dfigure-8-lost",
+        "Raft/Split-Vote",
+        "raft&scene=split-vote",
+        "<https://example.org/lab/#p=Raft&amp;scene=split-vote>.",
+        "https%3A%2F%2Fexample.org%2F%23p%3Draft%26scene%3Dsplit-vote",
     ] {
         assert_eq!(found(name, b""), clean, "{name}");
     }

@@ -8,13 +8,15 @@ const SCENARIO: &str = "raft/figure-8-lost";
 
 #[test]
 fn a_picture_shows_each_node_and_is_sound() {
-    for scenario in [SCENARIO, "paxos", "rumour"] {
+    let ids = ["n1", "n2", "n3", "n4", "n5"];
+    let names = ["Proposer A", "Proposer B", "Acceptor 1", "Acceptor 2", "Acceptor 3"];
+    for (scenario, nodes) in [(SCENARIO, ids), ("paxos", names), ("rumour", ids)] {
         for view in ["graph", "spacetime", "log"] {
             let draw = ["draw", scenario, "--at", "120ms", "--view", view, "-o", "-"];
             let said = faultline(&draw);
             assert_eq!(said.code, 0, "{}", said.stderr);
             assert!(said.stdout.starts_with("<svg ") && said.stdout.ends_with("</svg>\n"));
-            for node in ["n1", "n2", "n3", "n4", "n5"] {
+            for node in nodes {
                 assert!(
                     said.stdout.contains(&format!(">{node}</text>")),
                     "{scenario}, {view}: {node}"

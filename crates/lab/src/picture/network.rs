@@ -9,7 +9,7 @@ use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::{CutLink, LinkKind, MessageId, MessageState, Scene};
 use crate::catalogue::words::plain;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::Trace;
+use faultline_kernel::illustration::{Tint, Trace};
 
 /// More plain links than these say only that all nodes are connected, and are left out.
 const PLAIN_LINKS_MAX: usize = 15;
@@ -31,7 +31,11 @@ pub(super) fn draw(
     match &run.illustration.traces {
         None => links(canvas, scene, nodes),
         Some(traces) => {
-            for trace in traces.iter().filter(|trace| trace.from != trace.to) {
+            // The arrow of a message stands for a quiet line.
+            let is_used = |it: &Trace| {
+                it.tint == Tint::Quiet && it.words.is_none() && is_used(scene, it.from, it.to)
+            };
+            for trace in traces.iter().filter(|trace| trace.from != trace.to && !is_used(trace)) {
                 let route = Route::between(nodes, trace.from.index(), trace.to.index());
                 draw_trace(canvas, trace, &route.0);
             }
@@ -76,6 +80,15 @@ pub(super) fn name_traces(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arra
     }
 }
 
+/// Whether the arrow of a message is drawn between two nodes.
+fn is_used(scene: &Scene, one: NodeId, other: NodeId) -> bool {
+    scene.messages.len() <= ARROWS_MAX
+        && scene.messages.iter().any(|it| {
+            let ends = (it.name.from, it.name.to);
+            it.fate == MessageState::Flying && (ends == (one, other) || ends == (other, one))
+        })
+}
+
 fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {
     let ids = || (0..).map(NodeId).take(scene.nodes.len().min(LINKED_NODES_MAX));
     let pairs = ids().flat_map(|one| ids().filter(move |it| one < *it).map(move |it| (one, it)));
@@ -90,12 +103,8 @@ fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {
         };
         let is_cut = scene.cut_links.iter().any(|link| (link.from, link.to) == (one, other));
         // The arrow of a message stands for a plain link.
-        let is_used = paint.stroke.is_some_and(|(colour, _)| colour == Colour::Rule)
-            && scene.messages.len() <= ARROWS_MAX
-            && scene.messages.iter().any(|it| {
-                let MessageId { from, to, .. } = it.name;
-                it.fate == MessageState::Flying && (from.min(to), from.max(to)) == (one, other)
-            });
+        let is_plain = paint.stroke.is_some_and(|(colour, _)| colour == Colour::Rule);
+        let is_used = is_plain && is_used(scene, one, other);
         if !is_cut && !is_used && !scene.is_partitioned(one, other) {
             canvas.begin(Subject::Link(one, other));
             canvas.path(Route::between(nodes, one.index(), other.index()).0, paint);

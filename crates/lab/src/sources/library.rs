@@ -165,7 +165,7 @@ pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
     let (check, expect) = (given.check.clone(), given.expect.clone());
     let original =
         Scenario { open_us, golden_us, end, moment, counting, check, expect, ..original };
-    original.to_json() == given.to_json()
+    original == *given
 }
 
 /// The first scenario of a protocol.

@@ -69,7 +69,7 @@ pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
     escape(title, &mut svg);
     let _ = writeln!(svg, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
     for mark in &picture.marks {
-        svg.push_str(if mark.is_dimmed { "<g opacity=\"0.55\">\n" } else { "" });
+        svg.push_str(if mark.is_dimmed { "<g opacity=\"0.68\">\n" } else { "" });
         for shape in &mark.shapes {
             // Writing to a string cannot fail.
             let _ = write_shape(&mut svg, shape, theme);
