@@ -185,6 +185,12 @@ chain-picture-request = { $kind ->
     [append] append { $value } to { $key }
    *[other] write { $key }={ $value }
     } at { $node }: { $answer }
+chain-picture-history = The last requests, from question to answer
+chain-picture-period = { $kind ->
+    [read] read { $key }
+    [append] append { $value } to { $key }
+   *[other] write { $key }={ $value }
+    }: { $answer }
 chain-picture-answer = { $kind ->
     [read] { $value ->
         [none] no value

@@ -1,6 +1,7 @@
 //! The picture: the servers in a row with their copies, an arrow from each to the one that it takes
 //! to be next, the view service, and what the clients were told.
 
+use super::config::Sabotage;
 use super::node_state::{Node, Server};
 use super::protocol_info::role;
 use super::{Chain, Disk, show};
@@ -36,8 +37,15 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Chain>) -> Illustration {
     let row = group.servers().map(|server| [column(2 * server.0), 0]);
     picture.structure = Structure::Places(row.chain([[column(group.servers - 1), 1]]).collect());
     picture.traces = Some(traces);
-    picture.figure = Some(Figure::Bars(kv_picture::waits(moment, &moment.past.requests())));
-    picture.figure_place = FigurePlace::Below(20);
+    let requests = moment.past.requests();
+    // Where a promise is given up, the order of requests matters more than how long they take.
+    let (figure, share) = if moment.config.sabotage == Sabotage::default() {
+        (Figure::Bars(kv_picture::waits(moment, &requests)), 20)
+    } else {
+        (Figure::Lanes(kv_picture::history::<Chain>(group.servers().collect(), &requests)), 30)
+    };
+    picture.figure = Some(figure);
+    picture.figure_place = FigurePlace::Below(share);
     picture
 }
 

@@ -161,17 +161,19 @@ fn acceptor(config: &Config, member: &NodeSpec, disk: &Disk) -> Card {
     card
 }
 
-/// The acceptors of Paxos Commit leave the lanes little space: there they show only the states.
+/// The acceptors of Paxos Commit leave the lanes little space, and blocked nodes ask again and
+/// again. There the lanes show only the states, each as long as it lasts.
 fn lanes(moment: &Illustrated<'_, Commit>) -> Lanes {
     const HOLDS: [u8; 3] = [note::VOTES_YES, note::VOTES_TOO_EARLY, note::RECOVERS];
     const BLOCKS: [u8; 2] = [note::IS_BLOCKED, note::LACKS_MAJORITY];
     const ENDS: [u8; 4] = [note::COMMITS, note::ABORTS, note::VOTES_NO, note::INFERS_ABORT];
     let config = moment.config;
     let mut lanes = Lanes::new([COORDINATOR].into_iter().chain(config.participants()).collect());
-    if config.acceptors > 0 {
+    let notes = moment.past.notes(&[&HOLDS[..], &BLOCKS, &ENDS].concat());
+    let last_vote = notes.iter().rposition(|it| it.2.kind == note::VOTES_YES).unwrap_or(0);
+    if config.acceptors > 0 || notes[last_vote..].iter().any(|it| BLOCKS.contains(&it.2.kind)) {
         lanes.messages = LaneMessages::None;
     }
-    let notes = moment.past.notes(&[&HOLDS[..], &BLOCKS, &ENDS].concat());
     let state = |node: NodeId, Note { kind, .. }: &Note| match () {
         () if BLOCKS.contains(kind) => Some(Cell::new(Phrase::new("blocked"), Tint::Warning, true)),
         () if HOLDS.contains(kind) && node != COORDINATOR => {

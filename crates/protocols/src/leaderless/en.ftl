@@ -160,8 +160,10 @@ leaderless-picture-reading = reads { $key }
 leaderless-picture-asking = asks for versions
 leaderless-picture-writing = writes { $copy }
 leaderless-picture-writing-back = writes back { $copy }
-leaderless-picture-write-set = acknowledged { $key }={ $value }
-leaderless-picture-read-set = answered the read
+leaderless-picture-write-set = write quorum: { $key }={ $value }
+leaderless-picture-stored-so-far = { $key }={ $value } stored so far
+leaderless-picture-read-set = read quorum
+leaderless-picture-read-so-far = read so far
 leaderless-picture-only-reads = Read quorum R = { $read } of N = { $all }
 leaderless-picture-overlap = Read quorum R = { $read }, write quorum W = { $write }: R + W > N = { $all }
 leaderless-picture-may-miss = Read quorum R = { $read }, write quorum W = { $write }: R + W ≤ N = { $all }
@@ -172,6 +174,11 @@ leaderless-picture-request = { $kind ->
     } at { $node }{ $replicas ->
     [none] {""}
    *[other] , needs { $replicas }
+    }: { $answer }
+leaderless-picture-history = The last requests, from question to answer
+leaderless-picture-period = { $kind ->
+    [read] read { $key }
+   *[other] write { $key }={ $value }
     }: { $answer }
 leaderless-picture-answer = { $kind ->
     [stored] done

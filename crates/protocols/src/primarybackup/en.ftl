@@ -176,6 +176,12 @@ primarybackup-picture-request = { $kind ->
     [append] append { $value } to { $key }
    *[other] write { $key }={ $value }
     } at { $node }: { $answer }
+primarybackup-picture-history = The last requests, from question to answer
+primarybackup-picture-period = { $kind ->
+    [read] read { $key }
+    [append] append { $value } to { $key }
+   *[other] write { $key }={ $value }
+    }: { $answer }
 primarybackup-picture-answer = { $kind ->
     [read] { $value ->
         [none] no value

@@ -1,6 +1,7 @@
 //! The picture: each server's copy, an arrow from every primary to the backups that it counts on,
 //! the view service, and what the clients were told.
 
+use super::config::Relaxations;
 use super::node_state::{Node, Server};
 use super::protocol_info::role;
 use super::{Disk, PrimaryBackup, show};
@@ -35,8 +36,21 @@ pub(super) fn illustrate(moment: &Illustrated<'_, PrimaryBackup>) -> Illustratio
     let tiers = [Vec::from([NodeId(0)]), others, Vec::from([group.view_service()])];
     picture.structure = Structure::Tiers(tiers.into());
     picture.traces = Some(traces);
-    picture.figure = Some(Figure::Bars(kv_picture::waits(moment, &moment.past.requests())));
-    picture.figure_place = FigurePlace::Below(20);
+    let requests = moment.past.requests();
+    // Where a promise is given up, the order of requests matters more than how long they take.
+    let (figure, share) = if moment.config.relaxations == Relaxations::default() {
+        (Figure::Bars(kv_picture::waits(moment, &requests)), 20)
+    } else {
+        (
+            Figure::Lanes(kv_picture::history::<PrimaryBackup>(
+                group.servers().collect(),
+                &requests,
+            )),
+            30,
+        )
+    };
+    picture.figure = Some(figure);
+    picture.figure_place = FigurePlace::Below(share);
     picture
 }
 

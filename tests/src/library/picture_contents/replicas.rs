@@ -9,6 +9,11 @@ fn card(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
 }
 
+/// The texts on its lane.
+fn lane(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
+}
+
 fn has(texts: &[&str], words: &[&str]) -> bool {
     texts.windows(words.len()).any(|some| some == words)
 }
@@ -31,8 +36,27 @@ fn a_confirmed_write_is_missing_at_the_new_primary() {
     let Some(picture) = picture_at("primarybackup", "asynchronous", 625_000) else { return };
     assert!(has(&card(&picture, 1), &["primary", "value", "x=2"]));
     assert!(has(&card(&picture, 2), &["primary", "value", "x=1"]));
-    let told = texts(&picture, |it| it == Subject::Figure);
-    assert!(has(&told, &["write x=2 at n1: done", "0", "read x at n2: got 1", "24"]), "{told:?}");
+    assert!(lane(&picture, 1).contains(&"write x=2: done"));
+    assert!(lane(&picture, 2).contains(&"read x: got 1"));
+}
+
+#[test]
+fn a_read_goes_back_while_a_write_has_no_quorum() {
+    let Some(picture) = picture_at("leaderless", "new-then-old", 145_200) else { return };
+    let told = ["write x=2: no answer yet", "read x: got 2", "read x: got 1"];
+    assert!((1..).zip(told).all(|(number, text)| lane(&picture, number).contains(&text)));
+    let names = ["x=2 stored so far", "write quorum: x=2", "read quorum"];
+    assert_eq!(names.map(|text| count_in_figure(&picture, text)), [1, 0, 1]);
+}
+
+#[test]
+fn two_small_quorums_are_drawn_with_the_votes_that_make_them() {
+    let Some(picture) = picture_at("pbft", "small-quorums", 88_000) else { return };
+    assert!([3, 4].into_iter().all(|number| has(&card(&picture, number), &["prepares", "2 of 4"])));
+    let names = ["quorum for #1: x=1", "quorum for #1: x=2"];
+    assert_eq!(names.map(|text| count_in_figure(&picture, text)), [1, 1]);
+    // The second area takes in `n4`.
+    assert_eq!(areas(&picture), [[true, false, true], [true, false, false]]);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 mod quorums;
 
+use super::config::Relaxations;
 use super::node_state::{CoordinatedRequest, Disk, Node, RequestPhase};
 use super::versions::{Version, Versions};
 use super::{Config, Leaderless, show};
@@ -30,8 +31,16 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Leaderless>) -> Illustration {
     picture.structure = Structure::Ring;
     picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));
     picture.regions = quorums::regions(moment, &requests);
-    picture.figure = Some(Figure::Bars(kv_picture::waits(moment, &requests)));
-    picture.figure_place = FigurePlace::Below(20);
+    // Where a promise is given up, the order of requests matters more than how long they take.
+    let (figure, share) = if config.relaxations == Relaxations::default() {
+        (Figure::Bars(kv_picture::waits(moment, &requests)), 20)
+    } else {
+        let nodes = moment.members.iter().map(|member| member.id).collect();
+        let share = if config.relaxations.sloppy { 36 } else { 30 };
+        (Figure::Lanes(kv_picture::history::<Leaderless>(nodes, &requests)), share)
+    };
+    picture.figure = Some(figure);
+    picture.figure_place = FigurePlace::Below(share);
     picture
 }
 

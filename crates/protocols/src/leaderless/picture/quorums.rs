@@ -53,15 +53,18 @@ pub(super) fn regions(moment: &Moment<'_>, requests: &[PastRequest]) -> Vec<Regi
     let written = write.map(|write| {
         let [key, value, _] = write.args;
         let tint = if let Value::Number(value) = value { Tint::Hue(value) } else { Tint::Plain };
-        let name = Phrase::new("write-set").with("key", key).with("value", value);
-        Region::new(name, write_set(moment, write, write_size), tint)
+        let nodes = write_set(moment, write, write_size);
+        let name =
+            Phrase::new(if nodes.len() < write_size { "stored-so-far" } else { "write-set" });
+        Region::new(name.with("key", key).with("value", value), nodes, tint)
     });
     let found = read.map(|read| {
         let replies = replies(moment, read, "found");
         // The question leaves when the request comes, so it is the earliest one.
         let asked = replies.iter().filter_map(|reply| reply.asked).min();
         let nodes = senders(moment.config, &replies, asked, read_size);
-        Region::new(Phrase::new("read-set"), nodes, Tint::Plain)
+        let name = Phrase::new(if nodes.len() < read_size { "read-so-far" } else { "read-set" });
+        Region::new(name, nodes, Tint::Plain)
     });
     written.into_iter().chain(found).collect()
 }

@@ -1,5 +1,8 @@
 //! The picture is Figure 1 of the paper: a lane for each client and replica, in the phases of a
 //! request. Each replica shows the certificate that it is filling, or else what it has executed.
+//! Where quorums are too small, the picture shows those instead.
+
+mod quorums;
 
 use super::node_state::{Client, Node, Replica};
 use super::protocol_info::note;
@@ -48,6 +51,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Pbft>) -> Illustration {
             }
             None => client_card(config, member, &Client::default()),
         });
+    }
+    if quorums::is_subject(config) {
+        quorums::show(moment, &mut picture);
+        return picture;
     }
     let mut nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     nodes.rotate_left(config.replicas() as usize);
