@@ -33,7 +33,7 @@ fn main() {
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &protocols, in_chunks));
-    write("titles.txt", ids.iter().map(|id| titles(id, &protocols)).collect());
+    write("titles.txt", ids.iter().map(|id| titles(id, *id == ids[0], &protocols)).collect());
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
@@ -119,10 +119,11 @@ fn bundle(name: &str, protocol: &str, scenarios: &str) -> String {
 
 /// The titles of a protocol's scenarios as the library has them: one text for all protocols, which
 /// the page loads with the dialogs. A line has the protocol, the id, whether a reader is led to the
-/// scenario, and the title.
-fn titles(protocol: &str, protocols: &Path) -> String {
+/// scenario, the title, and for the first protocol the summary, which the first load lacks.
+fn titles(protocol: &str, is_first: bool, protocols: &Path) -> String {
     let line = |ScenarioFile { id, in_path, text }: &ScenarioFile| {
-        format!("{protocol}\t{id}\t{in_path}\t{}\n", text_of(text, "title"))
+        let summary = if is_first { text_of(text, "summary") } else { "" }.replace('\n', " ");
+        format!("{protocol}\t{id}\t{in_path}\t{}\t{summary}\n", text_of(text, "title"))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }
@@ -135,7 +136,7 @@ fn summaries(protocol: &str, protocols: &Path) -> String {
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }
 
-/// The source of the list of scenarios, with the JSON of the first `count`.
+/// The source of the list of scenarios, with the JSON and the summary of the first `count`.
 fn scenario_texts(scenarios: &[ScenarioFile], count: usize) -> String {
     let entry = |(place, ScenarioFile { id, in_path, text }): (usize, &ScenarioFile)| {
         let json = if place < count {
@@ -147,7 +148,7 @@ fn scenario_texts(scenarios: &[ScenarioFile], count: usize) -> String {
             "BundledScenario {{ id: {id:?}, in_path: {in_path}, title: {:?}, summary: {:?}, \
              json: {json:?} }},",
             text_of(text, "title"),
-            text_of(text, "summary"),
+            if place < count { text_of(text, "summary") } else { "" },
         )
     };
     scenarios.iter().enumerate().map(entry).collect()

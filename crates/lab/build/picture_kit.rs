@@ -12,10 +12,13 @@ pub(crate) fn source(name: &str, folder: &Path) -> String {
     let signs: String = names_after(&text, "Sign::new(\"").map(sign).collect();
     let arm = |kind| format!("faultline_kernel::illustration::Figure::{kind}(it) => Some(it),");
     let arms: String = names_after(&text, "Figure::").map(arm).collect();
+    let figure = match arms.is_empty() {
+        true => "|_| None".to_owned(),
+        false => format!("|figure| match figure {{ {arms} _ => None }}"),
+    };
     format!(
-        "#[allow(clippy::match_single_binding, reason = \"a protocol may have no figure\")]\n\
-         static {name}_KIT: crate::picture::PictureKit = crate::picture::PictureKit {{ \
-         figure: |figure| match figure {{ {arms} _ => None }}, signs: &[{signs}] }};\n"
+        "static {name}_KIT: crate::picture::PictureKit = crate::picture::PictureKit {{ \
+         figure: {figure}, signs: &[{signs}] }};\n"
     )
 }
 

@@ -225,16 +225,12 @@ mod contents {
     }
 
     #[test]
-    fn the_arrows_of_a_rumour_are_a_tree_of_all_that_have_heard_it() {
-        let picture = picture_at("rumour", "spreads", 20_000_000);
-        let told = picture.marks.iter().filter_map(|mark| match mark.subject {
-            Subject::Link(_, to) => Some(to),
-            _ => None,
-        });
-        let told: Vec<NodeId> = told.collect();
-        assert!(told.len() > 4 && told.iter().enumerate().all(|(n, it)| !told[..n].contains(it)));
-        let count = format!("{} of {}", told.len() + 1, outlines(&picture).len());
-        assert!(texts(&picture, |it| it == Subject::Figure).contains(&count.as_str()), "{count}");
+    fn the_curve_of_a_rumour_counts_the_sites_that_have_heard_it() {
+        for (time_us, count) in [(0, "know it: 0"), (20_000_000, "know it: 16")] {
+            let picture = picture_at("rumour", "spreads", time_us);
+            assert_eq!(outlines(&picture).len(), 16);
+            assert!(texts(&picture, |it| it == Subject::Figure).contains(&count), "{count}");
+        }
     }
 
     #[test]

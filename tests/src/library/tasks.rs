@@ -72,9 +72,9 @@ fn outcome(scenario: &Scenario, interventions: &[Value]) -> (TaskView, Time) {
         let mut written = written.clone();
         written["at_us"] = json!(0);
         if let Some(wanted) = written.get_mut("message") {
-            let in_flight = session.scene().messages.into_iter().map(|it| json!(it.name));
+            let mut in_flight = session.scene().messages.into_iter().map(|it| json!(it.name));
             let is_it = |it: &Value| ["from", "to"].iter().all(|key| it[key] == wanted[key]);
-            let found = in_flight.filter(is_it).next_back();
+            let found = in_flight.rfind(is_it);
             *wanted = found.unwrap_or_else(|| panic!("{}: no {wanted}", scenario.title));
         }
         let input: ScheduledInput<Value> = serde_json::from_value(written).expect("it is an input");

@@ -91,7 +91,10 @@ mod tests {
                 ids.extend(ids_in_sources(&path));
             } else if path.extension().is_some_and(|ending| ending == "rs") {
                 let source = fs::read_to_string(&path).expect("a source file is text");
-                let literals = source.split('"').filter(|text| text.starts_with("page-"));
+                // The prefix alone, as it stands here, would count as a use of every text.
+                let is_id =
+                    |text: &&str| text.strip_prefix("page-").is_some_and(|it| !it.is_empty());
+                let literals = source.split('"').filter(is_id);
                 ids.extend(literals.map(str::to_owned));
             }
         }

@@ -18,13 +18,9 @@ pub fn rows() -> Vec<LibraryRow> {
         let (entry, id) = (protocol_catalogue::entry(parts.next()?)?, parts.next()?);
         let in_path = parts.next()? == "true";
         let loaded = entry.bundle().and_then(|all| all.scenarios.iter().find(|it| it.id == id));
-        Some(LibraryRow {
-            protocol: entry.id,
-            id,
-            title: parts.next()?.to_owned(),
-            summary: loaded.map_or("", |scenario| scenario.summary).to_owned(),
-            in_path,
-        })
+        let (title, listed) = (parts.next()?.to_owned(), parts.next()?);
+        let summary = loaded.map(|it| it.summary).filter(|it| !it.is_empty()).unwrap_or(listed);
+        Some(LibraryRow { protocol: entry.id, id, title, summary: summary.to_owned(), in_path })
     };
     protocol_catalogue::titles().lines().filter_map(row).collect()
 }
