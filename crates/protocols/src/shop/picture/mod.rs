@@ -1,6 +1,8 @@
 //! The picture: which service calls which, the workers of the gateway, the circuit breaker, and
 //! what each service has stored about the latest orders.
 
+mod breaker_lanes;
+
 use super::config::{CATALOGUE, DATABASE, GATEWAY, LOGIN, ORDERS, PAYMENT};
 use super::protocol_info::note;
 use super::services::sold;
@@ -11,7 +13,8 @@ use crate::shared::declare::service_cards::{cells, counted, dots};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustrated, Illustration, PastNote, Phrase, Row, Sign, Tint, Trace,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Row,
+    Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{Time, Value};
 
@@ -62,6 +65,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Shop>) -> Illustration {
     let links = calls.into_iter().map(|(from, to)| Trace::line(from, to));
     picture.traces = Some(links.chain([payment_link]).collect());
     picture.tally = Some((tally(&moment.storages[DATABASE.index()].disk, &steps), Tint::Plain));
+    if config.breaker.is_some() {
+        // Two rows leave space for the lanes. An order goes along the lower one.
+        picture.structure =
+            Structure::Places(Vec::from([[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]));
+        picture.figure = Some(Figure::Lanes(breaker_lanes::lanes(moment)));
+        picture.figure_place = FigurePlace::Below(41);
+    }
     picture
 }
 
@@ -125,8 +135,10 @@ fn orders_card(config: &Config, orders: &Orders, disk: &Disk, now: Time) -> Card
     });
     card.rows.extend(config.breaker.map(|_| breaker_row(config, &orders.breaker, now)));
     let open = disk.open.keys().map(|it| Cell::new(Phrase::of(*it), Tint::Hue(2), false));
-    card.rows.push(Row::disk("open-orders", cells(open, disk.open.len())));
-    card.rows.push(Row::memory("failures", Content::plain(Phrase::of(orders.breaker.failures))));
+    card.rows.push(match config.breaker {
+        Some(_) => Row::memory("failures", Content::plain(Phrase::of(orders.breaker.failures))),
+        None => Row::disk("open-orders", cells(open, disk.open.len())),
+    });
     card
 }
 
