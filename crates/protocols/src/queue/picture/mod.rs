@@ -1,5 +1,7 @@
-//! The picture: where each payment is on its way from the producer to the ledger, and how long the
-//! queue has been.
+//! The picture: where each payment is on its way from the producer to the ledger, and over time
+//! either the same on lanes, or the length of a queue that has a limit.
+
+mod payment_lanes;
 
 use super::config::{BROKER, PRODUCER};
 use super::protocol_info::note;
@@ -18,6 +20,8 @@ use faultline_kernel::{NodeSpec, Time, Value};
 
 /// More waiting payments are dots, because their names have no space.
 const NAMED_MAX: usize = 3;
+/// With more consumers, lanes have no space.
+const LANES_CONSUMERS_MAX: u32 = 3;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
@@ -41,8 +45,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
     let tally =
         Phrase::new("tally").with("stored", record.stored).with("recorded", recorded as u64);
     picture.tally = Some((tally, Tint::Plain));
-    picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
-    picture.figure_place = FigurePlace::Below(32);
+    if config.capacity.is_some() || config.consumers > LANES_CONSUMERS_MAX {
+        picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
+        picture.figure_place = FigurePlace::Below(40);
+    } else {
+        picture.figure = Some(Figure::Lanes(payment_lanes::lanes(moment, record)));
+        picture.figure_place = FigurePlace::Below(55);
+    }
     picture
 }
 
@@ -76,7 +85,8 @@ fn broker_card(config: &Config, record: &BrokerRecord, broker: Option<&Broker>, 
     // The bar is the visibility timeout that runs out next.
     let first = delivered.iter().map(|it| it.1.at + config.visibility).min();
     hidden.bar = first.map(|until| [until.since(now).0, config.visibility.0]);
-    card.rows = vec![Row::disk("waiting", waiting), hidden];
+    card.rows = vec![Row::disk("waiting", waiting)];
+    card.rows.extend(config.level.acknowledges().then_some(hidden));
     if config.deliveries_max.is_some() {
         let dead = record.dead_letters.iter().map(|it| Phrase::of(it.payment.label()));
         let dead = dead.map(|label| Cell::new(label, Tint::Warning, true));

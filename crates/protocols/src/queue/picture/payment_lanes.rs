@@ -1,0 +1,157 @@
+//! Where each payment has been: bars show how long the broker kept it and a consumer worked on it.
+
+use crate::queue::config::BROKER;
+use crate::queue::protocol_info::{INFO, note};
+use crate::queue::{BrokerRecord, ConsumerState, MessageQueue, Node};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Time, Value};
+
+/// After more payments, the lanes have no arrows and no words, and an even axis.
+const WORDED_MAX: u64 = 6;
+/// How many of the latest notes of each kind are looked at.
+const LATEST_MAX: usize = 48;
+const KEPT: Tint = Tint::Hue(1);
+
+/// The notes that are dots on the lanes, each with its words and colour.
+const EVENTS: [(u8, &str, Tint); 7] = [
+    (note::RECORDS, "records", Tint::Good),
+    (note::RECORDS_AGAIN, "records-again", Tint::Warning),
+    (note::RECOGNISES, "recognises", Tint::Good),
+    (note::DELIVERS_AND_DELETES, "deletes", Tint::Warning),
+    (note::SETS_ASIDE, "sets-aside", Tint::Warning),
+    (note::FAILS, "fails", Tint::Warning),
+    (note::ACKNOWLEDGES_EARLY, "acknowledges-early", Tint::Warning),
+];
+
+type Moment<'a> = Illustrated<'a, MessageQueue>;
+
+fn latest(moment: &Moment<'_>, kinds: &[u8]) -> Vec<PastNote> {
+    let mut all = moment.past.notes(kinds);
+    all.split_off(all.len().saturating_sub(LATEST_MAX))
+}
+
+fn about(id: &'static str, payment: Value) -> Phrase {
+    Phrase::new(id).with("payment", payment)
+}
+
+/// The colour of the account, with whose letter the name of a payment begins.
+fn tint(payment: Value) -> Tint {
+    let Value::Label(name) = payment else { return KEPT };
+    let account = name.as_str().bytes().next().map_or(0, |letter| letter.saturating_sub(b'A'));
+    Tint::Hue(u64::from(account) + 1)
+}
+
+pub(super) fn lanes(moment: &Moment<'_>, record: &BrokerRecord) -> Lanes {
+    let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
+    let has_words = u64::from(record.stored) <= WORDED_MAX;
+    lanes.bars = kept(moment, record, has_words);
+    for member in moment.members.iter().filter(|member| member.class == "consumer") {
+        add_work(&mut lanes, moment, member.id, has_words);
+    }
+    let events = latest(moment, &EVENTS.map(|(kind, ..)| kind)).into_iter();
+    let events = events.filter_map(|(time, node, told)| {
+        let (_, id, tint) = EVENTS.iter().find(|it| it.0 == told.kind)?;
+        Some(LaneEvent::new(node, time, Some(about(id, told.args[0])), *tint))
+    });
+    let puts = latest(moment, &[note::PUTS]).into_iter();
+    if !has_words {
+        let mark = |it: LaneEvent| {
+            let mut bar = Bar::new(it.node, it.time, Cell::new(Phrase::default(), it.tint, true));
+            bar.until = Some(it.time);
+            bar
+        };
+        lanes.messages = LaneMessages::None;
+        lanes.bars.extend(events.map(mark));
+        lanes.events = puts.map(|it| LaneEvent::new(it.1, it.0, None, KEPT)).collect();
+        return lanes;
+    }
+    lanes.events.extend(events);
+    let put = |(time, node, told): PastNote| {
+        LaneArrow::sent(node, time, Some(Phrase::of(told.args[0])), tint(told.args[0]))
+    };
+    lanes.arrows.extend(puts.map(put));
+    for (time, _, told) in latest(moment, &[note::DELIVERS_AGAIN]) {
+        let Value::Span(waited) = told.args[2] else { continue };
+        let from = Time(time.0.saturating_sub(waited.0));
+        let mut band = Band::new(from, Phrase::new("no-acknowledgement"), Tint::Warning);
+        band.until = Some(time);
+        lanes.bands.push(band);
+    }
+    lanes
+}
+
+/// The bars of the broker: one for each content of its queue, or without words a long one.
+fn kept(moment: &Moment<'_>, record: &BrokerRecord, has_words: bool) -> Vec<Bar> {
+    let removals = latest(moment, &[note::DELETES, note::DELIVERS_AND_DELETES, note::SETS_ASIDE]);
+    let crashes = moment.past.crashes();
+    let stay = |(from, _, told): PastNote| {
+        let payment = told.args[0];
+        let removal = removals.iter().find(|it| it.0 >= from && it.2.args.contains(&payment));
+        let is_kept = record.queue.iter().any(|it| payment == it.payment.label().into());
+        let crash = || crashes.iter().find(|it| it.1 == BROKER && it.0 >= from).map(|it| it.0);
+        let until = if is_kept { None } else { Some(removal.map(|it| it.0).or_else(crash)?) };
+        Some((payment, from, until))
+    };
+    let stays: Vec<_> = latest(moment, &[note::STORES]).into_iter().filter_map(stay).collect();
+    let times: BTreeSet<Time> = stays.iter().flat_map(|it| [Some(it.1), it.2]).flatten().collect();
+    let mut bars: Vec<Bar> = Vec::new();
+    for time in times {
+        let held = stays.iter().filter(|it| it.1 <= time && it.2.is_none_or(|until| time < until));
+        let held: Vec<Phrase> = held.map(|it| Phrase::of(it.0)).collect();
+        if let Some(last) = bars.last_mut().filter(|it| it.until.is_none()) {
+            if !has_words && !held.is_empty() {
+                continue;
+            }
+            last.until = Some(time);
+        }
+        if !held.is_empty() {
+            let words = match has_words {
+                true => Phrase::new("keeps").with_phrase("payments", Phrase::list(held)),
+                false => Phrase::new("keeps-some"),
+            };
+            bars.push(Bar::new(BROKER, time, Cell::new(words, KEPT, false)));
+        }
+    }
+    bars
+}
+
+/// The bars of a consumer, and what it has lost in a crash.
+fn add_work(lanes: &mut Lanes, moment: &Moment<'_>, consumer: NodeId, has_words: bool) {
+    let sent = latest(moment, &[note::DELIVERS, note::DELIVERS_AGAIN, note::DELIVERS_AND_DELETES]);
+    let (ignored, crashes) = (latest(moment, &[note::IS_BUSY]), moment.past.crashes());
+    let mut starts = moment.past.arrivals(consumer);
+    starts.retain(|it| INFO.messages[usize::from(it.kind)].id == "deliver");
+    starts.retain(|start| !ignored.iter().any(|it| (it.0, it.1) == (start.time, consumer)));
+    let is_working = matches!(
+        &moment.storages[consumer.index()].node,
+        Some(Node::Consumer(it)) if matches!(it.state, ConsumerState::Working(_))
+    );
+    for (place, from) in starts.iter().map(|it| it.time).enumerate() {
+        let is_for_it = |it: &&PastNote| {
+            let to = it.2.args[if it.2.kind == note::DELIVERS_AGAIN { 3 } else { 1 }];
+            it.0 <= from && to == consumer.into()
+        };
+        let Some(payment) = sent.iter().rfind(is_for_it).map(|it| it.2.args[0]) else { continue };
+        let done = from + moment.config.work_of(consumer);
+        let crash = crashes.iter().find(|it| it.1 == consumer && (from..done).contains(&it.0));
+        let words = if has_words { about("checks", payment) } else { Phrase::default() };
+        let mut bar = Bar::new(consumer, from, Cell::new(words, tint(payment), true));
+        if !is_working || place + 1 < starts.len() {
+            bar.until = Some(crash.map_or(done, |it| it.0));
+        }
+        lanes.bars.push(bar);
+        lanes.arrows.push(LaneArrow::received(
+            consumer,
+            from,
+            Some(Phrase::of(payment)),
+            tint(payment),
+        ));
+        let loss =
+            |time| LaneEvent::new(consumer, time, Some(about("loses", payment)), Tint::Warning);
+        lanes.events.extend(crash.map(|it| loss(it.0)));
+    }
+}
