@@ -102,7 +102,7 @@ cache-picture-edge = { $letter ->
    *[other] Edge { $letter }
     }
 cache-picture-origin = Origin
-cache-picture-client = Reader { $client }
+cache-picture-client = User { $client }
 cache-picture-origin-status = { $count ->
     [0] has all pages
     [one] works on 1 fetch
@@ -130,3 +130,6 @@ cache-picture-stale-hit = stale hit
 cache-picture-miss = miss
 cache-picture-joins = joins
 cache-picture-write = write
+cache-picture-lifetime = Milliseconds that page { $page } has left at { $edge }
+cache-picture-renewed = renewed by every hit
+cache-picture-by-rule = counted from the fetch

@@ -104,3 +104,27 @@ fn echo_shows_the_number_on_its_way_and_on_the_disk() {
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), ["Echo 7?"]);
     assert_has(&card(&picture, 1), "waits for|7");
 }
+
+#[test]
+fn an_open_breaker_is_a_bar_at_which_charges_stop() {
+    let Some(picture) = picture_at("shop", "breaker", 3_400_000) else { return };
+    for words in ["breaker closed", "timeout", "breaker open", "blocked"] {
+        assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
+    }
+}
+
+#[test]
+fn a_payment_without_a_copy_is_seen_to_be_lost_in_a_crash() {
+    let Some(picture) = picture_at("queue", "at-most-once", 650_000) else { return };
+    for words in ["deletes A1", "checks A1", "loses A1"] {
+        assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
+    }
+}
+
+#[test]
+fn a_renewed_copy_has_time_left_when_it_should_have_expired() {
+    let Some(picture) = picture_at("cache", "renewed", 400_000) else { return };
+    for words in ["renewed by every hit: 200", "counted from the fetch: 0"] {
+        assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
+    }
+}

@@ -1,5 +1,7 @@
 //! The picture: the copies at each edge with their time to live, the versions at the origin, and a
-//! table of the latest hits and misses.
+//! table of the latest hits and misses, or the curve of a time to live that hits renew.
+
+mod lifetime;
 
 use super::config::ORIGIN;
 use super::protocol_info::note;
@@ -14,7 +16,7 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{Span, Time, Value};
 
-/// How many copies the card of an edge lists if it is the only one, and otherwise.
+/// How many copies the card of an edge lists if it has much space, and otherwise.
 const COPIES_MAX: [usize; 2] = [4, 2];
 /// How many changed pages the card of the origin lists.
 const CHANGED_MAX: usize = 2;
@@ -37,8 +39,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Caching>) -> Illustration {
     }
     picture.structure = Structure::Tiers(vec![config.edge_nodes().collect(), vec![ORIGIN]]);
     picture.traces = Some(config.edge_nodes().map(|edge| Trace::line(edge, ORIGIN)).collect());
-    picture.figure = Some(Figure::Grid(requests(moment)));
-    picture.figure_place = FigurePlace::Below(28);
+    (picture.figure, picture.figure_place) = match config.sabotage.renew_on_use {
+        true => (Some(Figure::Chart(lifetime::chart(moment))), FigurePlace::Below(52)),
+        false => (Some(Figure::Grid(requests(moment))), FigurePlace::Below(28)),
+    };
     picture
 }
 
@@ -70,7 +74,8 @@ fn origin_card(config: &Config, origin: &Origin, pages: &Disk) -> Card {
 fn edge_card(config: &Config, rank: u32, edge: &Edge, pages: &Disk, now: Time) -> Card {
     let mut card = Card::new(Sign::new("Zap"), Some(lettered("edge", rank, config.edges)));
     card.status = Some(Phrase::new("counts").with("hits", edge.hits).with("misses", edge.misses));
-    let (copies, lines) = (edge.cache.entries(), COPIES_MAX[usize::from(config.edges > 1)]);
+    let is_small = config.edges > 1 || config.sabotage.renew_on_use;
+    let (copies, lines) = (edge.cache.entries(), COPIES_MAX[usize::from(is_small)]);
     let lines = lines.min(config.capacity);
     // If not all have space, the first line counts those that are evicted first.
     let hidden = if copies.len() > lines { copies.len() + 1 - lines } else { 0 };
