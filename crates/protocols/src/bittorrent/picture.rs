@@ -7,7 +7,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Cell, Chart, Column, Figure, Grid, Illustrated, Illustration, Phrase, Region, Series,
-    Structure, Tint, Trace,
+    Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -25,7 +25,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let config = moment.config;
     let mut picture = Illustration::default();
     (picture.discs, picture.structure) = (true, Structure::Ring);
-    picture.traces = Some(uploads(moment));
+    picture.traces = Some([bans(moment), uploads(moment)].concat());
     for (peer, name) in [(config.free_rider, "free-rider"), (config.damages, "damages")] {
         let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
         picture.regions.extend(peer.map(region));
@@ -68,13 +68,45 @@ fn under_way(moment: &Moment<'_>) -> impl Iterator<Item = (NodeId, NodeId, u32)>
 
 fn uploads(moment: &Moment<'_>) -> Vec<Trace> {
     let arrow = |(from, to, piece): (NodeId, NodeId, u32)| {
-        let mut arrow =
-            Trace::arrow(from, to, if from == FIRST_SEED { FROM_SEED } else { FROM_OTHERS });
-        let words = Phrase::new("piece").with("piece", piece);
+        let sender = moment.storages[from.index()].node.as_ref();
+        let passes_damage_on = sender.is_some_and(|it| it.file.damaged.contains(&piece));
+        let (words, tint) = match from {
+            _ if passes_damage_on || moment.config.damages == Some(from) => {
+                ("damaged-piece", Tint::Warning)
+            }
+            FIRST_SEED => ("piece", FROM_SEED),
+            _ => ("piece", FROM_OTHERS),
+        };
+        let mut arrow = Trace::arrow(from, to, tint);
+        let words = Phrase::new(words).with("piece", piece);
         arrow.words = (moment.config.leechers < GRID_MAX).then_some(words);
         arrow
     };
     under_way(moment).map(arrow).collect()
+}
+
+/// A line from each peer to those that it asks for nothing more. Only one has words.
+fn bans(moment: &Moment<'_>) -> Vec<Trace> {
+    let mut bans = Vec::new();
+    for (member, node, _) in moment.nodes() {
+        let shunned = node.iter().flat_map(|node| &node.peers).filter(|(_, it)| it.distrusted);
+        bans.extend(shunned.map(|(id, _)| Trace::arrow(member.id, *id, Tint::Warning).weak()));
+    }
+    if let Some(ban) = bans.last_mut() {
+        ban.words = Some(Phrase::new("shuns").with("node", ban.from).with("peer", ban.to));
+    }
+    bans
+}
+
+/// The last piece of each peer that did not have the right hash.
+fn discarded(moment: &Moment<'_>) -> Column {
+    let mut cells = alloc::vec![None; moment.members.len()];
+    for (_, peer, discards) in moment.past.notes(&[note::DISCARDS]) {
+        let mut cell = Cell::new(Phrase::of(discards.args[0]), Tint::Warning, true);
+        cell.sign = Some(Sign::new("Trash2"));
+        cells[peer.index()] = Some(cell);
+    }
+    Column::new(Phrase::new("discarded"), cells)
 }
 
 fn pieces(moment: &Moment<'_>) -> Grid {
@@ -113,6 +145,10 @@ fn pieces(moment: &Moment<'_>) -> Grid {
         look("coming", Tint::Quiet, false),
     ]);
     grid.key.extend(moment.config.skip_hash.then(|| look("damaged", Tint::Warning, true)));
+    if moment.config.damages.is_some() && !moment.config.skip_hash {
+        grid.columns.push(discarded(moment));
+        grid.key.push(look("wrong-hash", Tint::Warning, true));
+    }
     grid
 }
 

@@ -147,3 +147,12 @@ broadcast-picture-copies = Message { $number } of { $origin }: { $useful } usefu
 broadcast-picture-role-informed = receiver
 broadcast-picture-trace = eager
 broadcast-picture-weak-trace = lazy
+broadcast-picture-ways = Shortest ways from { $origin }
+broadcast-picture-tree = The tree from { $origin } (filled: has it)
+broadcast-picture-down = { $node } down
+broadcast-picture-received = got { $count }×
+broadcast-picture-hops = { $count ->
+    [0] source
+    [one] 1 hop
+   *[other] { $count } hops
+}

@@ -5,12 +5,16 @@ use super::{Broadcast, BroadcastId, Config, Node};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustrated, Illustration, PastNote, Phrase, Row, Tint, Trace,
+    Branch, Card, Cell, Content, Figure, Illustrated, Illustration, PastNote, Phrase, Row,
+    Structure, Tint, Trace, Tree,
 };
 use faultline_kernel::{NodeId, Value};
 
 /// Among how many of its last deliveries a node is searched for the latest broadcast.
 const RECENT_MAX: usize = 32;
+/// A ring of nine whose cards keep their rows beside the tree.
+const NINE: [[u8; 2]; 9] =
+    [[6, 0], [11, 2], [12, 5], [11, 8], [9, 11], [3, 11], [1, 8], [0, 5], [1, 2]];
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     let notes = moment.past.notes(&[note::BEGINS_BROADCAST, note::DELIVERS, note::PRUNES]);
@@ -19,7 +23,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     let mut picture = Illustration::default();
     let cards = moment.nodes().map(|(_, node, _)| card(moment.config, node, latest.first()));
     picture.cards = cards.collect();
-    picture.traces = Some(links(moment, latest));
+    if moment.members.len() == NINE.len() {
+        picture.structure = Structure::Places(NINE.into());
+    }
+    let links = links(moment, latest);
+    picture.figure = Some(Figure::Tree(tree(moment, latest, &links)));
+    picture.traces = Some(links);
     picture.tally = Some((tally(latest), Tint::Plain));
     picture
 }
@@ -78,14 +87,11 @@ fn links(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote]) -> Vec<Trace>
             link.or_insert_with(|| Trace::line(from, to)).is_weak |= !peer.eager;
         }
     }
-    let broadcast = latest.first().map(|(_, origin, begins)| [(*origin).into(), begins.args[0]]);
-    for (_, to, delivers) in latest.iter().filter(|(.., it)| it.kind == note::DELIVERS) {
-        if let [origin, number, Value::Node(from), _] = delivers.args
-            && broadcast == Some([origin, number])
-            && let Some(link) = links.get_mut(&ends(from, *to))
+    for (from, to) in deliveries(latest) {
+        if let Some(link) = links.get_mut(&ends(from, to))
             && !link.is_weak
         {
-            *link = Trace::arrow(from, *to, Tint::Good);
+            *link = Trace::arrow(from, to, Tint::Good);
         }
     }
     let mut links: Vec<Trace> = links.into_values().collect();
@@ -103,6 +109,62 @@ fn links(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote]) -> Vec<Trace>
         }
     }
     links
+}
+
+/// The way that the last broadcast took. The nodes that it has not reached are hollow, and hang
+/// where eager links lead to them first.
+fn tree(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote], links: &[Trace]) -> Tree {
+    let source = latest.first().map_or(NodeId(0), |(_, origin, _)| *origin);
+    let title = if latest.is_empty() { "ways" } else { "tree" };
+    let mut tree = Tree::new(Phrase::new(title).with("origin", source));
+    tree.grows_down = true;
+    let look = |node: NodeId, has| match (&moment.storages[node.index()].node, has) {
+        (None, _) => Cell::new(Phrase::new("down").with("node", node), Tint::Quiet, false),
+        (_, true) => Cell::new(Phrase::of(node), Tint::Good, true),
+        (_, false) => Cell::new(Phrase::of(node), Tint::Plain, false),
+    };
+    tree.branches.push(Branch::new(look(source, !latest.is_empty()), None));
+    // The node of each branch, and its distance from the source.
+    let mut placed = Vec::from([(source, 0_u64)]);
+    let place = |placed: &[(NodeId, u64)], node| placed.iter().position(|it| it.0 == node);
+    for (from, to) in deliveries(latest) {
+        if let (Some(parent), None) = (place(&placed, from), place(&placed, to)) {
+            let is_duplicate = |(_, at, it): &&PastNote| *at == to && it.kind == note::PRUNES;
+            let copies = 1 + latest.iter().filter(is_duplicate).count() as u64;
+            let mut branch = Branch::new(look(to, true), Some(parent));
+            branch
+                .lines
+                .extend((copies > 1).then(|| Phrase::new("received").with("count", copies)));
+            tree.branches.push(branch);
+            placed.push((to, placed[parent].1 + 1));
+        }
+    }
+    let mut parent = 0;
+    while let Some(&(node, hops)) = placed.get(parent) {
+        let eager = links.iter().filter(|link| !link.is_weak);
+        for (from, to) in eager.flat_map(|link| [(link.from, link.to), (link.to, link.from)]) {
+            let sender = moment.storages[from.index()].node.as_ref();
+            let is_kept = sender.is_none_or(|it| it.has_neighbour(to));
+            if from == node && is_kept && place(&placed, to).is_none() {
+                tree.branches.push(Branch::new(look(to, false), Some(parent)));
+                placed.push((to, hops + 1));
+            }
+        }
+        parent += 1;
+    }
+    let farthest = placed.iter().map(|(_, hops)| *hops).max().unwrap_or(0);
+    tree.levels = (0..=farthest).map(|hops| Phrase::new("hops").with("count", hops)).collect();
+    tree
+}
+
+/// Who has brought the last broadcast to whom, the earliest first.
+fn deliveries(latest: &[PastNote]) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let broadcast = latest.first().map(|(_, origin, begins)| [(*origin).into(), begins.args[0]]);
+    let delivered = latest.iter().filter(|(.., it)| it.kind == note::DELIVERS);
+    delivered.filter_map(move |(_, to, delivers)| {
+        let [origin, number, Value::Node(from), _] = delivers.args else { return None };
+        (broadcast == Some([origin, number])).then_some((from, *to))
+    })
 }
 
 /// The copies that have arrived since the last broadcast began.

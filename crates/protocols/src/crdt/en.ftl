@@ -112,3 +112,11 @@ crdt-picture-down = − by { $author }
 crdt-picture-sum = sum
 crdt-picture-tag = { $author }:{ $clock }
 crdt-picture-removed = removed, but remembered
+crdt-picture-ignored = removed, but the merge ignores that
+crdt-picture-equal-but-wrong = The copies agree, but a removal was lost
+crdt-picture-empty = empty
+crdt-picture-own = own data
+crdt-picture-copy = + a copy
+crdt-picture-own-of = { $replica } has
+crdt-picture-copy-of = + { $replica } sends
+crdt-picture-merged = = if merged

@@ -1,6 +1,7 @@
 //! The picture: on each replica what its users see, and in a table the parts that are merged.
 
-use super::{Character, Config, Crdt, Data, Node, Replica, RgaText, Stamp, VersionVector};
+use super::protocol_info::note;
+use super::{Character, Config, Crdt, Data, Message, Node, Replica, RgaText, Stamp, VersionVector};
 use crate::shared::causality::incarnation::node_of;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -9,7 +10,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint,
+    Structure, Tint, Trace,
 };
 
 /// How many entries of the set, or pieces of the text, are shown; and how long a piece may be.
@@ -30,14 +31,90 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Crdt>) -> Illustration {
     for ((_, node, _), replica) in moment.nodes().zip(&replicas) {
         picture.cards.push(card(moment.config, node, replica, all.total()));
     }
-    let data: Vec<&Data> = replicas.iter().map(|replica| &replica.data).collect();
+    let mut data: Vec<&Data> = replicas.iter().map(|replica| &replica.data).collect();
     picture.tally = Some(match data.windows(2).all(|two| two[0] == two[1]) {
-        true => (Phrase::new("equal"), Tint::Good),
+        true if moment.past.notes(&[note::FORGETS_REMOVAL]).is_empty() => {
+            (Phrase::new("equal"), Tint::Good)
+        }
+        true => (Phrase::new("equal-but-wrong"), Tint::Warning),
         false => (Phrase::new("different"), Tint::Warning),
     });
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
-    picture.figure = Some(Figure::Grid(parts(&nodes, &data)));
+    let merge = next_merge(moment, &replicas);
+    if let Some((_, [own, copy], merged)) = &merge {
+        data.extend([*own, *copy, merged]);
+    }
+    let mut grid = parts(moment.config, &nodes, &data);
+    if merges(moment.config) {
+        add_merge_rows(&mut grid, merge.as_ref().map(|(ends, ..)| *ends));
+    }
+    picture.figure = Some(Figure::Grid(grid));
+    if !moment.config.by_operation {
+        picture.traces = Some(copies(moment));
+    }
     picture
+}
+
+fn merges(config: &Config) -> bool {
+    !config.by_operation && !config.overwrite
+}
+
+/// The first copy in flight that has news: its receiver and sender, their data, and the result.
+fn next_merge<'a>(
+    moment: &Illustrated<'a, Crdt>,
+    replicas: &[&'a Replica],
+) -> Option<([NodeId; 2], [&'a Data; 2], Data)> {
+    moment.in_flight.iter().filter(|_| merges(moment.config)).find_map(|&(from, to, message)| {
+        let (own, Message::State { state }) = (replicas[to.index()], message) else { return None };
+        (!own.seen.covers(&state.seen)).then(|| {
+            let mut merged = own.clone();
+            merged.merge(state, moment.config);
+            ([to, from], [&own.data, &state.data], merged.data)
+        })
+    })
+}
+
+/// Three rows below those of the replicas, like a sum. They are empty while no copy is in flight.
+fn add_merge_rows(grid: &mut Grid, ends: Option<[NodeId; 2]>) {
+    let names = match ends {
+        Some([to, from]) => [("own-of", to), ("copy-of", from), ("merged", to)]
+            .map(|(id, node)| Phrase::new(id).with("replica", node)),
+        None => ["own", "copy", "merged"].map(Phrase::new),
+    };
+    grid.rows.extend(names.map(|name| (name, None)));
+    for column in &mut grid.columns {
+        column.cells.resize(grid.rows.len(), None);
+    }
+    if let Some((_, sums)) = &mut grid.results {
+        sums.resize(grid.rows.len(), Vec::new());
+    }
+}
+
+/// The items of each short set that is in flight, and quiet lines around the ring.
+fn copies(moment: &Illustrated<'_, Crdt>) -> Vec<Trace> {
+    let copies = moment.in_flight.iter().take(PARTS_MAX).filter_map(|&(from, to, message)| {
+        let Message::State { state } = message else { return None };
+        let items = state.data.set.items();
+        let words = match items.len() {
+            0 if !state.data.set.entries.is_empty() => Phrase::new("empty"),
+            1..=3 => Phrase::list(items.into_iter().map(Phrase::of)),
+            _ => return None,
+        };
+        let mut trace = Trace::line(from, to).saying(words);
+        trace.tint = tint(from);
+        Some(trace)
+    });
+    let ids = || moment.members.iter().map(|member| member.id);
+    let ring = ids().zip(ids().cycle().skip(1)).map(|(from, to)| Trace::line(from, to));
+    let mut traces: Vec<Trace> = copies.collect();
+    for link in ring {
+        let joins =
+            |it: &Trace| [[it.from, it.to], [it.to, it.from]].contains(&[link.from, link.to]);
+        if !traces.iter().any(joins) {
+            traces.push(link);
+        }
+    }
+    traces
 }
 
 fn card(config: &Config, node: Option<&Node>, replica: &Replica, updates: u32) -> Card {
@@ -110,7 +187,7 @@ fn spelled(letters: &[&Character]) -> Phrase {
 }
 
 /// A column for each part of the data that a merge treats on its own.
-fn parts(nodes: &[NodeId], data: &[&Data]) -> Grid {
+fn parts(config: &Config, nodes: &[NodeId], data: &[&Data]) -> Grid {
     let counts = counts(nodes, data);
     let tagged = [register(data), entries(data), pieces(data)].concat();
     let title = if tagged.is_empty() && !counts.is_empty() { "counts" } else { "entries" };
@@ -120,7 +197,8 @@ fn parts(nodes: &[NodeId], data: &[&Data]) -> Grid {
         grid.results = Some((Phrase::new("sum"), sums));
     }
     if tagged.iter().flat_map(|column| column.cells.iter().flatten()).any(|cell| !cell.filled) {
-        grid.key.push(entry(Phrase::new("removed"), Tint::Quiet, false));
+        let meaning = if config.unite_sets { "ignored" } else { "removed" };
+        grid.key.push(entry(Phrase::new(meaning), Tint::Quiet, false));
     }
     grid.columns = [counts, tagged].concat();
     grid

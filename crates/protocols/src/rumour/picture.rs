@@ -5,37 +5,72 @@ use super::{Disk, Node, Rumour, State};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Chart, Figure, Illustrated, Illustration, PastNote, Phrase, Series, Tint, Trace,
+    Branch, Cell, Chart, Figure, Illustrated, Illustration, PastNote, Phrase, Series, Tint, Trace,
+    Tree,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the latest messages are counted.
 const COUNTED_MAX: usize = 1_000;
+/// Up to so many sites fit into a tree.
+const TREE_MAX: u32 = 20;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let received = moment.past.notes(&[note::LEARNS, note::KNEW]);
     let mut picture = Illustration::default();
     picture.discs = true;
-    picture.traces = Some([in_vain(moment, &received), who_told_whom(moment)].concat());
+    picture.traces = Some([in_vain(moment, &received), front(moment)].concat());
     picture.tally = Some((tally(&received), Tint::Plain));
-    picture.figure = Some(Figure::Chart(epidemic(moment)));
+    // Where sites give up or forget easily, the subject is where the rumour ends, not its speed.
+    let config = moment.config;
+    let ends_early = config.k == 1 || config.coin || config.sabotage.forget;
+    picture.figure = Some(match ends_early && config.nodes <= TREE_MAX {
+        true => Figure::Tree(who_told_whom(moment)),
+        false => Figure::Chart(epidemic(moment)),
+    });
     picture
 }
 
-/// An arrow to each site that knows the rumour, from the site that told it. Those of earlier rounds
-/// are quiet, so that the front of the epidemic stands out.
-fn who_told_whom(moment: &Illustrated<'_, Rumour>) -> Vec<Trace> {
-    let mut last_heard = vec![None; moment.members.len()];
-    for (time, site, heard) in moment.past.notes(&[note::BEGINS, note::LEARNS]) {
-        last_heard[site.index()] = Some((time, heard.args[0]));
-    }
+/// The front of the epidemic: an arrow to each site that has heard the rumour within a round of the
+/// latest one, from the site that told it. It is quiet once a round has passed.
+fn front(moment: &Illustrated<'_, Rumour>) -> Vec<Trace> {
+    let told = moment.past.notes(&[note::LEARNS]);
+    let Some(&(latest, ..)) = told.last() else { return Vec::new() };
     let round = moment.config.round + moment.config.jitter;
-    let arrows = moment.nodes().zip(last_heard).filter_map(|((site, node, disk), heard)| {
-        let (time, Value::Node(teller)) = heard? else { return None };
-        let tint = if moment.now.since(time) <= round { Tint::Good } else { Tint::Quiet };
-        knows(node, disk).then(|| Trace::arrow(teller, site.id, tint))
+    let recent = told.iter().rev().take_while(|(time, ..)| latest.since(*time) <= round);
+    let arrows = recent.filter_map(|(time, site, heard)| {
+        let Value::Node(teller) = heard.args[0] else { return None };
+        let tint = if moment.now.since(*time) <= round { Tint::Good } else { Tint::Quiet };
+        let storage = &moment.storages[site.index()];
+        knows(storage.node.as_ref(), &storage.disk).then(|| Trace::arrow(teller, *site, tint))
     });
     arrows.collect()
+}
+
+/// Each site that has heard the rumour, below the one that told it first.
+fn who_told_whom(moment: &Illustrated<'_, Rumour>) -> Tree {
+    let mut branches = Vec::new();
+    let mut places = vec![None; moment.members.len()];
+    for (_, site, heard) in moment.past.notes(&[note::BEGINS, note::LEARNS]) {
+        if places[site.index()].is_some() {
+            continue;
+        }
+        let teller = if let Value::Node(it) = heard.args[0] { places[it.index()] } else { None };
+        let (tint, status) = match moment.storages[site.index()].node.map(Node::state) {
+            Some(State::Infective) => (Tint::Good, "spreads"),
+            Some(State::Removed) => (Tint::Plain, "stopped"),
+            Some(State::Susceptible) => (Tint::Warning, "forgot"),
+            None => (Tint::Quiet, "down"),
+        };
+        let mut branch = Branch::new(Cell::new(Phrase::of(site), tint, true), teller);
+        branch.lines.push(Phrase::new(status));
+        places[site.index()] = Some(branches.len());
+        branches.push(branch);
+    }
+    let title = Phrase::new("tree").with("count", branches.len() as u64);
+    let mut tree = Tree::new(title.with("all", moment.config.nodes));
+    (tree.grows_down, tree.branches) = (true, branches);
+    tree
 }
 
 /// The messages of the last round whose receivers knew the rumour already.

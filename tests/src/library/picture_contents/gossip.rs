@@ -44,6 +44,36 @@ fn only_the_first_broadcast_has_duplicates() {
 }
 
 #[test]
+fn a_broadcast_tree_shows_the_branch_that_a_crash_has_broken() {
+    let Some(picture) = picture_at("broadcast", "failure", 2_506_500) else { return };
+    assert_in_figure(&picture, "n3 down");
+    assert_in_figure(&picture, "2 hops");
+}
+
+#[test]
+fn a_rumour_that_dies_early_is_a_tree_whose_sites_have_stopped() {
+    let Some(picture) = picture_at("rumour", "dies-early", 1_100_000) else { return };
+    assert_in_figure(&picture, "Who told whom: 12 of 16 sites reached");
+    let all = texts(&picture, |it| it == Subject::Figure);
+    assert_eq!(all.iter().filter(|text| **text == "stopped").count(), 12);
+}
+
+#[test]
+fn a_lost_removal_is_not_shown_as_agreement() {
+    let Some(picture) = picture_at("crdt", "forgotten-removal", 323_500) else { return };
+    assert_in_figure(&picture, "+ n2 sends");
+    let Some(end) = picture_at("crdt", "forgotten-removal", 431_000) else { return };
+    assert_in_figure(&end, "The copies agree, but a removal was lost");
+}
+
+#[test]
+fn bittorrent_shows_a_discarded_piece_and_who_is_shunned_for_it() {
+    let Some(picture) = picture_at("bittorrent", "damaged", 330_000) else { return };
+    assert_eq!(row(&picture, 9), ["8"]);
+    assert_eq!(link(&picture, 9, 4), ["n9 shuns n4"]);
+}
+
+#[test]
 fn swim_shows_who_has_heard_of_a_higher_incarnation() {
     let Some(picture) = picture_at("swim", "refuted", 806_500) else { return };
     let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member) == ["#1"]);
