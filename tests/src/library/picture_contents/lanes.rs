@@ -3,7 +3,7 @@
 use crate::library::pictures::{picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Subject};
+use faultline_lab::picture::{Picture, Point, Shape, Subject};
 use faultline_lab::{Command, Scenario, Session};
 use serde_json::{Value, json};
 
@@ -34,6 +34,23 @@ fn played(protocol: &str, inputs: &Value) -> Session {
 fn each_event_has_its_vector() {
     let Some(picture) = picture_at("clocks", "two-plans", 320_000) else { return };
     assert_eq!(on_lane(&picture, 1), ["1", "2", "0", "0", "1", "0", "“8 pm”"]);
+}
+
+#[test]
+fn the_arrows_of_messages_in_flight_end_in_the_order_of_their_arrival() {
+    // The message from n1 has come further on its way, but arrives 150 ms after that from n2.
+    let Some(picture) = picture_at("clocks", "half-a-vector", 341_000) else { return };
+    let tip = |from| {
+        let link = (NodeId(from), NodeId(2));
+        let is_sent = |it| matches!(it, Subject::Message(name) if (name.from, name.to) == link);
+        let marks = picture.marks.iter().filter(|mark| is_sent(mark.subject));
+        let paths = marks.flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
+            Shape::Path(points, _) => Some(points),
+            _ => None,
+        });
+        paths.flatten().map(|point| point.x).reduce(f32::max).expect("it has an arrow")
+    };
+    assert!(tip(0) > tip(1) + 10.0, "{} and {}", tip(0), tip(1));
 }
 
 #[test]

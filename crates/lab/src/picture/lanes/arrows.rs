@@ -6,15 +6,17 @@ use crate::base::scene::{MessageState, SceneMessage};
 use crate::catalogue::words::{plain, word};
 use crate::picture::canvas::{Canvas, pill_size};
 use crate::picture::font::Font;
-use crate::picture::geometry::{Point, Rect};
+use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::messages::words_and_colour;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
+use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{Arrow, ArrowEnd};
 use faultline_kernel::illustration::{LaneArrow, Lanes};
 use faultline_kernel::{ExchangeRole, NodeId, Time};
+use faultline_sim::FlightView;
 
-/// How far right of the line "now" the arrow of a message ends that has just been sent.
+/// How far right of the line "now" the arrow of a message ends, however slow it is.
 const AHEAD_MAX: f32 = 110.0;
 /// The share of its way at which a message waits for the user.
 const HELD_AT: f32 = 0.6;
@@ -83,7 +85,16 @@ pub(super) fn of<'a>(diagram: &Diagram<'a>) -> Vec<Way<'a>> {
     let named_from = arrows.len().saturating_sub(NAMED_MAX);
     let past = arrows.iter().enumerate().filter_map(|it| past(diagram, it.1, it.0 >= named_from));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
-    past.chain(messages.filter_map(|message| flying(diagram, message))).collect()
+    let flights = diagram.run.play.messages();
+    past.chain(messages.filter_map(|message| flying(diagram, message, &flights))).collect()
+}
+
+/// How far ahead a message arrives, from 0 to 1. It grows with the time that is left, and not with
+/// the share of the way, so that arrows end in the order in which their messages arrive.
+fn share_ahead(diagram: &Diagram<'_>, flight: &FlightView) -> f32 {
+    let left = float(flight.arrives.0.saturating_sub(diagram.now.0));
+    let usual = 0.75 * float(mean_latency(diagram.run.play.network()).0.max(1));
+    left / (left * left + usual * usual).sqrt()
 }
 
 /// Where an arrow touches a lane: at the edge of a bar that is there.
@@ -147,7 +158,11 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow, is_named: bool) -> Option<Way<
     Some(Way { link: Subject::Link(arrow.from, arrow.to), ends, colour, words, state })
 }
 
-fn flying<'a>(diagram: &Diagram<'a>, message: &'a SceneMessage) -> Option<Way<'a>> {
+fn flying<'a>(
+    diagram: &Diagram<'a>,
+    message: &'a SceneMessage,
+    flights: &[FlightView],
+) -> Option<Way<'a>> {
     let (run, name) = (diagram.run, message.name);
     let has_arrow = shows(diagram.lanes, message.kind.routine);
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
@@ -155,10 +170,13 @@ fn flying<'a>(diagram: &Diagram<'a>, message: &'a SceneMessage) -> Option<Way<'a
         return None;
     }
     let is_held = message.fate == MessageState::Held;
-    let progress = message.progress * if is_held || run.scene.holding { HELD_AT } else { 1.0 };
+    let reach = match is_held || run.scene.holding {
+        true => 1.0 - message.progress * HELD_AT,
+        false => share_ahead(diagram, flights.iter().find(|it| it.name == name)?),
+    };
     let start = anchor(diagram, name.from, name.sent_us, name.to)?;
     let present = diagram.at(name.to, diagram.now)?;
-    let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * (1.0 - progress);
+    let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * reach;
     let [start, end] = clipped(diagram, start, present + Point::new(ahead, 0.0))?;
     let share = (present.x - start.x) / (end.x - start.x).max(0.001);
     let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
