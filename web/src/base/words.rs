@@ -118,6 +118,9 @@ mod tests {
             assert!(all().any(|(known, _)| matches(id, known)), "there is no text {id}");
         }
         for (id, _) in all() {
+            // The attribute `.meaning` is looked up by the id of its message.
+            let id =
+                id.strip_suffix("-meaning").filter(|_| id.starts_with("page-mark-")).unwrap_or(id);
             assert!(used.iter().any(|used| matches(used, id)), "the text {id} is not used");
         }
     }
