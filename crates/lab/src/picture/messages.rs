@@ -4,14 +4,13 @@
 use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
 use super::geometry::{Point, Rect};
+use super::message_words::words_and_colour;
 use super::network::{self, ARROWS_MAX};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
-use super::view_of_run::{ViewOfRun, colour_of};
+use super::view_of_run::ViewOfRun;
 use crate::base::scene::{MessageId, MessageState, SceneMessage};
-use crate::catalogue::words::{plain, say};
-use faultline_kernel::illustration::Tint;
-use faultline_kernel::{ExchangeRole, Value};
+use faultline_kernel::ExchangeRole;
 
 /// With more messages than these, all are dots.
 const WORDED_MAX: usize = 40;
@@ -66,36 +65,6 @@ pub(super) fn flights<'a>(
     };
     let in_order = with_news.chain(all.iter().filter(|it| it.kind.routine));
     in_order.filter(|it| it.name.from != it.name.to).map(flight).collect()
-}
-
-pub(super) fn words_and_colour(
-    run: &ViewOfRun<'_>,
-    message: &SceneMessage,
-) -> (Option<String>, Colour) {
-    if matches!(message.fate, MessageState::Lost { .. }) {
-        return (Some(plain("picture-lost")), Colour::Warning);
-    }
-    let mut fields = run.play.message(&message.name).map(|(_, fields)| fields).unwrap_or_default();
-    for (_, value) in &mut fields {
-        // In a cell a dash stands for nothing; a sentence has words for that.
-        if matches!(value, Value::Label(text) if text.as_str() == "–") {
-            *value = Value::Nothing;
-        }
-    }
-    let words = run.say_if_known(&[message.word, "short"], &fields);
-    let words = words.unwrap_or_else(|| plain(message.word));
-    let tint = |(id, value): &(&str, Value)| match *value {
-        Value::Number(number) if run.illustration.hue_field == Some(id) => Tint::Hue(number),
-        other => Tint::Of(other),
-    };
-    let colour = match (message.kind.exchange_role, message.kind.routine) {
-        (ExchangeRole::Refusal, _) | (_, true) => Colour::Soft,
-        (_, false) => fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink),
-    };
-    match message.fate {
-        MessageState::Held => (Some(say("picture-held", &[("words", words.into())])), colour),
-        _ => (Some(words), colour),
-    }
 }
 
 /// The arrows and dots, which pass behind the nodes.

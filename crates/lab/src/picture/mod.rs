@@ -24,6 +24,7 @@ mod geometry;
 mod grid;
 mod lanes;
 mod key_ring;
+mod message_words;
 mod messages;
 mod network;
 mod node_contents;

@@ -1,5 +1,6 @@
 //! Where in a log the events are that pictures ask for, so that no frame reads the whole log.
 
+use crate::run::past_messages::PastMessages;
 use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Log};
 
@@ -17,6 +18,7 @@ pub(crate) struct LogIndex {
     first_sends: Vec<u32>,
     /// The checksum of the events so far. A log can be cut and then go on in another way.
     digest: u64,
+    pub(super) messages: PastMessages,
 }
 
 fn list_of(kind: EventKind, subkind: u8) -> Option<usize> {
@@ -32,6 +34,7 @@ impl LogIndex {
         if self.lists.is_empty() || known > log.len() || log.digest(known) != self.digest {
             self.lists = vec![Vec::new(); DELIVERIES];
             self.first_sends.clear();
+            self.messages = PastMessages::default();
             known = 0;
         } else if known == log.len() {
             return;

@@ -12,6 +12,7 @@ pub(crate) mod input_sentences;
 pub(crate) mod inspector;
 mod log_index;
 pub(crate) mod node_names;
+mod past_messages;
 pub(crate) mod node_table;
 mod positions;
 pub(crate) mod scenario_run;

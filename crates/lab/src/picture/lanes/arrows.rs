@@ -7,7 +7,7 @@ use crate::catalogue::words::{plain, word};
 use crate::picture::canvas::{Canvas, pill_size};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::messages::words_and_colour;
+use crate::picture::message_words::words_and_colour;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use crate::run::scenario_run::mean_latency;

@@ -1,0 +1,58 @@
+//! What a message says in a picture, and in which colour.
+
+use super::shapes::Colour;
+use super::view_of_run::{ViewOfRun, colour_of};
+use crate::base::scene::{MessageState, SceneMessage};
+use crate::catalogue::words::{plain, say, word};
+use faultline_kernel::illustration::Tint;
+use faultline_kernel::{ExchangeRole, MessageKind, MessageView, Value};
+
+/// Of a message in flight.
+pub(super) fn words_and_colour(
+    run: &ViewOfRun<'_>,
+    message: &SceneMessage,
+) -> (Option<String>, Colour) {
+    if matches!(message.fate, MessageState::Lost { .. }) {
+        return (Some(plain("picture-lost")), Colour::Warning);
+    }
+    let fields = run.play.message(&message.name).map(|(_, fields)| fields);
+    let (words, colour) = described(run, message.kind, fields);
+    match message.fate {
+        MessageState::Held => (Some(say("picture-held", &[("words", words.into())])), colour),
+        _ => (Some(words), colour),
+    }
+}
+
+/// Of the message that was sent in this event, whatever has become of it. It is quickest to ask in
+/// the order of events.
+pub(super) fn of_sending(run: &ViewOfRun<'_>, event: u32) -> Option<(String, Colour)> {
+    let kind = run.about.messages.get(usize::from(run.play.run.log().get(event)?.subkind()))?;
+    Some(described(run, kind, run.play.sent_message(event)))
+}
+
+/// Without its fields a message has the name of its kind.
+fn described(
+    run: &ViewOfRun<'_>,
+    kind: &MessageKind,
+    fields: Option<MessageView>,
+) -> (String, Colour) {
+    let is_known = fields.is_some();
+    let mut fields = fields.unwrap_or_default();
+    for (_, value) in &mut fields {
+        // In a cell a dash stands for nothing; a sentence has words for that.
+        if matches!(value, Value::Label(text) if text.as_str() == "–") {
+            *value = Value::Nothing;
+        }
+    }
+    let id = [run.about.id, "message", kind.id, "short"];
+    let words = is_known.then(|| run.say_if_known(&id, &fields)).flatten();
+    let tint = |(id, value): &(&str, Value)| match *value {
+        Value::Number(number) if run.illustration.hue_field == Some(id) => Tint::Hue(number),
+        other => Tint::Of(other),
+    };
+    let colour = match (kind.exchange_role, kind.routine) {
+        (ExchangeRole::Refusal, _) | (_, true) => Colour::Soft,
+        (_, false) => fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink),
+    };
+    (words.unwrap_or_else(|| word(&id[..3])), colour)
+}

@@ -1,0 +1,37 @@
+//! What a message carried that is no longer in flight. The log does not keep that, so the run is
+//! replayed up to its sending.
+
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::MessageView;
+use faultline_sim::World;
+use std::cell::RefCell;
+
+/// How many events are replayed for one message: twice the usual distance of snapshots.
+const REPLAYED_MAX: u32 = 4_000;
+/// How many messages are remembered.
+const KNOWN_MAX: usize = 1_024;
+
+/// The messages that were asked for, by the event of their sending, in the order of these.
+#[derive(Default)]
+pub(crate) struct PastMessages(RefCell<Vec<(u32, Option<MessageView>)>>);
+
+impl ScenarioRun {
+    /// The fields of the message that was sent in this event; `None` if that is too far from a
+    /// snapshot. Asking in the order of events replays each event once.
+    pub(crate) fn sent_message(&self, event: u32) -> Option<MessageView> {
+        let index = self.log_index();
+        let mut known = index.messages.0.borrow_mut();
+        if known.len() >= KNOWN_MAX {
+            known.clear();
+        }
+        let place = known.partition_point(|it| it.0 < event);
+        if known.get(place).is_none_or(|it| it.0 != event) {
+            let read = |world: &World| {
+                Some(world.message(&world.flights().find(|flight| flight.sent_by == event)?))
+            };
+            let fields = self.run.with_world_at(self.run.log().step_end(event), REPLAYED_MAX, read);
+            known.insert(place, (event, fields.flatten()));
+        }
+        known[place].1.clone()
+    }
+}
