@@ -189,11 +189,11 @@ impl World {
 
     /// What the protocol shows in the picture of this moment.
     #[must_use]
-    pub fn illustrate(&self, now: Time, past: &dyn Past) -> Illustration {
+    pub fn illustrate(&self, now: Time, past: &dyn Past, focus: &str) -> Illustration {
         let now = now.max(self.state.now);
         let clocks: Vec<Time> = self.state.runtimes.iter().map(|it| it.clock.local(now)).collect();
         let flights: Vec<FlightView> = self.flights().collect();
-        self.protocol.illustrate((&self.state.members, now, &clocks, past), &flights)
+        self.protocol.illustrate((&self.state.members, now, &clocks, past, focus), &flights)
     }
 
     /// All cells of a node's strip, if [`NodeView::strip`] has only the last of them.

@@ -120,6 +120,9 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
     let (mut session, mut all) = (open(scenario), Vec::new());
     session.tell_story();
+    let focuses: Vec<&str> = session.focuses().iter().map(|it| it.0).collect();
+    assert!(focuses.first().is_none_or(|usual| usual.is_empty()), "{id}: {focuses:?}");
+    assert!(session.focus().is_empty() || focuses.contains(&session.focus()), "{id}: {focuses:?}");
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
     let first_places = STAGES.map(|size| places(&session.picture(size)));
     for (number, step) in scenario.steps.iter().enumerate() {

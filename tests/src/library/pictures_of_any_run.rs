@@ -22,11 +22,20 @@ fn is_finite(shape: &Shape) -> bool {
 }
 
 fn check(id: &str, mut session: Session, times_ms: &[u64]) {
+    check_focus(id, &mut session, times_ms);
+    for (focus, _) in session.focuses().into_iter().filter(|it| !it.0.is_empty()) {
+        session.set_focus(focus);
+        go_to(&mut session, Time::ZERO);
+        check_focus(&format!("{id}, focus {focus}"), &mut session, times_ms);
+    }
+}
+
+fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
     let names = session.node_names();
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
     let first = STAGES.map(|size| outlines(&session.picture(size)));
     for time in times_ms {
-        go_to(&mut session, Time(time * 1_000));
+        go_to(session, Time(time * 1_000));
         for (size, first) in STAGES.iter().zip(&first) {
             let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
             assert_eq!(first.len(), names.len(), "{id}: a node is missing");

@@ -18,6 +18,8 @@ pub struct Card {
     pub chip: Option<(Phrase, Tint)>,
     /// The colour of its outline, if not that of its role.
     pub tint: Option<Tint>,
+    /// Whether its heading is filled with that colour: for the one state that must be seen first.
+    pub is_filled: bool,
     /// What it holds. Where space is short, the last rows are left out.
     pub rows: Vec<Row>,
 }

@@ -27,7 +27,7 @@ use alloc::vec::Vec;
 /// What the picture of a moment shows beside messages, clients and faults.
 ///
 /// Nothing may jump during a run. So the structure, the kind and place of the figure, the names and
-/// the number of rows of each card follow from the configuration alone.
+/// the number of rows of each card follow from the configuration and the focus alone.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Illustration {
@@ -49,6 +49,9 @@ pub struct Illustration {
     pub figure: Option<Figure>,
     /// Where it stands.
     pub figure_place: FigurePlace,
+    /// The width and height of a stage on which all of it has space. On a larger one the picture is
+    /// magnified, up to one and a half times.
+    pub stage_needed: Option<[u16; 2]>,
 }
 
 /// How the nodes stand. On a tall stage, what leads from left to right leads downwards.
@@ -160,6 +163,8 @@ pub enum FigurePlace {
     /// At the right of the nodes, or below them on a tall stage.
     #[default]
     Beside,
+    /// As `Beside`, with this percentage of the width or the height.
+    Right(u8),
     /// Below the nodes, in the whole width, with this percentage of the height.
     Below(u8),
     /// Instead of the graph: lanes and key rings have the nodes and messages in them.

@@ -20,14 +20,17 @@ pub struct Illustrated<'a, P: Protocol> {
     pub clocks: &'a [Time],
     /// What has happened so far.
     pub past: &'a dyn Past,
+    /// Which of the protocol's pictures is wanted: one that has a name `picture-focus-…` in its
+    /// texts. Anything else, and the empty text, ask for the usual one.
+    pub focus: &'a str,
 }
 
 /// A message with its sender and its receiver.
 pub type InFlight<'a, P> = (NodeId, NodeId, &'a <P as Protocol>::Message);
 
 /// The part of a moment that is the same for every protocol: the members, the true time, what each
-/// clock shows, and the past.
-pub type Surroundings<'a> = (&'a [NodeSpec], Time, &'a [Time], &'a dyn Past);
+/// clock shows, the past, and the focus.
+pub type Surroundings<'a> = (&'a [NodeSpec], Time, &'a [Time], &'a dyn Past, &'a str);
 
 impl<'a, P: Protocol> Illustrated<'a, P> {
     /// A moment with these parts.
@@ -36,9 +39,9 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
         config: &'a P::Config,
         storages: &'a [NodeStorage<P>],
         in_flight: Vec<InFlight<'a, P>>,
-        (members, now, clocks, past): Surroundings<'a>,
+        (members, now, clocks, past, focus): Surroundings<'a>,
     ) -> Self {
-        Self { config, members, storages, in_flight, now, clocks, past }
+        Self { config, members, storages, in_flight, now, clocks, past, focus }
     }
 
     /// Each node with its memory, unless it is down, and its disk.

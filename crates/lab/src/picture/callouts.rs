@@ -11,7 +11,7 @@ use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::mean_latency;
 use crate::run::scene_clients::{RequestState, SceneClient, clients_at, open_requests};
 use faultline_kernel::{NodeId, Span, Value};
-use faultline_sim::Record;
+use faultline_sim::{ClientId, Record};
 
 /// The widths at which the text of a callout is wrapped, in the order in which they are tried.
 const WRAP_WIDTHS: [f32; 3] = [170.0, 110.0, 76.0];
@@ -24,6 +24,8 @@ const DIRECTIONS: u8 = 24;
 const LINGER_LATENCIES: u64 = 6;
 /// How many nodes have their clients shown.
 const CLIENTS_MAX: usize = 6;
+/// The width and height of each of several clients that wait.
+const WAITING_SIZE: f32 = 14.0;
 
 /// A sign and a few lines in a box, with an arrow.
 struct Callout {
@@ -35,6 +37,8 @@ struct Callout {
     paint: Paint,
     /// Whether the arrow comes from the node.
     is_told: bool,
+    /// How many clients wait here. Several stand in a row below the lines.
+    waiting: usize,
 }
 
 /// Says which property broke last, at the node where it did.
@@ -55,12 +59,19 @@ pub(super) fn draw_violation(
         text: words::word(&[run.about.id, "property", property]),
         paint: Paint::area(Colour::Violation),
         is_told: false,
+        waiting: 0,
     };
     callout.draw(canvas, nodes);
 }
 
-/// At each node the client that has waited longest, or else the one that was answered last.
-pub(super) fn draw_clients(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement) {
+/// The clients that a step names. At each other node the client that has waited longest, or else
+/// the one that was answered last.
+pub(super) fn draw_clients(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    nodes: &Arrangement,
+    named: &[ClientId],
+) {
     let (log, moment) = (run.play.run.log(), run.scene.moment);
     let linger = Span(mean_latency(run.play.network()).0.max(1_000) * LINGER_LATENCIES);
     let records = (0..moment.events).rev().take(2_000).filter_map(|event| log.get(event));
@@ -73,7 +84,14 @@ pub(super) fn draw_clients(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arr
             client.node = log.get(event).and_then(Record::node_id).unwrap_or(client.node);
         }
     }
+    let named = || clients.iter().filter(|client| named.contains(&client.id));
+    for client in named() {
+        client_callout(run, client, 0).draw(canvas, nodes);
+    }
     let at_node = |node: NodeId| {
+        if named().any(|client| client.node == node) {
+            return None;
+        }
         let here = || clients.iter().filter(move |client| client.node == node);
         let waiting = || open.iter().filter(move |request| request.node == node);
         let latest = || recent.iter().find_map(|id| here().find(|client| client.id == *id));
@@ -130,6 +148,7 @@ fn client_callout(run: &ViewOfRun<'_>, client: &SceneClient, waiting: usize) -> 
         text,
         paint: Paint::outline(colour, 1.4),
         is_told: matches!(client.state, RequestState::Answered(_)),
+        waiting,
     }
 }
 
@@ -151,6 +170,7 @@ impl Callout {
             }
             let widest = lines.iter().map(|(line, font)| font.width(line)).fold(0.0, f32::max);
             let height = float(lines.len()) * (Font::SMALL.line_height() + 1.0);
+            let height = height + if self.waiting > 1 { WAITING_SIZE + 2.0 } else { 0.0 };
             let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
             let (cost, rect) = place(canvas, nodes, outline, size)?;
             Some((cost + 8.0 * float(lines.len()), rect, lines))
@@ -179,6 +199,14 @@ impl Callout {
                 *font,
                 ink,
             );
+        }
+        let first = Point::new(rect.left + PADDING + SIGN_WIDTH + 5.0, rect.bottom - 12.0);
+        let space = rect.right - PADDING - 6.0 - first.x;
+        let pitch = (space / float(self.waiting.max(2) - 1)).clamp(6.0, WAITING_SIZE);
+        let shown = if self.waiting > 1 { (space / pitch + 1.01) as usize } else { 0 };
+        for place in 0..self.waiting.min(shown) {
+            let centre = first + Point::new(float(place) * pitch, 0.0);
+            canvas.sign(centre, WAITING_SIZE, self.sign, Colour::Warning);
         }
         canvas.taken.push(rect);
     }

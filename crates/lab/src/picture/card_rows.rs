@@ -16,13 +16,13 @@ const DISK_SIGN_ROW_MIN: f32 = 120.0;
 const DISK_SIGN_WIDTH: f32 = 16.0;
 
 /// Words on a colour, which end at `end`. Returns their width.
-pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, colour: Colour) -> f32 {
+pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, paint: Paint) -> f32 {
     let width = pill_size(text).x - 4.0;
     if !canvas.fits(text, Font::SMALL_BOLD, space - (width - Font::SMALL_BOLD.width(text))) {
         return 0.0;
     }
     let rect = Rect::around(end - Point::new(width / 2.0, 0.0), Point::new(width, CELL_HEIGHT));
-    canvas.pill(rect, text, Paint::area(colour));
+    canvas.pill(rect, text, paint);
     width
 }
 
@@ -53,6 +53,10 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         }
     };
     match &line.holding {
+        Holding::Blank if line.label.is_empty() => {
+            let start = Point::new(row.left, row.top);
+            canvas.path([start, end], Paint::line(Colour::Rule, 1.0).dashed_if(true));
+        }
         Holding::Blank => {}
         Holding::Words(text, Some(Colour::Quiet)) | Holding::Absent(text) => {
             write(text, Font::SMALL, Colour::Soft);
@@ -60,7 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         Holding::Words(text, Some(colour))
             if pill_size(text).x - 4.0 <= space && line.bar.is_none() =>
         {
-            chip(canvas, end, space, text, *colour);
+            chip(canvas, end, space, text, Paint::area(*colour));
         }
         Holding::Words(text, ink) => write(text, Font::SMALL_BOLD, ink.unwrap_or(Colour::Ink)),
         Holding::Votes(count) => votes(canvas, count, row),

@@ -10,7 +10,7 @@ use super::shapes::{Colour, Paint};
 use crate::base::scene::{Condition, SceneNode};
 
 const PADDING: f32 = 8.0;
-const HEADING_HEIGHT: f32 = 45.0;
+pub(super) const HEADING_HEIGHT: f32 = 45.0;
 const LINE_HEIGHT: f32 = 21.0;
 /// The width of a sign with the gap behind it.
 const SIGN_WIDTH: f32 = 23.0;
@@ -31,11 +31,14 @@ pub(super) fn size(contents: &NodeContents, detail: Detail) -> Point {
 }
 
 pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, outline: Rect) {
-    let width = if contents.colour == Colour::Leader { 3.0 } else { 1.8 };
-    let paint = Paint::outline(contents.colour, width).dashed_if(node.condition != Condition::Up);
+    let paint = Paint::outline(contents.colour, 1.8).dashed_if(node.condition != Condition::Up);
     canvas.boxed(outline, CORNER_RADIUS, paint);
-    if contents.colour == Colour::Leader || node.condition == Condition::Down {
+    let top = outline.top + HEADING_HEIGHT;
+    if node.condition == Condition::Down {
         canvas.boxed(outline, CORNER_RADIUS, Paint::faint(contents.colour));
+    } else {
+        let ground = if contents.is_filled { Paint::area } else { Paint::faint };
+        canvas.path(upper_part(outline, top), ground(contents.colour));
     }
     let (left, right) = (outline.left + PADDING, outline.right - PADDING);
     let row = |middle: f32| Rect::at(Point::new(left, middle), Point::new(right - left, 0.0));
@@ -48,17 +51,27 @@ pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
     }
     if let Some((status, font)) = fitting {
         let colour = if contents.colour == Colour::Quiet { Colour::Ink } else { contents.colour };
-        canvas.text(Point::new(left, outline.top + 34.0), Align::Left, status, font, colour);
+        let start = Point::new(left, outline.top + 34.0);
+        canvas.text(start, Align::Left, status, font, contents.on_heading(colour));
     }
-    let top = outline.top + HEADING_HEIGHT;
     let rows = ((outline.bottom - top) / LINE_HEIGHT) as usize;
-    if rows > 0 {
-        let rule = [Point::new(left, top), Point::new(right, top)];
-        canvas.path(rule, Paint::line(Colour::Rule, 1.0));
-    }
     for (place, line) in contents.lines.iter().enumerate().take(rows) {
         card_rows::draw(canvas, line, row(top + 2.0 + (float(place) + 0.5) * LINE_HEIGHT));
     }
+}
+
+/// The part of a card above a height, with its round corners.
+fn upper_part(card: Rect, bottom: f32) -> Vec<Point> {
+    let mut points = Vec::new();
+    let centres = card.grown(-CORNER_RADIUS).corners();
+    for (corner, centre) in (0..4_u8).zip(centres) {
+        for step in 0..=4_u8 {
+            let turn = f32::from(corner * 4 + step) / 16.0 - 0.25;
+            let point = centre + Point::at_turn(turn) * CORNER_RADIUS;
+            points.push(Point::new(point.x, point.y.min(bottom)));
+        }
+    }
+    points
 }
 
 /// The first line. The id gives way to the sign, and the sign to the name and the chip.
@@ -66,13 +79,20 @@ fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect) {
     let (end, needed) = (Point::new(row.right, row.top), Font::NAME.width(&contents.name));
     if let Some(tag) = &contents.tag {
         if needed + SIGN_WIDTH + Font::SMALL.width(tag) + 4.0 <= row.size().x {
-            canvas.text(end, Align::Right, tag, Font::SMALL, Colour::Soft);
+            canvas.text(end, Align::Right, tag, Font::SMALL, contents.on_heading(Colour::Soft));
         }
     } else if let Some((text, colour)) = &contents.chip {
-        row.right -= chip(canvas, end, row.size().x - needed - 4.0, text, *colour) + 4.0;
+        let paint =
+            if contents.is_filled { Paint::outline(*colour, 0.5) } else { Paint::area(*colour) };
+        row.right -= chip(canvas, end, row.size().x - needed - 4.0, text, paint) + 4.0;
     }
     if let Some(sign) = contents.sign.filter(|_| needed + SIGN_WIDTH <= row.size().x) {
-        canvas.sign(Point::new(row.left + 9.0, row.top), 18.0, sign, contents.colour);
+        canvas.sign(
+            Point::new(row.left + 9.0, row.top),
+            18.0,
+            sign,
+            contents.on_heading(contents.colour),
+        );
         row.left += SIGN_WIDTH;
     }
     canvas.text(
@@ -80,6 +100,6 @@ fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect) {
         Align::Left,
         &contents.name,
         Font::NAME,
-        Colour::Ink,
+        contents.on_heading(Colour::Ink),
     );
 }

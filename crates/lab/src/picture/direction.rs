@@ -1,5 +1,7 @@
-//! What a scenario adds to the picture of its run: the places of nodes, and what a step points at.
+//! What a scenario adds to the picture of its run: its focus, the places of nodes, and what a step
+//! points at.
 
+use super::MARGIN;
 use super::arrangement::Arrangement;
 use super::geometry::{Point, Rect};
 use super::pointing::band_height;
@@ -25,16 +27,19 @@ impl<'a> Direction<'a> {
     }
 
     /// A small stage keeps a band at its lower edge free throughout a story that has words, so that
-    /// they always have a place and no node moves for them. Returns the rest.
-    pub(super) fn without_band(self, stage: Rect) -> Rect {
-        let size = stage.size();
+    /// they always have a place and no node moves for them.
+    pub(super) fn band_height(self, size: Point) -> f32 {
+        let size = size - Point::new(MARGIN, MARGIN) * 2.0;
         if !self.is_told || (size.x >= SPACIOUS.x && size.y >= SPACIOUS.y) {
-            return stage;
+            return 0.0;
         }
         let steps = 0..self.scenario.steps.len();
         let words = steps.filter_map(|step| self.scenario.pointer(step)?.words.as_ref());
-        let height = words.map(|words| band_height(words, size.x)).fold(0.0, f32::max);
-        Rect { bottom: stage.bottom - height, ..stage }
+        words.map(|words| band_height(words, size.x)).fold(0.0, f32::max)
+    }
+
+    pub(super) fn focus(self) -> &'a str {
+        self.scenario.staging.focus()
     }
 
     /// Moves the nodes that have a place of their own on a stage of this size.

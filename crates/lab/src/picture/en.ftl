@@ -7,6 +7,14 @@ picture-figure = the figure
 picture-lost = lost
 picture-partition = partition
 picture-held = held: { $words }
+picture-was-lost = lost: { $words }
+picture-messages = { $count ->
+    [1] { $words }
+   *[other] { $count } × { $words }
+}{ $more ->
+    [0] {""}
+   *[other] {" "}and { $more } more
+}
 picture-votes = votes
 picture-count = { $count } of { $whole }
 picture-violated = Violated property:

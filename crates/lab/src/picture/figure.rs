@@ -62,14 +62,19 @@ pub(super) fn draw_apart(
         structure => *structure != Structure::Ring,
     };
     let is_grid = matches!(run.illustration.figure, Some(Figure::Grid(_)));
+    let is_wide = size.x >= 580.0 && size.x >= size.y;
     let (is_wide, share) = match run.illustration.figure_place {
         // In a low frame a narrow grid is better than nodes without their cards.
         FigurePlace::Below(..=30) if is_grid && size.y < 400.0 && size.x >= 580.0 => (true, 0.3),
         FigurePlace::Below(percent) => (false, f32::from(percent) / 100.0),
-        _ => (size.x >= 580.0 && size.x >= size.y, 0.3),
+        FigurePlace::Right(percent) => (is_wide, f32::from(percent.min(60)) / 100.0),
+        _ => (is_wide, 0.3),
     };
     let (nodes, area, line) = if is_wide && height <= size.y {
-        let width = (size.x * if has_tiers { 0.29 } else { 0.4 }).clamp(230.0, 520.0);
+        let width = match run.illustration.figure_place {
+            FigurePlace::Right(percent) => (size.x * f32::from(percent.min(70)) / 100.0).max(180.0),
+            _ => (size.x * if has_tiers { 0.29 } else { 0.4 }).clamp(230.0, 520.0),
+        };
         let edge = stage.right - width - GAP_BESIDE;
         let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
         let nodes = Rect { right: edge - GAP_BESIDE, ..stage };

@@ -19,6 +19,7 @@ mod chart;
 mod direction;
 mod discs;
 mod figure;
+mod flights;
 mod font;
 mod geometry;
 mod grid;
@@ -61,6 +62,8 @@ pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
 /// The free space at the edges of the stage.
 const MARGIN: f32 = 6.0;
 const TALLY_HEIGHT: f32 = 22.0;
+/// How many times a sparse picture is magnified at most.
+const MAGNIFIED_MAX: f32 = 1.5;
 
 /// Lays a scene out. The view of the run must be at its moment; `violation` is the event of the
 /// last property that broke before it.
@@ -72,15 +75,37 @@ pub(crate) fn lay_out(
     direction: Direction<'_>,
 ) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
-    let run = ViewOfRun::new(play, scene);
-    let mut canvas = Canvas::default();
+    let run = ViewOfRun::new(play, scene, direction.focus());
+    let times = run.illustration.stage_needed.map_or(1.0, |[wide, high]| {
+        let times = (size.x / f32::from(wide.max(1))).min(size.y / f32::from(high.max(1)));
+        // Sixteenths keep the sizes of fonts exact.
+        (times.clamp(1.0, MAGNIFIED_MAX) * 16.0).floor() / 16.0
+    });
+    let band = direction.band_height(size);
+    let mut picture = draw(&run, violation, size * (1.0 / times), band, direction);
+    if times > 1.0 {
+        picture.magnify(times);
+    }
+    picture.size = size;
+    picture
+}
+
+/// `band` is the height that stays free for the words of steps.
+fn draw(
+    run: &ViewOfRun<'_>,
+    violation: Option<u32>,
+    size: Point,
+    band: f32,
+    direction: Direction<'_>,
+) -> Picture {
+    let (scene, mut canvas) = (run.scene, Canvas::default());
     canvas.picture.size = size;
-    let stage = draw_tally(&mut canvas, &run, Rect::at(Point::default(), size).grown(-MARGIN));
-    let stage = direction.without_band(stage);
-    let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(&run, node)).collect();
+    let stage = draw_tally(&mut canvas, run, Rect::at(Point::default(), size).grown(-MARGIN));
+    let stage = Rect { bottom: stage.bottom - band, ..stage };
+    let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(run, node)).collect();
     let first_mark = canvas.picture.marks.len();
-    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, &run, &contents, stage);
-    let mut pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
+    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, run, &contents, stage);
+    let mut pointing = Pointing::new(run, direction, first_mark..canvas.picture.marks.len());
     // Nodes that the figure has drawn keep their places, and with all that it has drawn after them
     // they stay in front of the network.
     let first_node =
@@ -91,39 +116,39 @@ pub(crate) fn lay_out(
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
-        labels = regions::draw(&mut canvas, &run, &nodes);
-        walls = network::draw(&mut canvas, &run, &nodes);
-        flights = messages::flights(&run, &nodes, &|name| pointing.is_at_message(name));
+        labels = regions::draw(&mut canvas, run, &nodes);
+        flights = flights::of(run, &nodes, &pointing);
+        walls = network::draw(&mut canvas, run, &nodes, &flights);
         messages::draw_ways(&mut canvas, &flights);
         if let Some(front) = front {
             canvas.picture.marks.extend(front);
-            pointing = Pointing::new(&run, direction, first_mark..canvas.picture.marks.len());
+            pointing = Pointing::new(run, direction, first_mark..canvas.picture.marks.len());
         } else {
             for (node, contents) in scene.nodes.iter().zip(&contents) {
-                draw_node(&mut canvas, &run, &nodes, node, contents);
+                draw_node(&mut canvas, run, &nodes, node, contents);
             }
         }
     }
     regions::name(&mut canvas, &labels, nodes.area);
     if let Some(event) = violation {
-        callouts::draw_violation(&mut canvas, &run, &nodes, event);
+        callouts::draw_violation(&mut canvas, run, &nodes, event);
     }
-    callouts::draw_clients(&mut canvas, &run, &nodes);
+    callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());
     let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
     messages::draw_words(&mut canvas, &pointed, nodes.area);
     network::name_walls(&mut canvas, &walls, nodes.area);
     pointing.draw_words(&mut canvas);
     messages::draw_words(&mut canvas, &others, nodes.area);
     if !is_complete {
-        network::name_traces(&mut canvas, &run, &nodes);
+        network::name_traces(&mut canvas, run, &nodes, &pointed);
     }
     pointing.light(&mut canvas);
     canvas.picture
 }
 
 /// The figure of a scene as a table, whose first row has the headings. Empty if there is none.
-pub(crate) fn figure_table(play: &ScenarioRun, scene: &Scene) -> Vec<Vec<String>> {
-    let run = ViewOfRun::new(play, scene);
+pub(crate) fn figure_table(play: &ScenarioRun, scene: &Scene, focus: &str) -> Vec<Vec<String>> {
+    let run = ViewOfRun::new(play, scene, focus);
     run.figure().map(|figure| figure.table(&run)).unwrap_or_default()
 }
 

@@ -2,19 +2,18 @@
 
 use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
+use super::flights::{Fate, Flight};
 use super::geometry::{Point, Rect};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
-use crate::base::scene::{CutLink, LinkKind, MessageId, MessageState, Scene};
+use crate::base::scene::{CutLink, LinkKind, Scene};
 use crate::catalogue::words::plain;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Tint, Trace};
 
-/// More plain links than these say only that all nodes are connected, and are left out.
+/// More plain or weak links than these say only that all nodes are connected, and are left out.
 const PLAIN_LINKS_MAX: usize = 15;
-/// With more messages than these, none has an arrow.
-pub(super) const ARROWS_MAX: usize = 16;
 /// With more messages times nodes than this, none is followed to its wall: it is lost halfway.
 const WALL_SEARCHES_MAX: usize = 1_000;
 /// How many nodes are looked at for links.
@@ -25,17 +24,14 @@ pub(super) fn draw(
     canvas: &mut Canvas,
     run: &ViewOfRun<'_>,
     nodes: &Arrangement,
+    flights: &[Flight],
 ) -> Vec<[Point; 2]> {
     let scene = run.scene;
     let walls = partition(canvas, scene, nodes);
     match &run.illustration.traces {
-        None => links(canvas, scene, nodes),
+        None => links(canvas, scene, nodes, flights),
         Some(traces) => {
-            // The arrow of a message stands for a quiet line.
-            let is_used = |it: &Trace| {
-                it.tint == Tint::Quiet && it.words.is_none() && is_used(scene, it.from, it.to)
-            };
-            for trace in traces.iter().filter(|trace| trace.from != trace.to && !is_used(trace)) {
+            for trace in traces.iter().filter(|trace| !is_replaced(flights, trace)) {
                 let route = Route::between(nodes, trace.from.index(), trace.to.index());
                 draw_trace(canvas, trace, &route.0);
             }
@@ -65,8 +61,13 @@ pub(super) fn draw_line(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
 }
 
 /// Writes the words of traces where there is still space on them.
-pub(super) fn name_traces(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement) {
-    for trace in run.illustration.traces.iter().flatten().filter(|it| it.from != it.to) {
+pub(super) fn name_traces(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    nodes: &Arrangement,
+    flights: &[Flight],
+) {
+    for trace in run.illustration.traces.iter().flatten().filter(|it| !is_replaced(flights, it)) {
         let Some(words) = trace.words.as_ref().map(|words| run.say(words)) else { continue };
         let route = Route::between(nodes, trace.from.index(), trace.to.index());
         let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].into_iter();
@@ -81,30 +82,36 @@ pub(super) fn name_traces(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arra
 }
 
 /// Whether the arrow of a message is drawn between two nodes.
-fn is_used(scene: &Scene, one: NodeId, other: NodeId) -> bool {
-    scene.messages.len() <= ARROWS_MAX
-        && scene.messages.iter().any(|it| {
-            let ends = (it.name.from, it.name.to);
-            it.fate == MessageState::Flying && (ends == (one, other) || ends == (other, one))
-        })
+fn is_used(flights: &[Flight], one: NodeId, other: NodeId) -> bool {
+    flights.iter().any(|it| it.fate != Fate::Lost && it.joins(one, other))
 }
 
-fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) {
+/// The arrow of a message stands for a quiet line, and that of a past one for any trace.
+fn is_replaced(flights: &[Flight], trace: &Trace) -> bool {
+    let is_past = |it: &Flight| matches!(it.fate, Fate::Arrived(_));
+    trace.from == trace.to
+        || flights.iter().any(|it| is_past(it) && it.joins(trace.from, trace.to))
+        || (trace.tint == Tint::Quiet
+            && trace.words.is_none()
+            && is_used(flights, trace.from, trace.to))
+}
+
+fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement, flights: &[Flight]) {
     let ids = || (0..).map(NodeId).take(scene.nodes.len().min(LINKED_NODES_MAX));
     let pairs = ids().flat_map(|one| ids().filter(move |it| one < *it).map(move |it| (one, it)));
-    let plain = pairs.clone().filter(|(one, it)| scene.link_kind(*one, *it) == LinkKind::Plain);
-    let draws_plain = plain.count() <= PLAIN_LINKS_MAX;
+    let is_slight = |kind| matches!(kind, LinkKind::Plain | LinkKind::Weak);
+    let slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
+    let are_few = slight.count() <= PLAIN_LINKS_MAX;
     for (one, other) in pairs {
         let paint = match scene.link_kind(one, other) {
-            LinkKind::Plain if draws_plain => Paint::line(Colour::Rule, 1.5),
-            LinkKind::Weak => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
+            LinkKind::Plain if are_few => Paint::line(Colour::Rule, 1.5),
+            LinkKind::Weak if are_few => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
             LinkKind::Strong => Paint::line(Colour::Quiet, 2.2),
-            LinkKind::Plain | LinkKind::None => continue,
+            LinkKind::Plain | LinkKind::Weak | LinkKind::None => continue,
         };
         let is_cut = scene.cut_links.iter().any(|link| (link.from, link.to) == (one, other));
-        // The arrow of a message stands for a plain link.
-        let is_plain = paint.stroke.is_some_and(|(colour, _)| colour == Colour::Rule);
-        let is_used = is_plain && is_used(scene, one, other);
+        // The arrow of a message stands for such a link.
+        let is_used = is_slight(scene.link_kind(one, other)) && is_used(flights, one, other);
         if !is_cut && !is_used && !scene.is_partitioned(one, other) {
             canvas.begin(Subject::Link(one, other));
             canvas.path(Route::between(nodes, one.index(), other.index()).0, paint);
@@ -164,10 +171,9 @@ fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Po
 pub(super) fn obstacle(
     scene: &Scene,
     nodes: &Arrangement,
-    name: MessageId,
+    (from, to): (NodeId, NodeId),
     route: &Route,
 ) -> Option<f32> {
-    let MessageId { from, to, .. } = name;
     if scene.is_partitioned(from, to) {
         if scene.messages.len() * scene.nodes.len() > WALL_SEARCHES_MAX {
             return Some(0.5);

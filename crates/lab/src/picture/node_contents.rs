@@ -19,6 +19,8 @@ pub(super) struct NodeContents {
     /// What it is doing: the first of these that has space is shown.
     pub(super) status: Vec<String>,
     pub(super) colour: Colour,
+    /// Whether its heading is filled with that colour.
+    pub(super) is_filled: bool,
     pub(super) lines: Vec<Line>,
 }
 
@@ -58,12 +60,15 @@ impl NodeContents {
             chip: None,
             status: vec![plain(node.role_word)],
             colour: role_colour(node.role.shape),
+            is_filled: false,
             lines: Vec::new(),
         };
         match run.illustration.cards.get(node.id.index()) {
             Some(card) => contents.take_card(run, node, card),
             None => contents.take_scene(run, node),
         }
+        contents.is_filled |= contents.colour == Colour::Leader;
+        contents.is_filled &= node.condition == Condition::Up && contents.colour != Colour::Quiet;
         if node.clock_ppm != 1_000_000 {
             let rate = words::decimal(node.clock_ppm.into(), 1_000_000);
             let clock = say("picture-clock", &[("rate", rate.into())]);
@@ -72,6 +77,7 @@ impl NodeContents {
         match node.condition {
             Condition::Up => {}
             Condition::Down => {
+                contents.sign = Some(icondata_lu::LuX.data);
                 (contents.status, contents.colour) =
                     (vec![plain("picture-crashed")], Colour::Quiet);
             }
@@ -83,7 +89,13 @@ impl NodeContents {
         contents
     }
 
+    /// The colour in which something of this colour stands in the heading.
+    pub(super) fn on_heading(&self, colour: Colour) -> Colour {
+        if self.is_filled { Colour::Paper } else { colour }
+    }
+
     fn take_card(&mut self, run: &ViewOfRun<'_>, node: &SceneNode, card: &Card) {
+        self.is_filled = card.is_filled;
         self.sign = card.sign.map(|sign| run.sign(sign));
         self.tag = Some(node.id.to_string()).filter(|id| *id != self.name);
         let chip =

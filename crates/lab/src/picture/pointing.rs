@@ -12,19 +12,23 @@ pub(super) use words::band_height;
 use super::canvas::Canvas;
 use super::direction::Direction;
 use super::geometry::{Point, Rect};
+use super::message_words::words_and_colour;
 use super::shapes::{Colour, Mark, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;
-use crate::base::scene::MessageId;
+use crate::base::scene::{MessageId, SceneMessage};
 use crate::run::scene_clients::clients_at;
 use crate::scenario::story::pointer::{Part, Target};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::FigurePlace;
+use faultline_sim::ClientId;
 use std::ops::Range;
 use targets::{Finder, Spot};
 
 /// The width of an outline, and how much wider than a line its halo is.
 const OUTLINE_WIDTH: f32 = 2.5;
-const HALO_WIDTH: f32 = 3.5;
+const HALO_WIDTH: f32 = 6.0;
+/// How many messages in flight are looked at.
+const LIT_MESSAGES_MAX: usize = 200;
 
 /// The pointer of a moment. Without one it draws nothing.
 pub(super) struct Pointing<'a> {
@@ -46,11 +50,37 @@ impl<'a> Pointing<'a> {
         Self { run, targets, words, figure }
     }
 
-    pub(super) fn is_at_message(&self, name: MessageId) -> bool {
-        self.targets.iter().any(|(part, _)| match part {
-            Part::Way(ends) => targets::joins(*ends, name.from, name.to),
-            _ => false,
+    pub(super) fn is_pointing(&self) -> bool {
+        !self.targets.is_empty()
+    }
+
+    /// Whether it points at a message with these words; with `None`, at any on this way.
+    pub(super) fn is_at_message(&self, (from, to): (NodeId, NodeId), words: Option<&str>) -> bool {
+        self.targets.iter().any(|(part, text)| {
+            matches!(part, Part::Way(ends) if targets::joins(*ends, from, to))
+                && words.zip(*text).is_none_or(|(words, text)| words.contains(text))
         })
+    }
+
+    /// The targets that name messages by a text: which ways each is about, and its text.
+    pub(super) fn worded_ways(
+        &self,
+    ) -> impl Iterator<Item = (impl Fn((NodeId, NodeId)) -> bool, &str)> {
+        self.targets.iter().filter_map(|target| match *target {
+            (Part::Way(ends), Some(text)) => {
+                Some((move |(from, to)| targets::joins(ends, from, to), text))
+            }
+            _ => None,
+        })
+    }
+
+    /// The clients that it names.
+    pub(super) fn clients(&self) -> Vec<ClientId> {
+        let client = |target: &Target<'_>| match target.0 {
+            Part::Client(id) => Some(id),
+            _ => None,
+        };
+        self.targets.iter().filter_map(client).collect()
     }
 
     /// Places the step's words.
@@ -77,6 +107,14 @@ impl<'a> Pointing<'a> {
         if spots.is_empty() {
             return;
         }
+        // A message stays lit even if another has its words.
+        let is_said = |it: &&SceneMessage| {
+            let way = (it.name.from, it.name.to);
+            self.is_at_message(way, None)
+                && self.is_at_message(way, words_and_colour(self.run, it).0.as_deref())
+        };
+        let messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX).filter(is_said);
+        lit.extend(messages.map(|it| Subject::Message(it.name)));
         let nodes = self.nodes_of(&lit);
         for mark in &mut canvas.picture.marks {
             mark.is_dimmed = !self.stays_lit(mark.subject, &lit, &nodes);
@@ -127,7 +165,8 @@ impl<'a> Pointing<'a> {
                     Subject::Message(name) => (name.from, name.to) == (from, to),
                     _ => false,
                 };
-                lit.contains(&subject) || lit.iter().any(is_on_it)
+                let is_named = self.worded_ways().any(|(is_on_way, _)| is_on_way((from, to)));
+                lit.contains(&subject) || lit.iter().any(is_on_it) || is_named
             }
             Subject::Message(_) => lit.contains(&subject) || (is_stage && is_at_figure),
             Subject::Client(_) => lit.contains(&subject),
@@ -155,27 +194,35 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
 }
 
-/// Outlines lie over everything, and the halo of a line lies under it.
+/// Outlines lie over everything, and the halo of a line or a message lies under it.
 fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
     let stage = Rect::at(Point::default(), canvas.picture.size).grown(-1.5);
     let mut halos = Vec::new();
     canvas.begin(Subject::Pointer);
+    let mut first_halo = usize::MAX;
     for spot in spots {
+        let subject = canvas.picture.marks[spot.mark].subject;
         if let Some(radius) = spot.radius {
             let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
-            let paint = Paint::line(Colour::Pointer, OUTLINE_WIDTH);
-            canvas.boxed(Rect::at(first, last - first), radius, paint);
+            let rect = Rect::at(first, last - first);
+            if let Subject::Message(_) | Subject::Link(..) = subject {
+                halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, HALO_WIDTH)));
+                first_halo = first_halo.min(spot.mark);
+            } else {
+                canvas.boxed(rect, radius, Paint::line(Colour::Pointer, OUTLINE_WIDTH));
+            }
             continue;
         }
+        first_halo = first_halo.min(spot.mark);
         for shape in &canvas.picture.marks[spot.mark].shapes {
-            if let Shape::Path(points, paint @ Paint { stroke: Some((_, width)), .. }) = shape {
-                let halo = Paint::line(Colour::Pointer, width + HALO_WIDTH);
-                halos.push(Shape::Path(points.clone(), halo.dashed_if(paint.is_dashed)));
+            if let Shape::Path(points, Paint { stroke: Some((_, width)), .. }) = shape {
+                let halo = Paint::line(Colour::Glow, width + HALO_WIDTH);
+                halos.push(Shape::Path(points.clone(), halo));
             }
         }
     }
-    if let Some(first) = spots.iter().filter(|it| it.radius.is_none()).map(|it| it.mark).min() {
+    if !halos.is_empty() {
         let mark = Mark { subject: Subject::Pointer, shapes: halos, is_dimmed: false };
-        canvas.picture.marks.insert(first, mark);
+        canvas.picture.marks.insert(first_halo, mark);
     }
 }

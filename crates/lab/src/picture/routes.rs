@@ -96,10 +96,10 @@ impl Route {
             })
     }
 
-    /// The same way a little to its right, so that the two directions can be told apart.
-    pub(super) fn kept_right(self) -> Self {
-        let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * 3.0;
-        Self(self.0.into_iter().map(|point| point + aside).collect())
+    /// Moves it to its right, so that the two directions can be told apart.
+    pub(super) fn move_right(&mut self, distance: f32) {
+        let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
+        self.0.iter_mut().for_each(|point| *point = *point + aside);
     }
 
     pub(super) fn length(&self) -> f32 {

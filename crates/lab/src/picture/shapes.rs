@@ -18,6 +18,33 @@ pub struct Picture {
     pub left_out: Vec<String>,
 }
 
+impl Picture {
+    /// Makes it so many times as large.
+    pub(super) fn magnify(&mut self, times: f32) {
+        let scale =
+            |rect: &mut Rect| *rect = Rect::around(rect.centre() * times, rect.size() * times);
+        let widen = |paint: &mut Paint| paint.stroke.iter_mut().for_each(|it| it.1 *= times);
+        for shape in self.marks.iter_mut().flat_map(|mark| &mut mark.shapes) {
+            match shape {
+                Shape::Box(rect, radius, paint) => {
+                    scale(rect);
+                    widen(paint);
+                    *radius *= times;
+                }
+                Shape::Path(points, paint) => {
+                    points.iter_mut().for_each(|point| *point = *point * times);
+                    widen(paint);
+                }
+                Shape::Text(rect, _, font, _) => {
+                    scale(rect);
+                    font.size *= times;
+                }
+                Shape::Sign(rect, ..) => scale(rect),
+            }
+        }
+    }
+}
+
 /// The shapes of one thing.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
@@ -132,6 +159,8 @@ pub enum Colour {
     Violation,
     /// What a step points at, and nothing else.
     Pointer,
+    /// The pale ground of a message or a line that a step points at.
+    Glow,
     /// One of six colours for terms and the like.
     Hue(u8),
     /// A value that is the name of a colour: an index into [`COLOUR_NAMES`].

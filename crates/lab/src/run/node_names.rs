@@ -14,7 +14,7 @@ impl NodeNames {
     /// The names that the scenario gives, or else the protocol. These never change, so any moment
     /// of the world will do.
     pub(crate) fn new(protocol: &str, world: &World, staging: &Staging) -> Self {
-        let cards = world.illustrate(Time::ZERO, &NoPast).cards;
+        let cards = world.illustrate(Time::ZERO, &NoPast, "").cards;
         let name = |node: NodeId| {
             let phrase = cards.get(node.index()).and_then(|card| card.name.as_ref());
             let own = || phrase.map(|phrase| Self::default().say(protocol, phrase));

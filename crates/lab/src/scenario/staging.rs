@@ -11,13 +11,13 @@ use faultline_kernel::{NodeId, Time};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// How many characters the name of a node has at most.
+/// How many characters the name of a node or of a focus has at most.
 const NAME_CHARS_MAX: usize = 24;
 /// The place of a node is given in so many parts of the stage's width and height.
 pub(crate) const PLACE_MAX: u16 = 1_000;
 
-/// How a scenario is presented. Its files have the keys of this in the steps, and in the tables
-/// `names` and `places`.
+/// How a scenario is presented. Its files have the keys of this in the steps, in the tables `names`
+/// and `places`, and as `focus`.
 ///
 /// What belongs to a step is kept under the step's time, so steps can be added and removed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -28,6 +28,7 @@ pub struct Staging {
     /// Both by the ids of nodes. As values they share the code of the other tables.
     pub(super) names: BTreeMap<String, Value>,
     pub(super) places: BTreeMap<String, Value>,
+    pub(crate) focus: String,
 }
 
 /// The time of a step, and how many steps before it have that time too.
@@ -57,6 +58,12 @@ pub(crate) fn key_of(steps: &[Step], place: usize) -> Option<StepKey> {
 }
 
 impl Staging {
+    /// Which of its protocol's pictures it is shown in; empty for the usual one.
+    #[must_use]
+    pub fn focus(&self) -> &str {
+        &self.focus
+    }
+
     /// The name that the scenario gives a node.
     #[must_use]
     pub fn name(&self, node: NodeId) -> Option<&str> {
@@ -89,6 +96,9 @@ impl Staging {
     }
 
     pub(super) fn check(&self, members: usize) -> Result<(), Error> {
+        if !self.focus.is_empty() {
+            check_line(&self.focus, NAME_CHARS_MAX).map_err(|error| error.within("focus"))?;
+        }
         let mut owners = BTreeMap::new();
         for (id, name) in &self.names {
             let checked = check_id(id, members).and_then(|()| check_name(id, name, &mut owners));

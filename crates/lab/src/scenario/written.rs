@@ -31,6 +31,8 @@ pub(super) struct WrittenScenario {
     summary: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     view: Option<OpenView>,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    focus: String,
     seed: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     time: Option<faultline_sim::swarm::TimeModel>,
@@ -153,6 +155,7 @@ impl From<WrittenScenario> for Scenario {
     fn from(written: WrittenScenario) -> Self {
         let mut staging = Staging::default();
         (staging.names, staging.places) = (written.names, written.places);
+        staging.focus = written.focus;
         let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
         let mut scenario = converted!(written, steps, staging);
         scenario.stage_steps(stagings);
@@ -164,11 +167,12 @@ impl From<Scenario> for WrittenScenario {
     fn from(mut scenario: Scenario) -> Self {
         let (names, places) =
             (take(&mut scenario.staging.names), take(&mut scenario.staging.places));
+        let focus = take(&mut scenario.staging.focus);
         let step = |(place, step): (usize, &Step)| {
             WrittenStep::join(step.clone(), scenario.staging_of(place).cloned().unwrap_or_default())
         };
         let steps = scenario.steps.iter().enumerate().map(step).collect();
-        converted!(scenario, steps, names, places)
+        converted!(scenario, steps, names, places, focus)
     }
 }
 

@@ -48,6 +48,33 @@ impl Session {
         picture::lay_out(&self.branch_run().play, &self.scene(), violation, size, direction)
     }
 
+    /// The id and the name of each picture that the protocol has, the usual one first. Empty if it
+    /// has only that.
+    #[must_use]
+    pub fn focuses(&self) -> Vec<(&'static str, String)> {
+        let prefix = [self.protocol.about.id, "-picture-focus"].concat();
+        let focus = |id: &'static str| {
+            let focus = id.strip_prefix(&prefix)?;
+            Some((focus.strip_prefix('-').or(focus.is_empty().then_some(""))?, words::plain(id)))
+        };
+        words::ids().filter_map(focus).collect()
+    }
+
+    /// The id of the picture that is shown; empty for the usual one.
+    #[must_use]
+    pub fn focus(&self) -> &str {
+        self.scenario.staging.focus()
+    }
+
+    /// Shows another of [`Session::focuses`]. The run stays as it is; links and files keep the
+    /// choice. An unknown id is ignored.
+    pub fn set_focus(&mut self, id: &str) {
+        if self.focuses().iter().any(|known| known.0 == id) {
+            id.clone_into(&mut self.scenario.staging.focus);
+            self.revision += 1;
+        }
+    }
+
     /// Puts the centre of a node at this place, in thousandths of the stage's width and height, or
     /// with `None` back where the layout has it. The run stays as it is; links and files keep the
     /// place. A node that does not exist is ignored.
@@ -78,7 +105,7 @@ impl Session {
     /// readers. Empty if the picture has no figure.
     #[must_use]
     pub fn figure_table(&self) -> Vec<Vec<String>> {
-        picture::figure_table(&self.branch_run().play, &self.scene())
+        picture::figure_table(&self.branch_run().play, &self.scene(), self.focus())
     }
 
     /// The logs of all nodes, or their fields, in at most so many columns.

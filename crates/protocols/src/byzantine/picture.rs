@@ -20,6 +20,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let config = moment.config;
     let has_table = !config.signed && config.generals > ON_CARDS_MAX;
     let mut picture = Illustration::default();
+    picture.stage_needed = Some([660, 400]);
     picture.structure = Structure::Ring;
     for general in config.not_on(&[]) {
         let mut card = heading(config, general, known(moment, general));

@@ -5,3 +5,4 @@ mod lanes;
 mod replicas;
 mod rings;
 mod services;
+mod steps;

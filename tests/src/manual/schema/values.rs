@@ -14,7 +14,8 @@ pub(super) fn definitions() -> Definitions {
     let node = refer("node");
     let by_node =
         |it: Value| json!({ "type": "object", "propertyNames": node, "additionalProperties": it });
-    let target = "^(client|(N|\\*)>(N|\\*)|(N|figure(\\.N)?)(:.+)?)$".replace('N', "n[1-9][0-9]*");
+    let target = "^(client|c[1-9][0-9]*|((N|\\*)>(N|\\*)|N|figure(\\.N)?)(:.+)?)$"
+        .replace('N', "n[1-9][0-9]*");
     let targets =
         json!({ "type": "array", "items": refer("target"), "minItems": 1, "maxItems": 6 });
     let Value::Object(definitions) = json!({

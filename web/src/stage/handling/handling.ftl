@@ -1,6 +1,7 @@
 # The texts for handling the stage. They are loaded with it.
 
 page-zoom-group = View
+page-focus = Picture
 page-magnify = Zoom in on the diagram
 page-reduce = Zoom out of the diagram
 page-show-all = Show the whole diagram

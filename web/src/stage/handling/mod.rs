@@ -5,6 +5,7 @@
 //! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
 
 mod actions;
+mod focus_choice;
 mod gestures;
 mod keys;
 mod lit_names;

@@ -116,6 +116,7 @@ pub(super) fn view_buttons(ctx: &Context<Handling>, zoom: f32) -> Html {
             { button("page-reduce", MINUS, zoom > 1.0, zoom_by(1.0 / ZOOM_STEP)) }
             { button("page-show-all", CORNERS, zoom > 1.0, zoom_by(0.0)) }
             { button("page-put-back", BACK, has_placed, put_back) }
+            { super::focus_choice::view(props) }
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! Finds what a step points at among the marks of a picture.
 
 use crate::base::scene::Scene;
+use crate::picture::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 use crate::scenario::story::pointer::{Part, Target};
@@ -66,6 +67,7 @@ impl Finder<'_> {
             Part::Clients => {
                 self.things(&self.marks(&|it| matches!(it.subject, Subject::Client(_))))
             }
+            Part::Client(id) => self.things(&self.marks(&|it| it.subject == Subject::Client(id))),
             Part::Figure(None) => {
                 let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
                 let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
@@ -157,6 +159,8 @@ impl Finder<'_> {
             (Part::Figure(None), Subject::Figure | Subject::InFigure(_) | Subject::Partition) => {
                 true
             }
+            (Part::Way(ends), Subject::Link(from, to)) => joins(ends, from, to),
+            (Part::Way(ends), Subject::Message(name)) => joins(ends, name.from, name.to),
             _ => false,
         };
         let find = |is_it: &dyn Fn(&str) -> bool| {
@@ -172,6 +176,9 @@ impl Finder<'_> {
             }
             spots
         };
+        if let Part::Way(_) = part {
+            return find(&|drawn| drawn.contains(&text.replace('\u{a0}', " ")));
+        }
         let mut spots = find(&|drawn| drawn == text);
         if let Part::Node(_) = part {
             if spots.is_empty() {
@@ -189,6 +196,10 @@ impl Finder<'_> {
             && card.size().x >= CARD_WIDTH_MIN
             && card.encloses(text)
         {
+            if text.bottom < card.top + HEADING_HEIGHT {
+                let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card }.grown(1.5);
+                return Spot { mark, rect, radius: Some(CORNER_RADIUS + 1.5) };
+            }
             let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
             let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
             // A bar below the row belongs to it.

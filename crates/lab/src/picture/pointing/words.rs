@@ -7,8 +7,8 @@ use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::shapes::{Colour, Paint, Picture, Shape, Subject};
 
-const FONT: Font = Font::HEADING;
-const LINE_HEIGHT: f32 = 16.0;
+const FONT: Font = Font::NAME;
+const LINE_HEIGHT: f32 = 17.0;
 const PADDING: Point = Point::new(9.0, 4.0);
 /// The free space around the box, and the best length of its line.
 const CLEARANCE: f32 = 3.0;

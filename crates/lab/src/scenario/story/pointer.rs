@@ -4,6 +4,7 @@ use crate::Error;
 use crate::base::error::quoted;
 use crate::scenario::staging::{check_exists, check_line};
 use faultline_kernel::NodeId;
+use faultline_sim::ClientId;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -32,6 +33,7 @@ pub(crate) enum Part {
     /// The messages from one node to another; `None` is any node.
     Way([Option<NodeId>; 2]),
     Clients,
+    Client(ClientId),
     /// The figure, or what belongs to one node in it.
     Figure(Option<NodeId>),
 }
@@ -46,6 +48,7 @@ impl fmt::Display for Part {
             Self::Node(node) => node.fmt(f),
             Self::Way([from, to]) => write!(f, "{}>{}", end(from), end(to)),
             Self::Clients => f.write_str("client"),
+            Self::Client(id) => id.fmt(f),
             Self::Figure(None) => f.write_str("figure"),
             Self::Figure(Some(node)) => write!(f, "figure.{node}"),
         }
@@ -58,8 +61,9 @@ fn parse(written: &str) -> Option<Target<'_>> {
     let part = match (part, part.split_once('>'), part.strip_prefix("figure.")) {
         ("client", ..) if text.is_none() => Part::Clients,
         ("figure", ..) => Part::Figure(None),
-        (_, Some((from, to)), _) if text.is_none() => Part::Way([end(from)?, end(to)?]),
+        (_, Some((from, to)), _) => Part::Way([end(from)?, end(to)?]),
         (.., Some(node)) => Part::Figure(Some(NodeId::parse(node)?)),
+        _ if part.starts_with('c') && text.is_none() => Part::Client(ClientId::parse(part)?),
         _ => Part::Node(NodeId::parse(part)?),
     };
     Some((part, text))
@@ -95,15 +99,15 @@ impl Pointer {
 fn check_target(written: &str, members: usize) -> Result<(), Error> {
     let (part, text) = parse(written).ok_or_else(|| {
         Error::new(format!(
-            "“{}” is none of n1, n1:TEXT, n1>n2, n1>*, *>n2, client, figure, figure:TEXT, \
-             figure.n1, figure.n1:TEXT",
+            "“{}” is none of n1, n1:TEXT, n1>n2, n1>*, *>n2, n1>n2:TEXT, client, c1, figure, \
+             figure:TEXT, figure.n1, figure.n1:TEXT",
             quoted(written)
         ))
     })?;
     let nodes = match part {
         Part::Node(node) => [Some(node), None],
         Part::Way(ends) => ends,
-        Part::Clients => [None; 2],
+        Part::Clients | Part::Client(_) => [None; 2],
         Part::Figure(node) => [node, None],
     };
     nodes.into_iter().flatten().try_for_each(|node| check_exists(node, members))?;
