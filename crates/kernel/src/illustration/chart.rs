@@ -16,6 +16,10 @@ pub struct Chart {
     pub whole: Option<u64>,
     /// A line across the chart, with its meaning.
     pub threshold: Option<(u64, Phrase)>,
+    /// Further lines across the chart to compare with, such as the number of a healthy system.
+    pub levels: Vec<(u64, Phrase, Tint)>,
+    /// What happened when, such as a crash, the earliest first. The latest are named first.
+    pub marks: Vec<(Time, Phrase, Tint)>,
     /// How many make one unit of the axis: 1, or 1000 for thousandths.
     pub per_unit: u64,
     /// With this, only so much of the latest time is shown.
@@ -26,7 +30,17 @@ impl Chart {
     /// A chart of these curves.
     #[must_use]
     pub fn new(title: Phrase, series: Vec<Series>) -> Self {
-        Self { title, series, whole: None, threshold: None, per_unit: 1, window: None }
+        let (levels, marks) = (Vec::new(), Vec::new());
+        Self {
+            title,
+            series,
+            whole: None,
+            threshold: None,
+            levels,
+            marks,
+            per_unit: 1,
+            window: None,
+        }
     }
 }
 
@@ -42,13 +56,15 @@ pub struct Series {
     pub points: Vec<(Time, u64)>,
     /// Whether straight lines join the points. Otherwise a number holds until the next one.
     pub is_joined: bool,
+    /// Whether it is only there to compare with. It is dashed, and has no area below it.
+    pub is_comparison: bool,
 }
 
 impl Series {
     /// A count that changes in steps.
     #[must_use]
     pub fn steps(name: Option<Phrase>, tint: Tint, points: Vec<(Time, u64)>) -> Self {
-        Self { name, tint, points, is_joined: false }
+        Self { name, tint, points, is_joined: false, is_comparison: false }
     }
 }
 
@@ -62,13 +78,17 @@ pub struct Histogram {
     pub samples: Vec<Span>,
     /// How many have no time, and what became of them, such as "refused".
     pub others: Vec<(u64, Phrase)>,
+    /// Times to compare with, such as a timeout.
+    pub marks: Vec<(Span, Phrase)>,
+    /// The axis shows at least this, so that two runs can be compared.
+    pub axis_min: Span,
 }
 
 impl Histogram {
     /// A histogram of these times.
     #[must_use]
     pub fn new(title: Phrase, samples: Vec<Span>) -> Self {
-        Self { title, samples, others: Vec::new() }
+        Self { title, samples, others: Vec::new(), marks: Vec::new(), axis_min: Span::ZERO }
     }
 }
 
@@ -81,12 +101,16 @@ pub struct Bars {
     /// Each number with its name and colour. Their number never changes; one with an empty name
     /// is left blank.
     pub bars: Vec<(Phrase, u64, Tint)>,
+    /// The id of the message that gives a number its word, with `$count`.
+    pub unit: Option<&'static str>,
+    /// A line across the bars to compare with, such as an equal share. It is there from the start.
+    pub level: Option<(u64, Phrase)>,
 }
 
 impl Bars {
     /// These bars.
     #[must_use]
     pub fn new(title: Phrase, bars: Vec<(Phrase, u64, Tint)>) -> Self {
-        Self { title, bars }
+        Self { title, bars, unit: None, level: None }
     }
 }

@@ -14,6 +14,9 @@ pub struct Grid {
     pub rows: Vec<(Phrase, Option<NodeId>)>,
     /// The columns.
     pub columns: Vec<Column>,
+    /// For how many columns a grid that grows keeps empty slots. Its cells keep their size until
+    /// there are more. With 0, the columns that it has fill the space.
+    pub slots: usize,
     /// A heading, and for each row what follows from its cells.
     pub results: Option<(Phrase, Vec<Vec<Phrase>>)>,
     /// What the looks of cells mean: each as a cell whose text is its meaning.
@@ -30,7 +33,7 @@ impl Grid {
     /// A grid without columns.
     #[must_use]
     pub fn with_rows(title: Phrase, rows: Vec<(Phrase, Option<NodeId>)>) -> Self {
-        Self { title, rows, columns: Vec::new(), results: None, key: Vec::new() }
+        Self { title, rows, columns: Vec::new(), slots: 0, results: None, key: Vec::new() }
     }
 
     /// The same with the ids of what a filled cell means, and what a hollow one.

@@ -18,8 +18,33 @@ pub struct KeyRing {
     pub keys: Vec<RingKey>,
     /// Lines across the ring, such as fingers, or the hops of a lookup with their numbers.
     pub chords: Vec<Trace>,
-    /// A few lines in the middle; the first is the largest.
+    /// Arrows to the next node clockwise, such as successors, which run around the ring. One that
+    /// passes a node leads across the ring, and so stands out.
+    pub rim: Vec<Trace>,
+    /// A few lines in the middle, or beside the ring; the first is the largest.
     pub centre: Vec<Phrase>,
+    /// Whether nodes and keys have their positions written beside them, where there is space.
+    pub shows_positions: bool,
+    /// What its parts mean.
+    pub legend: Vec<(RingPart, Phrase)>,
+}
+
+/// A part of a key ring that its legend explains.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum RingPart {
+    /// An arc with the node at its end.
+    Arc,
+    /// A filled key.
+    Key,
+    /// A hollow key.
+    HollowKey,
+    /// An arrow of the rim.
+    Rim,
+    /// A chord that tells what has happened.
+    Chord,
+    /// A dashed chord.
+    WeakChord,
 }
 
 impl KeyRing {

@@ -15,7 +15,7 @@ mod tree;
 pub use card::{Card, Content, Row};
 pub use chart::{Bars, Chart, Histogram, Series};
 pub use grid::{Column, Grid};
-pub use key_ring::{KeyRing, RingArc, RingKey};
+pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};

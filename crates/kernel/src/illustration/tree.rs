@@ -16,13 +16,18 @@ pub struct Tree {
     pub levels: Vec<Phrase>,
     /// The things, each after its parents.
     pub branches: Vec<Branch>,
+    /// Whether each thing points at its parents, as a block does with a hash.
+    pub points_back: bool,
+    /// What the looks of things mean: each as a cell whose text is its meaning.
+    pub key: Vec<Cell>,
 }
 
 impl Tree {
     /// An empty tree that grows from left to right.
     #[must_use]
     pub fn new(title: Phrase) -> Self {
-        Self { title, grows_down: false, levels: Vec::new(), branches: Vec::new() }
+        let (levels, branches, key) = (Vec::new(), Vec::new(), Vec::new());
+        Self { title, grows_down: false, levels, branches, points_back: false, key }
     }
 }
 

@@ -84,8 +84,8 @@ impl Canvas {
 
     /// The title of a figure, at the top of its area.
     pub(super) fn title(&mut self, title: &str, area: Rect) {
-        let is_long = Font::HEADING.width(title) > area.size().x;
-        let font = if is_long { Font::SMALL } else { Font::HEADING };
+        let fits = |font: &Font| font.width(title) <= area.size().x;
+        let font = [Font::TITLE, Font::HEADING].into_iter().find(fits).unwrap_or(Font::SMALL);
         if self.fits(title, font, area.size().x) {
             self.text(Point::new(area.left, area.top + 8.0), Align::Left, title, font, Colour::Ink);
         }

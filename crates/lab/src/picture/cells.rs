@@ -3,13 +3,16 @@
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect};
-use super::shapes::{Colour, Paint};
+use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use faultline_kernel::illustration::Cell;
 
 /// The height of a cell with one line, and the space beside its text.
 pub(super) const CELL_HEIGHT: f32 = 18.0;
 const PADDING: f32 = 4.0;
+/// In a key: the width of a sample with its gap, and the gap behind its meaning.
+const SAMPLE_WIDTH: f32 = 17.0;
+const KEY_GAP: f32 = 12.0;
 
 /// A cell in words and colours.
 #[derive(Clone)]
@@ -52,4 +55,40 @@ impl SmallBox {
         canvas.boxed(rect, 4.0, self.paint());
         canvas.text(rect.centre(), Align::Middle, &self.text, Font::SMALL_BOLD, self.ink());
     }
+}
+
+/// The width of a key in one line: of cells whose texts say what their looks mean.
+pub(super) fn key_width(run: &ViewOfRun<'_>, key: &[Cell]) -> f32 {
+    let width = |look: &Cell| SAMPLE_WIDTH + Font::SMALL.width(&run.say(&look.text)) + KEY_GAP;
+    key.iter().map(width).sum::<f32>() - KEY_GAP
+}
+
+/// Draws a key. The upper edge of `lines` is the middle of its first line, and the lower edge that
+/// of its second one, if it may have two.
+pub(super) fn draw_key(canvas: &mut Canvas, run: &ViewOfRun<'_>, key: &[Cell], lines: Rect) {
+    canvas.begin(Subject::Legend);
+    let mut next = Point::new(lines.left, lines.top);
+    for cell in key {
+        let look = SmallBox::of(run, cell);
+        let width = SAMPLE_WIDTH + Font::SMALL.width(&look.text);
+        if next.x + width > lines.right && next.y < lines.bottom {
+            next = Point::new(lines.left, lines.bottom);
+        }
+        if canvas.fits(&look.text, Font::SMALL, lines.right - next.x - SAMPLE_WIDTH) {
+            let sample = Rect::at(next - Point::new(0.0, 6.5), Point::new(13.0, 13.0));
+            canvas.boxed(sample, 3.0, look.paint());
+            if let Some(sign) = cell.sign {
+                canvas.sign(sample.centre(), 10.0, run.sign(sign), look.ink());
+            }
+            let start = next + Point::new(SAMPLE_WIDTH, 0.0);
+            canvas.text(start, Align::Left, &look.text, Font::SMALL, Colour::Soft);
+            next.x += width + KEY_GAP;
+        }
+    }
+}
+
+/// The line for a key behind the title of a figure, if it has space there.
+pub(super) fn key_behind(title: &str, key_width: f32, area: Rect) -> Option<Rect> {
+    let (left, middle) = (area.left + Font::TITLE.width(title) + 24.0, area.top + 8.0);
+    (left + key_width < area.right).then_some(Rect { left, top: middle, bottom: middle, ..area })
 }

@@ -1,39 +1,28 @@
 //! The chart: numbers over time, up to the present moment.
 
+use super::axes::{Labels, round_up, titled};
 use super::canvas::{Align, Canvas};
 use super::figure::Drawn;
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Paint};
+use super::spread::spread;
 use super::view_of_run::{ViewOfRun, colour_of};
+use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::{self, plain, say};
-use faultline_kernel::illustration::{Chart, Phrase, Series};
+use faultline_kernel::illustration::{Chart, Phrase, Series, Tint};
 use faultline_kernel::{Span, Time};
 
-/// The height that a chart has at most.
-const HEIGHT_MAX: f32 = 300.0;
 /// The shortest time that the axis shows, in microseconds. It doubles when the run gets there.
 const AXIS_MIN_US: u64 = 125_000;
-
-/// Writes the title of a figure, and returns the space below it, of at most this height.
-pub(super) fn titled(
-    canvas: &mut Canvas,
-    run: &ViewOfRun<'_>,
-    title: &Phrase,
-    area: Rect,
-    height_max: f32,
-) -> Rect {
-    let size = Point::new(area.size().x, area.size().y.min(height_max));
-    let area = Rect::around(area.centre(), size);
-    canvas.title(&run.say(title), area);
-    Rect { top: area.top + 22.0, ..area }
-}
-
-/// The least of 1, 2, 5, 10, 20 and so on that is not below a number.
-pub(super) fn round_up(number: u64) -> u64 {
-    let steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    steps.into_iter().find(|step| *step >= number).unwrap_or(u64::MAX)
-}
+/// The share of the width that the names at the ends of the curves may take.
+const NAMES_SHARE_MAX: f32 = 0.32;
+/// The gap between the end of a curve and its name.
+const NAME_GAP: f32 = 10.0;
+/// How many marks are drawn at most: the latest.
+const MARKS_MAX: usize = 16;
+/// With more curves than these, none has an area below it.
+const FILLED_MAX: usize = 3;
 
 /// The axes of a chart.
 struct Plot {
@@ -86,43 +75,137 @@ fn latest(chart: &Chart, series: &Series) -> String {
     }
 }
 
-/// Writes the name and the latest number of each curve that has a name, in as many lines as it
-/// takes. Returns the space below.
+/// The name of a curve with its latest number.
+fn label(run: &ViewOfRun<'_>, chart: &Chart, series: &Series) -> String {
+    let name = series.name.as_ref().map(|name| run.say(name) + ": ");
+    name.unwrap_or_default() + &latest(chart, series)
+}
+
+fn colour(tint: Tint) -> Colour {
+    match colour_of(tint) {
+        // Words in the quiet colour would be too faint.
+        Some(Colour::Quiet) => Colour::Soft,
+        colour => colour.unwrap_or(Colour::Ink),
+    }
+}
+
+/// The font for names at the ends of the curves and the width that they need, if they have it.
+fn margin(run: &ViewOfRun<'_>, chart: &Chart, top: u64, area: Rect) -> Option<(Font, f32)> {
+    // It has space for the highest number of the axis, so it stays as the numbers change.
+    let widest = |font: Font| {
+        let width = |series: &Series| {
+            let usual = Series::steps(series.name.clone(), Tint::Plain, vec![(Time::ZERO, top)]);
+            let reserve = if chart.per_unit > 1 { ".0" } else { "" };
+            font.width(&(label(run, chart, &usual) + reserve))
+                .max(font.width(&label(run, chart, series)))
+        };
+        chart.series.iter().map(width).fold(0.0, f32::max) + NAME_GAP + 1.0
+    };
+    let fits = |(font, width): &(Font, f32)| {
+        let height = float(chart.series.len()) * (font.line_height() + 1.0);
+        *width <= area.size().x * NAMES_SHARE_MAX && height <= area.size().y - 24.0
+    };
+    [Font::TITLE, Font::HEADING].map(|font| (font, widest(font))).into_iter().find(fits)
+}
+
+/// Writes the names above the chart, in as many lines as it takes. Returns the space below.
 fn draw_key(canvas: &mut Canvas, run: &ViewOfRun<'_>, chart: &Chart, area: Rect) -> Rect {
     let (mut next, mut top) = (Point::new(area.left, area.top + 7.0), area.top);
     for series in &chart.series {
-        let Some(name) = &series.name else { continue };
-        let text = [&run.say(name), ": ", &latest(chart, series)].concat();
-        let width = Font::SMALL_BOLD.width(&text);
+        let text = label(run, chart, series);
+        let width = Font::HEADING.width(&text);
         if next.x > area.left && next.x + width > area.right {
-            next = Point::new(area.left, next.y + 15.0);
+            next = Point::new(area.left, next.y + 16.0);
         }
         let space = if next.y < area.bottom - 70.0 { area.size().x } else { 0.0 };
-        if canvas.fits(&text, Font::SMALL_BOLD, space) {
-            let colour = colour_of(series.tint).unwrap_or(Colour::Ink);
-            canvas.text(next, Align::Left, &text, Font::SMALL_BOLD, colour);
-            (next.x, top) = (next.x + width + 14.0, next.y - 2.0);
+        if canvas.fits(&text, Font::HEADING, space) {
+            canvas.text(next, Align::Left, &text, Font::HEADING, colour(series.tint));
+            (next.x, top) = (next.x + width + 14.0, next.y + 10.0);
         }
     }
     Rect { top, ..area }
 }
 
 fn draw_axes(canvas: &mut Canvas, chart: &Chart, plot: &Plot) {
-    for value in [0, plot.top] {
+    let has_half = plot.top.is_multiple_of(2) && plot.area.size().y >= 70.0;
+    for value in [0, plot.top].into_iter().chain(has_half.then_some(plot.top / 2)) {
         let line = plot.across(value);
-        canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(value > 0));
+        canvas.path(line, Paint::line(if value > 0 { Colour::Rule } else { Colour::Soft }, 1.0));
         let end = line[0] - Point::new(6.0, 0.0);
         canvas.text(end, Align::Right, &number(chart, value), Font::SMALL, Colour::Soft);
     }
-    let half = Span(plot.length.0 / 2);
-    for (after, align) in [(half, Align::Middle), (plot.length, Align::Right)] {
-        let foot = plot.at(plot.begin + after, 0);
-        canvas.path([foot, foot + Point::new(0.0, 4.0)], Paint::line(Colour::Quiet, 1.0));
+    let parts = if plot.area.size().x >= 400.0 { 4 } else { 2 };
+    for part in 1..=parts {
+        let time = plot.begin + Span(plot.length.0 * part / parts);
+        let foot = plot.at(time, 0);
+        canvas.path([foot, foot + Point::new(0.0, 4.0)], Paint::line(Colour::Soft, 1.0));
         // A window moves, so its axis counts from the beginning of the run.
-        let after = if chart.window.is_some() { Span(plot.begin.0 + after.0) } else { after };
-        let below = foot + Point::new(0.0, 12.0);
+        let after = time.since(if chart.window.is_some() { Time::ZERO } else { plot.begin });
+        let (below, align) =
+            (foot + Point::new(0.0, 12.0), if part < parts { Align::Middle } else { Align::Right });
         canvas.text(below, align, &words::span(after), Font::SMALL, Colour::Soft);
     }
+}
+
+/// The threshold and the other lines across the chart.
+fn levels(chart: &Chart) -> impl Iterator<Item = (u64, &Phrase, Tint)> {
+    let threshold = chart.threshold.iter().map(|it| (it.0, &it.1, Tint::Warning));
+    threshold.chain(chart.levels.iter().map(|it| (it.0, &it.1, it.2)))
+}
+
+/// The lines across the chart, and those down it at the times of its marks.
+fn draw_lines(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    (chart, plot): (&Chart, &Plot),
+    labels: &mut Labels,
+) {
+    let font = Font::HEADING;
+    for (value, meaning, tint) in levels(chart) {
+        let (line, text) = (plot.across(value), run.say(meaning));
+        canvas.path(line, Paint::line(colour(tint), 1.8).dashed_if(true));
+        let inset = Point::new(font.width(&text) / 2.0 + 4.0, 0.0);
+        let along = [line[0] + inset, line[1] - inset, line[0].towards(line[1], 0.5)];
+        let centres = [-10.0, 10.0].map(|down| along.map(|it| it + Point::new(0.0, down)));
+        labels.place(canvas, (text, font, colour(tint)), centres.as_flattened());
+    }
+    let marks = chart.marks.iter().rev().filter(|mark| mark.0 >= plot.begin);
+    for (time, meaning, tint) in marks.take(MARKS_MAX) {
+        let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), run.say(meaning));
+        canvas.path(line, Paint::line(colour(*tint), 1.4).dashed_if(true));
+        let aside = font.width(&text) / 2.0 + 4.0;
+        let row = |down| [-aside, aside].map(|across| line[1] + Point::new(across, down));
+        let centres = [9.0, 26.0, 43.0].map(row);
+        labels.place(canvas, (text, font, colour(*tint)), centres.as_flattened());
+    }
+}
+
+/// Draws the curves, and returns their ends.
+fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Vec<Point> {
+    let mut ends = Vec::new();
+    for series in &chart.series {
+        let (curve, colour) = (plot.curve(series, now), colour(series.tint));
+        let end = curve.last().copied().unwrap_or(plot.at(now, 0));
+        let has_area = chart.series.len() <= FILLED_MAX && !series.is_comparison;
+        if let Some(start) = curve.first().filter(|_| has_area) {
+            let feet = [end.x, start.x].map(|x| Point::new(x, plot.area.bottom));
+            canvas.path([&curve[..], &feet].concat(), Paint::faint(colour));
+        }
+        let width = if series.is_comparison { 2.0 } else { 2.8 };
+        canvas.path(curve, Paint::line(colour, width).dashed_if(series.is_comparison));
+        canvas.path([end, end], Paint::line(colour, 9.0));
+        ends.push(end);
+    }
+    ends
+}
+
+/// For the end of each curve, the height of its name. No two names touch.
+fn heights_of_names(ends: &[Point], font: Font, plot: &Plot) -> Vec<(usize, f32)> {
+    let order = sorted_by_key(&Vec::from_iter(0..ends.len()), |it| [ends[*it].y as u64, 0, 0]);
+    let pitch = font.line_height() + 1.0;
+    let wanted: Vec<_> = order.iter().map(|it| (ends[*it].y, pitch)).collect();
+    let bounds = [plot.area.top - pitch, plot.area.bottom - pitch / 2.0];
+    order.into_iter().zip(spread(&wanted, bounds)).collect()
 }
 
 impl Drawn for Chart {
@@ -131,8 +214,7 @@ impl Drawn for Chart {
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
-        let area = titled(canvas, run, &self.title, area, HEIGHT_MAX);
-        let area = draw_key(canvas, run, self, area);
+        let area = titled(canvas, run, &self.title, area, area.size().x.max(260.0) * 1.2);
         let now = run.scene.moment.time;
         let first = self.series.iter().filter_map(|it| it.points.first()).map(|it| it.0).min();
         let begin = first.unwrap_or(now).min(now);
@@ -140,40 +222,31 @@ impl Drawn for Chart {
             Span(now.since(begin).0.div_ceil(AXIS_MIN_US).next_power_of_two() * AXIS_MIN_US);
         let begin = self.window.map_or(begin, |window| Time(now.0.saturating_sub(window.0)));
         let shown = self.series.iter().flat_map(|it| &it.points).map(|it| it.1);
-        let highest = shown.chain(self.threshold.iter().map(|it| it.0 + it.0 / 4)).max();
+        let highest = shown.chain(levels(self).map(|it| it.0 + it.0 / 5)).max();
         let top = self.whole.unwrap_or_else(|| round_up(highest.unwrap_or(0).max(2))).max(1);
-        let left = area.left + Font::SMALL.width(&number(self, top)) + 6.0;
-        let inner = Rect { left, top: area.top + 22.0, right: area.right - 6.0, ..area };
-        let inner = Rect { bottom: area.bottom - 20.0, ..inner };
+        let margin = margin(run, self, top, area);
+        let area = if margin.is_some() { area } else { draw_key(canvas, run, self, area) };
+        let numbers = [top, top / 2].map(|it| Font::SMALL.width(&number(self, it)));
+        let inner = Rect {
+            left: area.left + numbers[0].max(numbers[1]) + 6.0,
+            top: area.top + 10.0,
+            right: area.right - margin.map_or(6.0, |it| it.1),
+            bottom: area.bottom - 20.0,
+        };
         let plot = Plot { area: inner, begin, length: self.window.unwrap_or(grown), top };
         draw_axes(canvas, self, &plot);
-        let mut taken = None;
-        if let Some((value, meaning)) = &self.threshold {
-            let (line, text) = (plot.across(*value), run.say(meaning));
-            canvas.path(line, Paint::line(Colour::Warning, 1.6).dashed_if(true));
-            if canvas.fits(&text, Font::SMALL_BOLD, inner.size().x - 4.0) {
-                let start = line[0] + Point::new(4.0, -9.0);
-                canvas.text(start, Align::Left, &text, Font::SMALL_BOLD, Colour::Warning);
-                taken = Some(Rect::at(start - Point::new(0., 7.), Font::SMALL_BOLD.measure(&text)));
+        let ends = draw_curves(canvas, self, &plot, now);
+        let mut labels = Labels::within(Rect { left: inner.left, bottom: inner.bottom, ..area });
+        if let Some((font, _)) = margin {
+            for (place, height) in heights_of_names(&ends, font, &plot) {
+                let series = &self.series[place];
+                let text = label(run, self, series);
+                let centre = Point::new(ends[place].x + NAME_GAP + font.width(&text) / 2.0, height);
+                labels.place(canvas, (text, font, colour(series.tint)), &[centre]);
             }
         }
-        for series in &self.series {
-            let colour = colour_of(series.tint).unwrap_or(Colour::Ink);
-            let curve = plot.curve(series, now);
-            let end = curve.last().copied().unwrap_or(plot.at(now, 0));
-            if let ([_], Some(start)) = (&self.series[..], curve.first()) {
-                let feet = [end.x, start.x].map(|x| Point::new(x, inner.bottom));
-                canvas.path([&curve[..], &feet].concat(), Paint::faint(colour));
-            }
-            canvas.path(curve, Paint::line(colour, 2.4));
-            canvas.path([end, end], Paint::line(colour, 8.0));
-            let label = latest(self, series);
-            let above = Rect::around(end - Point::new(0.0, 14.0), Font::HEADING.measure(&label));
-            let above = above.moved_into(Rect { left: inner.left, ..area });
-            if series.name.is_none() && taken.is_none_or(|taken| taken.gap_to(above) > 1.0) {
-                canvas.text(above.centre(), Align::Middle, &label, Font::HEADING, colour);
-            }
-        }
+        draw_lines(canvas, run, (self, &plot), &mut labels);
+        labels.write(canvas);
     }
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
@@ -185,7 +258,9 @@ impl Drawn for Chart {
         };
         let mut table = vec![vec![title.clone(), plain("picture-now"), plain("picture-highest")]];
         table.extend(self.series.iter().map(row));
-        table.extend(self.threshold.iter().map(|it| vec![run.say(&it.1), number(self, it.0)]));
+        table.extend(levels(self).map(|it| vec![run.say(it.1), number(self, it.0)]));
+        let marks = &self.marks[self.marks.len().saturating_sub(MARKS_MAX)..];
+        table.extend(marks.iter().map(|it| vec![run.say(&it.1), words::span(Span(it.0.0))]));
         table
     }
 }

@@ -52,6 +52,7 @@ picture-arrow = { $what } to { $to }, { $fate ->
 }
 picture-on-ring = On the ring
 picture-position = position
+picture-at-position = at { $position }
 picture-follows = follows
 picture-holds = holds
 picture-who = who is there

@@ -37,6 +37,7 @@ impl Font {
     pub(super) const SMALL_BOLD: Self = Self { size: 12.0, is_bold: true };
     pub(super) const HEADING: Self = Self { size: 13.0, is_bold: true };
     pub(super) const NAME: Self = Self { size: 14.0, is_bold: true };
+    pub(super) const TITLE: Self = Self { size: 15.0, is_bold: true };
 
     pub(super) fn line_height(self) -> f32 {
         self.size + 2.0

@@ -1,10 +1,11 @@
 //! The grid: a row of cells for each node, such as logs by index or votes by ballot.
 
 use super::canvas::{Align, Canvas};
-use super::cells::SmallBox;
+use super::cells::{SmallBox, draw_key, key_behind, key_width};
 use super::figure::Drawn;
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
+use super::magnify::{FACTORS, magnify, reduced};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::base::scene::Condition;
@@ -21,7 +22,13 @@ const ROW_FOR_TWO_LINES: f32 = 39.0;
 const GAP: f32 = 4.0;
 const PADDING: f32 = 5.0;
 const CELL_WIDTH_MIN: f32 = 14.0;
-const CELL_WIDTH_BEST: f32 = 52.0;
+/// The width that is kept for a column which has not come yet, and the most that one is given.
+const SLOT_WIDTH: f32 = 48.0;
+const COLUMN_WIDTH_MAX: f32 = 116.0;
+/// How many empty slots a grid without columns has at least.
+const SLOTS_MIN: usize = 4;
+/// The least height of a row that is then magnified.
+const ROW_MAGNIFIED_MIN: f32 = 25.0;
 
 /// The width of a sign with its gap.
 const SIGN_WIDTH: f32 = 16.0;
@@ -68,44 +75,139 @@ fn has_look(cell: &Cell, look: &Cell) -> bool {
     has_tint && look.filled == cell.filled && (look.sign.is_none() || look.sign == cell.sign)
 }
 
-/// A grid in its place.
+/// A grid in its place, before it is magnified.
 struct Table<'a> {
     run: &'a ViewOfRun<'a>,
     grid: &'a Grid,
     /// The upper edge of the first row.
     top: f32,
     row_height: f32,
+    /// The widths of the names and of the columns.
+    names_width: f32,
+    widths: Vec<f32>,
+    /// The lines of each result, and their width; none if they would take too much space.
+    results: Vec<Vec<String>>,
+    results_width: f32,
 }
 
 fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, grid: &Grid, area: Rect) {
-    let rows = float(grid.rows.len());
-    let row_height = ((area.size().y - FRAME_HEIGHT) / rows.max(1.0)).min(ROW_BEST);
-    let top = area.centre().y - (FRAME_HEIGHT + rows * row_height) / 2.0;
-    let table = Table { run, grid, top: top + 2.0 * BAND, row_height };
-    canvas.title(&run.say(&grid.title), Rect { top, ..area });
-    let mut left = area.left + table.names(canvas, grid, area);
-    let results = grid.results.as_ref();
-    let right = area.right - results.map_or(0.0, |results| table.results(canvas, results, area));
-    let widths: Vec<f32> = grid.columns.iter().map(|column| table.width(column)).collect();
-    let has_space = |first: &usize| widths[*first..].iter().sum::<f32>() <= right - left;
-    let first = (0..widths.len()).find(has_space).unwrap_or(widths.len());
-    if let Some(last) = grid.columns.last().filter(|_| first == widths.len()) {
-        canvas.picture.left_out.push(run.say(&last.heading));
-    }
-    let spare = (right - left - widths[first..].iter().sum::<f32>()) / float(widths.len().max(1));
-    for (column, width) in grid.columns.iter().zip(widths).skip(first) {
-        let width = width.max((width + spare).min(CELL_WIDTH_BEST));
-        table.column(canvas, column, left, width);
-        left += width;
-        if let Some(meaning) = &column.line_after {
-            table.line(canvas, &run.say(meaning), left, area);
-        }
-    }
-    canvas.begin(Subject::Legend);
-    table.key(canvas, grid, area);
+    let (title, key_width) = (run.say(&grid.title), key_width(run, &grid.key));
+    let frame = if key_behind(&title, key_width, area).is_some() { BAND } else { 2.0 * BAND };
+    let (space, rows) = (area.size() - Point::new(0.0, frame), float(grid.rows.len()));
+    let row_height = |factor: f32| ((space.y / factor - 2.0 * BAND) / rows.max(1.0)).min(ROW_BEST);
+    let mut table = Table::new(canvas, run, grid, row_height(1.0), space.x);
+    let need = table.need();
+    let fits = |factor: &f32| need.x * factor <= space.x && need.y <= row_height(*factor);
+    let factor = FACTORS.into_iter().find(fits).unwrap_or(1.0);
+    table.row_height = row_height(factor);
+    let height = (2.0 * BAND + rows * table.row_height) * factor;
+    let area = Rect { top: area.centre().y - f32::midpoint(frame, height), ..area };
+    let body = Rect { top: area.top + BAND, ..area };
+    canvas.title(&title, area);
+    table.top = body.top + BAND;
+    let first_mark = canvas.picture.marks.len();
+    table.draw(canvas, reduced(body, factor));
+    magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
+    // The key has two lines where no quorum and no line needs the upper one.
+    let is_bare = grid.columns.iter().all(|it| it.quorum.is_none() && it.line_after.is_none());
+    let bottom = body.top + height + BAND / 2.0 + 1.0;
+    let top = if is_bare && key_width > space.x { bottom - 17.0 } else { bottom };
+    let lines = key_behind(&title, key_width, area).unwrap_or(Rect { top, bottom, ..area });
+    draw_key(canvas, run, &grid.key, lines);
 }
 
-impl Table<'_> {
+impl<'a> Table<'a> {
+    fn new(
+        canvas: &mut Canvas,
+        run: &'a ViewOfRun<'a>,
+        grid: &'a Grid,
+        row_height: f32,
+        width: f32,
+    ) -> Self {
+        let names = grid.rows.iter().map(|row| Font::SMALL_BOLD.width(&run.say(&row.0)));
+        let mut table = Self {
+            run,
+            grid,
+            top: 0.0,
+            row_height,
+            names_width: names.fold(0.0, f32::max) + 2.0 * GAP,
+            widths: Vec::new(),
+            results: Vec::new(),
+            results_width: 0.0,
+        };
+        table.widths = grid.columns.iter().map(|column| table.width(column)).collect();
+        if let Some(results) = &grid.results {
+            table.wrap_results(canvas, results, width * 0.26);
+        }
+        table
+    }
+
+    /// For how many columns it has space. That grows in steps, so that cells seldom change.
+    fn slots(&self) -> usize {
+        match (self.widths.len(), self.grid.slots) {
+            (0, 0) => SLOTS_MIN,
+            (count, slots) => count.max(1).next_multiple_of(slots.max(1)),
+        }
+    }
+
+    /// The width and the height of a row with which it loses nothing.
+    fn need(&self) -> Point {
+        let kept = if self.grid.slots == 0 { 0.0 } else { float(self.slots()) * SLOT_WIDTH };
+        let width = self.widths.iter().sum::<f32>().max(kept);
+        let mut cells = self.grid.columns.iter().flat_map(|column| column.cells.iter().flatten());
+        let has_two_lines =
+            self.row_height >= ROW_FOR_TWO_LINES && cells.any(|cell| cell.above.is_some());
+        let height = if has_two_lines { ROW_FOR_TWO_LINES } else { ROW_MAGNIFIED_MIN };
+        let results = self.results.iter().map(|it| float(it.len()) * Font::SMALL.line_height());
+        Point::new(self.names_width + width + self.results_width, results.fold(height, f32::max))
+    }
+
+    fn draw(&self, canvas: &mut Canvas, area: Rect) {
+        self.names(canvas, area.left);
+        let (mut left, right) = (area.left + self.names_width, area.right - self.results_width);
+        let (widths, space) = (&self.widths, right - left);
+        let sum =
+            |first: usize, least: f32| widths[first..].iter().map(|it| it.max(least)).sum::<f32>();
+        let has_space = |first: usize, least: f32| space + 0.01 >= sum(first, least);
+        let first = (0..widths.len()).find(|it| has_space(*it, 0.0)).unwrap_or(widths.len());
+        if let Some(last) = self.grid.columns.last().filter(|_| first == widths.len()) {
+            canvas.picture.left_out.push(self.run.say(&last.heading));
+        }
+        // Columns are equally wide if they can be, and share the spare space otherwise.
+        let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX);
+        let spare = (space - sum(first, 0.0)) / float(widths.len().max(1));
+        let is_even = has_space(first, slot);
+        for (column, width) in self.grid.columns.iter().zip(widths).skip(first) {
+            let width = if is_even { width.max(slot) } else { width + spare };
+            self.column(canvas, column, left, width);
+            left += width;
+            if let Some(meaning) = &column.line_after {
+                self.line(canvas, &self.run.say(meaning), left, area);
+            }
+        }
+        canvas.begin(Subject::Figure);
+        let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
+        while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
+            (0..self.grid.rows.len()).for_each(|row| self.empty_slot(canvas, row, left, slot));
+            left += slot;
+        }
+        self.results(canvas, left + 2.0 * GAP);
+    }
+
+    /// The space of a cell.
+    fn slot(&self, row: usize, left: f32, width: f32) -> Rect {
+        // A wide column leaves space to see the outline of a quorum.
+        let gap = if width > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { GAP };
+        let size = Point::new(width - gap, (self.row_height - GAP).min(ROW_FOR_TWO_LINES));
+        Rect::around(Point::new(left + width / 2.0, self.middle(row)), size)
+    }
+
+    /// It is no box, so the words of a step may lie on it.
+    fn empty_slot(&self, canvas: &mut Canvas, row: usize, left: f32, width: f32) {
+        let [one, two, three, four] = self.slot(row, left, width).grown(-1.0).corners();
+        canvas.path([one, two, three, four, one], Paint::line(Colour::Rule, 1.0));
+    }
+
     fn middle(&self, row: usize) -> f32 {
         self.top + (float(row) + 0.5) * self.row_height
     }
@@ -133,33 +235,26 @@ impl Table<'_> {
         }
     }
 
-    /// Writes the names of the rows, and returns their width.
-    fn names(&self, canvas: &mut Canvas, grid: &Grid, area: Rect) -> f32 {
-        let mut widest: f32 = 0.0;
-        for (row, (name, node)) in grid.rows.iter().enumerate() {
+    fn names(&self, canvas: &mut Canvas, left: f32) {
+        for (row, (name, node)) in self.grid.rows.iter().enumerate() {
             self.begin(canvas, row);
-            let (name, middle) = (self.run.say(name), self.middle(row));
             let nodes = &self.run.scene.nodes;
             let is_down = node.is_some_and(|it| nodes[it.index()].condition == Condition::Down);
             let (font, colour) =
                 if is_down { (Font::SMALL, Colour::Soft) } else { (Font::SMALL_BOLD, Colour::Ink) };
-            canvas.text(Point::new(area.left, middle), Align::Left, &name, font, colour);
-            let below = middle + self.row_height / 2.0;
-            let rule = [Point::new(area.left, below), Point::new(area.right, below)];
-            canvas.path(rule, Paint::line(Colour::Rule, 1.0));
-            widest = widest.max(Font::SMALL_BOLD.width(&name));
+            let start = Point::new(left, self.middle(row));
+            canvas.text(start, Align::Left, &self.run.say(name), font, colour);
         }
-        widest + 2.0 * GAP
     }
 
-    /// Writes the results at the right edge if they take little space, and returns their width.
-    fn results(
-        &self,
+    /// Keeps the lines of the results if they have space in this width.
+    fn wrap_results(
+        &mut self,
         canvas: &mut Canvas,
         results: &(Phrase, Vec<Vec<Phrase>>),
-        area: Rect,
-    ) -> f32 {
-        let (heading, space) = (self.run.say(&results.0), area.size().x * 0.26);
+        space: f32,
+    ) {
+        let heading = self.run.say(&results.0);
         let lines_max = (self.row_height / Font::SMALL.line_height()) as usize;
         let lines = |phrases: &Vec<Phrase>| {
             let words: Vec<String> = phrases.iter().map(|phrase| self.run.say(phrase)).collect();
@@ -173,27 +268,26 @@ impl Table<'_> {
         let widest = rows.iter().flatten().chain([&heading]).map(|line| Font::SMALL.width(line));
         let widest = widest.fold(0.0, f32::max);
         if widest > space || rows.iter().any(|lines| lines.len() > lines_max) {
-            canvas.picture.left_out.push(heading);
-            return 0.0;
+            return canvas.picture.left_out.push(heading);
         }
-        let end = |middle| Point::new(area.right, middle);
-        canvas.begin(Subject::Figure);
-        canvas.text(end(self.top - BAND / 2.0), Align::Right, &heading, Font::SMALL, Colour::Soft);
-        for (row, lines) in rows.iter().enumerate() {
+        (self.results, self.results_width) = (rows, widest + 2.0 * GAP + 1.0);
+    }
+
+    fn results(&self, canvas: &mut Canvas, left: f32) {
+        let start = |middle| Point::new(left, middle);
+        if let Some((heading, _)) = self.grid.results.as_ref().filter(|_| self.results_width > 0.) {
+            let (start, heading) = (start(self.top - BAND / 2.0), self.run.say(heading));
+            canvas.text(start, Align::Left, &heading, Font::SMALL, Colour::Soft);
+        }
+        for (row, lines) in self.results.iter().enumerate() {
             self.begin(canvas, row);
             for (place, line) in lines.iter().enumerate() {
                 let down =
                     (float(place) - float(lines.len() - 1) / 2.0) * Font::SMALL.line_height();
-                canvas.text(
-                    end(self.middle(row) + down),
-                    Align::Right,
-                    line,
-                    Font::SMALL,
-                    Colour::Ink,
-                );
+                let start = start(self.middle(row) + down);
+                canvas.text(start, Align::Left, line, Font::SMALL, Colour::Ink);
             }
         }
-        widest + GAP
     }
 
     /// The lines of a cell: what is above its text, if there is space, and the text.
@@ -240,12 +334,13 @@ impl Table<'_> {
             );
         }
         for (row, cell) in column.cells.iter().enumerate() {
-            let Some(cell) = cell else { continue };
-            let lines = self.lines(cell);
-            let height = (float(lines.len()) * 14.0 + 10.0).min(self.row_height - GAP);
-            let rect = Rect::around(at(self.middle(row)), Point::new(width - GAP, height));
-            let look = SmallBox::of(self.run, cell);
             self.begin(canvas, row);
+            let Some(cell) = cell else {
+                self.empty_slot(canvas, row, left, width);
+                continue;
+            };
+            let (lines, rect) = (self.lines(cell), self.slot(row, left, width));
+            let look = SmallBox::of(self.run, cell);
             canvas.boxed(rect, 5.0, look.paint());
             let mut centre = rect.centre();
             if let Some(sign) = cell.sign {
@@ -257,31 +352,6 @@ impl Table<'_> {
             for (place, (line, font)) in lines.iter().enumerate() {
                 let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
                 canvas.text(centre + Point::new(0.0, down), Align::Middle, line, *font, look.ink());
-            }
-        }
-    }
-
-    /// The key has one line, or two where no quorum and no line needs the one above it.
-    fn key(&self, canvas: &mut Canvas, grid: &Grid, area: Rect) {
-        let is_bare = grid.columns.iter().all(|it| it.quorum.is_none() && it.line_after.is_none());
-        let looks: Vec<_> = grid.key.iter().map(|look| SmallBox::of(self.run, look)).collect();
-        let width = |look: &SmallBox| Font::SMALL.width(&look.text) + 29.0;
-        let is_long = looks.iter().map(width).sum::<f32>() - 12.0 > area.size().x;
-        let last = self.bottom() + 1.5 * BAND + 1.0;
-        let mut next = Point::new(area.left, if is_bare && is_long { last - 17.0 } else { last });
-        for (look, cell) in looks.iter().zip(&grid.key).filter(|_| !grid.columns.is_empty()) {
-            if next.x + width(look) - 12.0 > area.right && next.y < last {
-                next = Point::new(area.left, last);
-            }
-            if canvas.fits(&look.text, Font::SMALL, area.right - next.x - 17.0) {
-                let sample = Rect::at(next - Point::new(0.0, 6.5), Point::new(13.0, 13.0));
-                canvas.boxed(sample, 3.0, look.paint());
-                if let Some(sign) = cell.sign {
-                    canvas.sign(sample.centre(), 10.0, self.run.sign(sign), look.ink());
-                }
-                let start = next + Point::new(17.0, 0.0);
-                canvas.text(start, Align::Left, &look.text, Font::SMALL, Colour::Soft);
-                next.x += width(look);
             }
         }
     }

@@ -8,6 +8,7 @@
 //! nodes, a violation, what a step points at and its words, the clients, the messages.
 
 mod arrangement;
+mod axes;
 mod bars;
 mod callouts;
 mod canvas;
@@ -25,6 +26,7 @@ mod geometry;
 mod grid;
 mod lanes;
 mod key_ring;
+mod magnify;
 mod message_words;
 mod messages;
 mod network;

@@ -3,6 +3,7 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect};
+use super::magnify::magnify;
 use faultline_kernel::NodeId;
 use faultline_sim::{ClientId, MessageId};
 
@@ -21,27 +22,7 @@ pub struct Picture {
 impl Picture {
     /// Makes it so many times as large.
     pub(super) fn magnify(&mut self, times: f32) {
-        let scale =
-            |rect: &mut Rect| *rect = Rect::around(rect.centre() * times, rect.size() * times);
-        let widen = |paint: &mut Paint| paint.stroke.iter_mut().for_each(|it| it.1 *= times);
-        for shape in self.marks.iter_mut().flat_map(|mark| &mut mark.shapes) {
-            match shape {
-                Shape::Box(rect, radius, paint) => {
-                    scale(rect);
-                    widen(paint);
-                    *radius *= times;
-                }
-                Shape::Path(points, paint) => {
-                    points.iter_mut().for_each(|point| *point = *point * times);
-                    widen(paint);
-                }
-                Shape::Text(rect, _, font, _) => {
-                    scale(rect);
-                    font.size *= times;
-                }
-                Shape::Sign(rect, ..) => scale(rect),
-            }
-        }
+        magnify(&mut self.marks, Point::default(), times);
     }
 }
 

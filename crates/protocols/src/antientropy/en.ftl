@@ -127,7 +127,8 @@ antientropy-picture-spread = { $value ->
     [none] { $key } is deleted
    *[other] { $key } = { $value }
     } at { $count } of { $sites } sites
-antientropy-picture-trees = Merkle trees: amber differs, filled is being sent
+antientropy-picture-trees = The Merkle trees of two sites
+antientropy-picture-being-sent = being sent
 antientropy-picture-root = { $site }: { $digest }
 antientropy-picture-range = { $first }–{ $last }
 antientropy-picture-table = Values and timestamps: { $shown } of { $keys } keys

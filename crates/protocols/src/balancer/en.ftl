@@ -114,4 +114,5 @@ balancer-picture-queue = queue
 balancer-picture-is-picked = { $count }: picked
 balancer-picture-is-not = { $count } open
 balancer-picture-waits = Time until the answer
+balancer-picture-work = the work alone
 balancer-picture-unanswered = not yet answered

@@ -12,7 +12,7 @@ use faultline_kernel::illustration::{
     Card, Content, Figure, Histogram, Illustrated, Illustration, PastRequest, Phrase, Row, Sign,
     Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Value};
+use faultline_kernel::{NodeId, NodeSpec, Span, Value};
 
 /// So many servers stand in one column, and the balancer's card lists them.
 const COLUMN_MAX: u32 = 6;
@@ -153,5 +153,7 @@ fn waits(moment: &Illustrated<'_, LoadBalancing>) -> Histogram {
         Histogram::new(Phrase::new("waits"), requests.iter().filter_map(wait).collect());
     let open = requests.len() - histogram.samples.len();
     histogram.others.push((open as u64, Phrase::new("unanswered")));
+    histogram.marks.push((moment.config.work, Phrase::new("work")));
+    histogram.axis_min = Span(10 * moment.config.work.0);
     histogram
 }

@@ -130,6 +130,7 @@ bittorrent-picture-coming = on its way
 bittorrent-picture-damaged = damaged
 bittorrent-picture-cross = ×
 bittorrent-picture-counts = Pieces that each peer has, of { $pieces }
+bittorrent-picture-one-copy = one copy of the file
 bittorrent-picture-progress = Pieces
 bittorrent-picture-held = at all leechers
 bittorrent-picture-trace = sends a piece

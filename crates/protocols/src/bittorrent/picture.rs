@@ -181,5 +181,6 @@ fn progress(moment: &Moment<'_>) -> Chart {
     ]);
     let mut chart = Chart::new(Phrase::new("progress"), series);
     chart.whole = Some(u64::from(moment.config.leechers * moment.config.pieces));
+    chart.levels.push((moment.config.pieces.into(), Phrase::new("one-copy"), Tint::Quiet));
     chart
 }

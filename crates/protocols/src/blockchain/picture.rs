@@ -82,6 +82,7 @@ fn tree(miners: &[Miner<'_>]) -> Tree {
     let shown = known.filter(|block| block.id.height >= lowest);
     let blocks: BTreeMap<_, &Block> = shown.map(|block| (key(block.id), block)).collect();
     let (mut tree, mut places) = (Tree::new(Phrase::new("blocks")), BTreeMap::new());
+    tree.points_back = true;
     if lowest == 0 {
         places.insert(BlockId::default(), 0);
         tree.branches.push(Branch::new(Cell::new(Phrase::new("genesis"), Tint::Plain, true), None));

@@ -84,4 +84,5 @@ detector-picture-suspicions = { $all ->
 }
 detector-picture-silences = Silence as { $observer } hears it, in ms
 detector-picture-phi = Suspicion level φ at { $observer }
+detector-picture-crashes = { $node } crashes
 detector-picture-threshold = suspected above this

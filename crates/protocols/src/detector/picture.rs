@@ -110,6 +110,8 @@ fn chart(moment: &Illustrated<'_, Detector>) -> Chart {
     let mut chart = Chart::new(Phrase::new(title).with("observer", OBSERVER), series.collect());
     (chart.per_unit, chart.whole) = (per_unit, Some(threshold * 3 / 2));
     chart.threshold = Some((threshold, Phrase::new("threshold")));
+    let crash = |(time, node)| (time, Phrase::new("crashes").with("node", node), Tint::Plain);
+    chart.marks = moment.past.crashes().into_iter().map(crash).collect();
     chart.window = Some(Span(INTERVALS_SHOWN * config.heartbeat_interval.0));
     chart
 }

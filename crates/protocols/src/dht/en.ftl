@@ -126,6 +126,10 @@ dht-picture-says = { $owner ->
     }
 dht-picture-finger = finger
 dht-picture-successor = successor
+dht-picture-arc = the positions that a node owns
+dht-picture-knows-successor = to its successor
+dht-picture-hop = a hop of the search
+dht-picture-no-hop = a finger, or no answer
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching

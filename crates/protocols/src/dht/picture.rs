@@ -10,7 +10,7 @@ use crate::shared::ring_position::BITS;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Figure, FigurePlace, Illustrated, Illustration, KeyRing, Phrase, RingArc, RingKey,
-    Tint, Trace,
+    RingPart, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -66,7 +66,15 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
         ring.arcs
             .extend(before.map(|before| RingArc::new(position(before), position(id), tint(id))));
     }
-    add_successors(config, &nodes, &mut ring.chords, &|node| (rings.len() > 1).then(|| tint(node)));
+    add_successors(config, &nodes, &mut ring, &|node| (rings.len() > 1).then(|| tint(node)));
+    ring.shows_positions = true;
+    let legend = [
+        (RingPart::Arc, "arc"),
+        (RingPart::Rim, "knows-successor"),
+        (RingPart::Chord, "hop"),
+        (RingPart::WeakChord, "no-hop"),
+    ];
+    ring.legend = legend.map(|(part, id)| (part, Phrase::new(id))).into();
     picture.figure = Some(Figure::KeyRing(ring));
     picture.figure_place = FigurePlace::Alone;
     picture.traces = Some(Vec::new());
@@ -179,14 +187,14 @@ fn add_route(moment: &Illustrated<'_, Dht>, search: &Search, chords: &mut Vec<Tr
 fn add_successors(
     config: &Config,
     nodes: &[Option<&Node>],
-    chords: &mut Vec<Trace>,
+    ring: &mut KeyRing,
     tint_of_ring: &dyn Fn(NodeId) -> Option<Tint>,
 ) {
     let arrow = |(from, node): (NodeId, &Option<&Node>)| {
         let to = *node.as_ref()?.successors.first()?;
         let tint =
             if nodes[to.index()].is_none() { Some(Tint::Warning) } else { tint_of_ring(from) };
-        let is_drawn = chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
+        let is_drawn = ring.chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
         (!is_drawn).then(|| Trace::arrow(from, to, tint.unwrap_or(Tint::Quiet)))
     };
     let mut arrows: Vec<Trace> = (0..).map(NodeId).zip(nodes).filter_map(arrow).collect();
@@ -194,7 +202,7 @@ fn add_successors(
     if let Some(longest) = arrows.iter_mut().max_by_key(length) {
         longest.words = Some(Phrase::new("successor"));
     }
-    chords.extend(arrows);
+    ring.rim = arrows;
 }
 
 /// What sets a node apart from the other members.

@@ -91,6 +91,7 @@ fn logs(moment: &Illustrated<'_, MultiPaxos>, nodes: &[NodeId]) -> Grid {
     let last = logs().map(|(_, log)| log.last()).max().unwrap_or(0);
     let chosen = logs().map(|(_, log)| log.chosen()).max().unwrap_or(0);
     let mut grid = Grid::new(Phrase::new("logs"), nodes).with_key("is-chosen", "not-chosen");
+    grid.slots = 4;
     for slot in last.saturating_sub(SLOTS_MAX) + 1..=last {
         let cells = logs().map(|(node, log)| cell(node, log, slot)).collect();
         let mut column = Column::new(Phrase::of(slot), cells);

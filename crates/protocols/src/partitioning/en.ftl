@@ -163,6 +163,14 @@ partitioning-picture-keys = { $count ->
     }
 partitioning-picture-key = key { $key }
 partitioning-picture-load = Requests for each server
+partitioning-picture-requests = { $count ->
+    [one] 1 request
+   *[other] { $count } requests
+    }
+partitioning-picture-equal-share = an equal share
+partitioning-picture-arc = what a server owns
+partitioning-picture-a-key = a key, in its owner’s colour
+partitioning-picture-a-moved-key = a key that has moved
 partitioning-picture-queue = queue
 partitioning-picture-shared = { $keys } keys on { $count ->
     [one] 1 server

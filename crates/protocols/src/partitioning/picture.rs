@@ -10,7 +10,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
-    KeyRing, Phrase, RingArc, RingKey, Row, Sign, Tint, Trace,
+    KeyRing, Phrase, RingArc, RingKey, RingPart, Row, Sign, Tint, Trace,
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
@@ -99,7 +99,10 @@ fn load(moment: &Illustrated<'_, Partitioning>) -> Bars {
         let count = passed.iter().filter(|(.., note)| note.args[1] == server.into()).count();
         (Phrase::of(server), count as u64, Tint::node(server))
     };
-    Bars::new(Phrase::new("load"), moment.config.all_servers().map(bar).collect())
+    let mut bars = Bars::new(Phrase::new("load"), moment.config.all_servers().map(bar).collect());
+    let share = passed.len() as u64 / u64::from(moment.config.servers);
+    (bars.unit, bars.level) = (Some("requests"), Some((share, Phrase::new("equal-share"))));
+    bars
 }
 
 /// A, B, C and so on; after Z the number of the server.
@@ -248,6 +251,11 @@ impl<'a> Cluster<'a> {
         let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
         self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
         ring.centre.push(summary);
+        ring.legend.push((RingPart::Arc, Phrase::new("arc")));
+        if config.keys <= KEYS_SHOWN_MAX {
+            ring.legend.push((RingPart::Key, Phrase::new("a-key")));
+        }
+        ring.legend.push((RingPart::HollowKey, Phrase::new("a-moved-key")));
         if config.ring.len() > config.servers as usize {
             let each = config.ring.len() as u32 / config.servers;
             ring.centre.push(Phrase::new("virtual-nodes").with("count", each));

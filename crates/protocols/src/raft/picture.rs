@@ -97,6 +97,7 @@ fn logs(moment: &Illustrated<'_, Raft>) -> Grid {
     let title = Phrase::new(if only_terms { "terms" } else { "logs" });
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     let mut grid = Grid::new(title, &nodes).with_key("is-committed", "not-committed");
+    grid.slots = 4;
     let committed = logs().map(|(_, committed)| committed).max();
     let (mut begin, snapshot) = (first, snapshot_cell());
     for index in first..=last {

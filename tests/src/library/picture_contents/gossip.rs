@@ -93,7 +93,7 @@ fn a_detector_suspects_when_phi_reaches_the_threshold() {
 #[test]
 fn a_replicated_counter_shows_its_counts_and_a_set_its_tombstones() {
     let Some(counter) = picture_at("crdt", "separate-counts", 62_500) else { return };
-    assert_eq!(row(&counter, 3), ["2", "1", "0", "1"], "the sum and its parts");
+    assert_eq!(row(&counter, 3), ["1", "0", "1", "2"], "the parts and their sum");
     let Some(set) = picture_at("crdt", "remembered-removal", 431_000) else { return };
     assert_eq!(row(&set, 3), ["milk", "bread"]);
     assert!(card(&set, 3).contains(&"bread") && !card(&set, 3).contains(&"milk"));

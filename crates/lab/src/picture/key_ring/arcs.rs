@@ -8,15 +8,30 @@ use crate::picture::view_of_run::colour_of;
 use faultline_kernel::illustration::RingArc;
 
 /// Half the width of the band.
-pub(super) const BAND: f32 = 4.5;
+pub(super) const BAND: f32 = 7.0;
 /// Arcs begin and end at one of so many places, which bounds the number of those that are drawn.
 const SLOTS: usize = 360;
 /// How many slots a straight piece of an arc spans.
-const SLOTS_PER_PIECE: usize = 4;
+const SLOTS_PER_PIECE: usize = 3;
+/// Up to so many arcs are pale, so that nodes and keys stand out. More would be too short for that.
+const PALE_MAX: usize = 48;
+/// How many faint layers make a pale colour.
+const LAYERS: usize = 4;
+/// The length of an arc that has one arrowhead.
+const HEAD_PITCH: f32 = 58.0;
 
-/// A stretch that two arcs claim shows both, the later one on its inner half.
-pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc]) {
-    canvas.path(outline(circle, 0, SLOTS, BAND), Paint::area(Colour::Rule));
+/// Paints an area in the pale form of a colour.
+pub(super) fn pale(canvas: &mut Canvas, outline: &[Point], colour: Colour) {
+    canvas.path(outline, Paint::area(Colour::Paper));
+    (0..LAYERS).for_each(|_| canvas.path(outline, Paint::faint(colour)));
+}
+
+/// A stretch that two arcs claim shows both, the later one on its inner half. With `has_heads`,
+/// arrowheads lead along each arc to its owner.
+pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc], has_heads: bool) {
+    let round = (0..=120_u8).map(|step| circle.at(f32::from(step) / 120.0, 0.0));
+    canvas.path(round.collect::<Vec<_>>(), Paint::line(Colour::Quiet, 1.5).dashed_if(true));
+    let is_pale = arcs.len() <= PALE_MAX;
     let slot = |position| (circle.turn(position) * float(SLOTS)).round() as usize % SLOTS;
     let mut claims = [0_u8; SLOTS];
     for arc in arcs {
@@ -31,14 +46,32 @@ pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc]) {
         let slots = (first..first + length).map(|slot| slot % SLOTS);
         let earlier: Vec<u8> = slots.clone().map(|slot| claims[slot]).collect();
         slots.for_each(|slot| claims[slot] = claims[slot].saturating_add(1));
-        let paint = Paint::area(colour_of(arc.tint).unwrap_or(Colour::Soft));
+        let colour = colour_of(arc.tint).unwrap_or(Colour::Soft);
         let mut start = first;
         for run in earlier.chunk_by(|one, next| one == next) {
             if let Some(outer) = [BAND, 0.0].get(usize::from(run[0])) {
-                canvas.path(outline(circle, start, run.len(), *outer), paint);
+                let outline = outline(circle, start, run.len(), *outer);
+                match is_pale {
+                    true => pale(canvas, &outline, colour),
+                    false => canvas.path(outline, Paint::area(colour)),
+                }
             }
             start += run.len();
         }
+        if has_heads && is_pale {
+            draw_heads(canvas, circle, [first, length].map(|it| float(it) / float(SLOTS)), colour);
+        }
+    }
+}
+
+/// Arrowheads on a stretch that begins at a share of a turn, and has this share as its length.
+fn draw_heads(canvas: &mut Canvas, circle: &Circle, [first, length]: [f32; 2], colour: Colour) {
+    let count = (length * circle.radius * std::f32::consts::TAU / HEAD_PITCH) as usize;
+    for head in 0..count {
+        let turn = first + length * (float(head) + 0.5) / float(count);
+        let ahead = Point::at_turn(turn).turned() * 2.5;
+        let [outer, inner] = [3.5, -3.5].map(|outside| circle.at(turn, outside) - ahead);
+        canvas.path([outer, circle.at(turn, 0.0) + ahead, inner], Paint::line(colour, 1.4));
     }
 }
 

@@ -1,9 +1,10 @@
-//! Lines across the key ring. They bow inwards, so they pass the nodes in between and are not taken
-//! for messages.
+//! Lines across the key ring, and arrows around it. The lines bow inwards, so they pass the nodes
+//! in between and are not taken for messages.
 
 use super::Stage;
+use super::arcs::BAND;
 use crate::picture::canvas::{Canvas, pill_size};
-use crate::picture::geometry::{Point, Rect};
+use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::routes::Route;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::colour_of;
@@ -13,6 +14,9 @@ use faultline_kernel::illustration::{Tint, Trace};
 pub(super) const CHORDS_MAX: usize = 200;
 /// How many are looked at to find a place for words.
 const AVOIDED_MAX: usize = 32;
+/// How far outside the circle the arrows of the rim run, and the most nodes that leave them space.
+pub(super) const RIM: f32 = BAND + 8.0;
+const RIM_NODES_MAX: usize = 40;
 /// In how many straight pieces one is drawn.
 const PIECES: u8 = 14;
 /// How far its middle bows, as a share of its length.
@@ -21,19 +25,41 @@ const BOW: f32 = 0.2;
 const WORDED_LENGTH_MIN: f32 = 44.0;
 
 /// Whether a chord tells what has happened, and stands out from those that show a relation.
-fn is_news(chord: &Trace) -> bool {
+pub(super) fn is_news(chord: &Trace) -> bool {
     !chord.is_weak && chord.tint != Tint::Quiet
 }
 
 fn colour(chord: &Trace) -> Colour {
-    colour_of(chord.tint).unwrap_or(Colour::Ink)
+    let is_relation = chord.tint == Tint::Quiet && !chord.is_weak;
+    if is_relation { Colour::Soft } else { colour_of(chord.tint).unwrap_or(Colour::Ink) }
 }
 
 impl<'a> Stage<'a> {
-    /// The chords with their ways.
+    /// The chords and the arrows of the rim, with their ways.
     pub(super) fn chords(&self) -> Vec<(&'a Trace, Route)> {
-        let chords = self.ring.chords.iter().filter(|it| it.from != it.to).take(CHORDS_MAX);
-        chords.filter_map(|chord| Some((chord, self.way(chord)?))).collect()
+        let across = self.ring.chords.iter().map(|chord| (chord, false));
+        let all = across.chain(self.ring.rim.iter().map(|arrow| (arrow, true)));
+        let with_way = |(chord, is_of_rim): (&'a Trace, bool)| {
+            let around = is_of_rim.then(|| self.way_around(chord)).flatten();
+            Some((chord, around.or_else(|| self.way(chord))?))
+        };
+        all.filter(|(it, _)| it.from != it.to).take(CHORDS_MAX).filter_map(with_way).collect()
+    }
+
+    /// The way around the ring, if it passes no node.
+    fn way_around(&self, arrow: &Trace) -> Option<Route> {
+        let seats = Some(&self.seats).filter(|seats| seats.len() <= RIM_NODES_MAX)?;
+        let start = self.circle.turn((*seats.get(arrow.from.index())?)?);
+        let ahead = |position: u64| (self.circle.turn(position) - start).rem_euclid(1.0);
+        let length = ahead((*seats.get(arrow.to.index())?)?);
+        let is_passed = |seat: &u64| ahead(*seat) > 0.0 && ahead(*seat) < length;
+        let turn = std::f32::consts::TAU * self.circle.radius;
+        let cut = ((self.radius + 4.0).powi(2) - RIM * RIM).max(9.0).sqrt() / turn;
+        let length = length - 2.0 * cut;
+        let pieces = 1 + (length * turn / 12.0) as usize;
+        let at = |piece| self.circle.at(start + cut + length * float(piece) / float(pieces), RIM);
+        let is_free = length * turn >= 9.0 && !seats.iter().flatten().any(is_passed);
+        is_free.then(|| Route((0..=pieces).map(at).collect()))
     }
 
     fn way(&self, chord: &Trace) -> Option<Route> {
@@ -55,8 +81,10 @@ impl<'a> Stage<'a> {
         for (chord, route) in chords {
             let Some(words) = chord.words.as_ref().map(|it| self.run.say(it)) else { continue };
             let size = pill_size(&words);
-            let inwards = (self.circle.centre - route.at(0.5)).unit();
-            let beside = Point::new(inwards.x * (size.x / 2.0 + 4.0), inwards.y * 14.0);
+            let inwards = self.circle.centre - route.at(0.5);
+            let is_around = inwards.length() > self.circle.radius;
+            let away = inwards.unit() * if is_around { -1.0 } else { 1.0 };
+            let beside = Point::new(away.x * (size.x / 2.0 + 4.0), away.y * 14.0);
             let is_short = route.length() < WORDED_LENGTH_MIN + size.x;
             let shifts = [0.0, 1.0, 1.8, 2.6].into_iter().skip(usize::from(is_short));
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
@@ -85,11 +113,14 @@ pub(super) fn crossing(chords: &[(&Trace, Route)], rect: Rect) -> usize {
     chords.iter().take(AVOIDED_MAX).filter(|(_, route)| crosses(route)).count()
 }
 
+pub(super) fn paint(chord: &Trace) -> Paint {
+    Paint::line(colour(chord), if is_news(chord) { 2.8 } else { 1.7 }).dashed_if(chord.is_weak)
+}
+
 /// The first chords are in front.
 pub(super) fn draw(canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
     for (chord, route) in chords.iter().rev() {
-        let width = if is_news(chord) { 2.2 } else { 1.4 };
-        let paint = Paint::line(colour(chord), width).dashed_if(chord.is_weak);
+        let paint = paint(chord);
         canvas.begin(Subject::Link(chord.from, chord.to));
         match chord.is_arrow {
             true => canvas.arrow(&route.0, paint),

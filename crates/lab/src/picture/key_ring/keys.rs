@@ -2,10 +2,11 @@
 
 use super::Stage;
 use super::arcs::BAND;
-use super::nodes::beside;
+use super::nodes::{beside, write};
 use crate::picture::canvas::Canvas;
 use crate::picture::cells::SmallBox;
-use crate::picture::geometry::{Point, Rect};
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::colour_of;
 use faultline_kernel::illustration::RingKey;
@@ -13,30 +14,59 @@ use faultline_kernel::illustration::RingKey;
 /// With more keys than these, all are dots.
 pub(super) const NAMED_MAX: usize = 40;
 /// The radius of a dot, and the length of the ring that has space for one.
-const DOT_RADIUS: f32 = 2.6;
-const DOT_PITCH: f32 = 7.0;
+const DOT_RADIUS: f32 = 3.2;
+const DOT_PITCH: f32 = 8.0;
 /// Where a cell may stand, the best first: how far from the band, and how far along it.
-const DEPTHS: [f32; 6] = [6.0, 14.0, 22.0, 30.0, 42.0, 54.0];
+const DEPTHS: [f32; 6] = [5.0, 12.0, 20.0, 31.0, 42.0, 57.0];
 const SHIFTS: [f32; 5] = [0.0, 7.0, -7.0, 14.0, -14.0];
+/// The length of the ring that each key needs in order to have large letters.
+const LARGE_PITCH: f32 = 46.0;
+
+/// The paint of a key. A hollow one has a strong outline, to be seen among many filled ones.
+pub(super) fn paint(cell: &SmallBox) -> Paint {
+    if cell.is_filled { cell.paint() } else { Paint::outline(cell.colour, 2.2) }
+}
 
 impl Stage<'_> {
-    /// Draws the dots and lines of the keys, and returns their cells with their places.
-    pub(super) fn place_keys(&self, canvas: &mut Canvas) -> Vec<(SmallBox, Rect)> {
+    fn key_font(&self) -> Font {
+        let length = self.circle.radius * std::f32::consts::TAU;
+        let is_large = length / float(self.ring.keys.len().max(16)) >= LARGE_PITCH;
+        if is_large { Font::TITLE } else { Font::SMALL_BOLD }
+    }
+
+    /// Draws the dots and lines of the keys, and returns the places of their cells.
+    pub(super) fn place_keys(&self, canvas: &mut Canvas) -> Vec<Option<Rect>> {
         canvas.begin(Subject::Figure);
-        let (mut cells, mut dots) = (Vec::new(), Vec::new());
+        let (mut places, mut dots) = (Vec::new(), Vec::new());
         for key in &self.ring.keys {
             match self.ring.keys.len() <= NAMED_MAX {
-                true => cells.extend(self.place_key(canvas, key)),
+                true => places.push(self.place_key(canvas, key, self.key_font())),
                 false => self.draw_dot(canvas, key, &mut dots),
             }
         }
-        cells
+        places
+    }
+
+    pub(super) fn draw_keys(&self, canvas: &mut Canvas, places: &[Option<Rect>]) {
+        canvas.begin(Subject::Figure);
+        for (key, place) in self.ring.keys.iter().zip(places) {
+            let Some(rect) = *place else { continue };
+            let cell = SmallBox::of(self.run, &key.cell);
+            let position = self.position(key.position).map(|it| (it, Font::SMALL, cell.ink()));
+            canvas.boxed(rect, 5.0, paint(&cell));
+            let name = (cell.text.clone(), self.key_font(), cell.ink());
+            write(canvas, &std::iter::once(name).chain(position).collect(), rect);
+        }
     }
 
     /// A key stands inside the ring where names take the space around it, and outside otherwise.
-    fn place_key(&self, canvas: &mut Canvas, key: &RingKey) -> Option<(SmallBox, Rect)> {
+    fn place_key(&self, canvas: &mut Canvas, key: &RingKey, font: Font) -> Option<Rect> {
         let (cell, turn) = (SmallBox::of(self.run, &key.cell), self.circle.turn(key.position));
-        let size = Point::new(cell.size().x.max(18.0), cell.size().y);
+        let height = font.line_height() + 5.0;
+        let mut size = Point::new((font.width(&cell.text) + 9.0).max(height), height);
+        if let Some(position) = self.position(key.position).map(|it| Font::SMALL.measure(&it)) {
+            size = Point::new(size.x.max(position.x + 9.0), size.y + position.y + 1.0);
+        }
         let place = |side: f32, depth: f32, shift: f32| {
             let direction = Point::at_turn(turn);
             let near = self.circle.at(turn, side * (BAND + depth)) + direction.turned() * shift;
@@ -48,14 +78,13 @@ impl Stage<'_> {
         let found = places.find(|rect| self.has_space(canvas, *rect));
         let foot = self.circle.at(turn, 0.0);
         if let Some(rect) = found {
-            canvas.path([foot, rect.grown(-2.0).nearest_to(foot)], Paint::line(cell.colour, 1.2));
-
+            canvas.path([foot, rect.grown(-2.0).nearest_to(foot)], Paint::line(cell.colour, 1.6));
             canvas.taken.push(rect);
         } else {
             canvas.picture.left_out.push(cell.text.clone());
         }
-        canvas.path([foot, foot], Paint::line(Colour::Paper, 4.5));
-        found.map(|rect| (cell, rect))
+        canvas.path([foot, foot], Paint::line(cell.colour, 8.0));
+        found
     }
 
     /// A dot, unless there is one at its place already.

@@ -4,21 +4,20 @@ mod arcs;
 mod chords;
 mod circle;
 mod keys;
+mod legend;
 mod nodes;
 
 use super::arrangement::{Arrangement, Detail};
 use super::canvas::Canvas;
 use super::figure::{Drawn, FigureStage};
-use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::node_contents::NodeContents;
-use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::SceneNode;
-use crate::catalogue::words::plain;
+use crate::catalogue::words::{plain, say};
 use circle::Circle;
-use faultline_kernel::illustration::{KeyRing, Phrase, Trace};
+use faultline_kernel::illustration::{KeyRing, Phrase};
 
 /// The least radius of a ring that is the whole stage.
 const RADIUS_MIN: f32 = 50.0;
@@ -30,26 +29,19 @@ const SIDE_HEIGHT: f32 = 84.0;
 const MARKED_SEATS_MAX: usize = 120;
 /// At so many places the band counts as taken.
 const BAND_STEPS: usize = 56;
-/// Where the lines in the middle may stand, in radii from the centre, the best first.
-const CENTRES: [[f32; 2]; 11] = [
-    [0., 0.],
-    [0., -0.25],
-    [0., 0.25],
-    [0.4, 0.],
-    [-0.4, 0.],
-    [0.35, 0.35],
-    [-0.35, 0.35],
-    [0.3, -0.3],
-    [-0.3, -0.3],
-    [0., 0.5],
-    [0., -0.5],
-];
+/// The least and the best width of a column at the left of the ring for the words about it.
+const COLUMN_WIDTH_MIN: f32 = 190.0;
+const COLUMN_WIDTH_BEST: f32 = 260.0;
+/// A narrower stage has no space for positions.
+const POSITIONS_WIDTH_MIN: f32 = 480.0;
 
 /// A key ring in its place.
 struct Stage<'a> {
     run: &'a ViewOfRun<'a>,
     ring: &'a KeyRing,
     area: Rect,
+    /// The space beside the ring for the words about it, if it has some.
+    column: Option<Rect>,
     circle: Circle,
     /// The radius of a node.
     radius: f32,
@@ -57,6 +49,7 @@ struct Stage<'a> {
     seats: Vec<Option<u64>>,
     places: Vec<Option<Point>>,
     has_names: bool,
+    has_positions: bool,
     /// The width at which a status is wrapped.
     label_width: f32,
     /// Where the label of a node without a seat stands, seen from that node.
@@ -102,7 +95,7 @@ impl Drawn for KeyRing {
             let owner = owner.map(|(node, _)| run.name(node.id)).unwrap_or_default();
             table.push(vec![run.say(&key.cell.text), key.position.to_string(), owner]);
         }
-        for chord in self.chords.iter().take(chords::CHORDS_MAX) {
+        for chord in self.chords.iter().chain(&self.rim).take(chords::CHORDS_MAX) {
             let words = chord.words.as_ref().map(|words| run.say(words)).unwrap_or_default();
             let ends = [run.name(chord.from), run.name(chord.to)].join(" → ");
             table.push(vec![ends, String::new(), words]);
@@ -129,17 +122,26 @@ impl<'a> Stage<'a> {
         let positions: Vec<u64> = seats.iter().flatten().copied().collect();
         let others = if is_alone { seats.len() - positions.len() } else { 0 };
         let is_wide = area.size().x > area.size().y * 1.2;
+        let has_names = run.illustration.cards.iter().any(|card| card.name.is_some());
+        let has_positions = ring.shows_positions && area.size().x >= POSITIONS_WIDTH_MIN;
+        let margin = match (has_names, has_positions) {
+            (true, _) => Point::new(76.0, 54.0),
+            (_, true) => Point::new(76.0, 46.0),
+            _ => Point::new(26.0, 38.0),
+        };
+        let spare = area.size().x - area.size().y - 2.0 * (margin.x - margin.y);
+        let column = Rect { right: area.left + spare.min(COLUMN_WIDTH_BEST), ..area };
+        let column = (others == 0 && spare >= COLUMN_WIDTH_MIN).then_some(column);
         let space = match (others, is_wide) {
-            (0, _) => area,
+            (0, _) => Rect { left: column.map_or(area.left, |it| it.right), ..area },
             (_, true) => Rect { left: area.left + SIDE_WIDTH.min(area.size().x * 0.3), ..area },
             (_, false) => Rect { top: area.top + SIDE_HEIGHT, ..area },
         };
-        let has_names = run.illustration.cards.iter().any(|card| card.name.is_some());
-        let margin = if has_names { Point::new(72.0, 52.0) } else { Point::new(24.0, 38.0) };
         let reach = space.size() * 0.5 - margin;
         let ring_radius = reach.x.min(reach.y).max(1.0);
         let share = ring_radius * std::f32::consts::TAU / float(positions.len().max(1));
-        let radius = (share * 0.36).clamp(2.0, if has_names { 17.0 } else { 15.0 });
+        let best = (ring_radius * 0.125).min(share * 0.22).clamp(15.0, 24.0);
+        let radius = (share * 0.36).clamp(2.0, best);
         // Names need space between two nodes, and so does an arrow.
         let pitch = 2.0 * radius + if has_names { 34.0 } else { 26.0 };
         let circle = Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch);
@@ -159,11 +161,13 @@ impl<'a> Stage<'a> {
             run,
             ring,
             area,
+            column,
             circle,
             radius,
             seats,
             places,
             has_names,
+            has_positions,
             label_width,
             away_from_side,
         }
@@ -172,18 +176,19 @@ impl<'a> Stage<'a> {
     /// All that has words comes after the first node, and so stays in front of messages.
     fn draw(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
         canvas.begin(Subject::Figure);
-        arcs::draw(canvas, &self.circle, &self.ring.arcs);
+        arcs::draw(canvas, &self.circle, &self.ring.arcs, self.ring.rim.is_empty());
         self.draw_further_seats(canvas);
         let chords = self.chords();
         chords::draw(canvas, &chords);
         canvas.taken.extend(self.places.iter().flatten().map(|centre| self.outline(*centre)));
         let keys = self.place_keys(canvas);
-        self.draw_nodes(canvas, subject);
-        canvas.begin(Subject::Figure);
-        for (cell, rect) in keys {
-            canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
-            cell.draw(canvas, rect);
+        // A node that recedes is translucent, and the band must not show through it.
+        for centre in self.places.iter().flatten() {
+            canvas.path([*centre; 2], Paint::line(Colour::Paper, 2.0 * self.radius));
         }
+        self.draw_nodes(canvas, subject);
+        self.draw_keys(canvas, &keys);
+        self.draw_legend(canvas);
         self.draw_centre(canvas, &chords);
         self.name_chords(canvas, &chords);
         // Clients and the words of messages keep off the band.
@@ -196,10 +201,17 @@ impl<'a> Stage<'a> {
         canvas.taken.extend(free);
     }
 
-    /// Whether a rectangle is free, and off the band.
+    /// A position in words, if they are shown.
+    fn position(&self, position: u64) -> Option<String> {
+        let say = || say("picture-at-position", &[("position", position.into())]);
+        self.has_positions.then(say)
+    }
+
+    /// Whether a rectangle is free, and off the band and the rim.
     fn has_space(&self, canvas: &Canvas, rect: Rect) -> bool {
         let distance = |point: Point| (point - self.circle.centre).length() - self.circle.radius;
-        let is_outside = distance(rect.nearest_to(self.circle.centre)) > arcs::BAND;
+        let edge = if self.ring.rim.is_empty() { arcs::BAND } else { chords::RIM + 2.0 };
+        let is_outside = distance(rect.nearest_to(self.circle.centre)) > edge;
         let is_inside = rect.corners().iter().all(|corner| distance(*corner) < -arcs::BAND);
         (is_outside || is_inside) && self.area.grown(0.5).encloses(rect) && canvas.is_free(rect)
     }
@@ -211,43 +223,10 @@ impl<'a> Stage<'a> {
             let colour = tint.and_then(colour_of).unwrap_or(Colour::Soft);
             if self.seats.get(node.index()) != Some(&Some(*position)) {
                 let turn = self.circle.turn(*position);
-                let ends = [0.0, arcs::BAND + 4.0].map(|outside| self.circle.at(turn, outside));
+                let ends =
+                    [-arcs::BAND, arcs::BAND + 4.0].map(|outside| self.circle.at(turn, outside));
                 canvas.path(ends, Paint::line(colour, 2.4));
             }
-        }
-    }
-
-    /// The lines in the middle, where they hide the fewest chords. Where keys leave too little
-    /// space, only the first ones are written.
-    fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
-        let wrapped = |count: usize, width: f32| {
-            let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {
-                let (font, colour) = if place == 0 {
-                    (Font::NAME, Colour::Ink)
-                } else {
-                    (Font::SMALL, Colour::Soft)
-                };
-                font.wrap(&self.run.say(phrase), width)
-                    .into_iter()
-                    .map(move |it| (it, font, colour))
-            });
-            let lines: nodes::Lines = lines.collect();
-            let size = nodes::size_of(&lines);
-            let centres =
-                CENTRES.map(|[x, y]| self.circle.centre + Point::new(x, y) * self.circle.radius);
-            let rects = centres.into_iter().map(|centre| Rect::around(centre, size).grown(3.0));
-            let free = rects.filter(|rect| self.has_space(canvas, *rect));
-            Some((count, lines, free.min_by_key(|rect| chords::crossing(chords, *rect))?))
-        };
-        let widths = [1.0, 0.7].map(|share| share * self.circle.radius);
-        let mut counts = (1..=self.ring.centre.len()).rev();
-        let found = counts.find_map(|count| widths.iter().find_map(|width| wrapped(count, *width)));
-        let left_out = &self.ring.centre[found.as_ref().map_or(0, |it| it.0)..];
-        canvas.picture.left_out.extend(left_out.iter().map(|phrase| self.run.say(phrase)));
-        if let Some((_, lines, rect)) = found {
-            canvas.begin(Subject::Figure);
-            canvas.boxed(rect, 8.0, Paint::area(Colour::Paper));
-            nodes::write(canvas, &lines, rect);
         }
     }
 }

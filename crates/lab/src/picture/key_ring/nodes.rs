@@ -73,16 +73,19 @@ impl Stage<'_> {
             canvas.sign(at, self.radius * 2.2, icondata_lu::LuX.data, Colour::Rule);
         }
         let id = node.id.to_string();
+        let fonts = [Font::TITLE, Font::HEADING, Font::SMALL_BOLD];
+        let fits = |font: &Font| font.width(&id) + 2.5 * font.size - 27.0 <= 2.0 * self.radius;
         match contents.sign.filter(|_| contents.tag.is_some()) {
             Some(sign) => canvas.sign(at, self.radius * 1.15, sign, ink),
-            None if Font::SMALL_BOLD.width(&id) + 3.0 <= 2.0 * self.radius => {
-                canvas.text(at, Align::Middle, &id, Font::SMALL_BOLD, ink);
+            None => {
+                if let Some(font) = fonts.into_iter().find(fits) {
+                    canvas.text(at, Align::Middle, &id, font, ink);
+                }
             }
-            None => {}
         }
     }
 
-    /// The name if it is not the id, and the status if it says more than the role.
+    /// The name if it is not the id, the status if it says more than the role, and the position.
     fn draw_label(
         &self,
         canvas: &mut Canvas,
@@ -90,7 +93,8 @@ impl Stage<'_> {
         contents: &NodeContents,
         at: Point,
     ) {
-        let name = contents.tag.iter().map(|_| (contents.name.clone(), Font::HEADING, Colour::Ink));
+        let font = if self.radius >= 19.0 { Font::TITLE } else { Font::HEADING };
+        let name = contents.tag.iter().map(|_| (contents.name.clone(), font, Colour::Ink));
         let mut lines: Lines = name.collect();
         let card = self.run.illustration.cards.get(node.id.index());
         let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
@@ -99,6 +103,9 @@ impl Stage<'_> {
             lines.extend(status.into_iter().map(|line| (line, Font::SMALL, Colour::Soft)));
         }
         let has_seat = self.seats[node.id.index()].is_some();
+        let position = self.seats[node.id.index()].and_then(|seat| self.position(seat));
+        let mut has_position = position.is_some();
+        lines.extend(position.map(|position| (position, Font::SMALL, Colour::Soft)));
         let away = if has_seat { (at - self.circle.centre).unit() } else { self.away_from_side };
         while !lines.is_empty() {
             let place = |aside: f32, distance: f32| {
@@ -107,11 +114,16 @@ impl Stage<'_> {
                 let reach = self.radius / direction.x.abs().max(direction.y.abs()) + distance;
                 beside(at + direction * reach, direction, size_of(&lines)).moved_into(self.area)
             };
-            let distance = |step: usize| 6.0 + 8.0 * float(step);
+            let distance = |step: usize| 4.0 + 8.0 * float(step);
             let mut places =
                 (0..2).flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, distance(it))));
             if let Some(rect) = places.find(|rect| self.has_space(canvas, *rect)) {
                 return write(canvas, &lines, rect);
+            }
+            // The position is in the table as well.
+            if std::mem::take(&mut has_position) {
+                lines.pop();
+                continue;
             }
             // A status is shown whole or not at all, and gives way to the name.
             let kept = usize::from(lines.len() > 1 && contents.tag.is_some());

@@ -139,7 +139,7 @@ impl Layout<'_> {
         let (corner, space) = (self.turn(self.area.corners()[0]), self.turn(self.area.size()));
         let length: f32 = levels.iter().map(|it| self.thickness(it) + gap_after(it)).sum();
         let spare = space.x - length + levels.last().map_or(0.0, gap_after);
-        let wider_max = if self.tree.levels.is_empty() { 16.0 } else { 50.0 };
+        let wider_max = if self.is_chain() { 16.0 } else { 50.0 };
         let wider = (spare / float(levels.len().max(2) - 1)).clamp(0.0, wider_max);
         // Rows take what is left, so that the levels behind them do not move as the rows fill.
         let mut spare = (spare - wider * float(levels.len().max(1) - 1)).max(0.0);

@@ -4,22 +4,25 @@ mod levels;
 mod things;
 
 use super::canvas::{Align, Canvas};
+use super::cells::{draw_key, key_behind, key_width};
 use super::figure::Drawn;
 use super::font::Font;
 use super::geometry::{Point, Rect};
-use super::shapes::{Colour, Paint};
+use super::magnify::{FACTORS, magnify, reduced};
+use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::catalogue::words::plain;
 use faultline_kernel::illustration::{Branch, Phrase, Tree};
 use levels::Placed;
-use things::Thing;
+use things::{Form, Thing};
 
 /// How many things are drawn at most: the first ones.
 const THINGS_MAX: usize = 256;
-const TITLE_HEIGHT: f32 = 21.0;
+const TITLE_HEIGHT: f32 = 23.0;
 const HEADINGS_HEIGHT: f32 = 17.0;
 /// In how many straight pieces the line to a parent is drawn.
 const PIECES: u8 = 10;
+const HEAD_LENGTH: f32 = 8.0;
 
 impl Drawn for Tree {
     fn height_min(&self) -> f32 {
@@ -27,38 +30,40 @@ impl Drawn for Tree {
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
-        canvas.title(&run.say(&self.title), area);
+        let (title, key_width) = (run.say(&self.title), key_width(run, &self.key));
+        canvas.title(&title, area);
+        let behind = key_behind(&title, key_width, area);
+        let below = Rect { top: area.bottom - 7.0, bottom: area.bottom - 7.0, ..area };
+        let key_height = if behind.is_some() || self.key.is_empty() { 0.0 } else { 18.0 };
+        let body = Rect { top: area.top + TITLE_HEIGHT, bottom: area.bottom - key_height, ..area };
         let headings: Vec<String> = self.levels.iter().map(|level| run.say(level)).collect();
-        let mut inner = Rect { top: area.top + TITLE_HEIGHT, ..area };
-        if self.grows_down {
-            inner.left += headings.iter().map(|it| Font::SMALL.width(it) + 8.0).fold(0.0, f32::max);
-        } else if !headings.is_empty() {
-            inner.top += HEADINGS_HEIGHT;
-        }
         let branches = self.branches.iter().take(THINGS_MAX);
         let things: Vec<Thing> = branches.map(|branch| Thing::of(run, branch)).collect();
-        let (places, strips) = levels::place(self, &things, inner);
-        // The last heading may begin before its level.
-        let mut right = area.right;
-        for (text, strip) in
-            strips.iter().rev().filter_map(|(depth, strip)| Some((headings.get(*depth)?, strip)))
-        {
-            let left = strip.left.min(right - Font::SMALL.width(text));
-            let start = match self.grows_down {
-                true => Point::new(area.left, strip.top + 10.0),
-                false => Point::new(left, strip.top - 10.0),
-            };
-            if self.grows_down || canvas.fits(text, Font::SMALL, right - area.left) {
-                canvas.text(start, Align::Left, text, Font::SMALL, Colour::Soft);
-                right = left - 8.0;
+        let laid_out = |factor: f32| {
+            let mut inner = reduced(body, factor);
+            if self.grows_down {
+                let widths = headings.iter().map(|it| Font::SMALL.width(it) + 8.0);
+                inner.left += widths.fold(0.0, f32::max);
+            } else if !headings.is_empty() {
+                inner.top += HEADINGS_HEIGHT;
             }
-        }
+            (factor, levels::place(self, &things, inner))
+        };
+        let is_whole = |place: &Option<Placed>| place.is_some_and(|it| it.form == Form::Stacked);
+        let mut larger = FACTORS.into_iter().map(laid_out);
+        let larger = larger.find(|(_, (places, _))| places.iter().all(is_whole));
+        let (factor, (places, strips)) = larger.unwrap_or_else(|| laid_out(1.0));
+        let first_mark = canvas.picture.marks.len();
+        canvas.begin(Subject::Figure);
+        draw_headings(canvas, self, &headings, &strips, reduced(body, factor));
         draw_lines(canvas, self, &things, &places);
         for (thing, place) in things.iter().zip(&places) {
             if let Some(place) = place {
                 thing.draw(canvas, place.form, place.rect);
             }
         }
+        magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
+        draw_key(canvas, run, &self.key, behind.unwrap_or(below));
     }
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
@@ -81,6 +86,29 @@ impl Drawn for Tree {
     }
 }
 
+fn draw_headings(
+    canvas: &mut Canvas,
+    tree: &Tree,
+    headings: &[String],
+    strips: &[(usize, Rect)],
+    area: Rect,
+) {
+    // The last heading may begin before its level.
+    let mut right = area.right;
+    for (depth, strip) in strips.iter().rev() {
+        let Some(text) = headings.get(*depth) else { continue };
+        let left = strip.left.min(right - Font::SMALL.width(text));
+        let start = match tree.grows_down {
+            true => Point::new(area.left, strip.top + 10.0),
+            false => Point::new(left, strip.top - 10.0),
+        };
+        if tree.grows_down || canvas.fits(text, Font::SMALL, right - area.left) {
+            canvas.text(start, Align::Left, text, Font::SMALL, Colour::Soft);
+            right = left - 8.0;
+        }
+    }
+}
+
 /// A line is strong between two things that are certain. One to a hidden parent is a stub.
 fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
     let onwards = if tree.grows_down { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
@@ -89,12 +117,15 @@ fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
         for (parent, place) in
             branch.parents.iter().filter_map(|it| things.get(*it).zip(places.get(*it)))
         {
-            let start = place.map_or(end - onwards * 5.0, |place| place.ends[1]);
+            let tip = place.map_or(end - onwards * 5.0, |place| place.ends[1]);
+            let has_head = tree.points_back && (end - tip).dot(onwards) >= 2.0 * HEAD_LENGTH;
+            let head = if has_head { HEAD_LENGTH } else { 0.0 };
+            let start = tip + onwards * head;
             // Where several lines meet, each has the colour of what it brings.
             let colour = if branch.parents.len() > 1 { parent.look.colour } else { Colour::Soft };
             let paint = match thing.look.is_filled && parent.look.is_filled {
                 true => Paint::line(colour, 2.0),
-                false => Paint::line(Colour::Quiet, 1.2),
+                false => Paint::line(Colour::Quiet, 1.6),
             };
             let along = onwards * (end - start).dot(onwards);
             let point = |piece: u8| {
@@ -103,7 +134,14 @@ fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
                     + along * share
                     + (end - start - along) * (share * share * (3.0 - 2.0 * share))
             };
-            canvas.path((0..=PIECES).map(point).collect::<Vec<_>>(), paint);
+            let curve: Vec<Point> = (0..=PIECES).map(point).collect();
+            match head > 0.0 {
+                true => {
+                    let back: Vec<Point> = curve.into_iter().rev().chain([tip]).collect();
+                    canvas.arrow(&back, paint);
+                }
+                false => canvas.path(curve, paint),
+            }
         }
     }
 }

@@ -152,8 +152,10 @@ impl Thing {
             _ if is_row => Rect { right: rect.left + self.heading_width(), ..rect },
             _ => Rect { bottom: rect.top + HEADING_HEIGHT, ..rect },
         };
-        canvas.boxed(rect, 5.0, Paint::outline(self.look.colour, 1.3));
+        canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
         canvas.boxed(heading, 5.0, Paint { stroke: None, ..self.look.paint() });
+        // The outline comes last, so a step that points at the heading points at all of it.
+        canvas.boxed(rect, 5.0, Paint::line(self.look.colour, 1.5));
         if !is_dot {
             let (text, ink) = (&self.look.text, self.look.ink());
             canvas.text(heading.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);

@@ -27,6 +27,12 @@ pub(super) fn trees(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], la
     let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
     let mut tree = Tree::new(Phrase::new("trees"));
     tree.grows_down = true;
+    let key = [
+        ("equal", Tint::Good, false),
+        ("differs", Tint::Warning, false),
+        ("being-sent", Tint::Warning, true),
+    ];
+    tree.key = key.map(|(id, tint, filled)| Cell::new(Phrase::new(id), tint, filled)).into();
     for site in sites {
         let (mut positions, mut parent) = (Vec::from([0]), None);
         for level in 0..=merkle_tree::leaf_level(keys) {

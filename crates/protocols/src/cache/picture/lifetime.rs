@@ -15,9 +15,9 @@ const MICROS_PER_MILLI: u64 = 1_000;
 pub(super) fn chart(moment: &Illustrated<'_, Caching>) -> Chart {
     let asked = moment.past.notes(&[note::MISSES, note::RENEWS]);
     let (edge, page) = asked.last().map_or((NodeId(1), 1_u32.into()), |it| (it.1, it.2.args[0]));
-    let curve = |id, tint, counts_hits| {
+    let curve = |id, tint, counts_hits: bool| {
         let mut series = Series::steps(Some(Phrase::new(id)), tint, vec![(Time::ZERO, 0)]);
-        series.is_joined = true;
+        (series.is_joined, series.is_comparison) = (true, !counts_hits);
         add_points(&mut series, &expiries(moment, (edge, page), counts_hits), moment.now);
         series
     };

@@ -114,6 +114,7 @@ fn requests(moment: &Illustrated<'_, Caching>) -> Grid {
     rows.push((Phrase::new("waited"), None));
     rows.extend((config.capacity <= SMALL_CAPACITY).then(|| (Phrase::new("evicted"), None)));
     let mut grid = Grid::with_rows(Phrase::new("requests"), rows);
+    grid.slots = 10;
     let reads = [note::HITS, note::MISSES, note::JOINS, note::OWN_CHANGE];
     let notes = past.notes(&[&reads[..], &[note::WRITES_THROUGH, note::WRITES_BACK]].concat());
     let evictions = past.notes(&[note::REMOVES_OLDEST, note::REMOVES_UNUSED]);

@@ -65,6 +65,7 @@ impl BallotTable {
         about: impl Fn(Ballot) -> (Phrase, u32),
     ) -> Grid {
         let mut grid = Grid::new(title, acceptors).with_key("has-accepted", "has-promised");
+        grid.slots = 3;
         for (ballot, votes) in &self.0 {
             let (heading, enough) = about(*ballot);
             let votes: Vec<_> = acceptors.iter().map(|acceptor| votes.get(acceptor)).collect();

@@ -1,0 +1,124 @@
+//! What grids, charts, key rings and trees do for every protocol.
+
+use crate::library::pictures::{go_to, outlines, picture_at};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, words};
+
+fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
+    let is_of_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_) | Subject::Legend);
+    picture.marks.iter().filter(move |it| is_of_figure(it.subject)).flat_map(|it| &it.shapes)
+}
+
+/// The place of the first text of the figure that begins with this.
+#[track_caller]
+fn place(picture: &Picture, start: &str) -> Rect {
+    let place = |shape: &Shape| match shape {
+        Shape::Text(rect, text, ..) if text.starts_with(start) => Some(*rect),
+        _ => None,
+    };
+    shapes(picture).find_map(place).expect("it is written")
+}
+
+fn dashed_lines(picture: &Picture) -> impl Iterator<Item = &[Point]> {
+    shapes(picture).filter_map(|shape| match shape {
+        Shape::Path(points, Paint { is_dashed: true, .. }) => Some(&points[..]),
+        _ => None,
+    })
+}
+
+/// Whether a dashed line down the figure touches the label that begins with this.
+fn has_pole(picture: &Picture, start: &str) -> bool {
+    let label = place(picture, start).grown(8.0);
+    let is_down = |line: &&[Point]| line.iter().all(|it| (it.x - line[0].x).abs() < 0.1);
+    dashed_lines(picture).filter(is_down).any(|it| (label.left..label.right).contains(&it[0].x))
+}
+
+#[test]
+fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
+    let Some(before) = picture_at("paxos", "adopted-value", 90_000) else { return };
+    let Some(after) = picture_at("paxos", "adopted-value", 196_000) else { return };
+    assert!(place(&after, "ballot 2").left > place(&after, "ballot 1").right);
+    assert_eq!(place(&before, "ballot 1"), place(&after, "ballot 1"));
+}
+
+#[test]
+fn a_grid_without_columns_has_its_empty_slots_and_large_letters() {
+    let Some(picture) = picture_at("raft", "first-leader", 0) else { return };
+    let is_slot = |shape: &&Shape| matches!(shape, Shape::Path(points, _) if points.len() == 5);
+    assert_eq!(shapes(&picture).filter(is_slot).count(), 5 * 4);
+    assert!(place(&picture, "n1").size().y > 16.0);
+}
+
+#[test]
+fn curves_are_named_at_their_ends_and_a_comparison_is_dashed() {
+    let Some(picture) = picture_at("cache", "renewed", 400_000) else { return };
+    let [renewed, by_rule] = ["renewed by", "counted from"].map(|it| place(&picture, it));
+    assert!(renewed.bottom < by_rule.top);
+    let ends: Vec<Point> = dashed_lines(&picture).map(|line| line[line.len() - 1]).collect();
+    assert!(matches!(ends[..], [end] if (by_rule.nearest_to(end) - end).length() < 20.0));
+}
+
+#[test]
+fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
+    let marks = [
+        ("detector", "crash", 1_400_000, "n3 crashes"),
+        ("balancer", "two-choices", 400_000, "the work alone"),
+        ("partitioning", "hot-key", 400_000, "an equal share"),
+    ];
+    for (protocol, story, time_us, words) in marks {
+        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        assert!(has_pole(&picture, words), "{words}");
+    }
+}
+
+#[test]
+fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
+    let rows = [
+        ("bittorrent", "forty-leechers", "one copy of the file|", ""),
+        ("partitioning", "hot-key", "an equal share|", " requests"),
+    ];
+    for (protocol, story, start, end) in rows {
+        if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
+            continue;
+        }
+        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+        let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+        go_to(&mut session, Time(400_000));
+        let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+        assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
+    }
+}
+
+#[test]
+fn a_successor_is_outside_the_ring_unless_its_arrow_passes_a_node() {
+    let Some(picture) = picture_at("dht", "new-node", 0) else { return };
+    let nodes: Vec<Point> = outlines(&picture).iter().map(|it| it.1.centre()).collect();
+    // The ring turns clockwise, so its middle is at the right of the way between two nodes.
+    let is_inside = |from: u32, to: u32| {
+        let mark = picture.marks.iter().find(|it| {
+            it.subject == Subject::Link(NodeId(from), NodeId(to)) && !it.shapes.is_empty()
+        });
+        let Shape::Path(way, _) = &mark.expect("it is drawn").shapes[0] else { panic!("no way") };
+        let [start, end] = [from, to].map(|it| nodes[it as usize]);
+        (way[way.len() / 2] - start).dot((end - start).turned()) > 0.0
+    };
+    assert_eq!([is_inside(0, 1), is_inside(6, 0)], [false, true]);
+    let first = picture.marks.iter().filter(|it| it.subject == Subject::Node(NodeId(0)));
+    let is_position = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text == "at 3504");
+    assert!(first.flat_map(|it| &it.shapes).any(is_position));
+    assert!(place(&picture, "to its successor").right < nodes[6].x);
+}
+
+#[test]
+fn a_block_points_at_its_parent_and_a_tree_explains_its_colours() {
+    let Some(picture) = picture_at("blockchain", "two-at-once", 185_000) else { return };
+    let tips = shapes(&picture).filter_map(|shape| match shape {
+        Shape::Path(head, Paint { fill: Some(_), .. }) => Some(head[0].x < head[1].x),
+        _ => None,
+    });
+    assert_eq!(tips.collect::<Vec<_>>(), [true; 4]);
+    let Some(picture) = picture_at("antientropy", "by-digests", 1_050_000) else { return };
+    assert!(place(&picture, "different").right < place(&picture, "being sent").left);
+}
