@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 /// A space-time diagram up to the present moment. Messages, crashes and pauses come from the run.
 ///
 /// The axis gives each event space and shortens idle times. It is linear with a `window`, or with
-/// [`LaneMessages::None`].
+/// neither messages nor clients.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Lanes {
@@ -15,9 +15,14 @@ pub struct Lanes {
     pub title: Option<Phrase>,
     /// The node of each lane, from the top.
     pub nodes: Vec<NodeId>,
+    /// How many clients have a lane above the nodes, from `c1` on. Each request is a bar from its
+    /// call to its answer, in the colour of the number that it returns or of its argument `value`.
+    pub clients_above: u8,
+    /// How many further clients have a lane below the nodes.
+    pub clients_below: u8,
     /// Which messages are drawn.
     pub messages: LaneMessages,
-    /// What past messages carried. Any other one has the words `picture-sent-KIND`, or its name.
+    /// Other words and colours for past messages than those that they had in flight.
     pub arrows: Vec<LaneArrow>,
     /// What happened at the nodes, the earliest first.
     pub events: Vec<LaneEvent>,
@@ -50,10 +55,12 @@ pub enum LaneMessages {
     All,
     /// None, as in a schedule.
     None,
+    /// Those of these kinds, routine or not: the ids of [`crate::ProtocolInfo::messages`].
+    Only(&'static [&'static str]),
 }
 
 /// The words and the colour of the messages that one handler sent, or of the one that it received.
-/// The log does not keep what a message carried, but a note of that handler may tell.
+/// A note of that handler may tell more than the messages do, such as that one is a retry.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct LaneArrow {

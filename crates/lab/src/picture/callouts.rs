@@ -77,7 +77,14 @@ pub(super) fn draw_clients(
     let records = (0..moment.events).rev().take(2_000).filter_map(|event| log.get(event));
     let recent = records.take_while(|record| moment.time.since(record.time) <= linger);
     let recent: Vec<_> = recent.filter_map(|record| log.client(record)).collect();
-    let (open, mut clients) = (open_requests(log, moment.events), clients_at(log, moment.events));
+    let (mut open, mut clients) =
+        (open_requests(log, moment.events), clients_at(log, moment.events));
+    // A client that has a lane is on the stage already.
+    for list in [&mut open, &mut clients] {
+        list.retain(|it| {
+            canvas.picture.marks.iter().all(|mark| mark.subject != Subject::Client(it.id))
+        });
+    }
     for client in &mut clients {
         // In a chain, the answer comes from another node than the one that was asked.
         if let RequestState::Answered(event) = client.state {

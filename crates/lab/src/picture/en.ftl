@@ -41,6 +41,9 @@ picture-site = { $away ->
 ## Lanes
 
 picture-cut = cut
+picture-request = request
+picture-operation = { $request } → { $result }
+picture-open-operation = { $request } …
 picture-time = time
 picture-where = where
 picture-what-happened = what happened

@@ -19,7 +19,7 @@ use crate::base::scene::{MessageId, SceneMessage};
 use crate::run::scene_clients::clients_at;
 use crate::scenario::story::pointer::{Part, Target};
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::FigurePlace;
+use faultline_kernel::illustration::{Figure, FigurePlace};
 use faultline_sim::ClientId;
 use std::ops::Range;
 use targets::{Finder, Spot};
@@ -128,7 +128,9 @@ impl<'a> Pointing<'a> {
     }
 
     fn finder<'b>(&'b self, canvas: &'b Canvas) -> Finder<'b> {
-        Finder { picture: &canvas.picture, scene: self.run.scene, figure: self.figure.clone() }
+        let has_lanes = matches!(self.run.illustration.figure, Some(Figure::Lanes(_)));
+        let (scene, figure) = (self.run.scene, self.figure.clone());
+        Finder { picture: &canvas.picture, scene, figure, has_lanes }
     }
 
     /// The nodes without which these things cannot be understood.

@@ -8,7 +8,7 @@ use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
-    Lanes, PastNote, Phrase, Row, Sign, Tint,
+    LaneMessages, Lanes, PastNote, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, NodeSpec, ShortText, Time, Value};
 
@@ -94,6 +94,9 @@ fn worker_card(config: &Config, member: &NodeSpec, task: Option<&WorkerTask>) ->
 fn lanes(moment: &Illustrated<'_, Locks>) -> Lanes {
     let workers = moment.members.iter().map(|member| member.id).filter(|node| *node > STORE);
     let mut lanes = Lanes::new([LOCK_SERVICE].into_iter().chain(workers).chain([STORE]).collect());
+    // A worker that waits asks again and again, which would hide who holds the lock.
+    lanes.messages =
+        LaneMessages::Only(&["grant", "release", "read", "value", "write", "written", "refused"]);
     let kinds = [
         note::GRANTS,
         note::HAS_LOCK,

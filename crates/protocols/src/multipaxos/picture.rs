@@ -11,8 +11,8 @@ use crate::shared::declare::state_bars::state_bars;
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, LaneArrow,
-    LaneEvent, Lanes, Phrase, Row, Sign, Tint,
+    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, LaneEvent,
+    Lanes, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -150,10 +150,6 @@ fn attempts(moment: &Illustrated<'_, MultiPaxos>, nodes: Vec<NodeId>) -> Lanes {
         (time, node, state)
     });
     lanes.bars = state_bars(changes, moment.past);
-    for (time, node, told) in moment.past.notes(&[note::PREPARES]) {
-        let Value::Number(ballot) = told.args[0] else { continue };
-        lanes.arrows.push(LaneArrow::sent(node, time, None, Tint::Hue(ballot)));
-    }
     for (time, node, told) in moment.past.notes(&[note::IS_CHOSEN]) {
         let words = Phrase::new("has-chosen").with("command", told.args[2]);
         lanes.events.push(LaneEvent::new(node, time, Some(words), Tint::Good));

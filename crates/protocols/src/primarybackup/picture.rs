@@ -9,8 +9,8 @@ use crate::shared::kv::kv_picture;
 use crate::shared::replication::group_picture::{server_card, servers, service_card, watched};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Structure,
-    Tint, Trace,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row, Sign,
+    Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec};
 
@@ -36,6 +36,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, PrimaryBackup>) -> Illustratio
     let tiers = [Vec::from([NodeId(0)]), others, Vec::from([group.view_service()])];
     picture.structure = Structure::Tiers(tiers.into());
     picture.traces = Some(traces);
+    if moment.config.relaxations.local_reads {
+        // Which read is stale shows only beside the write that it overlaps.
+        let mut lanes = Lanes::new(group.servers().collect());
+        (lanes.clients_above, lanes.clients_below) = (1, 1);
+        (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+        return picture;
+    }
     let requests = moment.past.requests();
     // Where a promise is given up, the order of requests matters more than how long they take.
     let (figure, share) = if moment.config.relaxations == Relaxations::default() {

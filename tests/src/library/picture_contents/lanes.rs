@@ -1,9 +1,9 @@
 //! The protocols whose figure is the lanes, and the faults on lanes.
 
-use crate::library::pictures::{picture_at, texts};
+use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Shape, Subject};
+use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, Scenario, Session};
 use serde_json::{Value, json};
 
@@ -123,7 +123,119 @@ fn lanes_show_faults_and_tell_them_as_text() {
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
     assert_eq!([on_lane(&picture, 1), on_lane(&picture, 2)], [["paused"], ["crashed"]]);
     let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
-    for row in ["10 ms||partition, until now", "20 ms|n1|post to n2, lost", "50 ms|n3|crashed"] {
+    for row in ["10 ms||partition, until now", "20 ms|n1|“Hi” to n2, lost", "50 ms|n3|crashed"]
+    {
         assert!(rows.iter().any(|it| it == row), "{row}: {rows:?}");
     }
+}
+
+fn on_arrows(picture: &Picture) -> Vec<&str> {
+    texts(picture, |it| matches!(it, Subject::Link(..)))
+}
+
+fn shapes_of(picture: &Picture, subject: Subject) -> impl Iterator<Item = &Shape> {
+    picture.marks.iter().filter(move |mark| mark.subject == subject).flat_map(|mark| &mark.shapes)
+}
+
+/// The bar of a client in which these words stand, and whether it has the red of a violation.
+fn operation(picture: &Picture, words: &str) -> (Rect, bool) {
+    let has_words = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text == words);
+    let mark = picture.marks.iter().find(|mark| mark.shapes.iter().any(has_words)).expect(words);
+    let (Subject::Client(_), Shape::Box(rect, ..)) = (mark.subject, &mark.shapes[0]) else {
+        panic!("“{words}” is in no bar of a client");
+    };
+    let is_red = |it: &Shape| {
+        matches!(it, Shape::Box(.., Paint { stroke: Some((Colour::Violation, _)), .. }))
+    };
+    (*rect, mark.shapes.iter().any(is_red))
+}
+
+#[test]
+fn a_stale_read_follows_a_fresh_one_while_the_write_is_open() {
+    let Some(picture) = picture_at("primarybackup", "reads-at-backups", 164_100) else { return };
+    let [done, open, fresh, stale] =
+        ["write x=1 → done", "write x=2 …", "read x → 2", "read x → 1"]
+            .map(|words| operation(&picture, words));
+    assert!(done.0.right < open.0.left && open.0.left < fresh.0.left);
+    assert!(fresh.0.right < stale.0.left && open.0.bottom < fresh.0.top);
+    assert_eq!([done.1, open.1, fresh.1, stale.1], [false, false, false, true]);
+    // The clients stand nowhere else.
+    assert!(!texts(&picture, |_| true).iter().any(|text| text.starts_with("c1:")));
+}
+
+#[test]
+fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
+    if picture_at("primarybackup", "takeover", 0).is_none() {
+        return;
+    }
+    let scenario = json!({
+        "format": 1, "protocol": "primarybackup", "version": 2, "seed": 1,
+        "config": { "local_reads": 1 },
+        "inputs": [
+            { "at_us": 10_000, "do": "crash", "node": "n2" },
+            { "at_us": 20_000, "do": "request", "node": "n2", "request": { "get": "x" } },
+        ],
+    });
+    let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
+    go_to(&mut session, Time(30_000));
+    assert!(!operation(&session.picture(LAPTOP), "read x → no answer").1);
+    let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+    assert!(rows.contains(&"20 ms|Client c1|read x → no answer, until 20 ms".into()), "{rows:?}");
+}
+
+#[test]
+fn a_past_broadcast_says_once_what_it_carried() {
+    let Some(picture) = picture_at("primarybackup", "reads-at-backups", 140_000) else { return };
+    assert_eq!(on_arrows(&picture).iter().filter(|it| **it == "x=1, view 1").count(), 1);
+}
+
+#[test]
+fn lanes_have_only_the_kinds_of_message_that_they_name() {
+    let Some(picture) = picture_at("locks", "two-holders", 448_500) else { return };
+    let words = on_arrows(&picture);
+    assert!(words.contains(&"token 2") && words.contains(&"Read"), "{words:?}");
+    let asks = shapes_of(&picture, Subject::Link(NodeId(3), NodeId(0)));
+    let heads = asks.filter(|it| matches!(it, Shape::Path(_, Paint { fill: Some(_), .. })));
+    assert_eq!(heads.count(), 1, "only the release, and no request for the lock");
+}
+
+#[test]
+fn a_partition_keeps_its_wall_when_it_has_healed() {
+    if picture_at("clocks", "two-plans", 0).is_none() {
+        return;
+    }
+    let inputs = json!([
+        { "at_us": 10_000, "do": "cut", "groups": [["n1"], ["n2", "n3"]] },
+        post(20_000, "n1"),
+        { "at_us": 60_000, "do": "heal" },
+    ]);
+    let picture = played("clocks", &inputs).picture(LAPTOP);
+    let walls = shapes_of(&picture, Subject::Partition).filter(|it| matches!(it, Shape::Path(..)));
+    assert_eq!(walls.count(), 1);
+    assert_eq!(on_arrows(&picture).iter().filter(|it| **it == "lost").count(), 1);
+}
+
+#[test]
+fn a_step_points_at_a_past_arrow_by_its_words_and_never_against_its_direction() {
+    if picture_at("primarybackup", "takeover", 0).is_none() {
+        return;
+    }
+    let missing = |target: &str| {
+        let request = json!({ "put": "x", "value": 1 });
+        let scenario = json!({
+            "format": 1, "protocol": "primarybackup", "version": 2, "seed": 1,
+            "config": { "local_reads": 1 },
+            "inputs": [
+                { "at_us": 45_000, "do": "crash", "node": "n2" },
+                { "at_us": 50_000, "do": "request", "node": "n1", "request": request },
+            ],
+            "steps": [{ "at_us": 90_000, "text": "Look.", "point": { "on": [target] } }],
+        });
+        let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
+        session.tell_story();
+        go_to(&mut session, Time(90_000));
+        session.picture(LAPTOP).left_out
+    };
+    assert_eq!([missing("n1>n2"), missing("figure:x=1, view 1")].concat(), [""; 0]);
+    assert_eq!(missing("n2>n1"), ["→ n2>n1"]);
 }

@@ -1,44 +1,44 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
 use super::events::DOT_RADIUS;
-use super::{ARROWS_MAX, Diagram, draw_note, latest, note_size, periods, shows};
+use super::{ARROWS_MAX, Diagram, faults, latest, periods, shows};
 use crate::base::scene::{MessageState, SceneMessage};
-use crate::catalogue::words::{plain, word};
-use crate::picture::canvas::{Canvas, pill_size};
-use crate::picture::font::Font;
-use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::message_words::words_and_colour;
+use crate::catalogue::words::word;
+use crate::picture::canvas::Canvas;
+use crate::picture::geometry::{Point, float};
+use crate::picture::message_words::{of_sending, words_and_colour};
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{Arrow, ArrowEnd};
 use faultline_kernel::illustration::{LaneArrow, Lanes};
-use faultline_kernel::{ExchangeRole, NodeId, Time};
+use faultline_kernel::{ExchangeRole, MessageKind, NodeId, Time};
 use faultline_sim::FlightView;
 
 /// How far right of the line "now" the arrow of a message ends, however slow it is.
-const AHEAD_MAX: f32 = 110.0;
+const AHEAD_MAX: f32 = 240.0;
+/// How far it ends before its lane at most: nobody knows yet whether it arrives.
+const SHORT_OF_LANE: f32 = 26.0;
 /// The share of its way at which a message waits for the user.
 const HELD_AT: f32 = 0.6;
 /// With more messages in flight than these, all are dots.
 const WORDED_MAX: usize = 40;
-/// With more than these, one of the messages that left together with the same words has them.
-const ALL_WORDED_MAX: usize = 6;
-/// How many past arrows get the name of their kind: the latest.
-const NAMED_MAX: usize = 14;
-/// How far words may be from their message, as shares of its arrow.
-const SHIFTS: [f32; 11] = [0.0, 0.08, -0.08, 0.16, -0.16, 0.25, -0.25, 0.35, 0.45, 0.55, 0.65];
+/// The widths of arrows, each with the most arrows that are drawn so wide.
+const WIDTHS: [(usize, f32); 3] = [(16, 2.2), (40, 1.7), (usize::MAX, 1.3)];
 
 /// An arrow in its place.
 pub(super) struct Way<'a> {
-    link: Subject,
-    ends: [Point; 2],
-    colour: Colour,
-    words: Option<String>,
-    state: State<'a>,
+    pub(super) link: Subject,
+    pub(super) ends: [Point; 2],
+    pub(super) colour: Colour,
+    /// What it says, and then the same in fewer words.
+    pub(super) words: Vec<String>,
+    /// The kind of its message. What clients ask and are told has none.
+    pub(super) kind: Option<&'a MessageKind>,
+    pub(super) state: State<'a>,
 }
 
-enum State<'a> {
+pub(super) enum State<'a> {
     /// It has arrived. The protocol may have given it its words.
     Arrived {
         has_own_words: bool,
@@ -51,6 +51,21 @@ enum State<'a> {
         has_arrow: bool,
         subject: Subject,
     },
+}
+
+impl<'a> Way<'a> {
+    /// An arrow without words.
+    pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
+        Self { link, ends, colour, words: Vec::new(), kind: None, state }
+    }
+
+    pub(super) fn is_routine(&self) -> bool {
+        self.kind.is_some_and(|kind| kind.routine)
+    }
+
+    pub(super) fn is_request(&self) -> bool {
+        self.kind.is_some_and(|kind| kind.exchange_role == ExchangeRole::Request)
+    }
 }
 
 /// What the protocol says of a message.
@@ -76,14 +91,13 @@ fn kind_words(run: &ViewOfRun<'_>, arrow: &Arrow) -> String {
 /// What a past message carried, or else its kind.
 pub(super) fn past_words(run: &ViewOfRun<'_>, lanes: &Lanes, arrow: &Arrow) -> String {
     let own = described(run, lanes, arrow).and_then(|it| it.words.as_ref());
-    own.map_or_else(|| kind_words(run, arrow), |words| run.say(words))
+    let words = own.map(|words| run.say(words)).or_else(|| Some(of_sending(run, arrow.event)?.0));
+    words.unwrap_or_else(|| kind_words(run, arrow))
 }
 
 /// The arrows that are in sight: the past ones, and then those in flight.
 pub(super) fn of<'a>(diagram: &Diagram<'a>) -> Vec<Way<'a>> {
-    let arrows = &diagram.past.arrows;
-    let named_from = arrows.len().saturating_sub(NAMED_MAX);
-    let past = arrows.iter().enumerate().filter_map(|it| past(diagram, it.1, it.0 >= named_from));
+    let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
     let flights = diagram.run.play.messages();
     past.chain(messages.filter_map(|message| flying(diagram, message, &flights))).collect()
@@ -115,24 +129,18 @@ fn clipped(diagram: &Diagram<'_>, start: Point, end: Point) -> Option<[Point; 2]
 /// Where a message was lost: at the wall of a partition, before its receiver, or between two lanes.
 /// On a lane that it only passes, its cross would seem to mean a crash there.
 fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Option<Point> {
-    let Diagram { rows, run, past, .. } = diagram;
+    let rows = &diagram.rows;
     let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
     let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
-    let is_walled = run.scene.is_partitioned(arrow.from, arrow.to)
-        && past.partitions.first().is_some_and(|present| present.0 <= time);
-    let way = if is_walled {
-        let beyond = rows.nodes.iter().filter(|it| run.scene.is_partitioned(arrow.from, **it));
-        let ways = beyond.filter_map(|node| rows.y(*node)).map(|y| (y - start) * side);
-        ways.filter(|way| *way > 0.0).fold(whole, f32::min) - rows.pitch / 2.0 - 6.0
-    } else if share > 0.9 {
-        whole - 10.0
-    } else {
-        ((whole * share / rows.pitch).floor() + 0.5) * rows.pitch
+    let way = match faults::wall_between(diagram, time, [arrow.from, arrow.to]) {
+        Some(wall) => (wall - start).abs() - 7.0,
+        None if share > 0.9 => whole - periods::half_height(diagram) - 3.0,
+        None => ((whole * share / rows.pitch).floor() + 0.5) * rows.pitch,
     };
     Some(Point::new(aim.x, start + way * side))
 }
 
-fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow, is_named: bool) -> Option<Way<'a>> {
+fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
     let Diagram { run, lanes, .. } = diagram;
     let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
     let end = match arrow.end {
@@ -140,22 +148,26 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow, is_named: bool) -> Option<Way<
         ArrowEnd::Arrived(time) => {
             let end = anchor(diagram, arrow.to, time, arrow.from)?;
             let has_dot = diagram.events.iter().any(|it| it.node == arrow.to && it.time == time);
-            end + (start - end).unit() * if has_dot { DOT_RADIUS } else { 1.0 }
+            let is_bare = has_dot && periods::reach(diagram, arrow.to, time) < DOT_RADIUS;
+            end + (start - end).unit() * if is_bare { DOT_RADIUS } else { 1.0 }
         }
         ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
     };
     let ends = clipped(diagram, start, end)?;
     let own = described(run, lanes, arrow);
-    let colour = own.and_then(|it| colour_of(it.tint)).unwrap_or(Colour::Soft);
+    let (said, colour) = of_sending(run, arrow.event).unzip();
+    // Ink is left to the messages in flight, so that the present stands out.
+    let colour = own.and_then(|it| colour_of(it.tint)).or(colour.filter(|it| *it != Colour::Ink));
     let words = match own {
-        Some(own) => own.words.as_ref().map(|words| run.say(words)),
-        None => is_named.then(|| kind_words(run, arrow)),
+        Some(own) => own.words.iter().map(|words| run.say(words)).collect(),
+        None => said.into_iter().chain([kind_words(run, arrow)]).collect(),
     };
-    let (state, words) = match arrow.end {
-        ArrowEnd::Lost(..) => (State::Lost, is_named.then(|| plain("picture-lost"))),
-        _ => (State::Arrived { has_own_words: own.is_some() }, words),
+    let state = match arrow.end {
+        ArrowEnd::Lost(..) => State::Lost,
+        _ => State::Arrived { has_own_words: own.is_some() },
     };
-    Some(Way { link: Subject::Link(arrow.from, arrow.to), ends, colour, words, state })
+    let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
+    Some(Way { link, ends, colour, words, kind: Some(arrow.kind), state })
 }
 
 fn flying<'a>(
@@ -164,7 +176,7 @@ fn flying<'a>(
     flights: &[FlightView],
 ) -> Option<Way<'a>> {
     let (run, name) = (diagram.run, message.name);
-    let has_arrow = shows(diagram.lanes, message.kind.routine);
+    let has_arrow = shows(diagram.lanes, message.kind);
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
     if is_lost || name.from == name.to || !(has_arrow || diagram.is_alone) {
         return None;
@@ -177,7 +189,8 @@ fn flying<'a>(
     let start = anchor(diagram, name.from, name.sent_us, name.to)?;
     let present = diagram.at(name.to, diagram.now)?;
     let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * reach;
-    let [start, end] = clipped(diagram, start, present + Point::new(ahead, 0.0))?;
+    let short = (diagram.rows.pitch / 4.0).min(SHORT_OF_LANE).copysign(start.y - present.y) * reach;
+    let [start, end] = clipped(diagram, start, present + Point::new(ahead, short))?;
     let share = (present.x - start.x) / (end.x - start.x).max(0.001);
     let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
     let (words, colour) = match is_worded {
@@ -191,36 +204,55 @@ fn flying<'a>(
     let link = Subject::Link(name.from, name.to);
     let subject = if diagram.is_alone { Subject::Message(name) } else { link };
     let state = State::Flying { message, share, has_arrow, subject };
-    let (colour, words) = (own.unwrap_or(colour), words.filter(|_| diagram.is_alone));
-    Some(Way { link, ends: [start, end], colour, words, state })
+    let (colour, words) = (own.unwrap_or(colour), words.into_iter().collect());
+    Some(Way { link, ends: [start, end], colour, words, kind: Some(message.kind), state })
+}
+
+/// A line whose head grows with its width.
+fn draw_arrow(canvas: &mut Canvas, [start, tip]: [Point; 2], colour: Colour, paint: Paint) {
+    let (back, width) = ((start - tip).unit(), paint.stroke.map_or(1.0, |it| it.1));
+    let length = 6.0 + 2.8 * width;
+    let (base, wing) = (tip + back * length, back.turned() * length * 0.42);
+    canvas.path([start, tip + back * (length / 2.0)], paint);
+    canvas.path([tip, base + wing, base - wing], Paint::area(colour));
 }
 
 /// The latest arrows come first: a step that points at a link means the first of its marks.
 pub(super) fn draw_ways(canvas: &mut Canvas, ways: &[Way<'_>]) {
-    for Way { link, ends: [start, end], colour, state, .. } in ways.iter().rev() {
+    let news = ways.iter().filter(|way| !way.is_routine()).count();
+    let wide = WIDTHS.iter().find(|it| news <= it.0).map_or(1.0, |it| it.1);
+    for way @ &Way { link, ends: ends @ [start, end], colour, ref state, .. } in ways.iter().rev() {
+        let is_quiet = way.is_routine() || colour == Colour::Quiet;
+        let line = Paint::line(colour, if is_quiet { 1.2 } else { wide });
         match state {
             State::Arrived { .. } => {
-                canvas.begin(*link);
-                let width = if *colour == Colour::Soft { 1.0 } else { 1.6 };
-                canvas.arrow(&[*start, *end], Paint::line(*colour, width));
+                canvas.begin(link);
+                draw_arrow(canvas, ends, colour, line);
             }
             State::Lost => {
-                canvas.begin(*link);
-                canvas.path([*start, *end], Paint::line(*colour, 1.4).dashed_if(true));
-                canvas.sign(*end, 16.0, icondata_lu::LuX.data, Colour::Warning);
+                canvas.begin(link);
+                canvas.path(ends, line.dashed_if(true));
+                for arm in [Point::new(5.0, 5.0), Point::new(5.0, -5.0)] {
+                    canvas.path([end - arm, end + arm], Paint::line(Colour::Warning, 2.8));
+                }
             }
             State::Flying { share, has_arrow: true, subject, .. } => {
-                let here = start.towards(*end, *share);
-                canvas.begin(*link);
-                canvas.path([*start, here], Paint::line(*colour, 1.8));
-                if (*end - here).length() > 10.0 {
+                let here = start.towards(end, *share);
+                canvas.begin(link);
+                canvas.path([start, here], line);
+                if (end - here).length() > 14.0 {
                     canvas.begin(*subject);
-                    canvas.arrow(&[here, *end], Paint::line(*colour, 1.2).dashed_if(true));
+                    draw_arrow(
+                        canvas,
+                        [here, end],
+                        colour,
+                        Paint::line(colour, 1.3).dashed_if(true),
+                    );
                 }
             }
             State::Flying { .. } => {
-                canvas.begin(*link);
-                canvas.path([*start, *end], Paint::line(Colour::Rule, 1.0));
+                canvas.begin(link);
+                canvas.path(ends, Paint::line(Colour::Rule, 1.0));
             }
         }
     }
@@ -231,84 +263,6 @@ pub(super) fn draw_dots(canvas: &mut Canvas, ways: &[Way<'_>]) {
         if let State::Flying { share, subject, .. } = state {
             canvas.begin(*subject);
             canvas.disc(start.towards(*end, *share), 3.5, Paint::area(*colour));
-        }
-    }
-}
-
-/// The words of the messages in flight: on their arrows, or beside them, or else their letters.
-pub(super) fn write_flying(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
-    let is_worded =
-        |way: &&Way<'_>| matches!(way.state, State::Flying { .. }) && way.words.is_some();
-    let are_many = ways.iter().filter(is_worded).count() > ALL_WORDED_MAX;
-    let mut written = Vec::new();
-    for Way { ends: [start, end], colour, words, state, .. } in ways {
-        let (State::Flying { message, share, subject, .. }, Some(words)) = (state, words) else {
-            continue;
-        };
-        let sending = (message.name.from, message.name.sent_us, words);
-        if are_many && written.contains(&sending) {
-            continue;
-        }
-        written.push(sending);
-        // The head of the arrow stays in sight.
-        let last = (1.0 - 26.0 / (*end - *start).length().max(1.0)).max(0.5);
-        let place = |text: &str| {
-            let size = pill_size(text);
-            let on_way = SHIFTS.map(|shift| start.towards(*end, (share + shift).clamp(0.0, last)));
-            let aside = [0.0, 0.4, -0.4].map(|it| Point::new(it * size.x, 0.0));
-            let centres = aside.into_iter().flat_map(|aside| on_way.map(|it| it + aside));
-            diagram.place(canvas, size, centres).map(|rect| (rect, text.to_owned()))
-        };
-        let letter = message.kind.letter.to_string();
-        let Some((rect, text)) = place(words).or_else(|| place(&letter)) else { continue };
-        let is_held = message.fate == MessageState::Held;
-        let paint = match message.kind.exchange_role {
-            ExchangeRole::Request if !is_held && *colour != Colour::Quiet => Paint::area(*colour),
-            _ => Paint::outline(*colour, 1.6).dashed_if(is_held),
-        };
-        canvas.begin(*subject);
-        canvas.pill(rect, &text, paint);
-        canvas.taken.push(rect);
-    }
-}
-
-/// The words of past arrows, where it is clear which arrow they belong to. Of the arrows that one
-/// handler sent with the same words, one has them.
-pub(super) fn write_past(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
-    let has_own = |way: &&Way<'_>| matches!(way.state, State::Arrived { has_own_words: true });
-    let others = ways.iter().rev().filter(|way| !has_own(way));
-    let mut written: Vec<(Point, &String)> = Vec::new();
-    for way in ways.iter().rev().filter(has_own).chain(others) {
-        let ([start, end], Some(words)) = (way.ends, &way.words) else { continue };
-        let (font, colour, shares) = match way.state {
-            State::Flying { .. } => continue,
-            _ if written.contains(&(start, words)) => continue,
-            State::Lost => (Font::SMALL_BOLD, Colour::Warning, [0.6, 0.5, 0.4, 0.3, 0.7]),
-            State::Arrived { .. } => (Font::SMALL, way.colour, [0.5, 0.35, 0.65, 0.22, 0.78]),
-        };
-        let size = note_size(words, font);
-        let crossings = |rect: Rect| {
-            ways.iter().filter(|it| rect.grown(-2.0).is_crossed(it.ends[0], it.ends[1])).count()
-        };
-        let is_off_lanes = |rect: &Rect| {
-            let mut lanes = (0..diagram.rows.nodes.len()).map(|row| diagram.rows.middle(row));
-            lanes.all(|y| y < rect.top - 1.0 || y > rect.bottom + 1.0)
-        };
-        let places = shares.map(|share| Rect::around(start.towards(end, share), size));
-        let free = places.into_iter().filter(|rect| {
-            let is_short = rect.grown(7.0).contains(end);
-            diagram.rows.area.encloses(*rect) && canvas.is_free(*rect) && !is_short
-        });
-        let best = free.filter(is_off_lanes).map(|it| (crossings(it), it)).min_by_key(|it| it.0);
-        let matters = has_own(&way) || matches!(way.state, State::Lost);
-        if let Some((_, rect)) = best.filter(|it| it.0 <= if matters { 3 } else { 1 }) {
-            // What the protocol says of a message can be pointed at, on the lane of its sender.
-            canvas.begin(match way.link {
-                Subject::Link(from, _) if has_own(&way) => Subject::InFigure(from),
-                link => link,
-            });
-            draw_note(canvas, rect, words, font, colour);
-            written.push((start, words));
         }
     }
 }

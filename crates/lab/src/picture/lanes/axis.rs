@@ -15,30 +15,35 @@ use faultline_kernel::{Span, Time};
 
 /// The space before the first event, for the left half of its words.
 const LEAD: f32 = 36.0;
+/// The share of the width that a short past leaves free which lies before it.
+const SPARE_BEFORE: f32 = 0.36;
 /// How many times of events shape the axis: the latest.
 const KNOTS_MAX: usize = 400;
-/// The width behind any event, that of a time of 1.7 latencies, and the most that a time gets.
+/// The width behind any event, the most that a time gets, and the latencies that get half of that.
 const EVENT_WIDTH: f32 = 9.0;
-const TIME_WIDTH: f32 = 44.0;
-const TIME_WIDTH_MAX: f32 = 130.0;
+const TIME_WIDTH_MAX: f32 = 84.0;
+const HALF_WIDE: f32 = 1.7;
 /// After this share of a latency, an event has half of its width.
 const HALF_OPEN: f32 = 0.03;
 /// How far the widths of times are stretched or squeezed, and then those of words squeezed, before
 /// the earliest events leave the picture.
-const TIME_SCALES: [f32; 2] = [0.36, 4.5];
+const TIME_SCALES: [f32; 2] = [0.36, 9.0];
 const WORDS_SCALE_MIN: f32 = 0.62;
 /// On a shorter axis than this, words are squeezed further, or hardly an event would be in sight.
 const SHORT_AXIS: f32 = 260.0;
 const WORDS_SCALE_MIN_SHORT: f32 = 0.42;
 /// A linear axis shows at least so many latencies.
-const LINEAR_LATENCIES_MIN: u64 = 6;
+const LINEAR_LATENCIES_MIN: u64 = 3;
 /// The least gap between the numbers on the axis.
 const TICK_GAP: f32 = 26.0;
+/// The parts of the roundest time at which numbers stand, each while there are fewer than so many.
+const TICK_PARTS: [(u64, usize); 5] = [(1, 99), (2, 4), (10, 4), (20, 2), (100, 1)];
 
 pub(super) struct Axis {
     /// The times of events, each with the width that its words want and its position.
     knots: Vec<(Time, f32, f32)>,
     spacing: Spacing,
+    left: f32,
 }
 
 #[derive(Clone, Copy)]
@@ -57,7 +62,7 @@ impl Spacing {
             Self::Elastic(latency, [words_scale, time_scale]) => {
                 let latencies = float(span.0) / latency;
                 let open = latencies / (latencies + HALF_OPEN);
-                let time = (TIME_WIDTH * libm::logf(1.0 + latencies)).min(TIME_WIDTH_MAX);
+                let time = TIME_WIDTH_MAX * latencies / (latencies + HALF_WIDE);
                 words * open * words_scale + (EVENT_WIDTH * open + time) * time_scale
             }
         }
@@ -91,12 +96,13 @@ impl Axis {
         let words_scale = ((space - times * time_scale) / words).clamp(least, 1.0);
         let spacing = spacing([words_scale, time_scale]);
         let length = words * words_scale + times * time_scale;
-        let mut next = (now, (left + LEAD + length).min(right));
+        let mut next =
+            (now, (left + LEAD + length + (space - length).max(0.0) * SPARE_BEFORE).min(right));
         for (time, words, x) in knots.iter_mut().rev() {
             *x = next.1 - spacing.width(*words, next.0.since(*time));
             next = (*time, *x);
         }
-        Self { knots, spacing }
+        Self { knots, spacing, left }
     }
 
     /// An axis on which equal times have equal widths: the window, or all since the first event.
@@ -113,7 +119,8 @@ impl Axis {
         let spacing =
             Spacing::Linear((right - left) / float(window.map_or(whole, |it| it.0).max(1)));
         let x = (left + spacing.width(0.0, now.since(first))).min(right);
-        Self { knots: vec![(now, 0.0, x)], spacing }
+        let x = x + if window.is_none() { (right - x) * SPARE_BEFORE } else { 0.0 };
+        Self { knots: vec![(now, 0.0, x)], spacing, left }
     }
 
     /// The position of a time that is not later than the present.
@@ -122,7 +129,7 @@ impl Axis {
         let (knot, words, x) = self.knots[place.saturating_sub(1)];
         match (place, self.spacing) {
             (0, Spacing::Linear(_)) => x - self.spacing.width(0.0, knot.since(time)),
-            (0, Spacing::Elastic(..)) => x - LEAD - 1.0,
+            (0, Spacing::Elastic(..)) => (x - LEAD).min(self.left) - 1.0,
             _ => x + self.spacing.width(words, time.since(knot)),
         }
     }
@@ -154,7 +161,7 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let mut written: Vec<Rect> = Vec::new();
     let mut write = |canvas: &mut Canvas, x: f32, words: &dyn Fn() -> String, font: Font| {
         if written.iter().any(|it| it.left - TICK_GAP < x && x < it.right + TICK_GAP) {
-            return;
+            return written.len();
         }
         let text = &words();
         let rect = Rect::around(Point::new(x, foot + 11.0), font.measure(text));
@@ -164,6 +171,7 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.text(rect.centre(), Align::Middle, text, font, Colour::Soft);
             written.push(rect);
         }
+        written.len()
     };
     let x = axis.x(*now);
     canvas.begin(Subject::Figure);
@@ -173,11 +181,22 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     write(canvas, x, &|| plain("picture-now"), Font::SMALL_BOLD);
     let first = axis.time_at(area.left, *now);
     let roundest = 10_u64.pow(now.since(first).0.max(1_000).ilog10());
-    for step in
-        [1, 2, 10, 20, 100].into_iter().map(|part| roundest / part).filter(|it| it % 1_000 == 0)
-    {
+    let mut ticks = 0;
+    for (part, enough) in TICK_PARTS {
+        let step = roundest / part;
+        // On a linear axis the numbers stand at equal distances.
+        let is_narrow = axis.spacing.width(0.0, Span(step)) < 2.5 * TICK_GAP;
+        if matches!(axis.spacing, Spacing::Linear(_)) && is_narrow && ticks > 0 {
+            break;
+        }
+        // Single milliseconds would look odd between tens.
+        if step % 1_000 != 0 || ticks >= enough || (part > 1 && step == 1_000 && ticks > 0) {
+            continue;
+        }
         for time in (first.0.div_ceil(step).max(1)..=now.0 / step).map(|it| Time(it * step)) {
-            write(canvas, axis.x(time), &|| time_words(time), Font::SMALL);
+            // The first number is the word "now".
+            ticks =
+                write(canvas, axis.x(time), &|| time_words(time), Font::SMALL).saturating_sub(1);
         }
     }
     canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
@@ -202,6 +221,13 @@ mod tests {
         let places = events.map(|time| axis.x(Time(time)));
         assert!(places.windows(2).all(|two| two[1] - two[0] >= 45.0), "{places:?}");
         assert!(places[0] >= 0.0 && axis.x(Time(60_003_000)) <= 500.01, "{places:?}");
+    }
+
+    #[test]
+    fn a_short_past_is_spread_around_the_middle() {
+        assert!((150.0..300.0).contains(&axis(&[50_000], 50_000).x(Time(50_000))));
+        let axis = axis(&[50_000], 60_000);
+        assert!(axis.x(Time(60_000)) - axis.x(Time(50_000)) > 300.0);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! What happened on a lane: a dot, with its stamp and its words above or below it.
 
-use super::{Diagram, EVENTS_MAX, NOTE_HEIGHT, latest, note_size, periods};
+use super::{Diagram, EVENTS_MAX, latest, note_size, periods};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::plain;
 use crate::picture::canvas::{Align, Canvas};
@@ -14,7 +14,8 @@ use faultline_kernel::illustration::{LaneEvent, Lanes};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::MarkLevel;
 
-pub(super) const DOT_RADIUS: f32 = 5.0;
+pub(super) const DOT_RADIUS: f32 = 6.0;
+const CRASH_RADIUS: f32 = 9.5;
 /// How far words may stand to the side of their dot, in their own widths.
 const SHIFTS: [f32; 5] = [0.0, -0.25, 0.25, -0.5, 0.5];
 
@@ -26,6 +27,7 @@ pub(super) struct Event {
     pub(super) words: String,
     pub(super) stamp: Vec<SmallBox>,
     colour: Colour,
+    font: Font,
     is_crash: bool,
 }
 
@@ -35,12 +37,16 @@ impl Event {
         self.size(true).x
     }
 
+    fn radius(&self) -> f32 {
+        if self.is_crash { CRASH_RADIUS } else { DOT_RADIUS }
+    }
+
     fn parts(&self) -> [Point; 2] {
         let stamp = match self.stamp.iter().map(|cell| cell.size().x + 1.0).sum() {
             width @ 1.0.. => Point::new(width - 1.0, CELL_HEIGHT),
             _ => Point::default(),
         };
-        let words = note_size(&self.words, Font::SMALL_BOLD);
+        let words = note_size(&self.words, self.font);
         [stamp, if self.words.is_empty() { Point::default() } else { words }]
     }
 
@@ -62,6 +68,7 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Ev
         words: event.words.as_ref().map(|words| run.say(words)).unwrap_or_default(),
         stamp: event.stamp.iter().map(|cell| SmallBox::of(run, cell)).collect(),
         colour: colour_of(event.tint).unwrap_or(Colour::Ink),
+        font: Font::SMALL_BOLD,
         is_crash: false,
     };
     let crash = |mark: &EventMark| Event {
@@ -70,6 +77,7 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Ev
         words: plain("picture-crashed"),
         stamp: Vec::new(),
         colour: Colour::Warning,
+        font: Font::SMALL_BOLD,
         is_crash: true,
     };
     let crashes = past.marks.iter().rev().filter(|mark| mark.is_crash).take(EVENTS_MAX).map(crash);
@@ -88,22 +96,19 @@ fn in_sight<'a>(diagram: &'a Diagram<'_>) -> impl DoubleEndedIterator<Item = (&'
 pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     for (event, point) in in_sight(diagram) {
         canvas.begin(Subject::InFigure(event.node));
+        let paint = Paint { stroke: Some((Colour::Paper, 1.2)), ..Paint::area(event.colour) };
+        canvas.disc(point, event.radius(), paint);
         if event.is_crash {
-            canvas.disc(point, 8.0, Paint::outline(event.colour, 1.5));
-            canvas.sign(point, 12.0, icondata_lu::LuX.data, event.colour);
-        } else {
-            let paint = Paint { stroke: Some((Colour::Paper, 1.2)), ..Paint::area(event.colour) };
-            canvas.disc(point, DOT_RADIUS, paint);
+            canvas.sign(point, 15.0, icondata_lu::LuX.data, Colour::Paper);
         }
-        let radius = if event.is_crash { 8.0 } else { DOT_RADIUS };
-        canvas.taken.push(Rect::around(point, Point::default()).grown(radius));
+        canvas.taken.push(Rect::around(point, Point::default()).grown(event.radius()));
     }
     let broken = diagram.past.marks.iter().filter(|mark| mark.kind == Some(MarkLevel::Broken));
     for mark in broken {
         let point = diagram.at(mark.node, mark.time);
         if let Some(point) = point.filter(|it| it.x >= diagram.rows.area.left + 9.0) {
             canvas.begin(Subject::InFigure(mark.node));
-            canvas.disc(point, 8.0, Paint::line(Colour::Violation, 2.5));
+            canvas.disc(point, 9.0, Paint::line(Colour::Violation, 2.5));
             canvas.taken.push(Rect::around(point, Point::new(14.0, 14.0)));
         }
     }
@@ -122,10 +127,12 @@ fn quiet_side(diagram: &Diagram<'_>, event: &Event, y: f32) -> f32 {
 }
 
 /// The stamps and words, those of the latest events first.
-pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
     for (event, point) in in_sight(diagram).rev().filter(|it| it.0.width() > 0.0) {
+        let event = &Event { font, ..event.clone() };
         let side = quiet_side(diagram, event, point.y);
-        let near = periods::reach(diagram, event.node, event.time).max(8.0) + 2.5;
+        let reach = periods::reach(diagram, event.node, event.time);
+        let near = reach.max(event.radius()).max(8.0) + 2.5;
         let place = |(distance, is_stacked): (f32, bool)| {
             let size = event.size(is_stacked);
             // Nearer to another lane, they would seem to belong there.
@@ -135,10 +142,10 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             });
             Some((diagram.place(canvas, size, centres)?, is_stacked))
         };
-        let tiers = [near, near + NOTE_HEIGHT + 5.0].map(|it| [(it, true), (it, false)]);
+        let tiers = [near, near + event.font.size + 9.0].map(|it| [(it, true), (it, false)]);
         let on_lane = || {
             let size = event.size(false);
-            let beside = [1.0, -1.0].map(|it| point + Point::new(it * (size.x / 2.0 + 11.0), 0.0));
+            let beside = [1.0, -1.0].map(|it| point + Point::new(it * (size.x / 2.0 + 12.0), 0.0));
             Some((diagram.place(canvas, size, beside)?, false))
         };
         match tiers.into_iter().flatten().find_map(place).or_else(on_lane) {
@@ -162,16 +169,20 @@ fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_sta
     };
     canvas.begin(Subject::InFigure(event.node));
     let edge = rect.grown(-4.0).nearest_to(dot);
-    let start = dot + (edge - dot).unit() * if event.is_crash { 8.0 } else { DOT_RADIUS };
+    let start = dot + (edge - dot).unit() * event.radius();
     canvas.path([start, edge], Paint::line(event.colour, 1.0));
-    canvas.boxed(rect, 4.0, Paint::area(Colour::Paper));
+    let (ground, ink) = match event.colour {
+        colour if event.is_crash => (colour, Colour::Paper),
+        Colour::Quiet => (Colour::Paper, Colour::Soft),
+        colour => (Colour::Paper, colour),
+    };
+    canvas.boxed(rect, 4.0, Paint::area(ground));
     let mut corner = stamp_at - stamp * 0.5;
     for cell in &event.stamp {
         let rect = Rect::at(corner, cell.size());
         cell.draw(canvas, rect);
         corner.x = rect.right + 1.0;
     }
-    let colour = if event.colour == Colour::Quiet { Colour::Soft } else { event.colour };
-    canvas.text(words_at, Align::Middle, &event.words, Font::SMALL_BOLD, colour);
+    canvas.text(words_at, Align::Middle, &event.words, event.font, ink);
     canvas.taken.push(rect);
 }

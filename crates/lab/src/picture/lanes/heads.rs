@@ -1,6 +1,6 @@
 //! What stands before each lane: the node itself, or beside a graph only its name.
 
-use super::Rows;
+use super::{Rows, clients};
 use crate::base::scene::{Condition, SceneNode};
 use crate::picture::arrangement::{Arrangement, Detail};
 use crate::picture::canvas::{Align, Canvas};
@@ -10,21 +10,29 @@ use crate::picture::node_contents::NodeContents;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::ViewOfRun;
 use crate::picture::{cards, draw_node};
+use faultline_sim::ClientId;
 
 /// The least gap between two heads, and the one between a head and its lane.
 const GAP: f32 = 6.0;
 /// The width of a card on a stage of at least this width.
 const CARD_WIDTHS: [(f32, f32); 3] = [(800.0, 182.0), (560.0, 140.0), (0.0, 104.0)];
 const ROWS_MAX: usize = 6;
+/// The width of a client's sign with the gap behind it.
+const SIGN_WIDTH: f32 = 20.0;
 
 /// Writes the names, and returns where the lanes begin.
 pub(super) fn draw_names(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) -> f32 {
-    let mut right = rows.area.left;
-    for (row, node) in rows.nodes.iter().enumerate() {
-        let (name, start) = (run.name(*node), Point::new(rows.area.left, rows.middle(row)));
-        canvas.begin(Subject::InFigure(*node));
-        canvas.text(start, Align::Left, &name, Font::SMALL_BOLD, Colour::Ink);
-        right = right.max(start.x + Font::SMALL_BOLD.width(&name));
+    let (mut right, font) = (rows.area.left, rows.font());
+    let is_narrow = rows.area.size().x < CARD_WIDTHS[1].0;
+    let nodes = rows.nodes.iter().enumerate();
+    let nodes = nodes.map(|(row, it)| (Subject::InFigure(*it), run.name(*it), rows.middle(row)));
+    let name = |id: ClientId| if is_narrow { id.to_string() } else { clients::name(run, id) };
+    for (subject, name, y) in
+        nodes.chain(rows.clients().map(|it| (Subject::Figure, name(it.0), it.1)))
+    {
+        canvas.begin(subject);
+        canvas.text(Point::new(rows.area.left, y), Align::Left, &name, font, Colour::Ink);
+        right = right.max(rows.area.left + font.width(&name));
     }
     canvas.taken.push(Rect { right, ..rows.area });
     right + GAP
@@ -40,7 +48,7 @@ pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
     };
     let detail = (0..=ROWS_MAX).rev().map(|count| Detail::Card(wide, count)).find(fits);
     let size = |node: &NodeContents| {
-        let tag = Font::SMALL_BOLD.measure(&node.name) + Point::new(16.0, 10.0);
+        let tag = rows.font().measure(&node.name) + Point::new(16.0, 10.0);
         let tag = Point::new(tag.x, tag.y.min(rows.pitch - 3.0));
         detail.map_or(tag, |detail| cards::size(node, detail))
     };
@@ -57,20 +65,48 @@ pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
         }
     } else {
         for ((node, contents), outline) in nodes.iter().zip(&contents).zip(outlines) {
-            draw_tag(canvas, node, contents, outline);
+            draw_tag(canvas, node, contents, outline, rows.font());
         }
+    }
+    for (client, y) in rows.clients() {
+        let size = Point::new(width, (rows.client_pitch - 3.0).min(32.0));
+        let outline = Rect::at(Point::new(rows.area.left + 2.0, y - size.y / 2.0), size);
+        draw_client(canvas, run, client, outline);
     }
     rows.area.left + 2.0 + width + GAP
 }
 
+/// A client: its sign and its name, or as much of these as has space.
+fn draw_client(canvas: &mut Canvas, run: &ViewOfRun<'_>, client: ClientId, outline: Rect) {
+    let (space, name) = (outline.size().x - 12.0, clients::name(run, client));
+    let font = if outline.size().y < 24.0 { Font::SMALL_BOLD } else { Font::NAME };
+    let name = if font.width(&name) <= space { name } else { client.to_string() };
+    let sign = if font.width(&name) + SIGN_WIDTH <= space { SIGN_WIDTH } else { 0.0 };
+    let start = outline.centre() + Point::new((sign - font.width(&name)) / 2.0, 0.0);
+    canvas.begin(Subject::Client(client));
+    canvas.boxed(outline, outline.size().y / 2.0, Paint::outline(Colour::Soft, 1.4));
+    if sign > 0.0 {
+        let centre = start - Point::new(sign - 8.0, 0.0);
+        canvas.sign(centre, 16.0, icondata_lu::LuUser.data, Colour::Ink);
+    }
+    canvas.text(start, Align::Left, &name, font, Colour::Ink);
+    canvas.taken.push(outline);
+}
+
 /// A node for which there is only the space of its name.
-fn draw_tag(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, outline: Rect) {
+fn draw_tag(
+    canvas: &mut Canvas,
+    node: &SceneNode,
+    contents: &NodeContents,
+    outline: Rect,
+    font: Font,
+) {
     let paint = match node.witness {
         true => Paint::outline(Colour::Violation, 3.0),
         false => Paint::outline(contents.colour, 1.8),
     };
     canvas.begin(Subject::Node(node.id));
     canvas.boxed(outline, 7.0, paint.dashed_if(node.condition != Condition::Up));
-    canvas.text(outline.centre(), Align::Middle, &contents.name, Font::SMALL_BOLD, Colour::Ink);
+    canvas.text(outline.centre(), Align::Middle, &contents.name, font, Colour::Ink);
     canvas.taken.push(outline);
 }

@@ -4,12 +4,15 @@
 //! All lines and areas are drawn first. Then the texts take the free places, the most important
 //! ones first.
 
+mod arrow_words;
 mod arrows;
 mod axis;
+mod clients;
 mod events;
 mod faults;
 mod heads;
 mod periods;
+mod rows;
 mod table;
 
 use super::arrangement::{Arrangement, Detail};
@@ -22,10 +25,12 @@ use super::view_of_run::ViewOfRun;
 use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{ArrowEnd, SpaceTime};
 use axis::Axis;
+use clients::Operation;
 use events::Event;
 use faultline_kernel::illustration::{LaneMessages, Lanes};
-use faultline_kernel::{NodeId, Time};
-use periods::Period;
+use faultline_kernel::{MessageKind, NodeId, Time};
+use periods::{DrawnBar, Period};
+use rows::Rows;
 
 /// How many events of the log are read, and how many things of each kind are drawn: the latest.
 const LOOKBACK: u32 = 3_000;
@@ -33,20 +38,17 @@ const ARROWS_MAX: usize = 160;
 const EVENTS_MAX: usize = 60;
 /// The height of the title, of the line for the words of bands, and of the axis.
 const BAND: f32 = 18.0;
-/// The least distance between lanes, the one that arrows need beside a graph, and the largest.
+/// The least distance between lanes, and the one that arrows need beside a graph.
 const PITCH_MIN: f32 = 20.0;
 const PITCH_FOR_ARROWS: f32 = 26.0;
-const PITCH_MAX: f32 = 170.0;
 /// The width that a client needs beside the line "now".
 const CALLOUT_WIDTH: f32 = 130.0;
-/// The height of words that stand on a ground of their own.
-const NOTE_HEIGHT: f32 = 16.0;
 
 impl Drawn for Lanes {
     fn height_min(&self) -> f32 {
         let has_arrows = self.messages != LaneMessages::None;
         let pitch = if has_arrows { PITCH_FOR_ARROWS } else { PITCH_MIN };
-        frame_height(self) + float(self.nodes.len()) * pitch
+        frame_height(self) + float(self.nodes.len() + clients::count(self)) * pitch
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
@@ -62,7 +64,8 @@ impl Drawn for Lanes {
         area: Rect,
     ) -> Option<FigureStage> {
         let all = || run.scene.nodes.iter().map(|node| node.id);
-        if frame_height(self) + float(all().len()) * PITCH_MIN > area.size().y {
+        let count = all().len() + clients::count(self);
+        if frame_height(self) + float(count) * PITCH_MIN > area.size().y {
             return None;
         }
         let others = all().filter(|node| !self.nodes.contains(node));
@@ -97,62 +100,28 @@ fn latest<T>(all: &[T], count: usize) -> &[T] {
 
 /// The latest part of the run with the arrows that these lanes show, and the time of its beginning.
 fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTime, Time) {
+    if let LaneMessages::Only(ids) = lanes.messages {
+        let is_known = |id: &&str| run.about.messages.iter().any(|kind| kind.id == *id);
+        debug_assert!(ids.iter().all(is_known), "lanes name a kind of message that is not there");
+    }
     let moment = run.scene.moment;
     let first = moment.events.checked_sub(LOOKBACK).and_then(|it| run.play.run.log().get(it));
     let from = first.map_or(Time::ZERO, |record| record.time);
     let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
     past.arrows.retain(|arrow| {
         let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
-        has_lanes && arrow.from != arrow.to && shows(lanes, arrow.kind.routine)
+        has_lanes && arrow.from != arrow.to && shows(lanes, arrow.kind)
     });
     past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
     (past, from)
 }
 
-fn shows(lanes: &Lanes, is_routine: bool) -> bool {
-    lanes.messages == LaneMessages::All || (lanes.messages == LaneMessages::News && !is_routine)
-}
-
-/// The lanes from top to bottom.
-struct Rows {
-    nodes: Vec<NodeId>,
-    /// Their space, with the words of bands above them and the axis below.
-    area: Rect,
-    pitch: f32,
-}
-
-impl Rows {
-    /// Writes the title, and shares out the height below it.
-    fn new(
-        canvas: &mut Canvas,
-        run: &ViewOfRun<'_>,
-        lanes: &Lanes,
-        nodes: Vec<NodeId>,
-        area: Rect,
-    ) -> Self {
-        let (frame, count) = (frame_height(lanes), float(nodes.len().max(1)));
-        let pitch = ((area.size().y - frame) / count).min(PITCH_MAX);
-        let mut area =
-            Rect::around(area.centre(), Point::new(area.size().x, frame + count * pitch));
-        if let Some(title) = &lanes.title {
-            canvas.begin(super::Subject::Figure);
-            canvas.title(&run.say(title), area);
-            canvas.taken.push(Rect { bottom: area.top + BAND - 4.0, ..area });
-            area.top += BAND;
-        }
-        Self { nodes, area, pitch }
-    }
-
-    fn right_of(self, left: f32) -> Self {
-        Self { area: Rect { left, ..self.area }, ..self }
-    }
-
-    fn middle(&self, row: usize) -> f32 {
-        self.area.top + BAND + (float(row) + 0.5) * self.pitch
-    }
-
-    fn y(&self, node: NodeId) -> Option<f32> {
-        self.nodes.iter().position(|it| *it == node).map(|row| self.middle(row))
+fn shows(lanes: &Lanes, kind: &MessageKind) -> bool {
+    match lanes.messages {
+        LaneMessages::All => true,
+        LaneMessages::News => !kind.routine,
+        LaneMessages::Only(ids) => ids.contains(&kind.id),
+        _ => false,
     }
 }
 
@@ -162,11 +131,14 @@ struct Diagram<'a> {
     lanes: &'a Lanes,
     rows: Rows,
     axis: Axis,
+    /// The time from which on the run was read, and the present.
+    from: Time,
     now: Time,
     past: SpaceTime,
     events: Vec<Event>,
     bars: Vec<Period>,
     bands: Vec<Period>,
+    operations: Vec<Operation>,
     /// Whether it is the whole stage.
     is_alone: bool,
 }
@@ -176,10 +148,12 @@ impl<'a> Diagram<'a> {
         let now = run.scene.moment.time;
         let (past, from) = recent_past(run, lanes, &rows.nodes);
         let events = events::of(run, lanes, &past);
+        let operations = clients::operations(run, lanes);
         let (bars, bands) = (periods::bars(run, lanes), periods::bands(run, lanes));
         // The times at which something happened, each with the width that its words want.
         let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
         knots.extend(bars.iter().chain(&bands).flat_map(Period::knots));
+        knots.extend(operations.iter().flat_map(Operation::knots));
         knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
         knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));
         for arrow in &past.arrows {
@@ -190,16 +164,19 @@ impl<'a> Diagram<'a> {
         }
         knots.iter_mut().for_each(|knot| knot.0 = knot.0.max(from).min(now));
         let width = rows.area.size().x;
-        let future = if is_alone { (width * 0.21).clamp(50.0, 150.0) } else { 30.0 };
+        let future = match (is_alone, clients::count(lanes)) {
+            (true, _) => (width * 0.21).clamp(50.0, 150.0),
+            (false, 0) => 30.0,
+            (false, _) => (width * 0.12).clamp(40.0, 90.0),
+        };
         let ends = [rows.area.left, rows.area.right - future];
         let latency = mean_latency(run.play.network());
-        let axis = match (lanes.window, lanes.messages) {
-            (None, LaneMessages::News | LaneMessages::All) => {
-                Axis::elastic(&knots, now, latency, ends)
-            }
-            (window, _) => Axis::linear(&knots, now, window, latency, ends),
+        let has_arrows = lanes.messages != LaneMessages::None || clients::count(lanes) > 0;
+        let axis = match lanes.window {
+            None if has_arrows => Axis::elastic(&knots, now, latency, ends),
+            window => Axis::linear(&knots, now, window, latency, ends),
         };
-        Self { run, lanes, rows, axis, now, past, events, bars, bands, is_alone }
+        Self { run, lanes, rows, axis, from, now, past, events, bars, bands, operations, is_alone }
     }
 
     fn draw(&self, canvas: &mut Canvas) {
@@ -208,19 +185,43 @@ impl<'a> Diagram<'a> {
         faults::draw_partitions(canvas, self);
         axis::draw(canvas, self);
         faults::draw_lines(canvas, self);
-        let arrows = arrows::of(self);
+        let (mut arrows, operations) = (arrows::of(self), clients::in_sight(self));
+        arrows.extend(operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
         arrows::draw_ways(canvas, &arrows);
-        let bars = periods::draw_bars(canvas, self);
+        let mut bars = periods::draw_bars(canvas, self);
+        bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
         periods::draw_cut(canvas, self);
         faults::draw_cut_links(canvas, self);
         events::draw_dots(canvas, self);
         arrows::draw_dots(canvas, &arrows);
         let too_short = periods::write_in_bars(canvas, self, &bars);
-        events::write(canvas, self);
-        periods::write_beside(canvas, self, &too_short);
-        arrows::write_flying(canvas, self, &arrows);
+        self.write_states(canvas, &too_short);
+        arrow_words::write_flying(canvas, self, &arrows);
         faults::write(canvas, self);
-        arrows::write_past(canvas, self, &arrows);
+        arrow_words::write_past(canvas, self, &arrows);
+    }
+
+    /// The words of events, short bars and bands. If one of them has no space, all are small,
+    /// and then those of the bars choose first.
+    fn write_states(&self, canvas: &mut Canvas, bars: &[&DrawnBar<'_>]) {
+        let (marks, left_out) = (canvas.picture.marks.len(), canvas.picture.left_out.len());
+        let taken = canvas.taken.len();
+        let small = Font::SMALL_BOLD;
+        for (font, are_bars_first) in [(self.rows.font(), false), (small, false), (small, true)] {
+            canvas.picture.marks.truncate(marks);
+            canvas.picture.left_out.truncate(left_out);
+            canvas.taken.truncate(taken);
+            if are_bars_first {
+                periods::write_beside(canvas, self, bars, font);
+                events::write(canvas, self, font);
+            } else {
+                events::write(canvas, self, font);
+                periods::write_beside(canvas, self, bars, font);
+            }
+            if canvas.picture.left_out.len() == left_out {
+                break;
+            }
+        }
     }
 
     /// The point of a lane at a time. What is long ago lies left of the area.
@@ -248,7 +249,7 @@ impl<'a> Diagram<'a> {
 }
 
 fn note_size(text: &str, font: Font) -> Point {
-    Point::new(font.width(text) + 6.0, NOTE_HEIGHT)
+    font.measure(text) + Point::new(6.0, 2.0)
 }
 
 /// Words on a ground that hides the lines behind them.

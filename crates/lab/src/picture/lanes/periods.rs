@@ -1,6 +1,6 @@
 //! What lasts or spans lanes: bars on one lane, bands across all, and the cut.
 
-use super::{BAND, Diagram, EVENTS_MAX, NOTE_HEIGHT, draw_note, latest, note_size};
+use super::{BAND, Diagram, EVENTS_MAX, draw_note, latest, note_size};
 use crate::catalogue::words::plain;
 use crate::picture::canvas::{Align, Canvas, pill_size};
 use crate::picture::cells::SmallBox;
@@ -30,10 +30,6 @@ impl Period {
     pub(super) fn knots(&self) -> impl Iterator<Item = (Time, f32)> {
         let begin = (self.from, self.look.size().x * WIDTH_SHARE);
         std::iter::once(begin).chain(self.until.map(|until| (until, 0.0)))
-    }
-
-    fn subject(&self) -> Subject {
-        self.node.map_or(Subject::Figure, Subject::InFigure)
     }
 
     /// What is in sight of it.
@@ -71,7 +67,7 @@ pub(super) fn bands(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
 }
 
 pub(super) fn half_height(diagram: &Diagram<'_>) -> f32 {
-    (diagram.rows.pitch / 2.0 - 2.0).min(if diagram.rows.pitch < 60.0 { 9.0 } else { 11.0 })
+    (diagram.rows.pitch * 0.18).clamp(8.0, 15.0)
 }
 
 /// How far a bar reaches above and below a lane at a time; 0 if there is none.
@@ -90,21 +86,38 @@ pub(super) fn draw_bands(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     }
 }
 
-/// A bar that is in sight, with its place and the index of its mark.
-pub(super) type DrawnBar<'a> = (&'a Period, Rect, usize);
+/// A bar that is in sight.
+pub(super) struct DrawnBar<'a> {
+    subject: Subject,
+    look: &'a SmallBox,
+    rect: Rect,
+    /// How far a line around it reaches.
+    pub(super) rim: f32,
+    /// The index of its mark.
+    mark: usize,
+}
 
-/// Arrows pass behind the bars.
-pub(super) fn draw_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
-    let mut drawn = Vec::new();
-    for bar in &diagram.bars {
-        let Some(rect) = bar.rect(diagram) else { continue };
-        let radius = (rect.size().x / 2.0).min(4.0);
-        drawn.push((bar, rect, canvas.picture.marks.len()));
-        canvas.begin(bar.subject());
+impl<'a> DrawnBar<'a> {
+    /// Draws a bar without its words. Arrows pass behind it.
+    pub(super) fn new(
+        canvas: &mut Canvas,
+        subject: Subject,
+        look: &'a SmallBox,
+        rect: Rect,
+    ) -> Self {
+        let (radius, mark) = ((rect.size().x / 2.0).min(5.0), canvas.picture.marks.len());
+        canvas.begin(subject);
         canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
-        canvas.boxed(rect, radius, bar.look.paint());
+        canvas.boxed(rect, radius, look.paint());
+        Self { subject, look, rect, rim: 0.0, mark }
     }
-    drawn
+}
+
+pub(super) fn draw_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
+    let draw = |bar: &'a Period| {
+        Some(DrawnBar::new(canvas, Subject::InFigure(bar.node?), &bar.look, bar.rect(diagram)?))
+    };
+    diagram.bars.iter().filter_map(draw).collect()
 }
 
 /// The points of the cut, from top to bottom: it crosses each lane at a right angle.
@@ -150,22 +163,30 @@ fn centres_within(rect: Rect, width: f32, y: f32) -> [Point; 9] {
 }
 
 /// Writes the words of bars in them, and returns the bars that have no space for that.
-pub(super) fn write_in_bars<'a>(
+pub(super) fn write_in_bars<'a, 'b>(
     canvas: &mut Canvas,
     diagram: &Diagram<'_>,
-    bars: &[DrawnBar<'a>],
-) -> Vec<&'a Period> {
+    bars: &'b [DrawnBar<'a>],
+) -> Vec<&'b DrawnBar<'a>> {
     let mut too_short = Vec::new();
     // A later bar lies on an earlier one.
-    for &(bar, rect, mark) in bars.iter().rev() {
-        let (text, size) = (&bar.look.text, Font::SMALL_BOLD.measure(&bar.look.text));
-        let centres = centres_within(rect.grown(-2.5), size.x, rect.centre().y);
-        let place = diagram.place(canvas, size, centres).filter(|_| size.x + 5.0 <= rect.size().x);
-        if let Some(place) = place.filter(|_| !text.is_empty()) {
-            let words = Shape::Text(place, text.clone(), Font::SMALL_BOLD, bar.look.ink());
-            canvas.picture.marks[mark].shapes.push(words);
-        } else if !text.is_empty() && rect.right > diagram.rows.area.left + size.x / 2.0 {
-            too_short.push(bar);
+    for bar @ &DrawnBar { look, rect, mark, .. } in bars.iter().rev() {
+        let place = |font: Font| {
+            let size = font.measure(&look.text);
+            let centres = centres_within(rect.grown(-2.5), size.x, rect.centre().y);
+            let place = diagram.place(canvas, size, centres)?;
+            (size.x + 5.0 <= rect.size().x).then_some((place, font))
+        };
+        match [diagram.rows.font(), Font::SMALL_BOLD].into_iter().find_map(place) {
+            _ if look.text.is_empty() => {}
+            Some((place, font)) => {
+                let words = Shape::Text(place, look.text.clone(), font, look.ink());
+                canvas.picture.marks[mark].shapes.push(words);
+            }
+            None if rect.right > diagram.rows.area.left + look.size().x / 2.0 => {
+                too_short.push(bar)
+            }
+            None => {}
         }
         canvas.taken.push(rect);
     }
@@ -173,27 +194,46 @@ pub(super) fn write_in_bars<'a>(
 }
 
 /// Writes the words of these bars beside them, those of the bands, and the name of the cut.
-pub(super) fn write_beside(canvas: &mut Canvas, diagram: &Diagram<'_>, bars: &[&Period]) {
-    for period in bars.iter().copied().chain(diagram.bands.iter().rev()) {
-        let Some(rect) = period.rect(diagram) else { continue };
-        let SmallBox { text, colour, .. } = &period.look;
-        let (size, off) = (note_size(text, Font::SMALL_BOLD), NOTE_HEIGHT / 2.0 + 2.5);
-        let heights = match period.node {
-            Some(_) => [rect.top - off, rect.bottom + off],
-            None => [rect.top + NOTE_HEIGHT / 2.0, rect.top + NOTE_HEIGHT + off],
+pub(super) fn write_beside(
+    canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
+    bars: &[&DrawnBar<'_>],
+    font: Font,
+) {
+    let bars = bars.iter().map(|bar| (Some(bar.subject), bar.look, bar.rect.grown(bar.rim)));
+    let bands = diagram.bands.iter().rev();
+    let bands = bands.filter_map(|band| Some((None, &band.look, band.rect(diagram)?)));
+    for (subject, look @ SmallBox { text, colour, .. }, rect) in bars.chain(bands) {
+        let place = |font: Font| {
+            let size = note_size(text, font);
+            let off = size.y / 2.0 + 2.5;
+            let heights = match subject {
+                // A dot on the bar may be higher than it.
+                Some(_) => vec![
+                    rect.top - off,
+                    rect.bottom + off,
+                    rect.top - off - 2.0,
+                    rect.bottom + off + 2.0,
+                ],
+                None => vec![rect.top + size.y / 2.0, rect.top + size.y + off],
+            };
+            let behind = Point::new(rect.right + size.x / 2.0 + 2.5, rect.centre().y);
+            let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
+            Some((diagram.place(canvas, size, centres.chain(subject.map(|_| behind)))?, font))
         };
-        let behind = Point::new(rect.right + size.x / 2.0 + 2.5, rect.centre().y);
-        let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
-        match (diagram.place(canvas, size, centres.chain(period.node.map(|_| behind))), period.node)
-        {
-            (Some(place), Some(_)) => {
-                canvas.begin(period.subject());
-                draw_note(canvas, place, text, Font::SMALL_BOLD, *colour);
+        // The words of a narrow band would reach into the next one.
+        let is_wide = subject.is_some() || font.width(text) + 8.0 <= rect.size().x;
+        let large = is_wide.then(|| place(font)).flatten();
+        match (large.or_else(|| place(Font::SMALL_BOLD)), subject) {
+            (Some((place, font)), Some(subject)) => {
+                // The last mark of a client is its latest bar, at which a step may point.
+                let is_client = matches!(subject, Subject::Client(_));
+                canvas.begin(if is_client { Subject::Figure } else { subject });
+                draw_note(canvas, place, text, font, *colour);
             }
-            (Some(place), None) => {
-                let ink = period.look.ink();
+            (Some((place, font)), None) => {
                 canvas.begin(Subject::Figure);
-                canvas.text(place.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
+                canvas.text(place.centre(), Align::Middle, text, font, look.ink());
                 canvas.taken.push(place);
             }
             // Words that are about to leave the picture may go a little earlier.

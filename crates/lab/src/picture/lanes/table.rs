@@ -2,13 +2,13 @@
 
 use super::axis::time_words;
 use super::events::{self, Event};
-use super::{EVENTS_MAX, arrows, latest, periods, recent_past};
+use super::{EVENTS_MAX, arrows, clients, latest, periods, recent_past};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::{plain, say};
 use crate::picture::view_of_run::ViewOfRun;
 use crate::run::space_time::ArrowEnd;
+use faultline_kernel::Time;
 use faultline_kernel::illustration::Lanes;
-use faultline_kernel::{NodeId, Time};
 
 pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
     let (past, _) = recent_past(run, lanes, &lanes.nodes);
@@ -17,19 +17,29 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
         let time = until.map_or_else(|| plain("picture-now"), time_words);
         say("picture-until", &[("what", what.into()), ("time", time.into())])
     };
-    let mut rows: Vec<(Time, Option<NodeId>, String)> = Vec::new();
+    let mut rows: Vec<(Time, String, String)> = Vec::new();
     let events = events::of(run, lanes, &past);
-    rows.extend(events.iter().map(|event| (event.time, Some(event.node), event_words(event))));
+    rows.extend(events.iter().map(|event| (event.time, run.name(event.node), event_words(event))));
     for period in periods::bars(run, lanes).into_iter().chain(periods::bands(run, lanes)) {
-        rows.push((period.from, period.node, lasting(period.look.text, period.until)));
+        let place = period.node.map(|node| run.name(node)).unwrap_or_default();
+        rows.push((period.from, place, lasting(period.look.text, period.until)));
+    }
+    for it in clients::operations(run, lanes) {
+        rows.push((it.called, clients::name(run, it.client), lasting(it.look.text, it.ended)));
     }
     for line in past.lines.iter().filter(|line| line.paused) {
-        rows.push((line.from, Some(line.node), lasting(plain("picture-paused"), Some(line.until))));
+        rows.push((
+            line.from,
+            run.name(line.node),
+            lasting(plain("picture-paused"), Some(line.until)),
+        ));
     }
     for (from, until) in &past.partitions {
-        rows.push((*from, None, lasting(plain("picture-partition"), Some(*until))));
+        rows.push((*from, String::new(), lasting(plain("picture-partition"), Some(*until))));
     }
-    rows.extend(lanes.cut.iter().map(|(node, time)| (*time, Some(*node), periods::cut_name(run))));
+    rows.extend(
+        lanes.cut.iter().map(|(node, time)| (*time, run.name(*node), periods::cut_name(run))),
+    );
     for arrow in latest(&past.arrows, EVENTS_MAX) {
         let (fate, time) = match arrow.end {
             ArrowEnd::Arrived(time) => ("arrived", time),
@@ -42,12 +52,12 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
             ("fate", fate.into()),
             ("time", time_words(time).into()),
         ];
-        rows.push((arrow.sent, Some(arrow.from), say("picture-arrow", &arguments)));
+        rows.push((arrow.sent, run.name(arrow.from), say("picture-arrow", &arguments)));
     }
     rows.retain(|row| !row.2.is_empty());
     let rows = sorted_by_key(&rows, |row| [row.0.0, 0, 0]);
-    let row = |(time, node, what): &(Time, Option<NodeId>, String)| {
-        vec![time_words(*time), node.map(|node| run.name(node)).unwrap_or_default(), what.clone()]
+    let row = |(time, place, what): &(Time, String, String)| {
+        vec![time_words(*time), place.clone(), what.clone()]
     };
     let headings = ["picture-time", "picture-where", "picture-what-happened"].map(plain).into();
     std::iter::once(headings).chain(latest(&rows, EVENTS_MAX).iter().map(row)).collect()

@@ -34,6 +34,8 @@ pub(super) struct Finder<'a> {
     pub(super) scene: &'a Scene,
     /// The marks that the figure has drawn.
     pub(super) figure: Range<usize>,
+    /// Whether that is the lanes, whose marks are about the past, too.
+    pub(super) has_lanes: bool,
 }
 
 /// Whether a way is one of those between these ends.
@@ -65,9 +67,12 @@ impl Finder<'_> {
             Part::Node(node) => self.things(&self.marks(&|it| it.subject == Subject::Node(node))),
             Part::Way(ends) => self.things(&self.way(ends)),
             Part::Clients => {
-                self.things(&self.marks(&|it| matches!(it.subject, Subject::Client(_))))
+                let marks = self.marks(&|it| matches!(it.subject, Subject::Client(_)));
+                self.things(&self.of_present(marks))
             }
-            Part::Client(id) => self.things(&self.marks(&|it| it.subject == Subject::Client(id))),
+            Part::Client(id) => {
+                self.things(&self.of_present(self.marks(&|it| it.subject == Subject::Client(id))))
+            }
             Part::Figure(None) => {
                 let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
                 let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
@@ -107,7 +112,34 @@ impl Finder<'_> {
             &|mark| name(mark).is_some_and(|it| Some(it.sent_us) == last_sent),
             &|mark| is_link(mark, true),
         ];
-        choices.iter().map(|it| self.marks(it)).find(|it| !it.is_empty()).unwrap_or_default()
+        // On lanes every line has a direction.
+        let is_meant = |mark: &usize| match self.picture.marks[*mark].subject {
+            Subject::Link(from, to) if self.is_on_lanes(*mark) => joins(ends, from, to),
+            _ => true,
+        };
+        let mut found = choices.iter().map(|it| self.marks(it).into_iter().filter(is_meant));
+        let found = found.find(|it| it.clone().next().is_some());
+        self.of_present(found.into_iter().flatten().collect())
+    }
+
+    fn is_on_lanes(&self, mark: usize) -> bool {
+        self.has_lanes && self.figure.contains(&mark)
+    }
+
+    /// These marks without the past of lanes. There, the latest arrow of a link is its first mark,
+    /// and the latest bar of a client its last.
+    fn of_present(&self, marks: Vec<usize>) -> Vec<usize> {
+        let subject = |mark: usize| self.picture.marks[mark].subject;
+        let is_present = |mark: &usize| {
+            let mut same = self.figure.clone().filter(|it| subject(*it) == subject(*mark));
+            match subject(*mark) {
+                _ if !self.is_on_lanes(*mark) => true,
+                Subject::Link(..) => same.next() == Some(*mark),
+                Subject::Client(_) => same.next_back() == Some(*mark),
+                _ => true,
+            }
+        };
+        marks.into_iter().filter(is_present).collect()
     }
 
     /// One place for each subject of these marks: its largest box, or else its lines.
@@ -161,6 +193,8 @@ impl Finder<'_> {
             }
             (Part::Way(ends), Subject::Link(from, to)) => joins(ends, from, to),
             (Part::Way(ends), Subject::Message(name)) => joins(ends, name.from, name.to),
+            (Part::Figure(None), Subject::Link(..) | Subject::Client(_)) => self.has_lanes,
+            (Part::Figure(Some(node)), Subject::Link(from, _)) => self.has_lanes && node == from,
             _ => false,
         };
         let find = |is_it: &dyn Fn(&str) -> bool| {
