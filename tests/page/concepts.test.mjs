@@ -1,7 +1,7 @@
 // The concepts: a map, a page with a live run for each, and words that are explained everywhere.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { NIGHTLY, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
@@ -24,6 +24,7 @@ async function open(t, fragment, { query = "autoplay=0", ...options } = {}) {
 
 /** The concepts of a map whose titles do not fit into their boxes. */
 const cutTitles = (page) => page.locator(".concept").evaluateAll((boxes) => boxes
+  .filter((box) => box.checkVisibility())
   .filter((box) => {
     const range = document.createRange();
     range.selectNode(box.firstChild);
@@ -43,6 +44,8 @@ const titles = (links) => links.evaluateAll((all) => all.map((it) => it.firstChi
 
 /** Exactly this title: that of the page before may contain it. */
 const heading = (page, name) => page.getByRole("heading", { level: 1, name, exact: true });
+const caption = (page) => page.getByRole("region", { name: "In the picture" });
+const storyOf = (page) => page.getByRole("region", { name: "Story" });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
 
 test("the first page says what this is, and its link leads to the map", async (t) => {
@@ -83,6 +86,7 @@ async function readConcept(page, user) {
   const title = await page.getByRole("heading", { level: 1 }).innerText();
   const isStill = await page.getByRole("figure").filter({ hasText: "A still figure" }).isVisible();
   assert.equal((await user.nodes()).length > 1, !isStill, title);
+  assert.equal(await caption(page).isVisible(), !isStill, title);
   assert.equal(await page.getByText("Try it.").isVisible(), !isStill, title);
   assert.ok(await page.getByRole("heading", { level: 1 }).evaluate((it) =>
     it.getBoundingClientRect().top > 0), `${title} opens at its top`);
@@ -175,10 +179,96 @@ function looseEnds(graph) {
   });
 }
 
+/** Waits until the story stands at the step with this number. */
+async function waitForStep(page, number) {
+  await page.locator(`.story:not(.runs) progress[value="${number}"]`).waitFor();
+}
+
+for (const reducedMotion of ["no-preference", "reduce"]) {
+  test(`a page rests at its idea, and its story asks from the start: ${reducedMotion}`,
+    async (t) => {
+      const { page, pageErrors, user } =
+        await open(t, "c=mutual-exclusion", { query: "", reducedMotion });
+      const [, step] = /Step (\d+) of/.exec(await caption(page).innerText());
+      assert.ok(Number(step) > 1);
+      await user.waitUntilStill();
+      const opensAt = await user.seconds();
+      assert.ok(await caption(page).isVisible() && !await storyOf(page).isVisible());
+      await caption(page).getByRole("button", { name: "Play from the start" }).press("Enter");
+      await waitForStep(page, 1);
+      assert.ok(await user.seconds() < opensAt && await caption(page).count() === 0);
+      assert.ok(await storyOf(page).evaluate((it) => it === document.activeElement));
+      const answer = storyOf(page).locator(".current .answer:enabled").first();
+      for (let next = 2; await answer.count() === 0; next += 1) {
+        assert.ok(next <= Number(step), "a question before the opening is asked");
+        await storyOf(page).getByRole("button", { name: "Continue" }).click();
+        await waitForStep(page, next);
+      }
+      assert.deepEqual(pageErrors, []);
+    });
+}
+
+test("the caption gives way to the story when the reader uses the run", async (t) => {
+  const { page, pageErrors, user } = await open(t, "c=raft");
+  await user.press("Crash");
+  assert.ok(await caption(page).isVisible(), "a tool alone changes nothing");
+  await user.node("n1").click();
+  await storyOf(page).getByRole("button", { name: "Back to the story" }).click();
+  assert.equal(await caption(page).count(), 0);
+  // This one opens at a question, at which the run does not play.
+  await page.goto(page.url().replace("raft", "partition"));
+  await caption(page).waitFor();
+  await page.locator(".playback-controls .play").click();
+  await storyOf(page).locator(".current .answer:enabled").first().waitFor();
+  assert.deepEqual(pageErrors, []);
+});
+
+test("on a phone the picture and its caption are on the first screen", async (t) => {
+  const { page, pageErrors } = await open(t, "c=paxos", { viewport: { width: 390, height: 844 } });
+  const { y, height } = await caption(page).getByRole("paragraph").boundingBox();
+  assert.ok(y + height <= 844, `the caption ends at ${y + height}`);
+  assert.deepEqual(pageErrors, []);
+});
+
+/** The words of a drawing that are too small, outside it, or on top of other words. */
+function unreadableWords(svg) {
+  const frame = svg.getBoundingClientRect();
+  const words = [...svg.querySelectorAll("text")];
+  const boxes = words.map((it) => it.getBoundingClientRect());
+  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
+  return words.length === 0 ? ["there are no words"] : words.filter((word, place) => {
+    const box = boxes[place];
+    return parseFloat(getComputedStyle(word).fontSize) * svg.getScreenCTM().a < 12
+      || box.left < frame.left || box.right > frame.right
+      || box.top < frame.top || box.bottom > frame.bottom
+      || boxes.some((other) => other !== box && overlap(box, other));
+  }).map((word) => word.textContent);
+}
+
+test("every still figure is readable on a phone, and a story takes its place", async (t) => {
+  const viewport = { width: 390, height: 844 };
+  const { page, pageErrors, user } = await open(t, "map", { viewport });
+  const files = await readdir(new URL("../../crates/concepts/figures/", import.meta.url));
+  const ids = files.filter((name) => name.endsWith(".svg")).map((name) => name.slice(0, -4));
+  for (const id of [...ids, "transparency"]) {
+    const file = new URL(`../../crates/concepts/texts/${id}.toml`, import.meta.url);
+    const [, title] = /^title = "(.*)"/m.exec(await readFile(file, "utf8"));
+    await page.goto(page.url().replace(/#.*/, `#c=${id}`));
+    await heading(page, title).waitFor();
+    assert.deepEqual(await page.locator(".drawing > svg").evaluate(unreadableWords), [], id);
+    assert.deepEqual(await user.nodes(), [], id);
+  }
+  await user.press("Play the story");
+  await waitForStep(page, 1);
+  assert.ok((await user.nodes()).length > 1 && await page.locator(".still-figure").count() === 0);
+  assert.deepEqual(pageErrors, []);
+});
+
 test("the run of a concept is large, and takes any request and other settings", async (t) => {
   const { page, pageErrors, user } = await open(t, "c=name-service");
   const { width, height } = await page.locator(".stage").boundingBox();
-  assert.ok(width >= 700 && height >= 450, `the stage has ${width} × ${height} pixels`);
+  assert.ok(width >= 900 && height >= 650, `the stage has ${width} × ${height} pixels`);
   await user.press("Request");
   await page.getByRole("combobox", { name: "Request to send" }).selectOption({ index: 1 });
   const name = page.locator(".request-choice").getByRole("textbox");
@@ -192,6 +282,7 @@ test("the run of a concept is large, and takes any request and other settings", 
   await page.goto(page.url().replace("name-service", "fallacies"));
   await heading(page, "The eight fallacies").waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
+  await user.press("Play the story");
   await page.locator(".task").getByRole("button", { name: "Settings" }).click();
   const settings = page.locator(".right-column.shows-settings");
   await settings.getByRole("slider").first().waitFor();
@@ -210,7 +301,7 @@ for (const [width, height, embed] of [[1280, 800, 0], [390, 844, 0], [640, 400, 
     const { page, pageErrors } = await open(t, "", { ...options, prepare: holdTimers(1_500) });
     // The glossary is fetched after this time.
     await page.evaluate(() => globalThis.fireHeldTimers());
-    const story = page.getByRole("region", { name: "Story" });
+    const story = storyOf(page);
     const word = story.getByRole("button", { name: "leader", exact: true });
     await word.click();
     await story.getByRole("status").filter({ hasText: "More about" }).waitFor();
@@ -231,9 +322,9 @@ test("the map is walked with the arrow keys, and Enter opens a concept", async (
   assert.notEqual(name, "Distributed systems");
   await page.keyboard.press("Enter");
   await heading(page, name).waitFor();
-  // The map around a concept works in the same way.
+  // The map around a concept works in the same way. In the text it runs from top to bottom.
   await map(page).getByRole("link", { name, exact: true }).focus();
-  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
   await heading(page, "Distributed systems").waitFor();
   assert.deepEqual(pageErrors, []);
@@ -257,11 +348,12 @@ test("an unknown concept is a message, and the page works", async (t) => {
 });
 
 const PLACES = [["map", /hangs together/], ["c=raft", "Raft"],
-  ["c=map-communication", "Communication"], ["c=onion-routing", "Onion routing"]];
+  ["c=map-communication", "Communication"], ["c=onion-routing", "Onion routing"],
+  ["c=transparency", "Transparency"]];
 const SIZES = [[1920, 1080, "dark"], [1280, 800, "light"], [390, 844, "dark"], [320, 568, "light"]];
 for (const [width, height, theme] of SIZES) {
   // A region and a still figure have one layout for wide windows, and one for narrow ones.
-  for (const [place, title] of PLACES.slice(0, [1280, 320].includes(width) ? 4 : 2)) {
+  for (const [place, title] of PLACES.slice(0, [1280, 320].includes(width) ? PLACES.length : 2)) {
     test(`${place} fits into ${width} pixels, and axe finds no violations`, async (t) => {
       const viewport = { width, height };
       const { page, pageErrors } =

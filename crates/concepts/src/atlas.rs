@@ -1,5 +1,5 @@
 //! What the page draws of the concepts: the regions of the map, each with its graph, and the still
-//! figures of the concepts that have no run. All is laid out when the page is built.
+//! figures of the concepts that no run shows. All is laid out when the page is built.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +18,7 @@ pub const LIST_ROW: usize = 54;
 pub struct Atlas {
     /// Row by row.
     pub regions: Vec<Region>,
-    /// One for each concept without a run.
+    /// One for each concept that has no run, or that no single moment of its run shows.
     pub figures: Vec<StillFigure>,
 }
 
@@ -88,8 +88,8 @@ pub struct Line {
     pub in_list: String,
 }
 
-/// An example that stands in the place of a run: rows of cards, and a message from each row to the
-/// next.
+/// What the [drawing](crate::page::Page::drawing) of a concept says, for screen readers and very
+/// narrow windows: rows of cards, and a message from each row to the next.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
@@ -148,7 +148,7 @@ impl Atlas {
         self.regions.iter().find(|region| region.concepts().any(|id| id == concept))
     }
 
-    /// The figure of a concept, if it has no run.
+    /// The figure of a concept, if it has one.
     #[must_use]
     pub fn figure(&self, concept: &str) -> Option<&StillFigure> {
         self.figures.iter().find(|figure| figure.id == concept)

@@ -1,8 +1,11 @@
 //! Reads the files in `texts/`, and writes those that the page fetches.
 
 mod atlas_file;
+mod page_file;
 mod region_lines;
 mod search_file;
+
+pub use page_file::pages;
 
 use crate::{ConceptSummary, FIRST, Map, Text};
 use anyhow::{Context, Result, ensure};
@@ -55,6 +58,8 @@ fn read_concept(id: &str, file: &str) -> Result<(ConceptSummary, Text)> {
     let mut unread: toml::Table = toml::from_str(file)?;
     let known = [toml::Table::try_from(&concept)?, toml::Table::try_from(&text)?];
     unread.retain(|key, _| !known.iter().any(|table| table.contains_key(key)));
+    // It is read with the page.
+    unread.remove("opening");
     unread.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
     ensure!(unread.is_empty(), "no key is called {}", unread.keys().next().expect("not empty"));
     concept.id = id.to_owned();
@@ -88,19 +93,19 @@ fn in_order(mut files: BTreeMap<String, (ConceptSummary, Text)>) -> Result<Conce
     Ok(ordered)
 }
 
-/// Writes `map.json`, `atlas.json`, `search.json`, and a file for the text of each concept.
+/// Writes `map.json`, `atlas.json`, `search.json`, and a file for the page of each concept.
 ///
 /// # Errors
-/// What is wrong with the regions or a figure, or why a file cannot be written.
+/// What is wrong with the regions, an opening or a figure, or why a file cannot be written.
 pub fn write(concepts: &Concepts, folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
     fs::write(folder.join("map.json"), serde_json::to_string(&concepts.map)?)?;
     let atlas = atlas_file::read(&concepts.map)?;
     fs::write(folder.join("atlas.json"), serde_json::to_string(&atlas)?)?;
     fs::write(folder.join("search.json"), serde_json::to_string(&search_file::texts(concepts))?)?;
-    for (concept, text) in concepts.map.concepts.iter().zip(&concepts.texts) {
+    for (concept, page) in concepts.map.concepts.iter().zip(pages(concepts)?) {
         let file = folder.join(&concept.id).with_extension("json");
-        fs::write(file, serde_json::to_string(text)?)?;
+        fs::write(file, serde_json::to_string(&page)?)?;
     }
     Ok(())
 }

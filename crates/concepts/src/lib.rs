@@ -1,7 +1,7 @@
 //! The concepts of the field: one file each in `texts/`, and the map of how they hang together.
 //!
-//! The page fetches the map and the [atlas] once, the text of a concept when a reader opens it, and
-//! all texts for a [search]. These are JSON files, which the program of this crate writes.
+//! The page fetches the map and the [atlas] once, the [page] of a concept when a reader opens it,
+//! and all texts for a [search]. These are JSON files, which the program of this crate writes.
 //!
 //! They are not part of the program, whose name in every cache would change with each word. A
 //! concept has no HTML page of its own either: the run on its page is that of the lab, and keeps
@@ -10,6 +10,7 @@
 #[cfg(feature = "files")]
 pub mod compile_concepts;
 pub mod atlas;
+pub mod page;
 pub mod search;
 
 use serde::{Deserialize, Serialize};
@@ -57,7 +58,7 @@ pub struct ConceptSummary {
     /// Further words that its page explains.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub terms: Vec<GlossaryTerm>,
-    /// The scenario that runs on its page. It is empty if the page has a still figure instead.
+    /// The scenario that runs on its page. It is empty if the page has only a still figure.
     #[serde(default)]
     pub live: Live,
     /// Further scenarios that show it.

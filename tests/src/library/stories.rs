@@ -2,7 +2,8 @@
 
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{
-    Command, LibraryRow, Scenario, Session, StoryPhase, StoryView, Tempo, library, library_scenario,
+    Command, LibraryRow, Scenario, Session, StoryPhase, StoryView, Tempo, Time, library,
+    library_scenario, link,
 };
 
 /// The longest step, in words: about twenty seconds of reading.
@@ -35,6 +36,40 @@ fn the_pages_of_concepts_name_scenarios_of_the_library() {
             // A swarm has a page of its own, which does not fit into a text.
             let fits = *named != concept.live.scenario || !scenario.is_swarm();
             assert!(fits, "{}: {named} cannot run in a text", concept.id);
+        }
+    }
+}
+
+#[test]
+fn the_page_of_a_concept_rests_at_a_step_that_points_and_its_story_asks_again() {
+    use faultline_concepts::compile_concepts::{pages, read};
+    let concepts = read().expect("all files are right");
+    let pages = pages(&concepts).expect("all openings are right");
+    let rows = library();
+    for (concept, page) in concepts.map.concepts.iter().zip(pages) {
+        let (id, named) = (&concept.id, &concept.live.scenario);
+        let Some((opening, (protocol, name))) = page.opening.zip(named.split_once('/')) else {
+            continue;
+        };
+        // A build with a selection of protocols has not all of them.
+        if rows.iter().all(|row| row.protocol != protocol) {
+            continue;
+        }
+        let at = Time(opening.at_us);
+        let scenario = link::decode(&link::library_link_at(protocol, name, at, None)).expect(id);
+        let steps = scenario.steps.clone();
+        let step = steps.iter().position(|step| step.at_us == at);
+        let step = step.unwrap_or_else(|| panic!("{id}: {named} has no step at_us = {}", at.0));
+        assert!(scenario.pointer(step).is_some(), "{id}: its step of {named} points at nothing");
+        let mut session = Session::open(scenario).expect(id);
+        session.tell_story();
+        while session.work(u32::MAX) {}
+        assert_eq!((session.moment().time, session.opening_command()), (at, None), "{id}");
+        session.apply(Command::ReadAgain).expect(id);
+        for (place, step) in steps.iter().enumerate().take(step + 1) {
+            session.apply(Command::GoToStep(place)).expect(id);
+            while session.work(u32::MAX) {}
+            assert_eq!(session.waits_for_answer(), step.question.is_some(), "{id}: step {place}");
         }
     }
 }

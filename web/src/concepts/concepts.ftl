@@ -20,6 +20,13 @@ page-level-beginner = for beginners
 page-level-intermediate = builds on other ideas
 page-level-advanced = for advanced readers
 
+page-opening = In the picture
+page-opening-play = Play from the start
+page-opening-step = Step { $step } of { $count } of the story “{ $title }”
+page-opening-example = An example that runs
+page-opening-play-example = Play the story
+page-opening-story = “{ $title }”
+page-still-before-run = A still figure. The story takes its place when you play it.
 page-still-figure = A still figure: the lab has no run of this.
 page-request-which = Request to send
 page-request-any = any request

@@ -2,13 +2,14 @@
 
 use super::Fetched;
 use crate::actions::concepts_page::{ConceptsPage, link};
-use crate::base::lab::link::library_link;
+use crate::base::lab::Time;
+use crate::base::lab::link::{library_link, library_link_at};
 use crate::base::words::{self, TextArgument};
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::browser::mount_page::add_styles;
 use crate::glossary::{fetch_file, map};
-use faultline_concepts::Text;
 use faultline_concepts::atlas::{Atlas, Region};
+use faultline_concepts::page::Page;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -20,8 +21,8 @@ const REGION: &str = "map-";
 static ATLAS: OnceLock<Atlas> = OnceLock::new();
 
 thread_local! {
-    /// The texts of the concepts that were opened, by their ids.
-    static TEXTS: RefCell<BTreeMap<String, Rc<Text>>> = const { RefCell::new(BTreeMap::new()) };
+    /// The pages of the concepts that were opened, by their ids.
+    static PAGES: RefCell<BTreeMap<String, Rc<Page>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// The regions and the still figures, once they are there.
@@ -29,9 +30,9 @@ pub(super) fn atlas() -> Option<&'static Atlas> {
     ATLAS.get()
 }
 
-/// The text of a concept, once it is there.
-pub(super) fn text(id: &str) -> Option<Rc<Text>> {
-    TEXTS.with_borrow(|texts| texts.get(id).cloned())
+/// The page of a concept, once it is there.
+pub(super) fn page(id: &str) -> Option<Rc<Page>> {
+    PAGES.with_borrow(|pages| pages.get(id).cloned())
 }
 
 /// The region that a place shows.
@@ -73,12 +74,14 @@ pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
     let Some(concept) = map().and_then(|map| map.get(&id)) else {
         return Fetched::Unknown(words::say("page-no-concept", &[("id", TextArgument::from(id))]));
     };
-    if text(&id).is_none() {
-        let Some(text) = fetch_file(&id).await else { return Fetched::Unavailable };
-        TEXTS.with_borrow_mut(|texts| texts.insert(id.clone(), Rc::new(text)));
+    if page(&id).is_none() {
+        let Some(page) = fetch_file(&id).await else { return Fetched::Unavailable };
+        PAGES.with_borrow_mut(|pages| pages.insert(id.clone(), Rc::new(page)));
     }
     remember_visit(&id);
-    let run = concept.has_run().then(|| scenario_link(&concept.live.scenario));
+    let (protocol, scenario) = concept.live.scenario.split_once('/').unwrap_or_default();
+    let opens_at = page(&id).and_then(|page| Some(Time(page.opening.as_ref()?.at_us)));
+    let run = opens_at.map(|time| library_link_at(protocol, scenario, time, None));
     Fetched::Place(run.unwrap_or_default())
 }
 

@@ -5,6 +5,7 @@
 //! file is the border: the rest of the program calls nothing else.
 
 mod page;
+mod opening;
 mod text;
 mod neighbours;
 mod still_figure;

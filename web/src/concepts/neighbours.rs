@@ -14,14 +14,16 @@ pub(super) fn view_neighbours(concept: &ConceptSummary) -> Html {
     let [before, after] =
         [around.before, around.after].map(|side| side.into_iter().map(|(_, it)| it).collect());
     html! {
-        <nav class="concept-map" onkeydown={move_focus()} aria-label={words::plain("page-map")}>
-            { view_group("map-before", "page-map-first", before) }
-            <a class="concept current" href={link(&concept.id)} aria-current="page">
-                { &concept.title }
-            </a>
-            { view_group("map-after", "page-map-then", after) }
-            { view_group("map-related", "page-map-related", around.related) }
-        </nav>
+        <div class="neighbours">
+            <nav class="concept-map" onkeydown={move_focus()} aria-label={words::plain("page-map")}>
+                { view_group("map-before", "page-map-first", before) }
+                <a class="concept current" href={link(&concept.id)} aria-current="page">
+                    { &concept.title }
+                </a>
+                { view_group("map-after", "page-map-then", after) }
+                { view_group("map-related", "page-map-related", around.related) }
+            </nav>
+        </div>
     }
 }
 

@@ -1,14 +1,17 @@
 //! What a place consists of: the map, one of its regions, or the page of a concept.
 
 use super::neighbours::view_neighbours;
+use super::opening::Opening;
 use super::region::RegionGraph;
 use super::request_choice::RequestChoice;
 use super::still_figure::view_figure;
-use super::text::{ConceptText, PtrEqText};
+use super::text::{ConceptText, PtrEqPage};
 use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::lab::Time;
 use crate::base::words;
+use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::{find_button, help_button, logo, theme_button};
 use faultline_concepts::atlas::Region;
 use faultline_concepts::{ConceptSummary, Level};
@@ -18,8 +21,8 @@ use yew::prelude::*;
 /// See [`super::view`].
 pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     let top = html! { <OpensAtTop place={props.place.fragment()} /> };
-    let opened = super::concept(props.place).and_then(|it| Some((it, fetch::text(&it.id)?)));
-    let Some((concept, text)) = opened else {
+    let opened = super::concept(props.place).and_then(|it| Some((it, fetch::page(&it.id)?)));
+    let Some((concept, page)) = opened else {
         let region = fetch::region(props.place);
         let map = match region {
             Some(region) => html! { <RegionGraph key={region.id.clone()} {region} /> },
@@ -34,6 +37,16 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     };
     let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
     let figure = fetch::atlas().and_then(|atlas| atlas.figure(&concept.id));
+    let mut figure = figure.map(|it| view_figure(it, &page.drawing, concept.has_run()));
+    let opening = page.opening.as_ref().map(|opening| {
+        let lab = props.lab.clone();
+        html! {
+            <Opening key={opened_runs()} scenario={concept.live.scenario.as_str()}
+                moment={Time(opening.at_us)} caption={opening.caption.clone()}
+                figure={figure.take()} view_version={lab.view_version(0)} {lab}
+                send={props.send.clone()} />
+        }
+    });
     let (key, send) = (concept.id.clone(), props.send.clone());
     let requests = (props.tool == Some(Tool::Request)).then(|| {
         html! { <RequestChoice key={key.clone()} lab={props.lab.clone()} send={send.clone()} /> }
@@ -49,11 +62,16 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
                     <h1>{ &concept.title }</h1>
                     <p>{ &concept.sentence }</p>
                 </div>
-                { figure.map(view_figure).unwrap_or_default() }
+                { for figure }
             </>
         },
         over_run: requests.unwrap_or_default(),
-        below_run: html! { <ConceptText {key} {concept} text={PtrEqText(text)} {send} /> },
+        below_run: html! {
+            <>
+                <div class="opening-area">{ for opening }</div>
+                <ConceptText {key} {concept} page={PtrEqPage(page)} {send} />
+            </>
+        },
         neighbours: view_neighbours(concept),
     }
 }

@@ -1,17 +1,22 @@
-//! The figure of a concept that no protocol of the lab shows.
+//! The figure of a concept that no run shows.
 
 use super::concept_links::sign;
 use crate::base::words;
 use faultline_concepts::atlas::{FigureCard, FigureRow, StillFigure};
 use yew::prelude::*;
 
-/// The figure, which says that it is no run.
-pub(super) fn view_figure(figure: &'static StillFigure) -> Html {
+/// The figure, which says that it is no run. The `drawing` is a file of the page itself; the rows
+/// say the same to a screen reader, and where the drawing would be too small.
+pub(super) fn view_figure(figure: &'static StillFigure, drawing: &str, has_run: bool) -> Html {
+    let remark = if has_run { "page-still-before-run" } else { "page-still-figure" };
     html! {
         <figure class="still-figure">
+            <div class="drawing" aria-hidden="true">
+                { Html::from_html_unchecked(drawing.to_owned().into()) }
+            </div>
             <ol>{ for figure.rows.iter().map(view_row) }</ol>
             <figcaption>
-                { &figure.caption }<small>{ words::plain("page-still-figure") }</small>
+                { &figure.caption }<small>{ words::plain(remark) }</small>
             </figcaption>
         </figure>
     }

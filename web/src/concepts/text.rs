@@ -2,21 +2,23 @@
 
 use super::fetch::scenario_link;
 use super::linked_text::paragraphs;
+use super::neighbours::view_neighbours;
 use crate::actions::concepts_page::link;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{library, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary;
+use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A text that is fetched once: comparing its address is enough.
+/// A page that is fetched once: comparing its address is enough.
 #[derive(Clone)]
-pub(super) struct PtrEqText(pub(super) Rc<Text>);
+pub(super) struct PtrEqPage(pub(super) Rc<Page>);
 
-impl PartialEq for PtrEqText {
+impl PartialEq for PtrEqPage {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -25,7 +27,7 @@ impl PartialEq for PtrEqText {
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) concept: &'static ConceptSummary,
-    pub(super) text: PtrEqText,
+    pub(super) page: PtrEqPage,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -45,7 +47,7 @@ pub(super) fn ConceptText(props: &Props) -> Html {
         DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or(1)
     };
     let depth = use_state(saved);
-    let (concept, text) = (props.concept, &props.text.0);
+    let (concept, text) = (props.concept, &props.page.0.text);
     let tab = |(place, (name, word)): (usize, &(&'static str, &str))| {
         let (depth, name) = (depth.clone(), *name);
         let chosen = (*depth == place).to_string();
@@ -71,6 +73,7 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             { view_scenarios(concept) }
             { view_systems(text) }
             { view_terms(concept) }
+            { view_neighbours(concept) }
             { view_next(concept) }
             { view_sources(text) }
         </div>

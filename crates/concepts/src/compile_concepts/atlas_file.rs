@@ -39,7 +39,7 @@ pub(super) fn read(map: &Map) -> Result<Atlas> {
     let atlas = Atlas { regions, figures: figures.collect::<Result<_>>()? };
     for concept in &map.concepts {
         let (id, has_run) = (&concept.id, concept.has_run());
-        ensure!(has_run != atlas.figure(id).is_some(), "{id} needs either a run or a figure");
+        ensure!(has_run || atlas.figure(id).is_some(), "{id} needs a run or a figure");
     }
     Ok(atlas)
 }
@@ -116,37 +116,67 @@ fn builds_on(map: &Map, regions: &[Region], place: usize) -> Vec<Side> {
 
 /// The sign of Lucide with this name, as SVG.
 fn sign(name: &str) -> Result<String> {
+    let attributes = r#"class="icon stroked concept-sign" viewBox="0 0 24 24" aria-hidden="true""#;
+    Ok(format!("<svg {attributes}>{}</svg>", sign_paths(name)?))
+}
+
+/// The shapes of the sign of Lucide with this name, in a square of 24 units.
+pub(super) fn sign_paths(name: &str) -> Result<&'static str> {
     let icon = match name {
         "Cable" => lucide::LuCable,
         "Car" => lucide::LuCar,
         "ChartPie" => lucide::LuChartPie,
+        "Check" => lucide::LuCheck,
+        "CircleCheck" => lucide::LuCircleCheck,
+        "CircleX" => lucide::LuCircleX,
         "Clock" => lucide::LuClock,
+        "Cog" => lucide::LuCog,
+        "Coins" => lucide::LuCoins,
         "Copy" => lucide::LuCopy,
         "Cpu" => lucide::LuCpu,
+        "CreditCard" => lucide::LuCreditCard,
         "Database" => lucide::LuDatabase,
+        "DoorOpen" => lucide::LuDoorOpen,
+        "EyeOff" => lucide::LuEyeOff,
         "Film" => lucide::LuFilm,
         "Gamepad2" => lucide::LuGamepad2,
+        "Gauge" => lucide::LuGauge,
         "Gift" => lucide::LuGift,
         "Globe" => lucide::LuGlobe,
+        "HardDrive" => lucide::LuHardDrive,
+        "Hourglass" => lucide::LuHourglass,
+        "Landmark" => lucide::LuLandmark,
         "Laptop" => lucide::LuLaptop,
         "List" => lucide::LuList,
         "Lock" => lucide::LuLock,
+        "Mail" => lucide::LuMail,
+        "Network" => lucide::LuNetwork,
+        "Package" => lucide::LuPackage,
         "Phone" => lucide::LuPhone,
         "PhoneOff" => lucide::LuPhoneOff,
         "Radio" => lucide::LuRadio,
+        "RotateCcw" => lucide::LuRotateCcw,
         "Search" => lucide::LuSearch,
         "Send" => lucide::LuSend,
         "Server" => lucide::LuServer,
+        "Shapes" => lucide::LuShapes,
+        "Shuffle" => lucide::LuShuffle,
+        "Smartphone" => lucide::LuSmartphone,
         "Snail" => lucide::LuSnail,
         "Snowflake" => lucide::LuSnowflake,
+        "Store" => lucide::LuStore,
         "Sun" => lucide::LuSun,
+        "Truck" => lucide::LuTruck,
         "Tv" => lucide::LuTv,
+        "Unplug" => lucide::LuUnplug,
+        "User" => lucide::LuUser,
+        "Users" => lucide::LuUsers,
+        "VenetianMask" => lucide::LuVenetianMask,
         "Vote" => lucide::LuVote,
         "Zap" => lucide::LuZap,
         _ => bail!("the sign {name} is not in the list in {}", file!()),
     };
-    let attributes = r#"class="icon stroked concept-sign" viewBox="0 0 24 24" aria-hidden="true""#;
-    Ok(format!("<svg {attributes}>{}</svg>", icon.data))
+    Ok(icon.data)
 }
 
 #[cfg(test)]

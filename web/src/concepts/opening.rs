@@ -1,0 +1,136 @@
+//! What the page of a concept shows first: its run at the step that shows the idea, or a still
+//! figure, with a button that plays the story from its start.
+
+use super::fetch::scenario_link;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Session, Time, link};
+use crate::base::words;
+use crate::browser::page_url;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
+use crate::widgets::icons::{Icon, icon};
+use gloo::utils::document;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    /// Protocol and name, such as `raft/first-leader`.
+    pub(super) scenario: &'static str,
+    /// The moment at which the run was opened.
+    pub(super) moment: Time,
+    pub(super) caption: String,
+    /// The still figure that stands in front of the run, if there is one.
+    pub(super) figure: Option<Html>,
+    pub(super) lab: LabHandle,
+    /// It has to look at the run again when this changes.
+    pub(super) view_version: ViewVersion,
+    pub(super) send: Callback<UserAction>,
+}
+
+/// It stands in the place of the story until the reader does anything with the run.
+pub(super) struct Opening {
+    /// The revision of the session when it had reached the moment.
+    revision: Option<u64>,
+    is_over: bool,
+    /// Whether the button had the focus, and is about to go.
+    passes_focus: bool,
+}
+
+/// The reader has pressed the button.
+pub(super) struct PlayFromStart;
+
+impl Component for Opening {
+    type Message = PlayFromStart;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut opening = Self { revision: None, is_over: false, passes_focus: false };
+        opening.follow_run(ctx.props());
+        opening
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let was_over = self.is_over;
+        self.follow_run(ctx.props());
+        !was_over
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, _: PlayFromStart) -> bool {
+        let Props { scenario, send, .. } = ctx.props();
+        (self.is_over, self.passes_focus) = (true, true);
+        // The questions before the opening were passed over: now they are asked.
+        send.emit(UserAction::Do(Command::ReadAgain));
+        let moves = !page_url::view_options().reduced_motion;
+        if let Some(start) = start_before_first_step(scenario).filter(|_| moves) {
+            send.emit(UserAction::Do(Command::SeekTime(start)));
+            send.emit(UserAction::Do(Command::Continue));
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        if self.is_over {
+            return Html::default();
+        }
+        let Props { moment, caption, figure, lab, .. } = ctx.props();
+        let moments = lab.story().map(|story| story.moments).unwrap_or_default();
+        let place = [
+            ("title", lab.read(|session| session.title().to_owned()).into()),
+            ("step", moments.partition_point(|at| at <= moment).into()),
+            ("count", moments.len().into()),
+        ];
+        let [heading, play, source] = match figure {
+            Some(_) => ["page-opening-example", "page-opening-play-example", "page-opening-story"],
+            None => ["page-opening", "page-opening-play", "page-opening-step"],
+        };
+        html! {
+            <>
+                { for figure.clone() }
+                <section class="opening" aria-label={words::plain(heading)}>
+                    <h2>{ words::plain(heading) }</h2>
+                    <p hidden={caption.is_empty()}>{ caption }</p>
+                    <button type="button" class="primary-button"
+                        onclick={ctx.link().callback(|_| PlayFromStart)}>
+                        { icon(Icon::Play) }{ words::plain(play) }
+                    </button>
+                    <small>{ words::say(source, &place) }</small>
+                </section>
+            </>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if std::mem::take(&mut self.passes_focus) {
+            focus_story();
+        }
+    }
+}
+
+impl Opening {
+    fn follow_run(&mut self, Props { lab, moment, view_version, .. }: &Props) {
+        self.is_over |= lab.read(Session::playing) || lab.has_earlier_run();
+        if !lab.read(Session::pending) {
+            let revision = *self.revision.get_or_insert(view_version.revision);
+            let now = lab.read(|session| session.moment().time);
+            self.is_over |= revision != view_version.revision || now != *moment;
+        }
+    }
+}
+
+/// The moment from which a scenario plays to its first step, unless it begins there.
+fn start_before_first_step(scenario: &str) -> Option<Time> {
+    let scenario = link::decode(&scenario_link(scenario)).ok()?;
+    let start = scenario.open_us.unwrap_or_default();
+    (start < scenario.steps.first()?.at_us).then_some(start)
+}
+
+/// Gives the focus to the story as a whole: its button cannot take it while the run plays.
+fn focus_story() {
+    let story = document().query_selector(".story").ok().flatten();
+    if let Some(story) = story.and_then(|story| story.dyn_into::<HtmlElement>().ok()) {
+        story.set_tab_index(-1);
+        // Without the focus its buttons can still be reached.
+        let _ = story.focus();
+    }
+}
