@@ -47,7 +47,7 @@ fn draw_pill(canvas: &mut Canvas, way: &Way<'_>, (rect, text, font): (Rect, &str
 
 /// Whether two arrows left one point with the same words, as those of a broadcast do.
 fn are_siblings(one: &Way<'_>, other: &Way<'_>) -> bool {
-    one.ends[0].x == other.ends[0].x
+    (one.ends[0].x - other.ends[0].x).abs() < 0.01
         && one.words.first() == other.words.first()
         && match (one.link, other.link) {
             (Subject::Link(from, _), Subject::Link(other, _)) => from == other,

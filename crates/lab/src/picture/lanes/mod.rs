@@ -192,8 +192,8 @@ impl<'a> Diagram<'a> {
         bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
         periods::draw_cut(canvas, self);
         faults::draw_cut_links(canvas, self);
-        events::draw_dots(canvas, self);
         arrows::draw_dots(canvas, &arrows);
+        events::draw_dots(canvas, self);
         let too_short = periods::write_in_bars(canvas, self, &bars);
         self.write_states(canvas, &too_short);
         arrow_words::write_flying(canvas, self, &arrows);
