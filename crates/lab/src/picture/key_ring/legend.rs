@@ -59,7 +59,9 @@ impl Stage<'_> {
             Some((count, lines, free.min_by_key(|rect| chords::crossing(chords, *rect))?))
         };
         let [large, small] = HEADLINE_SIZES;
-        let has_large = self.circle.radius >= 140.0;
+        // Large letters in the middle would hide the routes of a ring with successors.
+        let has_large =
+            self.column.is_some() || (self.circle.radius >= 140.0 && self.ring.rim.is_empty());
         let forms = [(large, 1.3), (small, 1.2), (small, 0.7)];
         let forms = &forms[usize::from(!has_large)..];
         let mut counts = (1..=self.ring.centre.len()).rev();

@@ -85,7 +85,7 @@ impl Stage<'_> {
         }
     }
 
-    /// The name if it is not the id, the status if it says more than the role, and the position.
+    /// The name if it is not the id, the position, and the status if it says more than the role.
     fn draw_label(
         &self,
         canvas: &mut Canvas,
@@ -96,6 +96,10 @@ impl Stage<'_> {
         let font = if self.radius >= 19.0 { Font::TITLE } else { Font::HEADING };
         let name = contents.tag.iter().map(|_| (contents.name.clone(), font, Colour::Ink));
         let mut lines: Lines = name.collect();
+        // The position comes before the status: "crashed at 3504" would be read as a time.
+        let position = self.seats[node.id.index()].and_then(|seat| self.position(seat));
+        let mut line_of_position = position.is_some().then_some(lines.len());
+        lines.extend(position.map(|position| (position, Font::SMALL, Colour::Soft)));
         let card = self.run.illustration.cards.get(node.id.index());
         let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
         if !is_usual || card.is_some_and(|card| card.status.is_some()) {
@@ -103,9 +107,6 @@ impl Stage<'_> {
             lines.extend(status.into_iter().map(|line| (line, Font::SMALL, Colour::Soft)));
         }
         let has_seat = self.seats[node.id.index()].is_some();
-        let position = self.seats[node.id.index()].and_then(|seat| self.position(seat));
-        let mut has_position = position.is_some();
-        lines.extend(position.map(|position| (position, Font::SMALL, Colour::Soft)));
         let away = if has_seat { (at - self.circle.centre).unit() } else { self.away_from_side };
         while !lines.is_empty() {
             let place = |aside: f32, distance: f32| {
@@ -121,8 +122,8 @@ impl Stage<'_> {
                 return write(canvas, &lines, rect);
             }
             // The position is in the table as well.
-            if std::mem::take(&mut has_position) {
-                lines.pop();
+            if let Some(line) = line_of_position.take() {
+                lines.remove(line);
                 continue;
             }
             // A status is shown whole or not at all, and gives way to the name.
