@@ -1,12 +1,13 @@
 // `node wasm-opt.mjs [--debug-names] FILE…` makes WebAssembly files small, each in its place.
 //
-// It does what `wasm-opt --low-memory-unused --generate-global-effects -Oz` does. Binaryen is
-// itself WebAssembly here, and compiling it takes Node longer than optimising a chunk: so one
-// process takes many files.
+// It does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects -Oz` does, and
+// orders the functions unless they keep their names. Binaryen is itself WebAssembly here, and
+// compiling it takes Node longer than optimising a chunk: so one process takes many files.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import binaryen from "binaryen";
+import { withNamesInOrder } from "./function-order.mjs";
 
 const { values, positionals: files } = parseArgs({
   options: { "debug-names": { type: "boolean" } },
@@ -30,14 +31,27 @@ binaryen.setGenerateStackIR(true);
 binaryen.setOptimizeStackIR(true);
 // The stack ends at address 0, so that nothing else is there: addresses can be combined.
 binaryen.setLowMemoryUnused(true);
+// Functions that stay apart can be put beside similar ones, and are compiled only if they run.
+binaryen.setOneCallerInlineMaxSize(30);
 binaryen.setDebugInfo(values["debug-names"] === true);
 
-for (const file of files) {
-  const module = binaryen.readBinary(readFileSync(file));
+/** The bytes of a module after a change. */
+function changed(file, bytes, change) {
+  const module = binaryen.readBinary(bytes);
   module.setFeatures(module.getFeatures() | FEATURES);
-  module.runPasses(["generate-global-effects"]);
-  module.optimize();
+  change(module);
   if (!module.validate()) throw new Error(`${file} is not valid`);
-  writeFileSync(file, module.emitBinary());
+  const result = module.emitBinary();
   module.dispose();
+  return result;
+}
+
+for (const file of files) {
+  const optimised = changed(file, readFileSync(file), (module) => {
+    module.runPasses(["generate-global-effects"]);
+    module.optimize();
+  });
+  const order = (module) => module.runPasses(["reorder-functions-by-name"]);
+  const keepsOrder = values["debug-names"];
+  writeFileSync(file, keepsOrder ? optimised : changed(file, withNamesInOrder(optimised), order));
 }
