@@ -64,7 +64,12 @@ pub(crate) fn speed(ratio: f64) -> String {
         return String::new();
     }
     if ratio >= 0.95 {
-        return format!("{}×", (ratio * 10.0).round() / 10.0);
+        // Formatting a float would add 5 kB to the first load.
+        let tenths = (ratio * 10.0).round() as u64;
+        return match tenths % 10 {
+            0 => format!("{}×", tenths / 10),
+            digit => format!("{}.{digit}×", tenths / 10),
+        };
     }
     let share = 1.0 / ratio;
     // Two digits, because the number changes all the time while the speed is automatic.
@@ -123,6 +128,12 @@ mod tests {
                 id.strip_suffix("-meaning").filter(|_| id.starts_with("page-mark-")).unwrap_or(id);
             assert!(used.iter().any(|used| matches(used, id)), "the text {id} is not used");
         }
+    }
+
+    #[test]
+    fn a_speed_has_at_most_one_decimal() {
+        let speeds = [0.02, 0.96, 2.54, 100.0].map(super::speed);
+        assert_eq!(speeds, ["1/50×", "1×", "2.5×", "100×"]);
     }
 
     #[test]

@@ -12,6 +12,7 @@ mod unescape;
 
 pub use clean::{clean, clean_query, is_in};
 
+use crate::base::read_json::parse;
 use crate::base::scene::Moment;
 use crate::catalogue::choices::read_choice;
 use crate::catalogue::words;
@@ -22,7 +23,6 @@ use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use faultline_kernel::Time;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
-use serde_json::Value;
 
 // What commit 2356e37d calls them, for programs that were written against it.
 #[doc(hidden)]
@@ -88,7 +88,7 @@ pub(crate) fn protocol_of(fragment: &str) -> Option<String> {
 /// The protocol that the JSON of a scenario asks for. The rest of it is not checked.
 pub(crate) fn protocol_of_json(json: &str) -> Option<String> {
     let short = json.len() <= crate::scenario::JSON_BYTES_MAX;
-    let asked: Value = short.then(|| serde_json::from_str(json).ok())??;
+    let asked = short.then(|| parse(json).ok())??;
     Some(asked.get("protocol")?.as_str()?.to_owned())
 }
 
