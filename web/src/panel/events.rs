@@ -36,13 +36,15 @@ pub(crate) fn Events(props: &Props) -> Html {
     while begin > 0 && rows.len() < ROWS_MIN && count - begin < EVENTS_SCANNED_MAX {
         let end = begin;
         begin = end.saturating_sub(EVENTS_SCANNED);
-        let mut earlier = props.lab.read(|session| session.events(begin..end));
+        let mut earlier = props.lab.read(|session| session.events_without_text(begin..end));
         earlier.retain(wanted);
         earlier.append(&mut rows);
         rows = earlier;
     }
     let rows_max = if props.lab.read(Session::playing) { ROWS_PLAYING } else { ROWS_MAX };
+    let with_text = |row: EventRow| props.lab.read(|it| it.events(row.event..row.event + 1));
     let shown = rows.split_off(rows.len().saturating_sub(rows_max));
+    let shown: Vec<EventRow> = shown.into_iter().flat_map(with_text).collect();
     {
         let list = list.clone();
         use_effect_with((count, *all, *only_selected), move |_| {

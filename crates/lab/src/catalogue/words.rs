@@ -8,7 +8,6 @@
 pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use faultline_kernel::{Span, Time, Value};
-use std::cmp::Ordering;
 use std::sync::LazyLock;
 
 // What commit 2356e37d calls them, for programs that were written against it.
@@ -17,6 +16,9 @@ pub use self::{MessageTable as Table, TextArgument as Arg, truncate_middle as sh
 
 /// Ids and patterns of messages, sorted by id.
 pub type MessageTable = Vec<(&'static str, &'static str)>;
+
+/// Most ids are shorter than this.
+const ID_BYTES_USUAL: usize = 48;
 
 /// The texts of the lab itself, and the titles of all protocols. The other texts of a protocol are
 /// loaded with it, and their ids begin with its id.
@@ -93,7 +95,7 @@ impl TextArgument {
 /// The message of this id, with these arguments; the id itself if there is none.
 #[must_use]
 pub fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
-    match find_anywhere(&[id]) {
+    match find_anywhere(id) {
         Some((_, pattern)) => written(pattern, arguments),
         None => id.to_owned(),
     }
@@ -106,7 +108,7 @@ pub fn say_from(
     id: &str,
     arguments: &[(&str, TextArgument)],
 ) -> Option<String> {
-    find(table, &[id]).map(|(_, pattern)| written(pattern, arguments))
+    find(table, id).map(|(_, pattern)| written(pattern, arguments))
 }
 
 /// The message of this id, which takes no arguments.
@@ -124,7 +126,7 @@ pub fn word(parts: &[&str]) -> String {
 /// The message whose id is made of these parts, with these arguments.
 #[must_use]
 pub fn say_parts(parts: &[&str], arguments: &[(&str, TextArgument)]) -> String {
-    match find_anywhere(parts) {
+    match find_anywhere(&joined(parts)) {
         Some((_, pattern)) => written(pattern, arguments),
         None => parts.last().copied().unwrap_or_default().to_owned(),
     }
@@ -133,7 +135,7 @@ pub fn say_parts(parts: &[&str], arguments: &[(&str, TextArgument)]) -> String {
 /// The id made of these parts, if the catalogue has it.
 #[must_use]
 pub fn id(parts: &[&str]) -> Option<&'static str> {
-    find_anywhere(parts).map(|(id, _)| id)
+    find_anywhere(&joined(parts)).map(|(id, _)| id)
 }
 
 /// Every id in the catalogue, as far as it is loaded. The titles of protocols are there twice.
@@ -170,30 +172,39 @@ pub(crate) fn decimal(number: u64, whole: u64) -> String {
     }
 }
 
-fn find_anywhere(parts: &[&str]) -> Option<(&'static str, &'static str)> {
-    let (protocol, _) = parts.first()?.split_once('-').unwrap_or((parts[0], ""));
-    let bundle = protocol_catalogue::entry(protocol).and_then(LoadableProtocol::bundle);
-    bundle.and_then(|bundle| find(bundle.words, parts)).or_else(|| find(&WORDS, parts))
+fn joined(parts: &[&str]) -> String {
+    let mut id = String::with_capacity(ID_BYTES_USUAL);
+    for part in parts {
+        id.push_str(part);
+        id.push('-');
+    }
+    id.pop();
+    id
 }
 
-fn find(table: &MessageTable, parts: &[&str]) -> Option<(&'static str, &'static str)> {
-    let place = table.binary_search_by(|(id, _)| compare_with_joined(id, parts)).ok()?;
+fn find_anywhere(id: &str) -> Option<(&'static str, &'static str)> {
+    let (protocol, _) = cut(id, b'-');
+    let bundle = protocol_catalogue::entry(protocol).and_then(LoadableProtocol::bundle);
+    bundle.and_then(|bundle| find(bundle.words, id)).or_else(|| find(&WORDS, id))
+}
+
+fn find(table: &MessageTable, id: &str) -> Option<(&'static str, &'static str)> {
+    let place = table.binary_search_by(|(known, _)| known.as_bytes().cmp(id.as_bytes())).ok()?;
     Some(table[place])
 }
 
-/// Compares an id with the parts, joined by hyphens, without joining them.
-fn compare_with_joined(id: &str, parts: &[&str]) -> Ordering {
-    let mut rest = id.as_bytes();
-    for (place, part) in parts.iter().enumerate() {
-        for piece in [if place == 0 { "" } else { "-" }, part] {
-            let (begin, after) = rest.split_at(piece.len().min(rest.len()));
-            match begin.cmp(piece.as_bytes()) {
-                Ordering::Equal => rest = after,
-                different => return different,
-            }
+/// The text before and after the first `mark`, a character of ASCII; all of it is before a mark
+/// that is missing. A frame needs hundreds of texts, and in a program that is compiled for size
+/// `str::split` takes several times as long.
+fn cut(text: &str, mark: u8) -> (&str, &str) {
+    let (bytes, mut place) = (text.as_bytes(), 0);
+    while place < bytes.len() {
+        if bytes[place] == mark {
+            return (&text[..place], &text[place + 1..]);
         }
+        place += 1;
     }
-    rest.len().cmp(&0)
+    (text, "")
 }
 
 fn written(pattern: &str, arguments: &[(&str, TextArgument)]) -> String {
@@ -203,24 +214,38 @@ fn written(pattern: &str, arguments: &[(&str, TextArgument)]) -> String {
 }
 
 /// Writes a pattern with its arguments. See `text_of` in `build/words.rs` for its form.
-fn write(pattern: &str, level: u8, arguments: &[(&str, TextArgument)], text: &mut String) {
-    for (place, part) in pattern.split(char::from(level)).enumerate() {
-        if place.is_multiple_of(2) {
-            text.push_str(part);
-            continue;
+fn write(mut pattern: &str, level: u8, arguments: &[(&str, TextArgument)], text: &mut String) {
+    loop {
+        let (literal, rest) = cut(pattern, level);
+        text.push_str(literal);
+        if rest.is_empty() {
+            return;
         }
-        let mut parts = part.split(char::from(level + 1));
-        let name = parts.next().unwrap_or(part);
+        let (argument, rest) = cut(rest, level);
+        let (name, variants) = cut(argument, level + 1);
         let value = arguments.iter().find(|(known, _)| *known == name).map(|(_, value)| value);
-        let variants: Vec<&str> = parts.collect();
-        let variant = |key: &str| variants.chunks(2).find(|variant| variant[0] == key);
+        let variant = |key: &str| variant(variants, level + 1, key);
         let key = value.map_or("none", |value| &value.key);
         let one = if key == "1" { variant("one") } else { None };
         match one.or_else(|| variant(key)).or_else(|| variant("")) {
-            Some(variant) => write(variant[1], level + 2, arguments, text),
+            Some(variant) => write(variant, level + 2, arguments, text),
             None => text.push_str(value.map_or(name, |value| &value.shown)),
         }
+        pattern = rest;
     }
+}
+
+/// The pattern for a key, from keys and patterns in turn with `mark` between them.
+fn variant<'a>(mut variants: &'a str, mark: u8, wanted: &str) -> Option<&'a str> {
+    while !variants.is_empty() {
+        let (key, rest) = cut(variants, mark);
+        let (pattern, rest) = cut(rest, mark);
+        if key == wanted {
+            return Some(pattern);
+        }
+        variants = rest;
+    }
+    None
 }
 
 #[cfg(test)]
@@ -239,14 +264,18 @@ mod tests {
     }
 
     #[test]
-    fn an_id_is_compared_with_joined_parts_as_with_their_text() {
-        let ids = ["", "a", "a-", "a-b", "a-b-c", "a-bc", "ab", "a.b", "b"];
-        for parts in [&["a"][..], &["a", "b"], &["a", "b", "c"], &["a", ""], &["ab", "c"]] {
-            for id in ids {
-                let joined = parts.join("-");
-                assert_eq!(compare_with_joined(id, parts), id.cmp(&joined), "{id} {joined}");
-            }
-        }
+    fn an_id_is_found_by_its_parts() {
+        assert_eq!(id(&["echo", "role", "idle"]), Some("echo-role-idle"));
+        assert_eq!(id(&["echo-role", "idle"]), Some("echo-role-idle"));
+        assert_eq!(id(&["echo", "role", "idle", ""]), None);
+        assert_eq!(id(&[]), None);
+    }
+
+    #[test]
+    fn a_variant_may_be_empty() {
+        let pattern = "a\u{1}count\u{2}one\u{2}n entry\u{2}\u{2}\u{1}";
+        let said = |count: u64| written(pattern, &[("count", count.into())]);
+        assert_eq!([1, 2].map(said), ["an entry", "a"]);
     }
 
     #[test]

@@ -18,6 +18,12 @@ pub(crate) struct EventFormatter<'a> {
 impl EventFormatter<'_> {
     /// An event as a row of the event list.
     pub(crate) fn row(&self, event: u32) -> Option<EventRow> {
+        let mut row = self.row_without_text(event)?;
+        row.text = self.text(event, self.play.run.log().get(event)?);
+        Some(row)
+    }
+
+    pub(crate) fn row_without_text(&self, event: u32) -> Option<EventRow> {
         let log = self.play.run.log();
         let record = log.get(event)?;
         Some(EventRow {
@@ -25,7 +31,7 @@ impl EventFormatter<'_> {
             time: record.time,
             moment: Moment { events: log.step_end(event), time: record.time },
             node: record.node_id(),
-            text: self.text(event, record),
+            text: String::new(),
             mark: record.mark(),
             begins_step: record.begins_step(),
             routine: record.begins_step() && self.is_routine(event),

@@ -193,6 +193,13 @@ impl Session {
         range.take(10_000).map_while(|event| event_formatter.row(event)).collect()
     }
 
+    /// The same with empty texts, which takes a small part of the time: for choosing among many.
+    #[must_use]
+    pub fn events_without_text(&self, range: Range<u32>) -> Vec<EventRow> {
+        let event_formatter = self.event_formatter();
+        range.take(10_000).map_while(|event| event_formatter.row_without_text(event)).collect()
+    }
+
     /// The event, its cause, the cause of that, and so on.
     #[must_use]
     pub fn why(&self, event: u32) -> Vec<EventRow> {
