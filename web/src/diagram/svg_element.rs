@@ -82,6 +82,15 @@ pub(crate) fn set(element: &Element, name: &str, value: &str) {
     let _ = element.set_attribute(name, value);
 }
 
+/// Sets the text of an element that has no other children. The node of the text stays, so that the
+/// browser need not find its style and its box again.
+pub(crate) fn set_text(element: &Element, text: &str) {
+    match element.first_child() {
+        Some(node) if !text.is_empty() => node.set_node_value(Some(text)),
+        _ => element.set_text_content(Some(text)),
+    }
+}
+
 /// Moves an HTML element to a point of the diagram.
 pub(crate) fn move_html(element: &HtmlElement, place: Point) {
     element.style().set_css_text(&fill_in("transform:translate(#px,#px)", &[place.x, place.y]));

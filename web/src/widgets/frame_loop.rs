@@ -1,7 +1,8 @@
-//! What happens in every frame: virtual time advances and the diagram is drawn. The panels follow
-//! less often.
+//! What happens in every frame: virtual time advances and the diagram is drawn. The clock and
+//! the panels follow less often.
 
 use crate::base::words;
+use crate::diagram::svg_element::{set, set_text};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::timeline;
@@ -10,6 +11,9 @@ use web_sys::Element;
 
 /// While playing, the panels are redrawn at most this often, in milliseconds.
 const PANEL_INTERVAL_MS: f64 = 120.0;
+/// The same for the clock and the playhead. Nobody reads them faster, and each change makes the
+/// browser lay out the page.
+const READOUT_INTERVAL_MS: f64 = 60.0;
 /// No frame counts for more than this, so that the run does not jump after the tab was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
 /// With reduced motion, playing shows each step for this long, in milliseconds.
@@ -28,6 +32,7 @@ pub(crate) struct FrameOutcome {
 pub(crate) struct FrameLoop {
     last_frame_ms: Option<f64>,
     panels_redrawn_at: f64,
+    readouts_updated_at: f64,
     stepped_at: f64,
     clock_text: String,
     speed_text: String,
@@ -54,7 +59,7 @@ impl FrameLoop {
         now: f64,
     ) -> FrameOutcome {
         let elapsed = elapsed_ms(self.last_frame_ms, now);
-        self.last_frame_ms = Some(now);
+        let was_at_rest = self.last_frame_ms.replace(now).is_none();
         // A long seek is finished first: a step would cancel it.
         if reduced_motion && lab.read(|session| session.playing() && !session.pending()) {
             self.step_without_motion(lab, now);
@@ -63,11 +68,15 @@ impl FrameLoop {
         }
         lab.draw();
         mark_first_message(lab);
-        self.update_readouts(lab, playback_refs);
         let changed = lab.view_version(view_version.epoch) != view_version;
         let (playing, pending) = lab.read(|session| (session.playing(), session.pending()));
         let redraw_panels =
             changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
+        let moves = playing && !was_at_rest && !reduced_motion;
+        if !moves || redraw_panels || now - self.readouts_updated_at >= READOUT_INTERVAL_MS {
+            self.readouts_updated_at = now;
+            self.update_readouts(lab, playback_refs);
+        }
         if redraw_panels {
             self.panels_redrawn_at = now;
         }
@@ -92,10 +101,10 @@ impl FrameLoop {
             (session.moment().time, timeline::horizon(session), speed)
         });
         if let Some(playhead) = playback_refs.playhead.cast::<Element>() {
-            crate::diagram::svg_element::set(&playhead, "x", &timeline::percent(time, horizon));
+            set(&playhead, "x", &timeline::percent(time, horizon));
         }
         if let Some(played) = playback_refs.played.cast::<Element>() {
-            crate::diagram::svg_element::set(&played, "x2", &timeline::percent(time, horizon));
+            set(&played, "x2", &timeline::percent(time, horizon));
         }
         set_text_if_changed(&playback_refs.clock, &mut self.clock_text, words::clock(time));
         set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));
@@ -121,7 +130,7 @@ fn set_text_if_changed(element: &yew::NodeRef, current: &mut String, text: Strin
     if *current != text
         && let Some(element) = element.cast::<Element>()
     {
-        element.set_text_content(Some(&text));
+        set_text(&element, &text);
         *current = text;
     }
 }

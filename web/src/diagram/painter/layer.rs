@@ -2,7 +2,7 @@
 
 use super::shapes;
 use crate::diagram::geometry::Point;
-use crate::diagram::svg_element::KeptElement;
+use crate::diagram::svg_element::{KeptElement, set_text};
 use faultline_lab::picture::{Mark, Shape};
 use web_sys::Element;
 
@@ -67,7 +67,7 @@ impl PaintedMark {
             match (shape, before) {
                 (Shape::Text(_, text, ..), Some(Shape::Text(_, old, ..))) if text == old => {}
                 (Shape::Sign(_, sign, _), Some(Shape::Sign(_, old, _))) if sign == old => {}
-                (Shape::Text(_, text, ..), _) => element.set_text_content(Some(text)),
+                (Shape::Text(_, text, ..), _) => set_text(element, text),
                 // A sign is compiled into the program, and the only markup here.
                 (Shape::Sign(_, sign, _), _) => element.set_inner_html(sign),
                 (Shape::Box(..) | Shape::Path(..), _) => {}
