@@ -6,6 +6,17 @@ import { launch, servePage, openMonitoredPage } from "./harness.mjs";
 const RUNS = 11;
 const FRAMES = 300;
 const JUMPS = 60;
+/** For each figure the story with the most shapes in its picture, and that moment in ms. */
+const CROWDED = [
+  ["graph", "p=supervision&scene=comes-back", 610],
+  ["key ring", "p=partitioning&scene=unequal-shares", 200],
+  ["tree", "p=broadcast&scene=twice", 1_540],
+  ["lanes", "p=pbft&scene=executed-early", 400],
+  ["grid", "p=bittorrent&scene=last-piece", 2_110],
+  ["chart", "p=queue&scene=burst", 1_610],
+  ["bars", "p=election&scene=worst-order", 188],
+  ["histogram", "p=balancer&scene=two-choices", 516],
+];
 
 const print = (measure) => console.log(JSON.stringify(measure));
 const sorted = (numbers) => [...numbers].sort((a, b) => a - b);
@@ -79,11 +90,11 @@ async function mainThreadClock(page) {
   };
 }
 
-/** The work of the main thread per frame while a run of this size is playing. */
-async function frameWork(browser, site, t, nodes, fragment = `p=raft&n=${nodes}`) {
+/** The work of the main thread per frame while a run is playing; `about` names it in the output. */
+async function frameWork(browser, site, t, about, fragment, options = "") {
   const { page, close } = await openMonitoredPage(t, browser, [site]);
   // Without its panel no story stops the run.
-  await page.goto(`${site}?panels=none&autoplay=1#${fragment}`);
+  await page.goto(`${site}?panels=none&autoplay=1${options}#${fragment}`);
   await page.getByRole("button", { name: "Pause" }).waitFor();
   await page.waitForTimeout(1000);
   const work = await mainThreadClock(page);
@@ -100,8 +111,8 @@ async function frameWork(browser, site, t, nodes, fragment = `p=raft&n=${nodes}`
     requestAnimationFrame(frame);
   }), FRAMES);
   const mean = round(((await work()) - before) / FRAMES);
-  print({ measure: "page.frame_work_ms", nodes, mean, frames: FRAMES });
-  print({ measure: "page.frame_gap_ms", nodes, ...summary(gaps) });
+  print({ measure: "page.frame_work_ms", ...about, mean, frames: FRAMES });
+  print({ measure: "page.frame_gap_ms", ...about, ...summary(gaps) });
   await close();
 }
 
@@ -135,8 +146,14 @@ try {
   const site = await servePage(t);
   await transferred(browser, site, t);
   await coldStart(browser, site, t);
-  for (const servers of [5, 9, 25, 100]) await frameWork(browser, site, t, servers);
-  await frameWork(browser, site, t, 1_000_000, "p=rumour&scene=a-million");
+  for (const nodes of [5, 9, 25, 100]) {
+    await frameWork(browser, site, t, { nodes }, `p=raft&n=${nodes}`);
+  }
+  await frameWork(browser, site, t, { nodes: 1_000_000 }, "p=rumour&scene=a-million");
+  for (const [figure, story, ms] of CROWDED) {
+    const lastFifth = `&t=${Math.round(ms * 0.8)}&until=${ms}&loop=1`;
+    await frameWork(browser, site, t, { figure, story }, story, lastFifth);
+  }
   await jumps(browser, site, t, 5, 60);
   // A million events.
   await jumps(browser, site, t, 100, 126);
