@@ -11,13 +11,18 @@ use yew::prelude::*;
 
 /// See [`super::explain`].
 pub(super) fn explain(text: &str, names: &NodeNames) -> Html {
-    html! { <Explained key={text.to_owned()} text={text.to_owned()} names={names.clone()} /> }
+    html! {
+        <Explained key={text.to_owned()} text={text.to_owned()} names={names.clone()}
+            has_words={!entries().is_empty()} />
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     text: String,
     names: NodeNames,
+    /// The text has to be redrawn when the words of the glossary have arrived.
+    has_words: bool,
 }
 
 /// A text whose words can be clicked. What a word means is shown below the text, so that the reader
