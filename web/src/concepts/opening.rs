@@ -94,7 +94,7 @@ impl Component for Opening {
                         onclick={ctx.link().callback(|_| PlayFromStart)}>
                         { icon(Icon::Play) }{ words::plain(play) }
                     </button>
-                    <small>{ words::say(source, &place) }</small>
+                    <small hidden={moments.is_empty()}>{ words::say(source, &place) }</small>
                 </section>
             </>
         }

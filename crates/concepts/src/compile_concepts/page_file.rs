@@ -69,7 +69,7 @@ fn read_drawing(file: &str) -> Result<String> {
         let paths = sign_paths(name)?;
         drawing.push_str(&format!(r#"<symbol id="{name}" viewBox="0 0 24 24">{paths}</symbol>"#));
     }
-    drawing.extend(shapes.lines().map(str::trim));
+    drawing.push_str(shapes);
     Ok(drawing)
 }
 
