@@ -15,6 +15,9 @@ pub struct Lanes {
     pub title: Option<Phrase>,
     /// The node of each lane, from the top.
     pub nodes: Vec<NodeId>,
+    /// As the whole stage, lanes are added for all other nodes. With this, those only stand in a
+    /// row below the lanes, if they have space there.
+    pub sets_others_aside: bool,
     /// How many clients have a lane above the nodes, from `c1` on. Each request is a bar from its
     /// call to its answer, in the colour of the number that it returns or of its argument `value`.
     pub clients_above: u8,

@@ -1,6 +1,6 @@
 //! What a protocol gets to see when it is asked for its picture.
 
-use crate::{NodeId, NodeSpec, NodeStorage, Note, Protocol, Time, Value};
+use crate::{MessageView, NodeId, NodeSpec, NodeStorage, Note, Protocol, Time, Value};
 use alloc::vec::Vec;
 
 /// A moment of a run, as [`Protocol::illustrate`] sees it.
@@ -69,6 +69,12 @@ pub trait Past {
 
     /// The messages that a node has handled, also those from itself.
     fn arrivals(&self, node: NodeId) -> Vec<Arrival>;
+
+    /// The fields of the last message that a node handled at this time; none if they are not known.
+    /// They are found by a replay, so a picture asks for few.
+    fn carried(&self, _node: NodeId, _time: Time) -> MessageView {
+        MessageView::new()
+    }
 }
 
 /// A message that has arrived.

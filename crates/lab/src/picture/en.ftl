@@ -26,6 +26,7 @@ picture-waits = { $others ->
 }
 picture-unanswered = no answer
 picture-gave-up = gave up
+picture-no-lane = not shown:
 picture-now = now
 picture-highest = highest
 picture-median = median

@@ -3,7 +3,7 @@
 use crate::base::sort::sorted_by_key;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest};
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{MessageView, NodeId, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
 
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
@@ -98,5 +98,12 @@ impl Past for PastOfRun<'_> {
             Some(Arrival::new(record.time, NodeId(record.other), record.subkind(), asked))
         };
         events[events.len().saturating_sub(ARRIVALS_MAX)..].iter().filter_map(arrival).collect()
+    }
+
+    fn carried(&self, node: NodeId, time: Time) -> MessageView {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let latest = index.deliveries(node, self.events).iter().rev().take(ARRIVALS_MAX);
+        let arrival = latest.filter_map(|it| log.get(*it)).find(|record| record.time == time);
+        arrival.and_then(|it| self.play.sent_message(it.cause)).unwrap_or_default()
     }
 }

@@ -43,8 +43,9 @@ pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
     let nodes = &run.scene.nodes;
     let contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
     let wide = CARD_WIDTHS.iter().find(|it| rows.area.size().x >= it.0).map_or(0.0, |it| it.1);
+    let with_lanes = || rows.nodes.iter().map(|it| (&nodes[it.index()], &contents[it.index()]));
     let fits = |detail: &Detail| {
-        contents.iter().all(|node| cards::size(node, *detail).y + GAP <= rows.pitch)
+        with_lanes().all(|(_, node)| cards::size(node, *detail).y + GAP <= rows.pitch)
     };
     let detail = (0..=ROWS_MAX).rev().map(|count| Detail::Card(wide, count)).find(fits);
     let size = |node: &NodeContents| {
@@ -52,7 +53,7 @@ pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
         let tag = Point::new(tag.x, tag.y.min(rows.pitch - 3.0));
         detail.map_or(tag, |detail| cards::size(node, detail))
     };
-    let width = contents.iter().map(|node| size(node).x).fold(0.0, f32::max);
+    let width = with_lanes().map(|(_, node)| size(node).x).fold(0.0, f32::max);
     let outline = |(node, contents): (&SceneNode, &NodeContents)| {
         let centre = Point::new(rows.area.left + 2.0 + width / 2.0, rows.y(node.id).unwrap_or(0.0));
         Rect::around(centre, Point::new(width, size(contents).y))
@@ -60,12 +61,12 @@ pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
     let outlines: Vec<Rect> = nodes.iter().zip(&contents).map(outline).collect();
     if let Some(detail) = detail {
         let heads = Arrangement { detail, outlines, area: rows.area };
-        for (node, contents) in nodes.iter().zip(&contents) {
+        for (node, contents) in with_lanes() {
             draw_node(canvas, run, &heads, node, contents);
         }
     } else {
-        for ((node, contents), outline) in nodes.iter().zip(&contents).zip(outlines) {
-            draw_tag(canvas, node, contents, outline, rows.font());
+        for (node, contents) in with_lanes() {
+            draw_tag(canvas, node, contents, outlines[node.id.index()], rows.font());
         }
     }
     for (client, y) in rows.clients() {
@@ -94,7 +95,7 @@ fn draw_client(canvas: &mut Canvas, run: &ViewOfRun<'_>, client: ClientId, outli
 }
 
 /// A node for which there is only the space of its name.
-fn draw_tag(
+pub(super) fn draw_tag(
     canvas: &mut Canvas,
     node: &SceneNode,
     contents: &NodeContents,

@@ -6,6 +6,7 @@
 
 mod arrow_words;
 mod arrows;
+mod aside;
 mod axis;
 mod clients;
 mod events;
@@ -24,6 +25,7 @@ use super::shapes::{Colour, Paint};
 use super::view_of_run::ViewOfRun;
 use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{ArrowEnd, SpaceTime};
+use aside::Aside;
 use axis::Axis;
 use clients::Operation;
 use events::Event;
@@ -64,19 +66,23 @@ impl Drawn for Lanes {
         area: Rect,
     ) -> Option<FigureStage> {
         let all = || run.scene.nodes.iter().map(|node| node.id);
-        let count = all().len() + clients::count(self);
-        if frame_height(self) + float(count) * PITCH_MIN > area.size().y {
+        let others = || all().filter(|node| !self.nodes.contains(node));
+        let aside = Aside::new(run, others().filter(|_| self.sets_others_aside), area);
+        let with_lanes = others().filter(|node| aside.outline(*node).is_none());
+        let nodes: Vec<NodeId> = self.nodes.iter().copied().chain(with_lanes).collect();
+        let count = nodes.len() + clients::count(self);
+        if frame_height(self) + float(count) * PITCH_MIN > aside.rest.size().y {
             return None;
         }
-        let others = all().filter(|node| !self.nodes.contains(node));
-        let nodes = self.nodes.iter().copied().chain(others).collect();
-        let rows = Rows::new(canvas, run, self, nodes, area);
+        let rows = Rows::new(canvas, run, self, nodes, aside.rest);
+        aside.draw(canvas, run);
         let left = heads::draw_cards(canvas, run, &rows);
         let diagram = Diagram::new(run, self, rows.right_of(left), true);
         diagram.draw(canvas);
         // Clients and violations belong to the present, so they stand at that point of a lane.
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
-        let outlines = all().map(|node| Rect::around(present(node), Point::new(8.0, 8.0)));
+        let on_lane = |node| Rect::around(present(node), Point::new(8.0, 8.0));
+        let outlines = all().map(|node| aside.outline(node).unwrap_or_else(|| on_lane(node)));
         // Where the future has space for them, they cover nothing of the past.
         let future = Rect { left: diagram.axis.x(diagram.now) + 8.0, ..area };
         let area = if future.size().x >= CALLOUT_WIDTH { future } else { area };
