@@ -6,6 +6,7 @@ use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
+use crate::base::scene::Condition;
 use crate::catalogue::words::{self, TextArgument, plain, say};
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::mean_latency;
@@ -91,6 +92,12 @@ pub(super) fn draw_clients(
             client.node = log.get(event).and_then(Record::node_id).unwrap_or(client.node);
         }
     }
+    // A client that has asked again elsewhere no longer waits for a node that is down.
+    open.retain(|request| {
+        let has_moved = |it: &SceneClient| it.id == request.id && it.node != request.node;
+        run.scene.nodes[request.node.index()].condition != Condition::Down
+            || !clients.iter().any(has_moved)
+    });
     let named = || clients.iter().filter(|client| named.contains(&client.id));
     for client in named() {
         client_callout(run, client, 0).draw(canvas, nodes);

@@ -143,8 +143,11 @@ fn share_attention(flights: &mut [Flight], is_at_step: bool) {
     };
     let (all, pointed) = (ways(&|_| true).len(), ways(&|it| it.is_pointed));
     let aside = ways(&|it| !it.is_pointed && !it.kind.routine).len();
+    let past = ways(&|it| matches!(it.fate, Fate::Arrived(_)));
     for flight in flights {
-        let is_quiet = is_at_step && !flight.is_pointed && flight.kind.routine;
+        // A past message has the line between its nodes to itself.
+        let is_in_way = past.contains(&flight.way) || past.contains(&(flight.way.1, flight.way.0));
+        let is_quiet = is_at_step && !flight.is_pointed && (flight.kind.routine || is_in_way);
         flight.has_arrow |= all <= ARROWS_MAX && !is_quiet;
         flight.words.take_if(|_| {
             is_quiet || (is_at_step && !flight.is_pointed && aside > WORDED_ASIDE_MAX)

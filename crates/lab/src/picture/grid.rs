@@ -50,9 +50,12 @@ impl Drawn for Grid {
             let remarks = column.quorum.iter().map(|it| &it.1).chain(&column.line_after);
             let heading = std::iter::once(&column.heading).chain(remarks);
             table[0].push(run.say(&Phrase::list(heading.cloned())));
-            for (row, cell) in table[1..].iter_mut().zip(&column.cells) {
+            for ((row, cell), name) in table[1..].iter_mut().zip(&column.cells).zip(&self.rows) {
+                // A row that sums up those of nodes is explained only by looks with its colours.
+                let is_sum = name.1.is_none() && self.rows[0].1.is_some();
+                let key = self.key.iter().filter(|look| !is_sum || look.tint != Tint::Plain);
                 let parts = cell.iter().flat_map(|cell| {
-                    let looks = self.key.iter().filter(|look| has_look(cell, look));
+                    let looks = key.clone().filter(|look| has_look(cell, look));
                     cell.above.iter().chain([&cell.text]).chain(looks.map(|look| &look.text))
                 });
                 let parts = parts.filter(|part| **part != Phrase::default());
