@@ -56,6 +56,9 @@
       - row "n5":
         - rowheader "n5"
         - cell
+      - row "copies too few, 1 of 5":
+        - rowheader "copies"
+        - cell "too few, 1 of 5"
   - group "Tools":
     - button "Cut"
     - button "Crash"

@@ -183,6 +183,12 @@ impl Config {
     pub(super) fn checks_quorum(&self) -> bool {
         self.check_quorum || self.read_mode == ReadMode::Lease
     }
+
+    /// The length of a lease. A follower starts no election and ignores candidates for the shortest
+    /// election timeout, by its own clock, which may be faster than the leader's.
+    pub(super) fn lease(&self) -> Span {
+        Span(self.election_timeout.min.0 * 100 / (100 + u64::from(self.clock_bound_percent)))
+    }
 }
 
 #[cfg(test)]

@@ -276,6 +276,10 @@ raft-answer-not-leader = { $value ->
     [none] { $node } is not the leader
    *[other] { $node } is not the leader, ask { $value }
 }
+    .short = { $value ->
+        [none] not the leader
+       *[other] not the leader, ask { $value }
+    }
 raft-answer-busy = busy, too many clients are waiting
 raft-answer-value = { $value ->
     [none] the variable was never set
@@ -284,6 +288,7 @@ raft-answer-value = { $value ->
 raft-answer-differs = not the expected value, so nothing was changed
 raft-answer-no-session = no such session, or it has a later command
 raft-answer-refused = not now, nothing was changed
+    .short = refused
 
 raft-property-election-safety = Election safety
 raft-property-election-safety-says = At most one leader is elected in each term. Raft promises this only while no server loses its disk.
@@ -346,27 +351,92 @@ raft-knob-parallel_writes = leaders send entries and heartbeats while they write
 raft-badge = term { $number }
     .meaning = It rises with every election. The server rejects requests from lower terms.
 
-## The picture
+## The pictures
 
-raft-picture-term = term { $term }
+raft-picture-focus = Servers and logs
+raft-picture-focus-votes = Who voted for whom
+raft-picture-focus-logs = The logs, large
+raft-picture-focus-members = The lists of voters
+raft-picture-focus-joining = A new server catches up
+raft-picture-focus-clients = What clients see
+raft-picture-focus-latency = How long requests take
+raft-picture-focus-terms = Leaders and leases over time
+raft-picture-focus-snapshots = Snapshots over time
+
+raft-picture-term = term { $it }
 raft-picture-votes = votes
 raft-picture-voted-for = voted for
 raft-picture-commit = commit
 raft-picture-voters = voters
+raft-picture-own-list = its list
+raft-picture-both-lists = old + new
+raft-picture-last-entry = last entry
+raft-picture-log-end = log ends at
+raft-picture-value = value
+raft-picture-in-touch = replies
 raft-picture-lease = lease
 raft-picture-no-lease = none
-raft-picture-parts = snapshot parts: { $count }
-raft-picture-hands-over = hands over to { $node }
-raft-picture-catches-up = lets { $node } catch up
-raft-picture-commit-line = commit line
-raft-picture-unsaved = not on disk
-raft-picture-index = index { $index }
+raft-picture-parts = snapshot parts: { $it }
+raft-picture-hands-over = hands over to { $it }
+raft-picture-catches-up = lets { $it } catch up
+raft-picture-index = index { $it }
 raft-picture-timeout = timeout
+
 raft-picture-logs = Logs, by index
 raft-picture-terms = Logs: the term of each entry
+raft-picture-commit-line = commit line
 raft-picture-is-committed = committed
 raft-picture-not-committed = not known to be committed
+raft-picture-unsaved = not on disk
 raft-picture-values = values
 raft-picture-in-snapshot = snapshot
+raft-picture-deleted = deleted
 raft-picture-no-op = empty
-raft-picture-reads = read { $key }
+raft-picture-reads = read { $it }
+raft-picture-list = { $kind } { $it }
+raft-picture-learner = learner
+raft-picture-round = end of round { $it }
+raft-picture-numbered = client { $it }, no. { $number }
+raft-picture-on-its-way = sent
+raft-picture-skipped = skipped
+raft-picture-applied-again = applied again
+raft-picture-copies = copies
+raft-picture-share = { $it } of { $whole }
+raft-picture-majority = majority
+raft-picture-too-few = too few
+
+raft-picture-ballots = Elections: { $it } of { $whole } votes win
+raft-picture-candidacy = { $it }, term { $term }
+raft-picture-pre-vote = { $it } only asks
+raft-picture-own-vote = own vote
+raft-picture-for = for { $it }
+raft-picture-no = no:
+raft-picture-has-voted = has voted
+raft-picture-has-more = newer log
+raft-picture-has-leader = has a leader
+raft-picture-elected = elected
+
+raft-picture-learners = learner: no vote
+raft-picture-old-list = old list
+raft-picture-new-list = new list
+raft-picture-list-of = list of { $it }
+raft-picture-following = with { $it }: { $count } of its { $whole } voters
+raft-picture-majority-of-list = { $list }: it takes { $it } of { $whole }
+raft-picture-votes-in-list = { $list }: { $it } of { $whole } have voted
+
+raft-picture-leads = leader, term { $it }
+raft-picture-stands = candidate
+raft-picture-asks = asks first
+raft-picture-no-leader = no leader for { $it }
+raft-picture-steps-down = steps down
+raft-picture-hears-leader = hears the leader
+raft-picture-says-no = no
+raft-picture-waits = must wait
+raft-picture-ignores = ignores { $it }
+raft-picture-has-lease = leader with a lease
+raft-picture-lease-over = lease over
+raft-picture-promise = elects no other
+raft-picture-takes-snapshot = snapshot up to { $it }
+raft-picture-discards = deletes its parts
+raft-picture-part = part { $it }
+raft-picture-installs = installs

@@ -53,7 +53,7 @@ pub(super) fn on_round_returned<C: Cx<Raft>>(node: &mut Node, from: NodeId, roun
     }
     peer.round = round;
     if cx.config().read_mode == ReadMode::Lease {
-        extend_lease(leader, configuration, me, lease(cx));
+        extend_lease(leader, configuration, me, cx.config().lease());
     }
 }
 
@@ -70,13 +70,6 @@ fn extend_lease(leader: &mut Leader, configuration: Configuration, me: NodeId, l
     };
     leader.heartbeat_rounds.unconfirmed_rounds.retain(|(other, _)| *other > round);
     leader.heartbeat_rounds.lease_until = began + lease;
-}
-
-/// The length of a lease. A follower starts no election and ignores candidates for the shortest
-/// election timeout, by its own clock, which may be faster than the leader's.
-fn lease<C: Cx<Raft>>(cx: &C) -> Span {
-    let config = cx.config();
-    Span(config.election_timeout.min.0 * 100 / (100 + u64::from(config.clock_bound_percent)))
 }
 
 /// Whether a leader has to step down because it does not hear from a majority: "a leader steps down

@@ -17,6 +17,11 @@ pub(super) fn server_names(servers: ServerSet) -> ShortText {
     }
 }
 
+/// The names of some servers with ranges, for a card: `n1, n4, n5` or `n1–n3`.
+pub(super) fn server_ranges(servers: ServerSet) -> impl fmt::Display {
+    List { servers, prefix: "n", separator: ", ", range_min: 3 }
+}
+
 /// The numbers of some servers, for a cell of the log: `1,4,5` or `1–3`.
 pub(super) fn server_numbers(servers: ServerSet) -> impl fmt::Display {
     List { servers, prefix: "", separator: ",", range_min: 3 }

@@ -3,6 +3,7 @@
 mod figures;
 mod gossip;
 mod lanes;
+mod raft;
 mod replicas;
 mod rings;
 mod services;

@@ -1,0 +1,136 @@
+//! The pictures. The usual one has each server with its term, vote and timer, and all logs aligned
+//! by index; each of the others is about one thing.
+
+mod ballots;
+mod cards;
+mod history;
+mod leases;
+mod logs;
+mod voters;
+
+use super::{Config, Raft};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Structure,
+};
+use faultline_kernel::{NodeId, Value};
+
+type Moment<'a> = Illustrated<'a, Raft>;
+
+/// For a figure of more servers than these, no stage has space.
+const SERVERS_MAX: usize = 40;
+/// How many notes a figure is made of: the latest.
+const NOTES_MAX: usize = 200;
+
+/// What a picture is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Focus {
+    Usual,
+    Votes,
+    Logs,
+    Members,
+    Joining,
+    Clients,
+    Latency,
+    Terms,
+    Snapshots,
+}
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let count = moment.members.len();
+    let focus = match moment.focus {
+        _ if count > SERVERS_MAX => Focus::Usual,
+        "votes" => Focus::Votes,
+        "logs" => Focus::Logs,
+        "members" => Focus::Members,
+        "joining" => Focus::Joining,
+        "clients" => Focus::Clients,
+        "latency" => Focus::Latency,
+        "terms" => Focus::Terms,
+        "snapshots" => Focus::Snapshots,
+        _ => Focus::Usual,
+    };
+    let mut picture = Illustration::default();
+    for member in moment.members {
+        picture.cards.push(cards::card(moment, focus, member.id));
+    }
+    picture.hue_field = Some("term");
+    // The links stay where it matters who can reach whom.
+    picture.traces = (!matches!(focus, Focus::Usual | Focus::Votes)).then(Vec::new);
+    picture.figure = (count <= SERVERS_MAX).then(|| match focus {
+        Focus::Usual | Focus::Logs | Focus::Members | Focus::Joining => {
+            Figure::Grid(logs::grid(moment, focus))
+        }
+        Focus::Votes => Figure::Grid(ballots::grid(moment)),
+        Focus::Clients => Figure::Lanes(history::of_clients(2)),
+        Focus::Latency => Figure::Lanes(history::of_latency(moment)),
+        Focus::Terms => Figure::Lanes(history::of_terms(moment)),
+        Focus::Snapshots => Figure::Lanes(history::of_snapshots(moment)),
+    });
+    let (place, needed) = stage(focus, count);
+    picture.figure_place = place;
+    picture.stage_needed = (count <= 5).then_some(needed);
+    if matches!(focus, Focus::Members | Focus::Joining) {
+        picture.regions = voters::regions(moment);
+    }
+    let places = places(moment, focus);
+    if !places.is_empty() {
+        picture.structure = Structure::Places(places.to_vec());
+    }
+    picture
+}
+
+/// Where the figure stands, and the stage that the picture needs.
+fn stage(focus: Focus, servers: usize) -> (FigurePlace, [u16; 2]) {
+    match (focus, servers) {
+        (Focus::Usual | Focus::Votes, ..=3) => (FigurePlace::Right(40), [780, 440]),
+        (Focus::Usual | Focus::Votes, _) => (FigurePlace::Beside, [900, 520]),
+        (Focus::Logs, ..=3) => (FigurePlace::Below(53), [780, 470]),
+        (Focus::Logs, 6..) => (FigurePlace::Right(56), [900, 520]),
+        (Focus::Logs, _) => (FigurePlace::Right(48), [880, 500]),
+        (Focus::Members, _) => (FigurePlace::Right(38), [900, 520]),
+        (Focus::Joining, _) => (FigurePlace::Below(45), [880, 520]),
+        (Focus::Clients, _) => (FigurePlace::Below(24), [820, 500]),
+        (Focus::Latency, _) => (FigurePlace::Below(20), [820, 500]),
+        (Focus::Terms | Focus::Snapshots, _) => (FigurePlace::Alone, [820, 480]),
+    }
+}
+
+/// The column and row of each server; none for a ring. Where voters change, the likely lists are
+/// rectangles: in joint consensus the first server stands between the old and the new ones.
+fn places(moment: &Moment<'_>, focus: Focus) -> &'static [[u8; 2]] {
+    let Config { group, joint, .. } = *moment.config;
+    match (focus, moment.members.len()) {
+        (Focus::Logs, 3) => &[[0, 0], [2, 0], [1, 1]],
+        (Focus::Latency, 5) => &[[0, 0], [0, 5], [2, 2], [2, 5], [5, 0]],
+        (Focus::Members, 3) if group == 2 => &[[0, 0], [0, 1], [1, 1]],
+        (Focus::Members, 3) => &[[0, 0], [1, 0], [1, 1]],
+        (Focus::Members, 4) => &[[1, 0], [0, 1], [2, 1], [1, 2]],
+        (Focus::Members, 5) if joint => &[[1, 1], [0, 0], [2, 0], [0, 2], [2, 2]],
+        (Focus::Members, 5) => &[[0, 2], [0, 0], [2, 0], [2, 1], [2, 3]],
+        (Focus::Joining, 4) => &[[0, 1], [1, 0], [1, 2], [2, 1]],
+        (Focus::Joining, 5) => &[[1, 1], [0, 0], [0, 2], [2, 0], [3, 2]],
+        _ => &[],
+    }
+}
+
+fn all_servers(moment: &Moment<'_>) -> Vec<NodeId> {
+    moment.members.iter().map(|member| member.id).collect()
+}
+
+/// The latest notes of these kinds.
+fn latest_notes(moment: &Moment<'_>, kinds: &[u8]) -> Vec<PastNote> {
+    let mut notes = moment.past.notes(kinds);
+    notes.drain(..notes.len().saturating_sub(NOTES_MAX));
+    notes
+}
+
+/// The number in an argument of a note.
+fn number(value: Value) -> u64 {
+    if let Value::Number(number) = value { number } else { 0 }
+}
+
+/// Words with one argument, which their message calls `$it`.
+fn saying(id: &'static str, it: impl Into<Value>) -> Phrase {
+    Phrase::new(id).with("it", it.into())
+}

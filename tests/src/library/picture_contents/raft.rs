@@ -1,0 +1,115 @@
+//! Raft's pictures: copies of entries, votes, lists of voters, terms and leases.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, library_scenario, words};
+use serde_json::json;
+
+fn in_row(picture: &Picture, node: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(node)))
+}
+
+fn in_figure(picture: &Picture) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Figure)
+}
+
+fn has(texts: &[&str], part: &[&str]) -> bool {
+    texts.windows(part.len()).any(|it| it == part)
+}
+
+/// The first bar on a lane that has these words in it.
+fn bar(picture: &Picture, node: u32, words: &str) -> Rect {
+    let marks = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(node)));
+    let mut bars = marks.filter_map(|mark| match &mark.shapes[..] {
+        [Shape::Box(rect, ..), .., Shape::Text(_, text, ..)] if text == words => Some(*rect),
+        _ => None,
+    });
+    bars.next().expect("the bar is there")
+}
+
+#[test]
+fn only_copies_on_disk_are_counted() {
+    let Some(picture) = picture_at("raft", "answered-too-soon", 160_700) else { return };
+    assert!(has(&in_row(&picture, 1), &["not on disk", "empty"]));
+    assert!(has(&in_figure(&picture), &["too few", "1 of 3"]));
+}
+
+#[test]
+fn the_commit_line_outlasts_the_leader_that_drew_it() {
+    let has_line = |story| {
+        picture_at("raft", story, 200_000).map(|it| in_figure(&it).contains(&"commit line"))
+    };
+    if let Some(is_drawn) = has_line("figure-8-counted") {
+        assert_eq!((is_drawn, has_line("figure-8-lost")), (true, Some(false)));
+    }
+}
+
+#[test]
+fn a_repeated_write_is_marked_as_skipped_or_as_applied_again() {
+    for (story, mark) in [("duplicate-request", "skipped"), ("duplicate-applied", "applied again")]
+    {
+        let Some(picture) = picture_at("raft", story, 430_000) else { return };
+        assert!(has(&in_row(&picture, 1), &[mark, "x=1"]), "{story}");
+    }
+}
+
+#[test]
+fn a_forgotten_vote_leaves_the_card_and_is_given_twice() {
+    let Some(restarted) = picture_at("raft", "forgotten-vote", 55_000) else { return };
+    assert!(has(&texts(&restarted, |it| it == Subject::Node(NodeId(1))), &["voted for", "–"]));
+    let Some(picture) = picture_at("raft", "forgotten-vote", 84_900) else { return };
+    assert_eq!(in_row(&picture, 1), ["n2", "for n1", "for n3"]);
+    assert_eq!(in_figure(&picture).iter().filter(|it| **it == "elected").count(), 2);
+}
+
+#[test]
+fn a_joint_configuration_counts_votes_in_each_list() {
+    let Some(picture) = picture_at("raft", "joint-election", 419_200) else { return };
+    let names = ["old list: 1 of 3 have voted", "new list: 2 of 3 have voted"];
+    assert!(has(&in_figure(&picture), &names), "{:?}", in_figure(&picture));
+}
+
+#[test]
+fn the_time_between_two_leaders_is_measured() {
+    let Some(picture) = picture_at("raft", "removed-disrupts", 480_000) else { return };
+    assert!(in_figure(&picture).contains(&"no leader for 163 ms"));
+}
+
+#[test]
+fn a_lease_ends_before_the_promises_unless_a_clock_is_wrong() {
+    let stories =
+        [("lease-read", 520_000), ("lease-slow-clock", 460_000), ("lease-fast-clocks", 367_000)];
+    for (story, time_us) in stories {
+        let Some(picture) = picture_at("raft", story, time_us) else { return };
+        let ends = [(0, "leader with a lease"), (1, "elects no other")];
+        let [lease, promise] = ends.map(|(node, words)| bar(&picture, node, words).right);
+        assert_eq!(lease < promise, story == "lease-read", "{story}");
+    }
+}
+
+#[test]
+fn every_focus_draws_a_run_with_every_kind_of_fault() {
+    if words::id(&["raft", "title"]).is_none() {
+        return;
+    }
+    for story in ["all-at-once", "lease-slow-clock"] {
+        let scenario = library_scenario("raft", story).expect("it is there");
+        let focuses: Vec<String> = open(&scenario).focuses().iter().map(|it| it.0.into()).collect();
+        assert!(focuses.len() > 1);
+        for focus in focuses {
+            let mut written = serde_json::to_value(&scenario).expect("it can be written");
+            (written["focus"], written["steps"]) = (json!(focus), json!([]));
+            let mut session =
+                open(&serde_json::from_value::<Scenario>(written).expect("it is sound"));
+            for time_us in (0..2_000_000).step_by(330_000) {
+                go_to(&mut session, Time(time_us));
+                let picture = session.picture(Point::new(900.0, 520.0));
+                let all = texts(&picture, |_| true);
+                let is_unwritten = |text: &&str| text.contains("-picture-") || text.contains('{');
+                assert!(all.contains(&"n1") && !all.iter().any(is_unwritten), "{focus}: {all:?}");
+            }
+        }
+    }
+}
