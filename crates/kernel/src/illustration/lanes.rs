@@ -60,6 +60,10 @@ pub enum LaneMessages {
     None,
     /// Those of these kinds, routine or not: the ids of [`crate::ProtocolInfo::messages`].
     Only(&'static [&'static str]),
+    /// Those to this node.
+    To(NodeId),
+    /// Those that one of [`Lanes::arrows`] is about.
+    Described,
 }
 
 /// The words and the colour of the messages that one handler sent, or of the one that it received.

@@ -33,7 +33,8 @@ use alloc::vec::Vec;
 pub struct Illustration {
     /// A card for each node, in the order of members. Without any, [`crate::NodeView`] is shown.
     pub cards: Vec<Card>,
-    /// Whether nodes are discs however much space there is, because their roles say it all.
+    /// Whether nodes are discs however much space there is, because their roles say it all. A card
+    /// with a tint and a status gives its disc that colour, and that word in the legend.
     pub discs: bool,
     /// How the nodes stand.
     pub structure: Structure,

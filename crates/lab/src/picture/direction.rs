@@ -42,14 +42,48 @@ impl<'a> Direction<'a> {
         self.scenario.staging.focus()
     }
 
-    /// Moves the nodes that have a place of their own on a stage of this size.
+    /// Moves the nodes that have a place of their own on a stage of this size. If all have one, they
+    /// keep their pattern where a figure or a small stage leaves them less space.
     pub(super) fn move_nodes(self, nodes: &mut Arrangement, size: Point) {
-        for (node, outline) in (0..).map(NodeId).zip(&mut nodes.outlines) {
-            if let Some(place) = self.scenario.staging.place(node) {
-                let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
-                let centre = Point::new(x * size.x, y * size.y);
-                *outline = Rect::around(centre, outline.size()).moved_into(nodes.area);
+        let centre = |node: NodeId| {
+            let place = self.scenario.staging.place(node)?;
+            let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
+            Some(Point::new(x * size.x, y * size.y))
+        };
+        let ids = || (0..).map(NodeId);
+        let around = |(node, it): (NodeId, &Rect)| Some(Rect::around(centre(node)?, it.size()));
+        let mut wanted = ids().zip(&nodes.outlines).map(around);
+        let whole = wanted.next().flatten();
+        let whole = whole.and_then(|first| wanted.try_fold(first, |all, it| Some(all.joined(it?))));
+        for (node, outline) in ids().zip(&mut nodes.outlines) {
+            if let Some(rect) = around((node, outline)) {
+                let rect = whole.map_or(rect, |whole| squeezed(rect, whole, nodes.area));
+                *outline = rect.moved_into(nodes.area);
             }
         }
+    }
+}
+
+/// Where a part of a pattern stands if the whole must not reach beyond the right and the lower edge
+/// of an area.
+fn squeezed(part: Rect, whole: Rect, area: Rect) -> Rect {
+    let (offset, span) = (part.corners()[0] - whole.corners()[0], whole.size() - part.size());
+    let excess = whole.corners()[2] - area.grown(-MARGIN).corners()[2];
+    let back = |offset: f32, span: f32, excess: f32| offset / span.max(1.0) * excess.max(0.0);
+    let back = Point::new(back(offset.x, span.x, excess.x), back(offset.y, span.y, excess.y));
+    Rect::around(part.centre() - back, part.size())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pattern_is_squeezed_only_where_it_is_too_large() {
+        let disc = |x, y| Rect::at(Point::new(x, y), Point::new(20.0, 20.0));
+        let parts = [disc(10.0, 10.0), disc(110.0, 110.0), disc(210.0, 210.0)];
+        let area = Rect::at(Point::default(), Point::new(500.0, 130.0 + MARGIN));
+        let placed = parts.map(|part| squeezed(part, parts[0].joined(parts[2]), area));
+        assert_eq!(placed, [disc(10.0, 10.0), disc(110.0, 60.0), disc(210.0, 110.0)]);
     }
 }

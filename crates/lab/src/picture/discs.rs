@@ -6,10 +6,11 @@ use super::geometry::{Point, Rect};
 use super::network;
 use super::node_contents::role_colour;
 use super::shapes::{Colour, Paint, Subject};
-use super::view_of_run::ViewOfRun;
+use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::{Condition, SceneNode};
 use crate::catalogue::words::plain;
 use faultline_kernel::RoleShape;
+use faultline_kernel::illustration::Card;
 
 /// The height that the legend takes: two lines.
 pub(super) const LEGEND_HEIGHT: f32 = 34.0;
@@ -31,6 +32,12 @@ fn look(run: &ViewOfRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
         (_, RoleShape::Crowned | RoleShape::Filled | RoleShape::Square) => Paint::area(colour),
         (_, _) => Paint::outline(colour, 1.8),
     };
+    let card = run.illustration.cards.get(node.id.index()).filter(|_| run.illustration.discs);
+    if let Some(Card { tint: Some(tint), status: Some(status), is_filled, .. }) = card {
+        let colour = colour_of(*tint).unwrap_or(Colour::Node);
+        let paint = if *is_filled { Paint::area(colour) } else { Paint::outline(colour, 1.8) };
+        return (paint, 0.5, run.say(status));
+    }
     let own_word = run.say_if_known(&[run.about.id, "picture", "role", node.role.id], &[]);
     (paint, corners, own_word.unwrap_or_else(|| plain(node.role_word)))
 }

@@ -1,7 +1,7 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
 use super::events::DOT_RADIUS;
-use super::{ARROWS_MAX, Diagram, faults, latest, periods, shows};
+use super::{ARROWS_MAX, Diagram, faults, latest, periods, shows_kind};
 use crate::base::scene::{MessageState, SceneMessage};
 use crate::catalogue::words::word;
 use crate::picture::canvas::Canvas;
@@ -69,7 +69,7 @@ impl<'a> Way<'a> {
 }
 
 /// What the protocol says of a message.
-fn described<'a>(run: &ViewOfRun<'_>, lanes: &'a Lanes, arrow: &Arrow) -> Option<&'a LaneArrow> {
+pub(super) fn described<'a>(run: &ViewOfRun<'_>, lanes: &'a Lanes, arrow: &Arrow) -> Option<&'a LaneArrow> {
     // A message may have waited for the disk since its handler ran.
     let log = run.play.run.log();
     let handler = log.get(arrow.event).and_then(|send| log.get(send.caused_by()?));
@@ -176,7 +176,11 @@ fn flying<'a>(
     flights: &[FlightView],
 ) -> Option<Way<'a>> {
     let (run, name) = (diagram.run, message.name);
-    let has_arrow = shows(diagram.lanes, message.kind);
+    let is_same = |it: &&Arrow| {
+        (it.from, it.to, it.sent, it.kind.id) == (name.from, name.to, name.sent_us, message.kind.id)
+    };
+    let arrow = diagram.past.arrows.iter().rev().find(is_same);
+    let has_arrow = arrow.is_some() || shows_kind(diagram.lanes, message.kind);
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
     if is_lost || name.from == name.to || !(has_arrow || diagram.is_alone) {
         return None;
@@ -197,8 +201,6 @@ fn flying<'a>(
         true => words_and_colour(run, message),
         false => (None, Colour::Soft),
     };
-    let is_same = |it: &&Arrow| (it.from, it.to, it.sent) == (name.from, name.to, name.sent_us);
-    let arrow = diagram.past.arrows.iter().rev().find(is_same);
     let own = arrow.and_then(|arrow| colour_of(described(run, diagram.lanes, arrow)?.tint));
     // Beside a graph, the message itself is there.
     let link = Subject::Link(name.from, name.to);

@@ -24,7 +24,7 @@ use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Paint};
 use super::view_of_run::ViewOfRun;
 use crate::run::scenario_run::mean_latency;
-use crate::run::space_time::{ArrowEnd, SpaceTime};
+use crate::run::space_time::{Arrow, ArrowEnd, SpaceTime};
 use aside::Aside;
 use axis::Axis;
 use clients::Operation;
@@ -116,13 +116,22 @@ fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTi
     let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
     past.arrows.retain(|arrow| {
         let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
-        has_lanes && arrow.from != arrow.to && shows(lanes, arrow.kind)
+        has_lanes && arrow.from != arrow.to && shows(run, lanes, arrow)
     });
     past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
     (past, from)
 }
 
-fn shows(lanes: &Lanes, kind: &MessageKind) -> bool {
+fn shows(run: &ViewOfRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
+    match lanes.messages {
+        LaneMessages::To(node) => arrow.to == node,
+        LaneMessages::Described => arrows::described(run, lanes, arrow).is_some(),
+        _ => shows_kind(lanes, arrow.kind),
+    }
+}
+
+/// Whether all messages of a kind are shown.
+fn shows_kind(lanes: &Lanes, kind: &MessageKind) -> bool {
     match lanes.messages {
         LaneMessages::All => true,
         LaneMessages::News => !kind.routine,
