@@ -3,14 +3,11 @@
 use super::super::quorum::majority;
 use super::super::server_set_names::{server_numbers, server_ranges};
 use super::super::{Configuration, Disk, Leader, Node, ReadMode, show};
-use super::{Focus, Moment, logs, saying};
+use super::{Focus, Moment, logs, recently, saying};
 use alloc::format;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
 use faultline_kernel::{NodeId, NodeStorage, Time, VoteCount};
-
-/// For how many heartbeats a reply counts as recent.
-const RECENT_HEARTBEATS: u64 = 2;
 
 pub(super) fn card(moment: &Moment<'_>, focus: Focus, me: NodeId) -> Card {
     let storage @ NodeStorage { node, disk } = &moment.storages[me.index()];
@@ -101,7 +98,7 @@ fn values(node: Option<&Node>) -> Row {
 /// Who has replied to a leader: since the oldest read that waits, or else recently.
 fn replies(moment: &Moment<'_>, me: NodeId, node: &Node, leader: &Leader) -> Row {
     let (voters, read) = (node.configuration().all_voters(), leader.reads.waiting.front());
-    let recently = RECENT_HEARTBEATS * moment.config.heartbeat.0;
+    let recently = recently(moment).0;
     let has_replied = |server: &NodeId| {
         let peer = leader.peers.get(server.index()).filter(|peer| peer.round > 0);
         *server == me

@@ -3,7 +3,7 @@
 
 use super::super::ReadMode;
 use super::super::protocol_info::note;
-use super::{Moment, all_servers, latest_notes, leases, number, saying};
+use super::{Moment, all_servers, latest_notes, leases, number, recently, saying};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
@@ -95,7 +95,7 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     } else {
         lanes.messages = LaneMessages::Only(&["request-vote", "pre-vote", "timeout-now"]);
         lanes.bands = without_leader(&lanes.bars, moment.now);
-        let (length, mut bars) = (Span(moment.config.heartbeat.0 * 3 / 2), Vec::new());
+        let (length, mut bars) = (recently(moment), Vec::new());
         let look = Cell::new(Phrase::new("hears-leader"), Tint::Quiet, false);
         for server in &lanes.nodes {
             bars.extend(leases::renewed(moment, *server, length, &look));

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Structure,
 };
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Span, Value};
 
 type Moment<'a> = Illustrated<'a, Raft>;
 
@@ -88,6 +88,7 @@ fn stage(focus: Focus, servers: usize) -> (FigurePlace, [u16; 2]) {
         (Focus::Logs, ..=3) => (FigurePlace::Below(53), [780, 470]),
         (Focus::Logs, 6..) => (FigurePlace::Right(56), [900, 520]),
         (Focus::Logs, _) => (FigurePlace::Right(48), [880, 500]),
+        (Focus::Members, ..=3) => (FigurePlace::Right(36), [780, 440]),
         (Focus::Members, _) => (FigurePlace::Right(38), [900, 520]),
         (Focus::Joining, _) => (FigurePlace::Below(45), [880, 520]),
         (Focus::Clients, _) => (FigurePlace::Below(24), [820, 500]),
@@ -116,6 +117,11 @@ fn places(moment: &Moment<'_>, focus: Focus) -> &'static [[u8; 2]] {
 
 fn all_servers(moment: &Moment<'_>) -> Vec<NodeId> {
     moment.members.iter().map(|member| member.id).collect()
+}
+
+/// For how long a heartbeat or its reply counts as recent: until the next one is overdue.
+fn recently(moment: &Moment<'_>) -> Span {
+    Span(moment.config.heartbeat.0 * 3 / 2)
 }
 
 /// The latest notes of these kinds.
