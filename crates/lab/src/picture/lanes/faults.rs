@@ -232,7 +232,8 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         name(Subject::InFigure(line.node), &paused, centres.concat());
     }
     let word = plain("picture-partition");
-    for partition in partitions(diagram) {
+    // Between the lanes of clients alone there is nothing to name.
+    for partition in partitions(diagram).into_iter().filter(|_| !diagram.rows.nodes.is_empty()) {
         let walls = partition.walls(diagram).into_iter();
         let on_walls =
             walls.flat_map(|[start, end]| [1.0, 0.5, 0.1].map(|it| start.towards(end, it)));
