@@ -2,7 +2,7 @@
 
 use super::super::quorum::majority;
 use super::super::server_set_names::{server_numbers, server_ranges};
-use super::super::{Configuration, Disk, Leader, Node, ReadMode, show};
+use super::super::{Configuration, Disk, FollowerProgress, Leader, Node, ReadMode, show};
 use super::{Focus, Moment, logs, recently, saying};
 use alloc::format;
 use alloc::vec::Vec;
@@ -99,8 +99,9 @@ fn values(node: Option<&Node>) -> Row {
 fn replies(moment: &Moment<'_>, me: NodeId, node: &Node, leader: &Leader) -> Row {
     let (voters, read) = (node.configuration().all_voters(), leader.reads.waiting.front());
     let recently = recently(moment).0;
+    let is_known = |peer: &&FollowerProgress| peer.round > 0 || peer.match_index > 0;
     let has_replied = |server: &NodeId| {
-        let peer = leader.peers.get(server.index()).filter(|peer| peer.round > 0);
+        let peer = leader.peers.get(server.index()).filter(is_known);
         *server == me
             || peer.is_some_and(|peer| match read {
                 Some(read) => peer.round >= read.round,
@@ -109,7 +110,10 @@ fn replies(moment: &Moment<'_>, me: NodeId, node: &Node, leader: &Leader) -> Row
     };
     let (yes, of) = (voters.iter().filter(has_replied).collect(), voters.count());
     let count = VoteCount { yes, no: Vec::new(), of, enough: majority(of) };
-    let is_new = of > 1 && leader.peers.iter().all(|peer| peer.round == 0);
+    let is_new = of > 1
+        && !voters
+            .iter()
+            .any(|it| it != me && leader.peers.get(it.index()).filter(is_known).is_some());
     Row::memory("in-touch", if is_new { Content::Nothing } else { Content::Votes(count) })
 }
 
