@@ -50,6 +50,8 @@ pub struct Illustration {
     pub figure: Option<Figure>,
     /// Where it stands.
     pub figure_place: FigurePlace,
+    /// Whether a step shows clients only if it points at them.
+    pub has_quiet_clients: bool,
     /// The width and height of a stage on which all of it has space. On a larger one the picture is
     /// magnified, up to one and a half times.
     pub stage_needed: Option<[u16; 2]>,
@@ -76,7 +78,7 @@ pub enum Structure {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Region {
-    /// What it is called.
+    /// What it is called. It is empty if the cards within say it.
     pub name: Phrase,
     /// Its nodes.
     pub nodes: Vec<NodeId>,

@@ -135,7 +135,9 @@ fn draw(
     if let Some(event) = violation {
         callouts::draw_violation(&mut canvas, run, &nodes, event);
     }
-    callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());
+    if !(run.illustration.has_quiet_clients && pointing.passes_over_clients()) {
+        callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());
+    }
     let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
     messages::draw_words(&mut canvas, &pointed, nodes.area);
     network::name_walls(&mut canvas, &walls, nodes.area);

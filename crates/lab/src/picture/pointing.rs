@@ -54,6 +54,12 @@ impl<'a> Pointing<'a> {
         !self.targets.is_empty()
     }
 
+    /// Whether it points, but at no client.
+    pub(super) fn passes_over_clients(&self) -> bool {
+        let is_client = |target: &Target<'_>| matches!(target.0, Part::Clients | Part::Client(_));
+        self.is_pointing() && !self.targets.iter().any(is_client)
+    }
+
     /// Whether it points at a message with these words; with `None`, at any on this way.
     pub(super) fn is_at_message(&self, (from, to): (NodeId, NodeId), words: Option<&str>) -> bool {
         self.targets.iter().any(|(part, text)| {

@@ -56,7 +56,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
 
 /// Writes each name at the first free one of its places.
 pub(super) fn name(canvas: &mut Canvas, labels: &[Label], area: Rect) {
-    for (name, colour, places) in labels {
+    for (name, colour, places) in labels.iter().filter(|label| !label.0.is_empty()) {
         let mut rects = places.iter().map(|it| Rect::around(*it, pill_size(name)).moved_into(area));
         match rects.find(|rect| canvas.is_free(*rect) && area.encloses(*rect)) {
             Some(rect) => {
