@@ -108,6 +108,8 @@ dns-knob-ask_once = resolvers never repeat a query
 
 ## The picture
 
+dns-picture-focus = The way of a lookup
+dns-picture-focus-copies = One name over time
 dns-picture-resolver = { $letter ->
     [none] Resolver
    *[other] Resolver { $letter }
@@ -117,18 +119,39 @@ dns-picture-org = .org server
 dns-picture-example = example.org
 dns-picture-stranger = Stranger
 dns-picture-client = Client { $client }
-dns-picture-knows-org = knows who has .org
-dns-picture-knows-example = knows who has example.org
-dns-picture-has-addresses = has the addresses
-dns-picture-guesses = forges answers
+dns-picture-knows-org = knows .org
+dns-picture-knows-example = knows example.org
+dns-picture-has-addresses = has addresses
+dns-picture-has-original = the original
+dns-picture-has-copies = has a cache
+dns-picture-forges = forges answers
 dns-picture-delegates = delegates to
 dns-picture-cache = cache
 dns-picture-is-empty = empty
-dns-picture-time-to-live = time to live
 dns-picture-server-for = server for
-dns-picture-no-such-name = no such name
+dns-picture-address = { $value ->
+    [none] no such name
+   *[other] { $value }
+    }
+dns-picture-old-address = { $value ->
+    [none] stale: no name
+   *[other] stale: { $value }
+    }
 dns-picture-asks = asks { $server }
 dns-picture-gave = answered { $address }
 dns-picture-gave-cached = from cache: { $address }
-dns-picture-refers = ask { $server }
-dns-picture-hop = { $hop }. { $reply }
+dns-picture-copies = The address of { $name }
+dns-picture-tells = { $value ->
+    [none] tells a client: no such name
+   *[other] tells a client { $value }
+    }
+dns-picture-expires = expires after { $ttl }
+dns-picture-overdue = kept for more than { $ttl }
+dns-picture-numbers = An answer counts only if it has the number of the query
+dns-picture-guesses = Guesses
+dns-picture-query = Query
+dns-picture-is-flying = on its way
+dns-picture-is-ignored = ignored
+dns-picture-is-believed = believed
+dns-picture-hit = number { $n } fits
+dns-picture-missed = { $count } misses

@@ -7,10 +7,10 @@ use super::{Address, DomainName, Message, NameService, Reply};
 use faultline_kernel::{Cx, Note};
 
 /// How many forged answers it sends at a time.
-const GUESSES: u32 = 16;
+pub(super) const GUESSES: u32 = 16;
 
 /// The address to which it wants to lead the clients.
-pub(super) const FORGED: Address = Address(66);
+const FORGED: Address = Address(66);
 
 pub(super) fn start(cx: &mut impl Cx<NameService>) {
     if let Some(forge) = cx.config().forge {

@@ -70,6 +70,12 @@ impl DomainName {
         name.as_str().strip_suffix(".example.org").map_or(name, ShortText::new)
     }
 
+    /// The names that have an address at the beginning of a run.
+    pub(super) fn at_first() -> impl Iterator<Item = Self> {
+        let names = ["www.example.org", "ftp.example.org", "example.org"];
+        names.into_iter().filter_map(|name| Decree::new(name).map(Self))
+    }
+
     /// The address that it has at the beginning of a run, if it has one.
     pub(super) fn first_address(self) -> Option<Address> {
         match self.0.label().as_str() {

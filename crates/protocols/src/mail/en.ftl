@@ -68,6 +68,9 @@ mail-knob-accept_early = servers accept an email before they have it on disk
 
 ## The picture
 
+mail-picture-focus = Queues and inboxes
+mail-picture-focus-timeline = Who keeps an email when
+mail-picture-focus-ids = Copies and their Message-IDs
 mail-picture-first = Ann’s server
 mail-picture-last = Ben’s server
 mail-picture-only-relay = Relay
@@ -81,16 +84,15 @@ mail-picture-has-inbox = { $count ->
     [0] has no email
    *[other] { $count } in the inbox
     }
-mail-picture-has-duplicate = has a duplicate
 mail-picture-queue = queue
 mail-picture-inbox = inbox
 mail-picture-retry = retry
 mail-picture-bounce = bounce
-mail-picture-stores = stores it
+mail-picture-stores = on disk
 mail-picture-delivers = in the inbox
-mail-picture-delivers-again = a second copy
+mail-picture-delivers-again = twice in the inbox
 mail-picture-delivers-bounce = bounce in the inbox
-mail-picture-discards = known ID
+mail-picture-discards = same ID: dropped
 mail-picture-gives-up = gives up
 mail-picture-deletes = deletes it
-mail-picture-sent-accepted = accepted
+mail-picture-with-id = “{ $text }”, ID { $id }

@@ -5,5 +5,6 @@ pub(crate) mod progress_deadlines;
 pub(crate) mod lane_bars;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
+pub(crate) mod service_lanes;
 pub(crate) mod state_bars;
 pub(crate) mod traitors;
