@@ -141,6 +141,10 @@ queue-knob-deliver_once = the broker never delivers a payment again
 
 ## The picture
 
+queue-picture-focus = The queue and its length
+queue-picture-focus-timeline = Each payment over time
+queue-picture-focus-consumers = Broker and consumers over time
+queue-picture-focus-first = The first consumer over time
 queue-picture-producer = Producer
 queue-picture-broker = Broker
 queue-picture-consumer = Consumer { $number }
@@ -151,35 +155,35 @@ queue-picture-unconfirmed = { $count ->
    *[other] { $count } unconfirmed
     }
 queue-picture-queued = { $count ->
-    [0] queue is empty
+    [0] keeps nothing
    *[other] { $count } in the queue
     }
 queue-picture-is-full = queue is full
-queue-picture-redelivered = { $payment }: delivery { $count }
-queue-picture-waiting = waiting
-queue-picture-delivered = delivered
+queue-picture-queue = queue
 queue-picture-dead-letters = dead letters
-queue-picture-work = work
 queue-picture-is-idle = idle, { $count } done
 queue-picture-checks = checks { $payment }
-queue-picture-checks-slowly = checks { $payment }, slowly
+queue-picture-checks-slowly = slow on { $payment }
 queue-picture-records = records { $payment }
 queue-picture-has-failed = failed on { $payment }
+queue-picture-has = has
 queue-picture-recorded = { $count } recorded
-queue-picture-has-duplicate = recorded { $payment } again
-queue-picture-tally = Put into the queue: { $stored }. In the ledger: { $recorded }.
+queue-picture-has-duplicate = has { $payment } twice
 queue-picture-lengths = Payments in the queue
-queue-picture-capacity = full
+queue-picture-capacity = { $count ->
+    [0] full
+   *[other] full: { $count } refused
+    }
+queue-picture-refuses = first refusal
 queue-picture-keeps = keeps { $payments }
 queue-picture-keeps-some = payments wait in the queue
 queue-picture-deletes = deletes { $payment }
 queue-picture-loses = loses { $payment }
-queue-picture-fails = fails
+queue-picture-fails = fails on { $payment }
 queue-picture-sets-aside = dead letter
 queue-picture-acknowledges-early = acks at once
 queue-picture-records-again = { $payment } again
 queue-picture-recognises = knows { $payment }
-queue-picture-no-acknowledgement = no ack in time
-queue-picture-sent-stored = stored
+queue-picture-no-acknowledgement = no ack in { $waited }
+queue-picture-awaits = waits up to { $limit }
 queue-picture-sent-acknowledge = ack
-queue-picture-sent-record = record

@@ -119,36 +119,46 @@ supervision-knob-cleanup_ms = how long a worker needs to stop
 
 ## The picture
 
+supervision-picture-focus = The tree, with mailboxes
+supervision-picture-focus-tree = The tree alone
+supervision-picture-focus-addresses = The tree, with addresses
+supervision-picture-focus-failures = The tree, with failures
+supervision-picture-focus-mailbox = Orders at the first worker
+supervision-picture-focus-lives = Failures of the last worker
 supervision-picture-root = Root
 supervision-picture-supervisor = Supervisor
 supervision-picture-worker = Worker { $letter }
+supervision-picture-client = Client { $client }
 supervision-picture-one-for-one = one for one
 supervision-picture-one-for-all = one for all
 supervision-picture-rest-for-one = rest for one
+supervision-picture-limit = { $limit ->
+    [one] limit: 1 failure
+   *[other] limit: { $limit } failures
+    }
 supervision-picture-is-ending = stops its actors
 supervision-picture-has-given-up = has given up
 supervision-picture-has-failed = has failed
 supervision-picture-is-stopped = stopped
-supervision-picture-is-idle = { $done ->
-    [0] idle
-   *[other] idle, { $done } done
+supervision-picture-is-idle = { $count ->
+    [0] runs
+    [one] restarted
+   *[other] restarted { $count }×
     }
-supervision-picture-works = busy, { $count } to do
+supervision-picture-works = does order { $order }
 supervision-picture-failures = failures
-supervision-picture-of-limit = { $count }, limit { $limit }
+supervision-picture-none = none
 supervision-picture-mailbox = mailbox
 supervision-picture-order = { $order }
 supervision-picture-faulty = { $order } faulty
 supervision-picture-done = orders done
 supervision-picture-address = address
+supervision-picture-sends-to = sends to
 supervision-picture-at = @{ $address }
-supervision-picture-sends-to = sends to @{ $address }
-supervision-picture-is-gone = lost: no @{ $address }
-supervision-picture-restarted = restarted { $count ->
-    [one] once
-   *[other] { $count } times
-    }
-supervision-picture-orders = { $done } of { $all ->
-    [one] 1 order
-   *[other] { $all } orders
-    } completed
+supervision-picture-is-gone = order lost
+supervision-picture-counter = Each order adds 1 to the counter of { $worker }
+supervision-picture-counts = { $before } → { $after }
+supervision-picture-runs = runs
+supervision-picture-restarts = restart { $count }
+supervision-picture-gives-up = gives up
+supervision-picture-over-limit = over the limit of { $limit }

@@ -1,5 +1,5 @@
-//! The picture: where each payment is on its way from the producer to the ledger, and over time
-//! either the same on lanes, or the length of a queue that has a limit.
+//! The picture: where each payment is on its way from the producer to the ledger, and the length of
+//! the queue over time. The other focuses follow each payment on lanes.
 
 mod payment_lanes;
 
@@ -10,30 +10,32 @@ use super::{
     QueuedPayment,
 };
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, log};
+use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
-    Series, Sign, Tint, Trace,
+    Card, Cell, Chart, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Series, Sign,
+    Tint, Trace,
 };
 use faultline_kernel::{NodeSpec, Time, Value};
 
 /// More waiting payments are dots, because their names have no space.
 const NAMED_MAX: usize = 3;
-/// With more consumers, lanes have no space.
-const LANES_CONSUMERS_MAX: u32 = 3;
+/// With more consumers, the picture needs all of any stage.
+const MAGNIFIED_CONSUMERS_MAX: u32 = 2;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     let at_broker = &moment.storages[BROKER.index()];
     let broker = if let Some(Node::Broker(it)) = &at_broker.node { Some(it) } else { None };
     let record = broker.map_or(&at_broker.disk.broker, |broker| &broker.record);
-    for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
+    let is_timeline = matches!(moment.focus, "timeline" | "consumers" | "first");
+    for (member, node, disk) in moment.nodes() {
         picture.cards.push(match (member.id, node) {
             (_, Some(Node::Producer(producer))) => producer_card(producer),
             (PRODUCER, _) => producer_card(&Producer::default()),
-            (BROKER, _) => broker_card(config, record, broker, *clock),
-            (id, _) if id == config.ledger() => ledger_card(&disk.ledger),
+            (BROKER, _) => broker_card(config, record, broker),
+            (id, _) if id == config.ledger() => ledger_card(&disk.ledger, is_timeline),
             _ => consumer_card(moment, member, node, broker),
         });
     }
@@ -41,16 +43,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
     let ways = consumers.flat_map(|it| [(BROKER, it.id), (it.id, config.ledger())]);
     let ways = [(PRODUCER, BROKER)].into_iter().chain(ways);
     picture.traces = Some(ways.map(|(from, to)| Trace::arrow(from, to, Tint::Quiet)).collect());
-    let recorded = moment.storages[config.ledger().index()].disk.ledger.len();
-    let tally =
-        Phrase::new("tally").with("stored", record.stored).with("recorded", recorded as u64);
-    picture.tally = Some((tally, Tint::Plain));
-    if config.capacity.is_some() || config.consumers > LANES_CONSUMERS_MAX {
-        picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
-        picture.figure_place = FigurePlace::Below(40);
-    } else {
+    picture.stage_needed = (config.consumers <= MAGNIFIED_CONSUMERS_MAX).then_some(TIMELINE_STAGE);
+    if is_timeline {
         picture.figure = Some(Figure::Lanes(payment_lanes::lanes(moment, record)));
-        picture.figure_place = FigurePlace::Below(55);
+        picture.figure_place = FigurePlace::Alone;
+        picture.has_quiet_clients = true;
+    } else {
+        picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
+        picture.figure_place = FigurePlace::Below(50);
     }
     picture
 }
@@ -70,34 +70,26 @@ fn producer_card(producer: &Producer) -> Card {
     card
 }
 
-fn broker_card(config: &Config, record: &BrokerRecord, broker: Option<&Broker>, now: Time) -> Card {
+fn broker_card(config: &Config, record: &BrokerRecord, broker: Option<&Broker>) -> Card {
     let mut card = Card::new(Sign::new("ListOrdered"), Some(Phrase::new("broker")));
-    let sent = |queued: &QueuedPayment| broker.and_then(|it| it.delivered.get(queued.offset));
-    let delivered: Vec<_> = record.queue.iter().filter_map(|it| Some((it, sent(it)?))).collect();
-    let waiting = record.queue.iter().filter(|it| sent(it).is_none());
-    let waiting = waiting.map(|it| cell(it.payment, false));
-    let waiting = match record.queue.len() - delivered.len() {
-        len @ ..=NAMED_MAX => cells(waiting, len),
-        len => dots(waiting.map(|cell| cell.tint), len),
-    };
-    let hidden = cells(delivered.iter().map(|it| cell(it.0.payment, true)), delivered.len());
-    let mut hidden = Row::memory("delivered", hidden);
-    // The bar is the visibility timeout that runs out next.
-    let first = delivered.iter().map(|it| it.1.at + config.visibility).min();
-    hidden.bar = first.map(|until| [until.since(now).0, config.visibility.0]);
-    card.rows = vec![Row::disk("waiting", waiting)];
-    card.rows.extend(config.level.acknowledges().then_some(hidden));
+    let is_out =
+        |it: &QueuedPayment| broker.is_some_and(|to| to.delivered.get(it.offset).is_some());
+    // A payment that a consumer has got is filled.
+    let queue = record.queue.iter().map(|it| cell(it.payment, is_out(it)));
+    card.rows = vec![match record.queue.len() {
+        len @ ..=NAMED_MAX => Row::disk("queue", cells(queue, len)),
+        len => Row::new(Phrase::default(), dots(queue.map(|cell| cell.tint), len)).on_disk(),
+    }];
     if config.deliveries_max.is_some() {
         let dead = record.dead_letters.iter().map(|it| Phrase::of(it.payment.label()));
         let dead = dead.map(|label| Cell::new(label, Tint::Warning, true));
         card.rows.push(Row::disk("dead-letters", cells(dead, record.dead_letters.len())));
     }
-    let is_full = config.capacity.is_some_and(|max| record.queue.len() >= max as usize);
-    card.tint = is_full.then_some(Tint::Warning);
-    card.status = Some(match delivered.iter().find(|it| it.1.attempts > 1) {
-        _ if is_full => Phrase::new("is-full"),
-        Some((queued, sent)) => about("redelivered", queued.payment).with("count", sent.attempts),
-        None => counted("queued", record.queue.len()),
+    card.is_filled = config.capacity.is_some_and(|max| record.queue.len() >= max as usize);
+    card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(1) });
+    card.status = Some(match card.is_filled {
+        true => Phrase::new("is-full"),
+        false => counted("queued", record.queue.len()),
     });
     card
 }
@@ -111,7 +103,6 @@ fn consumer_card(
     let config = moment.config;
     let name = Phrase::new("consumer").with("number", member.rank + 1);
     let mut card = Card::new(Sign::new("Cog"), Some(name));
-    card.rows.push(Row::memory("work", Content::Timer));
     let Some(Node::Consumer(consumer)) = node else { return card };
     let is_slow = config.work_of(member.id) > config.work;
     card.status = Some(match consumer.state {
@@ -135,17 +126,18 @@ fn consumer_card(
     card
 }
 
-fn ledger_card(recorded: &[QueuedPayment]) -> Card {
+fn ledger_card(recorded: &[QueuedPayment], is_timeline: bool) -> Card {
     let mut card = Card::new(Sign::new("BookText"), Some(Phrase::new("ledger")));
     let number = |queued: &QueuedPayment| queued.payment.number;
     let repeated = last_repeated(recorded, number);
-    card.tint = repeated.map(|_| Tint::Warning);
+    card.tint = Some(if repeated.is_some() { Tint::Warning } else { Tint::Good });
+    card.is_filled = repeated.is_some();
     card.status = Some(match repeated {
         Some(queued) => about("has-duplicate", queued.payment),
         None => counted("recorded", recorded.len()),
     });
     let entries = log(recorded, number, |queued| cell(queued.payment, true));
-    card.rows.push(Row::new(Phrase::default(), entries).on_disk());
+    card.rows.extend(is_timeline.then(|| Row::disk("has", entries)));
     card
 }
 
@@ -164,6 +156,9 @@ fn lengths(moment: &Illustrated<'_, MessageQueue>, mut length: u64) -> Chart {
     points.reverse();
     let series = Series::steps(None, Tint::Hue(1), points);
     let mut chart = Chart::new(Phrase::new("lengths"), vec![series]);
-    chart.threshold = moment.config.capacity.map(|max| (max.into(), Phrase::new("capacity")));
+    let refused = moment.past.notes(&[note::REFUSES]);
+    let capacity = counted("capacity", refused.len());
+    chart.threshold = moment.config.capacity.map(|max| (max.into(), capacity));
+    chart.marks.extend(refused.first().map(|it| (it.0, Phrase::new("refuses"), Tint::Warning)));
     chart
 }

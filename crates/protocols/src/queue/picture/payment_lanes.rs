@@ -1,14 +1,15 @@
 //! Where each payment has been: bars show how long the broker kept it and a consumer worked on it.
 
-use crate::queue::config::BROKER;
+use crate::queue::config::{BROKER, PRODUCER};
 use crate::queue::protocol_info::{INFO, note};
 use crate::queue::{BrokerRecord, ConsumerState, MessageQueue, Node};
+use crate::shared::declare::service_lanes::{band, timeline};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{NodeId, NodeSpec, Time, Value};
 
 /// After more payments, the lanes have no arrows and no words, and an even axis.
 const WORDED_MAX: u64 = 6;
@@ -17,13 +18,12 @@ const LATEST_MAX: usize = 48;
 const KEPT: Tint = Tint::Hue(1);
 
 /// The notes that are dots on the lanes, each with its words and colour.
-const EVENTS: [(u8, &str, Tint); 7] = [
+const EVENTS: [(u8, &str, Tint); 6] = [
     (note::RECORDS, "records", Tint::Good),
     (note::RECORDS_AGAIN, "records-again", Tint::Warning),
     (note::RECOGNISES, "recognises", Tint::Good),
     (note::DELIVERS_AND_DELETES, "deletes", Tint::Warning),
     (note::SETS_ASIDE, "sets-aside", Tint::Warning),
-    (note::FAILS, "fails", Tint::Warning),
     (note::ACKNOWLEDGES_EARLY, "acknowledges-early", Tint::Warning),
 ];
 
@@ -45,10 +45,22 @@ fn tint(payment: Value) -> Tint {
     Tint::Hue(u64::from(account) + 1)
 }
 
+fn nodes(moment: &Moment<'_>) -> Vec<NodeId> {
+    let is_shown = |member: &&NodeSpec| match moment.focus {
+        "timeline" => true,
+        "first" => member.id != PRODUCER && member.rank == 0,
+        _ => member.id != PRODUCER,
+    };
+    moment.members.iter().filter(is_shown).map(|member| member.id).collect()
+}
+
 pub(super) fn lanes(moment: &Moment<'_>, record: &BrokerRecord) -> Lanes {
-    let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
+    // A payment that is delivered again and again leaves space for nothing but its deliveries.
+    let has_limit = moment.config.deliveries_max.is_some();
+    let all = &["put", "deliver", "acknowledge", "record"];
+    let mut lanes = timeline(nodes(moment), if has_limit { &["deliver"] } else { all });
     let has_words = u64::from(record.stored) <= WORDED_MAX;
-    lanes.bars = kept(moment, record, has_words);
+    lanes.bars = kept(moment, record, has_words && !has_limit);
     for member in moment.members.iter().filter(|member| member.class == "consumer") {
         add_work(&mut lanes, moment, member.id, has_words);
     }
@@ -74,14 +86,31 @@ pub(super) fn lanes(moment: &Moment<'_>, record: &BrokerRecord) -> Lanes {
         LaneArrow::sent(node, time, Some(Phrase::of(told.args[0])), tint(told.args[0]))
     };
     lanes.arrows.extend(puts.map(put));
+    // The dots on the lane of the ledger say what it has received.
+    let records = latest(moment, &[note::RECORDS, note::RECORDS_AGAIN, note::RECOGNISES]);
+    lanes.arrows.extend(records.iter().map(|it| LaneArrow::received(it.1, it.0, None, Tint::Good)));
+    if has_limit {
+        return lanes;
+    }
     for (time, _, told) in latest(moment, &[note::DELIVERS_AGAIN]) {
         let Value::Span(waited) = told.args[2] else { continue };
         let from = Time(time.0.saturating_sub(waited.0));
-        let mut band = Band::new(from, Phrase::new("no-acknowledgement"), Tint::Warning);
-        band.until = Some(time);
-        lanes.bands.push(band);
+        let words = Phrase::new("no-acknowledgement").with("waited", waited);
+        lanes.bands.push(band(from, Some(time), words));
     }
+    lanes.bands.extend(overdue(moment, record));
     lanes
+}
+
+/// The wait for an acknowledgement that has taken a third of the visibility timeout, or more.
+fn overdue(moment: &Moment<'_>, record: &BrokerRecord) -> Option<Band> {
+    let Some(Node::Broker(broker)) = &moment.storages[BROKER.index()].node else { return None };
+    let sent = record.queue.iter().filter_map(|it| broker.delivered.get(it.offset));
+    let waited = moment.clocks[BROKER.index()].since(sent.map(|it| it.at).min()?);
+    let visibility = moment.config.visibility;
+    let words = Phrase::new("awaits").with("limit", visibility);
+    let from = Time(moment.now.0.saturating_sub(waited.0));
+    (waited.0 * 3 >= visibility.0).then(|| band(from, None, words))
 }
 
 /// The bars of the broker: one for each content of its queue, or without words a long one.
@@ -113,7 +142,7 @@ fn kept(moment: &Moment<'_>, record: &BrokerRecord, has_words: bool) -> Vec<Bar>
                 true => Phrase::new("keeps").with_phrase("payments", Phrase::list(held)),
                 false => Phrase::new("keeps-some"),
             };
-            bars.push(Bar::new(BROKER, time, Cell::new(words, KEPT, false)));
+            bars.push(Bar::new(BROKER, time, Cell::new(words, KEPT, true)));
         }
     }
     bars
@@ -123,6 +152,7 @@ fn kept(moment: &Moment<'_>, record: &BrokerRecord, has_words: bool) -> Vec<Bar>
 fn add_work(lanes: &mut Lanes, moment: &Moment<'_>, consumer: NodeId, has_words: bool) {
     let sent = latest(moment, &[note::DELIVERS, note::DELIVERS_AGAIN, note::DELIVERS_AND_DELETES]);
     let (ignored, crashes) = (latest(moment, &[note::IS_BUSY]), moment.past.crashes());
+    let failures = latest(moment, &[note::FAILS]);
     let mut starts = moment.past.arrivals(consumer);
     starts.retain(|it| INFO.messages[usize::from(it.kind)].id == "deliver");
     starts.retain(|start| !ignored.iter().any(|it| (it.0, it.1) == (start.time, consumer)));
@@ -139,9 +169,15 @@ fn add_work(lanes: &mut Lanes, moment: &Moment<'_>, consumer: NodeId, has_words:
         let done = from + moment.config.work_of(consumer);
         let crash = crashes.iter().find(|it| it.1 == consumer && (from..done).contains(&it.0));
         let words = if has_words { about("checks", payment) } else { Phrase::default() };
-        let mut bar = Bar::new(consumer, from, Cell::new(words, tint(payment), true));
+        let mut bar = Bar::new(consumer, from, Cell::new(words, tint(payment), false));
         if !is_working || place + 1 < starts.len() {
             bar.until = Some(crash.map_or(done, |it| it.0));
+        }
+        let is_failure = |it: &PastNote| it.1 == consumer && it.0 > from && it.2.args[0] == payment;
+        let next = starts.get(place + 1).map_or(moment.now, |it| it.time);
+        if failures.iter().any(|it| is_failure(it) && it.0 <= next) {
+            let words = if has_words { about("fails", payment) } else { Phrase::default() };
+            bar.cell = Cell::new(words, Tint::Warning, true);
         }
         lanes.bars.push(bar);
         lanes.arrows.push(LaneArrow::received(

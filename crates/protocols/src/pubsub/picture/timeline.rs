@@ -1,0 +1,138 @@
+//! Events over time: how long the broker keeps them, and what each subscriber does with them.
+
+use super::{Focus, Moment, event_phrase};
+use crate::pubsub::config::{BROKER, PUBLISHER};
+use crate::pubsub::protocol_info::{INFO, note};
+use crate::pubsub::{Filter, Node, Topic};
+use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::service_lanes::{arrivals, bar, timeline};
+use crate::shared::declare::state_bars::state_bars;
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Time, Value};
+
+const PROCESSING: [u8; 2] = [note::PROCESSES, note::PROCESSES_AGAIN];
+/// For how many events the lane of the broker has bars.
+const KEPT_MAX: usize = 12;
+
+pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
+    let mut subscribers: Vec<NodeId> = moment.config.subscriber_nodes().collect();
+    match focus {
+        Focus::First => subscribers.truncate(1),
+        Focus::Last => drop(subscribers.drain(..subscribers.len().saturating_sub(1))),
+        Focus::Usual | Focus::Topics | Focus::Deliveries | Focus::Work => {}
+    }
+    let mut notes = latest(moment.past.notes(&[&PROCESSING[..], &[note::RECOGNISES]].concat()));
+    notes.retain(|it| subscribers.contains(&it.1));
+    if focus == Focus::Work {
+        return work(moment, &subscribers, &notes);
+    }
+    let mut lanes = match focus {
+        Focus::Last => timeline(vec![PUBLISHER, BROKER], &["publish", "subscribe", "deliver"]),
+        Focus::Usual | Focus::Topics | Focus::Deliveries | Focus::First | Focus::Work => {
+            timeline(vec![BROKER], &["deliver", "acknowledge"])
+        }
+    };
+    // Among several subscribers the first stands above the broker, so its arrows cross no lane.
+    let above = usize::from(subscribers.len() > 1);
+    lanes.nodes = [&subscribers[..above], &lanes.nodes, &subscribers[above..]].concat();
+    lanes.bars = if focus == Focus::Last { retained(moment) } else { kept(moment, &notes) };
+    if focus == Focus::First && moment.config.level.recognises() {
+        lanes.bars.extend(known(moment, &notes));
+    }
+    let event = |(place, &(time, node, told)): (usize, &PastNote)| {
+        // A subscriber that has forgotten an event does not know that it repeats it.
+        let is_repeated = told.kind == note::PROCESSES_AGAIN
+            || notes[..place].iter().any(|it| (it.1, it.2.args[0]) == (node, told.args[0]));
+        let (id, tint) = match (moment.config.filter_of(node) == Filter::NewOrders, is_repeated) {
+            _ if told.kind == note::RECOGNISES => ("recognises", Tint::Good),
+            (true, false) => ("sends-email", Tint::Good),
+            (true, true) => ("sends-another", Tint::Warning),
+            (false, false) => ("processes", Tint::Good),
+            (false, true) => ("processes-again", Tint::Warning),
+        };
+        LaneEvent::new(node, time, Some(Phrase::new(id)), tint)
+    };
+    lanes.events = notes.iter().enumerate().map(event).collect();
+    lanes
+}
+
+/// A bar for each event until the last of the shown subscribers has acknowledged it.
+fn kept(moment: &Moment<'_>, processed: &[PastNote]) -> Vec<Bar> {
+    let sessions = &moment.storages[BROKER.index()].disk.broker.sessions;
+    let acknowledgements = arrivals(moment.past, &INFO, BROKER, &["acknowledge"]);
+    let stay = |&(from, _, told): &PastNote| {
+        let event = told.args[0];
+        let is_kept = sessions.iter().flat_map(|it| &it.queue).any(|it| event == it.number.into());
+        let firsts =
+            processed.iter().filter(|it| it.2.kind == note::PROCESSES && it.2.args[0] == event);
+        let acknowledged = firsts.filter_map(|done| {
+            acknowledgements.iter().find(|it| it.from == done.1 && it.time >= done.0)
+        });
+        let until = if is_kept { None } else { Some(acknowledged.map(|it| it.time).max()?) };
+        Some(bar(BROKER, from, until, Cell::new(event_phrase("keeps", event), Tint::Hue(1), true)))
+    };
+    let passed = moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL]);
+    passed[passed.len().saturating_sub(KEPT_MAX)..].iter().filter_map(stay).collect()
+}
+
+/// The price that the broker keeps for newcomers.
+fn retained(moment: &Moment<'_>) -> Vec<Bar> {
+    let mut bars = Vec::new();
+    if !moment.storages[BROKER.index()].disk.broker.retained.is_empty() {
+        for (time, _, told) in latest(moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL])) {
+            if told.args[1] == Topic::Price.into() {
+                let cell = Cell::new(event_phrase("retains", told.args[0]), Tint::Hue(1), true);
+                switch(&mut bars, BROKER, time, Some(cell));
+            }
+        }
+    }
+    bars
+}
+
+/// The number by which a subscriber would recognise its last event.
+fn known(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
+    let forgets = moment.config.sabotage.forget_numbers;
+    let changes = notes.iter().filter(|it| it.2.kind != note::RECOGNISES).map(|it| {
+        let words = event_phrase(if forgets { "knows-in-memory" } else { "knows" }, it.2.args[0]);
+        (it.0, it.1, Some(Cell::new(words, Tint::Good, !forgets)))
+    });
+    if forgets {
+        return state_bars(changes, moment.past);
+    }
+    let mut bars = Vec::new();
+    changes.for_each(|(time, node, cell)| switch(&mut bars, node, time, cell));
+    bars
+}
+
+/// A schedule: when each event was published, and how long each subscriber worked on it.
+fn work(moment: &Moment<'_>, subscribers: &[NodeId], notes: &[PastNote]) -> Lanes {
+    let mut lanes = timeline([&[PUBLISHER], subscribers].concat(), &[]);
+    lanes.messages = LaneMessages::None;
+    lanes.title = Some(Phrase::new("schedule"));
+    let cell = |event: Value, filled| {
+        let hue = if let Value::Number(number) = event { number } else { 1 };
+        Cell::new(Phrase::of(event), Tint::Hue(hue), filled)
+    };
+    for (time, node, told) in latest(moment.past.notes(&[note::PUBLISHES])) {
+        let Cell { text, tint, .. } = cell(told.args[0], true);
+        lanes.events.push(LaneEvent::new(node, time, Some(text), tint));
+    }
+    for &(time, node, told) in notes.iter().filter(|it| PROCESSING.contains(&it.2.kind)) {
+        let from = Time(time.0.saturating_sub(moment.config.work_of(node).0));
+        lanes.bars.push(bar(node, from, Some(time), cell(told.args[0], true)));
+    }
+    for &node in subscribers {
+        let Some(Node::Subscriber(it)) = &moment.storages[node.index()].node else { continue };
+        let Some(event) = it.queue.front() else { continue };
+        let done = notes.iter().rfind(|it| it.1 == node).map_or(Time::ZERO, |it| it.0);
+        let earliest = Time(moment.now.0.saturating_sub(moment.config.work_of(node).0)).max(done);
+        let deliveries = arrivals(moment.past, &INFO, node, &["deliver"]);
+        let from = deliveries.iter().find(|it| it.time >= earliest).map_or(earliest, |it| it.time);
+        lanes.bars.push(bar(node, from, None, cell(event.number.into(), false)));
+    }
+    lanes
+}
