@@ -20,7 +20,7 @@ cache-message-fetch = question
 cache-message-page = page
     .article = a
     .meaning = The page, with its version.
-    .short = Page, version { $version }
+    .short = Version { $version }
 cache-message-write = change
     .article = a
     .meaning = A client has changed a page at the edge.
@@ -28,11 +28,11 @@ cache-message-write = change
 cache-message-written = confirmation
     .article = a
     .meaning = The origin has the change on its disk.
-    .short = Stored as version { $version }
+    .short = Stored
 cache-message-purge = purge
     .article = a
     .meaning = A page has changed, so the edge should remove its copy.
-    .short = Purge page { $page }
+    .short = Purge
 cache-timer-expire = expiry
     .meaning = When it runs out, the time to live of a copy is over, and the edge removes it.
 cache-timer-retry = retry
@@ -97,16 +97,20 @@ cache-knob-leases = with purges: an edge keeps no page that it had asked for bef
 
 ## The picture
 
+cache-picture-focus = Copies, hits and misses
+cache-picture-focus-waits = How long readers wait
+cache-picture-focus-places = What a full cache evicts
+cache-picture-focus-copies = One page over time
 cache-picture-edge = { $letter ->
     [none] Edge
    *[other] Edge { $letter }
     }
 cache-picture-origin = Origin
-cache-picture-client = User { $client }
+cache-picture-client = Reader { $client }
 cache-picture-origin-status = { $count ->
     [0] has all pages
-    [one] works on 1 fetch
-   *[other] { $count } fetches to answer
+    [one] 1 fetch to do
+   *[other] { $count } fetches to do
     }
 cache-picture-counts = hits { $hits }, misses { $misses }
 cache-picture-page = page { $page }
@@ -133,3 +137,24 @@ cache-picture-write = write
 cache-picture-lifetime = Milliseconds that page { $page } has left at { $edge }
 cache-picture-renewed = renewed by every hit
 cache-picture-by-rule = counted from the fetch
+cache-picture-waits = How long each reader waited
+cache-picture-reader = { $what }: { $outcome }
+cache-picture-still-waits = waits
+cache-picture-millis = { $count } ms
+cache-picture-in-turn = { $count } fetches in turn
+cache-picture-original = the original
+cache-picture-copy = has a cache
+cache-picture-copies = Page { $page }
+cache-picture-is = version { $value }
+cache-picture-was = stale
+cache-picture-serves = serves version { $version }
+cache-picture-expires = expires
+cache-picture-in-memory = only in memory
+cache-picture-is-lost = lost in the crash
+cache-picture-places = The page that is asked for, and the cache afterwards
+cache-picture-place = Place { $number }
+cache-picture-this-cache = This cache
+cache-picture-smaller = If { $count } places
+cache-picture-if-unused = If LRU
+cache-picture-if-oldest = If FIFO
+cache-picture-misses = misses

@@ -87,38 +87,55 @@ rpc-knob-call_once = callers never call again
 
 ## The picture
 
+rpc-picture-focus = Queues, and calls over time
+rpc-picture-focus-timeline = Each call and its reply
+rpc-picture-focus-waits = How long each order waited
 rpc-picture-shop = { $number ->
     [none] Shop
    *[other] Shop { $number }
     }
 rpc-picture-bank = Bank
 rpc-picture-client = Client { $client }
-rpc-picture-attempt = order { $order }, attempt { $attempt }
-rpc-picture-open = open orders
-rpc-picture-retry = retry
+rpc-picture-attempt = attempt { $attempt }
+rpc-picture-open = orders
 rpc-picture-queue = queue
 rpc-picture-paid = paid
-rpc-picture-keys = known keys
-rpc-picture-skipped = skipped
-rpc-picture-key = { $attempt ->
-    [0] { $order }
-   *[other] { $order }/{ $attempt }
-    }
+rpc-picture-keys = keys
 rpc-picture-payments = { $count ->
     [0] no payments
     [one] 1 payment
    *[other] { $count } payments
     }
-rpc-picture-has-repeated = paid order { $order } again
+rpc-picture-queued = { $repeats ->
+    [0] { $count ->
+        [one] 1 call waits
+       *[other] { $count } calls wait
+        }
+   *[other] { $repeats } of { $count } are repeats
+    }
 rpc-picture-pays = pays { $order }
 rpc-picture-pays-again = pays { $order } again
-rpc-picture-recognises = knows key { $order }
-rpc-picture-retries = retry
+rpc-picture-recognises = knows the key
 rpc-picture-gives-up = gives up
 rpc-picture-skips = skips { $order }
-rpc-picture-forgets = keys lost
+rpc-picture-call = Pay order { $order }
+rpc-picture-call-with-key = Pay, key { $key }
+rpc-picture-waits = waits
+rpc-picture-times-out = no reply in { $waited }
+rpc-picture-pauses = refused, pauses
+rpc-picture-paused = waits { $pause }
+rpc-picture-is-paid = paid
+rpc-picture-key-on-disk = key { $key } on disk
+rpc-picture-key-in-memory = key { $key } in memory
+rpc-picture-is-unsaved = not on disk yet
+rpc-picture-was-unsaved = never stored
 rpc-picture-rates = Calls in the last second
 rpc-picture-all-calls = calls with retries
 rpc-picture-new-orders = new orders
 rpc-picture-capacity = what the bank can do
-rpc-picture-call = order { $order }
+rpc-picture-order-waits-title = From the call until the bank pays or skips it
+rpc-picture-order-is-paid = order { $order }: paid
+rpc-picture-order-is-skipped = order { $order }: skipped
+rpc-picture-order-waits = order { $order }: waits
+rpc-picture-millis = { $count } ms
+rpc-picture-deadline = deadline

@@ -77,7 +77,7 @@ fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
 fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
     let Some(picture) = picture_at("supervision", "mailbox", 225_000) else { return };
     let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
-    assert!(worker.contains("busy, 3 to do mailbox 3 4 5 orders done 2"), "{worker}");
+    assert!(worker.contains("does order 3 mailbox 3 4 5 orders done 2"), "{worker}");
 }
 
 #[test]

@@ -22,30 +22,56 @@ fn assert_has(card: &str, part: &str) {
     assert!(card.contains(part), "{card}");
 }
 
-#[test]
-fn dns_shows_the_route_of_a_lookup_and_what_is_cached() {
-    let Some(picture) = picture_at("dns", "where-is-it", 140_000) else { return };
-    assert_has(&card(&picture, 1), "www.example.org|192.0.2.7");
-    for hop in ["1. ask .org server", "2. ask example.org", "3. 192.0.2.7"] {
-        assert!(links(&picture).contains(&hop), "{:?}", links(&picture));
+/// The figure of a story has these texts at a time.
+#[track_caller]
+fn assert_shows((protocol, story, time_us): (&str, &str, u64), all: &[&str]) {
+    let Some(picture) = picture_at(protocol, story, time_us) else { return };
+    for words in all {
+        assert!(figure(&picture).contains(words), "{words}: {:?}", figure(&picture));
     }
 }
 
 #[test]
-fn dns_draws_a_forged_answer_from_the_stranger() {
-    let Some(picture) = picture_at("dns", "short-numbers", 130_000) else { return };
-    assert_eq!(texts(&picture, |it| it == Subject::Link(NodeId(4), NodeId(0))), ["1. 192.0.2.66"]);
+fn dns_shows_what_is_cached_and_since_when_a_copy_is_stale() {
+    let Some(picture) = picture_at("dns", "where-is-it", 140_000) else { return };
+    assert_has(&card(&picture, 1), "www.example.org|192.0.2.7");
+    let Some(before) = picture_at("dns", "moved", 290_000) else { return };
+    assert!(!figure(&before).contains(&"stale: 192.0.2.7"));
+    assert_shows(("dns", "moved", 2_400_000), &["stale: 192.0.2.7", "192.0.2.9"]);
 }
 
 #[test]
-fn a_cache_shows_its_hits_misses_and_evictions() {
-    let Some(picture) = picture_at("cache", "larger-misses-more", 700_000) else { return };
+fn dns_shows_which_guess_had_the_number_of_the_query() {
+    // Long after the query, its number is known only from the answer that was believed.
+    let Some(picture) = picture_at("dns", "short-numbers", 300_000) else { return };
+    assert_eq!(figure(&picture).iter().filter(|it| **it == "14").count(), 2);
+    assert_eq!(links(&picture), ["number 14 fits"]);
+    let Some(picture) = picture_at("dns", "stranger", 140_000) else { return };
+    assert!(links(&picture).contains(&"16 misses"), "{:?}", links(&picture));
+}
+
+#[test]
+fn a_cache_shows_its_places_and_how_often_other_caches_would_miss() {
+    let Some(picture) = picture_at("cache", "larger-misses-more", 1_250_000) else { return };
     let count = |word: &str| figure(&picture).iter().filter(|it| **it == word).count();
-    // Page 1 is asked for twice, and evicted once.
-    assert_eq!([count("miss"), count("hit"), count("page 1")], [5, 2, 3]);
-    assert!(!card(&picture, 2).contains("page 1"));
-    let Some(stampede) = picture_at("cache", "all-at-once", 1_100_000) else { return };
-    assert_has(&card(&stampede, 1), "queue|8");
+    assert_eq!([count("miss"), count("hit")], [10 + 9 + 8, 2 + 3 + 4]);
+    assert_eq!([count("10"), count("9"), count("8")], [1; 3]);
+}
+
+#[test]
+fn a_stampede_is_eight_waits_which_coalescing_makes_short() {
+    for (story, longest) in [("all-at-once", 410), ("coalescing", 75)] {
+        let Some(picture) = picture_at("cache", story, 1_500_000) else { return };
+        let millis = |text: &&str| text.strip_suffix(" ms")?.parse::<u32>().ok();
+        let waits: Vec<u32> = figure(&picture).iter().filter_map(millis).collect();
+        assert_eq!((waits.len(), waits.iter().max()), (8, Some(&longest)));
+    }
+}
+
+#[test]
+fn a_cache_shows_a_stale_copy_and_a_change_that_is_lost() {
+    assert_shows(("cache", "purged", 520_000), &["stale", "serves version 1", "version 2"]);
+    assert_shows(("cache", "write-back", 890_000), &["lost in the crash", "version 2"]);
 }
 
 #[test]
@@ -57,39 +83,69 @@ fn a_balancer_shows_its_old_report_beside_the_true_queue() {
 }
 
 #[test]
-fn the_shop_shows_the_steps_of_a_saga_and_an_open_breaker() {
+fn the_shop_shows_the_steps_of_a_saga_and_no_lanes_of_other_services() {
+    assert_shows(("shop", "in-doubt", 500_000), &["reserved", "charged", "cancelled", "refunded"]);
     let Some(picture) = picture_at("shop", "in-doubt", 500_000) else { return };
-    assert_eq!(figure(&picture), ["Order 1 so far: reserved, charged, cancelled, refunded"]);
-    let Some(picture) = picture_at("shop", "breaker", 2_570_000) else { return };
-    assert_has(&card(&picture, 4), "breaker|open");
+    assert_eq!([1, 2, 3].map(|it| card(&picture, it)), ["Gateway", "Login", "Catalogue"]);
 }
 
 #[test]
 fn a_queue_shows_a_payment_until_it_is_acknowledged() {
     let Some(picture) = picture_at("queue", "crash", 114_000) else { return };
-    assert_has(&card(&picture, 2), "delivered|A1");
+    assert_has(&card(&picture, 2), "queue|A1");
     let Some(picture) = picture_at("queue", "crash", 400_000) else { return };
     assert!(!card(&picture, 2).contains("A1"));
-    assert_has(&card(&picture, 5), "recorded A1 again");
+    assert_has(&card(&picture, 5), "has A1 twice");
 }
 
 #[test]
-fn a_broker_shows_the_subscriptions_and_what_waits_for_a_subscriber() {
-    let Some(picture) = picture_at("pubsub", "while-it-was-down", 110_000) else { return };
-    assert_has(&card(&picture, 2), "Mailer|1: order|Warehouse|–");
-    assert!(links(&picture).contains(&"order/+"), "{:?}", links(&picture));
+fn a_poison_message_is_seen_to_fail_three_times() {
+    let Some(picture) = picture_at("queue", "poison-message", 760_000) else { return };
+    assert_eq!(figure(&picture).iter().filter(|it| **it == "fails on A1").count(), 3);
+}
+
+#[test]
+fn a_broker_shows_what_it_keeps_and_a_subscriber_what_it_got() {
+    assert_shows(("pubsub", "while-it-was-down", 110_000), &["keeps event 1"]);
+    assert_shows(("pubsub", "forgotten-numbers", 220_000), &["sends an email", "a second email"]);
+    let Some(picture) = picture_at("pubsub", "missed", 110_000) else { return };
+    assert!(!figure(&picture).contains(&"keeps event 1"));
+    let Some(picture) = picture_at("pubsub", "ignored-filters", 103_000) else { return };
+    assert_has(&card(&picture, 3), "wants|order/new|got|order/paid");
 }
 
 #[test]
 fn mail_is_shown_at_the_server_that_is_responsible_for_it() {
     let Some(picture) = picture_at("mail", "until-morning", 501_000) else { return };
-    assert_eq!([1, 2, 3].map(|it| card(&picture, it).contains("Lunch?")), [false, true, false]);
+    assert_eq!([1, 2, 3].map(|it| card(&picture, it).contains("keeps")), [false, true, false]);
+    assert_eq!(figure(&picture).iter().filter(|it| **it == "on disk").count(), 2);
+    let Some(picture) = picture_at("mail", "deleted-too-soon", 600_000) else { return };
+    assert!(!figure(&picture).contains(&"on disk"));
+}
+
+#[test]
+fn each_strategy_of_a_supervisor_restarts_other_workers() {
+    let rows = [
+        ("let-it-crash", [false, false, true]),
+        ("middle-fails", [false, true, true]),
+        ("one-for-all", [true; 3]),
+    ];
+    for (story, restarted) in rows {
+        let Some(picture) = picture_at("supervision", story, 350_000) else { return };
+        assert_eq!([3, 4, 5].map(|it| card(&picture, it).contains("restarted")), restarted);
+    }
+}
+
+#[test]
+fn a_server_with_deadlines_shows_the_orders_that_it_skips() {
+    assert_shows(("rpc", "too-late", 2_010_000), &["order 21: skipped", "order 20: paid"]);
 }
 
 #[test]
 fn remote_calls_show_a_second_payment_and_the_load_of_retries() {
     let Some(picture) = picture_at("rpc", "reply-lost", 400_000) else { return };
-    assert_has(&card(&picture, 2), "paid order 2 again");
+    assert_has(&card(&picture, 2), "paid|1|2|2");
+    assert!(figure(&picture).contains(&"pays 2 again"));
     let Some(picture) = picture_at("rpc", "retry-storm", 3_050_000) else { return };
     let rate = |name: &str| {
         let mut numbers = figure(&picture).into_iter().filter_map(|text| text.strip_prefix(name));

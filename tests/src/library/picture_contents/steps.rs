@@ -77,3 +77,14 @@ fn a_sparse_picture_is_magnified_to_fill_its_stage() {
     assert!(sizes.reduce(f32::min).is_some_and(|smallest| smallest >= 14.0));
     assert_eq!(picture.size, Point::new(1_000.0, 620.0));
 }
+
+#[test]
+fn quiet_clients_are_shown_only_at_a_step_that_points_at_them() {
+    let has_client = |on: &[&str]| {
+        let picture = pointed("supervision", "let-it-crash", 269_000, on)?;
+        Some(picture.marks.iter().any(|it| matches!(it.subject, Subject::Client(_))))
+    };
+    if let Some(without) = has_client(&["n5"]) {
+        assert_eq!((without, has_client(&["n5", "client"])), (false, Some(true)));
+    }
+}

@@ -1,48 +1,69 @@
 //! The picture: the copies at each edge with their time to live, the versions at the origin, and a
-//! table of the latest hits and misses, or the curve of a time to live that hits renew.
+//! table of the latest hits and misses, or the curve of a time to live that hits renew. The focuses
+//! show the waits of readers, the places of a cache, or the copies of one page over time.
 
+mod copies;
 mod lifetime;
+mod places;
+mod requests;
 
 use super::config::ORIGIN;
-use super::protocol_info::note;
 use super::{Caching, Config, Disk, Edge, Node, Origin};
 use crate::shared::declare::service_cards::{cells, counted, dots, lettered};
+use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
-use alloc::vec::Vec;
 use core::iter::repeat;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, PastNote,
-    PastRequest, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
+    Structure, Tint, Trace,
 };
-use faultline_kernel::{Span, Time, Value};
+use faultline_kernel::{Time, Value};
 
 /// How many copies the card of an edge lists if it has much space, and otherwise.
 const COPIES_MAX: [usize; 2] = [4, 2];
 /// How many changed pages the card of the origin lists.
 const CHANGED_MAX: usize = 2;
-/// More edges share one row of the table.
-const EDGE_ROWS_MAX: u32 = 3;
-/// Only a cache that is at most so large has a row for what it evicts.
-const SMALL_CAPACITY: usize = 8;
-const COLUMNS_MAX: usize = 16;
+/// With more edges, the picture needs all of any stage.
+const MAGNIFIED_EDGES_MAX: u32 = 2;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Caching>) -> Illustration {
+type Moment<'a> = Illustrated<'a, Caching>;
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    let pages = &moment.storages[ORIGIN.index()].disk;
+    // Beside a figure that is the subject, cards have one row or none.
+    let (figure, place, rows) = match moment.focus {
+        "waits" => {
+            let share = if config.work.is_some() { 52 } else { 30 };
+            (Figure::Bars(requests::waits(moment)), FigurePlace::Below(share), 1)
+        }
+        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Below(78), 0),
+        "copies" => (Figure::Lanes(copies::lanes(moment)), FigurePlace::Alone, 0),
+        _ if config.sabotage.renew_on_use => {
+            (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(58), 1)
+        }
+        _ => (Figure::Grid(requests::grid(moment)), FigurePlace::Below(28), usize::MAX),
+    };
+    let (pages, is_brief) = (&moment.storages[ORIGIN.index()].disk, rows <= 1);
     for ((member, node, _), clock) in moment.nodes().zip(moment.clocks) {
-        picture.cards.push(match node {
+        let edge = |edge: &Edge| edge_card(config, member.rank, edge, pages, (*clock, is_brief));
+        let mut card = match node {
             Some(Node::Origin(origin)) => origin_card(config, origin, pages),
-            Some(Node::Edge(edge)) => edge_card(config, member.rank, edge, pages, *clock),
+            Some(Node::Edge(it)) => edge(it),
             None if member.id == ORIGIN => origin_card(config, &Origin::default(), pages),
-            None => edge_card(config, member.rank, &Edge::default(), pages, *clock),
-        });
+            None => edge(&Edge::default()),
+        };
+        card.rows.truncate(rows);
+        if place == FigurePlace::Alone {
+            card.status = Some(Phrase::new(if member.id == ORIGIN { "original" } else { "copy" }));
+        }
+        picture.cards.push(card);
     }
     picture.structure = Structure::Tiers(vec![config.edge_nodes().collect(), vec![ORIGIN]]);
     picture.traces = Some(config.edge_nodes().map(|edge| Trace::line(edge, ORIGIN)).collect());
-    (picture.figure, picture.figure_place) = match config.sabotage.renew_on_use {
-        true => (Some(Figure::Chart(lifetime::chart(moment))), FigurePlace::Below(52)),
-        false => (Some(Figure::Grid(requests(moment))), FigurePlace::Below(28)),
-    };
+    (picture.figure, picture.figure_place) = (Some(figure), place);
+    picture.has_quiet_clients = rows == 0;
+    let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
+    picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
 }
 
@@ -53,6 +74,8 @@ fn page_phrase(page: impl Into<Value>) -> Phrase {
 fn origin_card(config: &Config, origin: &Origin, pages: &Disk) -> Card {
     let mut card = Card::new(Sign::new("Database"), Some(Phrase::new("origin")));
     card.status = Some(counted("origin-status", origin.queue.len()));
+    card.is_filled = origin.queue.len() > 1;
+    card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(2) });
     let version = |label: Phrase, version: u32| {
         Row::new(label, Content::plain(Phrase::new("version").with("version", version))).on_disk()
     };
@@ -71,11 +94,19 @@ fn origin_card(config: &Config, origin: &Origin, pages: &Disk) -> Card {
     card
 }
 
-fn edge_card(config: &Config, rank: u32, edge: &Edge, pages: &Disk, now: Time) -> Card {
+/// A brief card has only the latest copy.
+fn edge_card(
+    config: &Config,
+    rank: u32,
+    edge: &Edge,
+    pages: &Disk,
+    (now, is_brief): (Time, bool),
+) -> Card {
     let mut card = Card::new(Sign::new("Zap"), Some(lettered("edge", rank, config.edges)));
     card.status = Some(Phrase::new("counts").with("hits", edge.hits).with("misses", edge.misses));
-    let is_small = config.edges > 1 || config.sabotage.renew_on_use;
-    let (copies, lines) = (edge.cache.entries(), COPIES_MAX[usize::from(is_small)]);
+    card.tint = Some(Tint::Hue(1));
+    let (copies, lines) = (edge.cache.entries(), COPIES_MAX[usize::from(config.edges > 1)]);
+    let copies = &copies[if is_brief { copies.len().saturating_sub(1) } else { 0 }..];
     let lines = lines.min(config.capacity);
     // If not all have space, the first line counts those that are evicted first.
     let hidden = if copies.len() > lines { copies.len() + 1 - lines } else { 0 };
@@ -92,6 +123,9 @@ fn edge_card(config: &Config, rank: u32, edge: &Edge, pages: &Disk, now: Time) -
         card.rows.push(row.with_bar(copy.expires.since(now).0, config.ttl.0));
     }
     card.rows.resize_with(lines, Row::blank);
+    if is_brief {
+        return card;
+    }
     if config.sabotage.write_back {
         let unsent = edge.writes.values().map(|it| page_phrase(it.page));
         let unsent = cells(unsent.map(|it| Cell::new(it, Tint::Warning, false)), edge.writes.len());
@@ -101,59 +135,4 @@ fn edge_card(config: &Config, rank: u32, edge: &Edge, pages: &Disk, now: Time) -
     let place = if config.work.is_some() { 0 } else { card.rows.len() };
     card.rows.insert(place, Row::memory("waiting", dots(repeat(Tint::Hue(1)), edge.reads.len())));
     card
-}
-
-/// A column for each of the latest requests at an edge.
-fn requests(moment: &Illustrated<'_, Caching>) -> Grid {
-    let (config, past) = (moment.config, moment.past);
-    let mut rows: Vec<_> = match config.edges {
-        ..=EDGE_ROWS_MAX => config.edge_nodes().map(|it| (Phrase::of(it), Some(it))).collect(),
-        _ => vec![(Phrase::new("edges"), None)],
-    };
-    let edge_rows = rows.len();
-    rows.push((Phrase::new("waited"), None));
-    rows.extend((config.capacity <= SMALL_CAPACITY).then(|| (Phrase::new("evicted"), None)));
-    let mut grid = Grid::with_rows(Phrase::new("requests"), rows);
-    grid.slots = 10;
-    let reads = [note::HITS, note::MISSES, note::JOINS, note::OWN_CHANGE];
-    let notes = past.notes(&[&reads[..], &[note::WRITES_THROUGH, note::WRITES_BACK]].concat());
-    let evictions = past.notes(&[note::REMOVES_OLDEST, note::REMOVES_UNUSED]);
-    let (changes, mut requests) = (past.notes(&[note::CHANGES]), past.requests());
-    for told @ (time, edge, about) in notes.iter().rev().take(COLUMNS_MAX) {
-        let page = about.args[0];
-        let mut cells = vec![None; grid.rows.len()];
-        cells[(edge.index() - 1).min(edge_rows - 1)] = Some(outcome(told, &changes));
-        let is_it = |it: &PastRequest| (it.asked, it.node, it.args[0]) == (*time, *edge, page);
-        let request = requests.iter().rposition(is_it).map(|place| requests.remove(place));
-        if let Some((answered, ..)) = request.and_then(|request| request.answer) {
-            let waited = answered.since(*time);
-            let text =
-                if waited == Span::ZERO { Phrase::new("at-once") } else { Phrase::of(waited) };
-            cells[edge_rows] = Some(Cell::new(text, Tint::Plain, false));
-            // An edge evicts a page when it stores the one with which it answers.
-            let is_for_it = |it: &&PastNote| (it.0, it.1, it.2.args[1]) == (answered, *edge, page);
-            if let Some(cell) = cells.get_mut(edge_rows + 1) {
-                let evicted = evictions.iter().rfind(is_for_it);
-                *cell = evicted.map(|it| Cell::new(page_phrase(it.2.args[0]), Tint::Quiet, false));
-            }
-        }
-        grid.columns.insert(0, Column::new(page_phrase(page), cells));
-    }
-    grid
-}
-
-/// What an edge did with a request. A hit is stale if the origin had a later version by then.
-fn outcome((time, _, told): &PastNote, changes: &[PastNote]) -> Cell {
-    let [page, version, ..] = told.args;
-    let latest = || changes.iter().rfind(|it| it.0 <= *time && it.2.args[0] == page);
-    let (id, tint, filled) = match told.kind {
-        note::HITS if latest().is_some_and(|it| it.2.args[1] != version) => {
-            ("stale-hit", Tint::Warning, true)
-        }
-        note::HITS | note::OWN_CHANGE => ("hit", Tint::Good, true),
-        note::MISSES => ("miss", Tint::Warning, false),
-        note::JOINS => ("joins", Tint::Hue(1), false),
-        _ => ("write", Tint::Hue(2), true),
-    };
-    Cell::new(Phrase::new(id), tint, filled)
 }

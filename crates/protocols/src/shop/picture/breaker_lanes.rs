@@ -1,8 +1,9 @@
 //! The circuit breaker over time: its state is a bar on the lane of the order service, and the
 //! calls for a charge leave that lane or stop at it.
 
+use crate::shared::declare::service_lanes::{arrivals, timeline};
 use crate::shop::Shop;
-use crate::shop::config::{DATABASE, ORDERS, PAYMENT};
+use crate::shop::config::{GATEWAY, ORDERS, PAYMENT};
 use crate::shop::protocol_info::{INFO, note};
 use alloc::collections::BTreeMap;
 use alloc::vec;
@@ -14,8 +15,6 @@ use faultline_kernel::{Span, Time};
 
 /// How many pauses of the breaker the lanes show.
 const WINDOW_PAUSES: u64 = 2;
-/// How many dots have space for their words in the time of one pause.
-const WORDS_IN_PAUSE: u64 = 9;
 /// How many of the latest things of each kind are looked at.
 const LATEST_MAX: usize = 48;
 const CHARGE: Tint = Tint::Hue(2);
@@ -25,11 +24,14 @@ fn latest<T>(mut all: Vec<T>) -> Vec<T> {
 }
 
 pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
-    let mut lanes = Lanes::new(vec![ORDERS, PAYMENT]);
+    let mut lanes = timeline(vec![GATEWAY, ORDERS, PAYMENT], &["charge"]);
     lanes.title = Some(Phrase::new("calls"));
+    let charges = arrivals(moment.past, &INFO, PAYMENT, &["charge"]);
+    lanes.arrows =
+        charges.iter().map(|it| LaneArrow::received(PAYMENT, it.time, None, CHARGE)).collect();
     let pause = moment.config.breaker_pause;
     lanes.window = Some(Span(WINDOW_PAUSES * pause.0));
-    lanes.bars = states(moment);
+    lanes.bars = moment.config.breaker.map(|_| states(moment)).unwrap_or_default();
     // The calls that stop at an open breaker leave its bar no space for words.
     for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.tint == Tint::Warning) {
         let mut band = Band::new(bar.from, Phrase::new("breaker-is-open"), Tint::Warning);
@@ -37,7 +39,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
         lanes.bands.push(band);
         bar.cell = Cell::new(Phrase::default(), Tint::Warning, false);
     }
-    lanes.arrows = arrows(moment);
+    lanes.bars.extend(super::waiting::bars(moment));
     for (time, node, told) in latest(moment.past.notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE])) {
         let is_open = |it: &Band| it.from < time && it.until.is_none_or(|until| time < until);
         let event = match told.kind {
@@ -45,10 +47,12 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
             // An open breaker does not care about further timeouts.
             _ => (!lanes.bands.iter().any(is_open)).then_some(("times-out", Tint::Warning)),
         };
-        let last = lanes.events.iter().rfind(|it| it.words.is_some());
-        let has_space = last.is_none_or(|it| time.since(it.time).0 * WORDS_IN_PAUSE >= pause.0);
-        let dot = |(id, tint)| LaneEvent::new(node, time, has_space.then(|| Phrase::new(id)), tint);
-        lanes.events.extend(event.map(dot));
+        let Some((id, tint)) = event else { continue };
+        // Of like dots in a row, the last one has the words.
+        if let Some(last) = lanes.events.last_mut().filter(|it| it.tint == tint) {
+            last.words = None;
+        }
+        lanes.events.push(LaneEvent::new(node, time, Some(Phrase::new(id)), tint));
     }
     lanes
 }
@@ -82,25 +86,4 @@ fn states(moment: &Illustrated<'_, Shop>) -> Vec<Bar> {
         bars.pop();
     }
     bars
-}
-
-/// Charges have a colour. Refunds and replies are quiet.
-fn arrows(moment: &Illustrated<'_, Shop>) -> Vec<LaneArrow> {
-    let past = moment.past;
-    let mut arrows = Vec::new();
-    // A call follows a reply of the database: a refund that to a cancellation, a charge any other.
-    let cancelled = latest(past.notes(&[note::TAKES_BACK, note::FINDS_OPEN_ORDER]));
-    let replies = past.arrivals(ORDERS).into_iter().filter(|it| it.from == DATABASE);
-    for reply in latest(replies.collect()) {
-        let is_refund = cancelled.iter().any(|it| Some(it.0) == reply.asked);
-        let tint = if is_refund { Tint::Quiet } else { CHARGE };
-        arrows.push(LaneArrow::sent(ORDERS, reply.time, None, tint));
-    }
-    for call in latest(past.arrivals(PAYMENT)) {
-        let is_charge = INFO.messages[usize::from(call.kind)].id == "charge";
-        let tint = if is_charge { CHARGE } else { Tint::Quiet };
-        arrows.push(LaneArrow::received(PAYMENT, call.time, None, tint));
-        arrows.push(LaneArrow::sent(PAYMENT, call.time, None, Tint::Quiet));
-    }
-    arrows
 }

@@ -1,7 +1,10 @@
 //! The picture: which service calls which, the workers of the gateway, the circuit breaker, and
-//! what each service has stored about the latest orders.
+//! what each service has stored about the latest order. The focuses show the steps of an order, the
+//! customers who wait, or the breaker over time.
 
 mod breaker_lanes;
+mod saga_lanes;
+mod waiting;
 
 use super::config::{CATALOGUE, DATABASE, GATEWAY, LOGIN, ORDERS, PAYMENT};
 use super::protocol_info::note;
@@ -10,41 +13,41 @@ use super::{
     Breaker, Config, Disk, Gateway, Node, OrderState, Orders, Payment, Request, Shop, Step,
 };
 use crate::shared::declare::service_cards::{cells, counted, dots};
+use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+use faultline_kernel::Time;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Row,
     Sign, Structure, Tint, Trace,
 };
-use faultline_kernel::{Time, Value};
 
-/// How many of the latest orders the database and the payment service list.
-const RECORDS_MAX: usize = 2;
-
-/// The notes about the steps of an order, each with its word.
-const STEPS: [(u8, &str); 8] = [
-    (note::RESERVES, "reserved"),
-    (note::IS_SOLD_OUT, "sold-out"),
-    (note::CHARGES, "charged"),
-    (note::DECLINES, "declined"),
-    (note::COMPLETES, "complete"),
-    (note::CANCELS, "cancelled"),
-    (note::RETURNS_MONEY, "refunded"),
-    (note::WILL_NOT_CHARGE, "not-charged"),
+/// The notes about the steps of an order, each with its word and its colour.
+const STEPS: [(u8, &str, Tint); 8] = [
+    (note::RESERVES, "reserved", Tint::Hue(1)),
+    (note::IS_SOLD_OUT, "sold-out", Tint::Warning),
+    (note::CHARGES, "charged", Tint::Hue(1)),
+    (note::DECLINES, "declined", Tint::Warning),
+    (note::COMPLETES, "complete", Tint::Good),
+    (note::CANCELS, "cancelled", Tint::Hue(2)),
+    (note::RETURNS_MONEY, "refunded", Tint::Hue(2)),
+    (note::WILL_NOT_CHARGE, "not-charged", Tint::Hue(2)),
 ];
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Shop>) -> Illustration {
+type Moment<'a> = Illustrated<'a, Shop>;
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    let steps = moment.past.notes_made_known(&STEPS.map(|(kind, _)| kind));
+    let steps = moment.past.notes_made_known(&STEPS.map(|(kind, ..)| kind));
     let mut payment_link = Trace::line(ORDERS, PAYMENT);
     for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
-        picture.cards.push(match (member.id, node) {
+        let mut card = match (member.id, node) {
             (_, Some(Node::Gateway(gateway))) => gateway_card(config, gateway),
             (GATEWAY, _) => gateway_card(config, &Gateway::default()),
             (_, Some(Node::Orders(orders))) => {
                 if orders.breaker.open_until.is_some_and(|until| *clock < until) {
                     payment_link.tint = Tint::Warning;
-                    payment_link = payment_link.weak().saying(Phrase::new("no-charges"));
+                    payment_link = payment_link.weak().saying(Phrase::new("breaker-is-open"));
                 }
                 orders_card(config, orders, disk, *clock)
             }
@@ -53,7 +56,19 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Shop>) -> Illustration {
             (DATABASE, _) => database_card(config, disk),
             (LOGIN, _) => service_card(Sign::new("KeyRound"), "login", "knows-customers"),
             _ => service_card(Sign::new("BookOpen"), "catalogue", "shows-goods"),
-        });
+        };
+        let has_rows = match moment.focus {
+            "saga" => member.id == ORDERS,
+            "waiting" => member.id == GATEWAY,
+            "breaker" => member.id != PAYMENT,
+            _ => true,
+        };
+        card.rows.retain(|_| has_rows);
+        if (moment.focus, member.id) == ("breaker", GATEWAY) {
+            // Before a lane there is no space for the workers.
+            card.rows.remove(0);
+        }
+        picture.cards.push(card);
     }
     let calls = [
         (GATEWAY, LOGIN),
@@ -64,34 +79,25 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Shop>) -> Illustration {
     ];
     let links = calls.into_iter().map(|(from, to)| Trace::line(from, to));
     picture.traces = Some(links.chain([payment_link]).collect());
-    picture.tally = Some((tally(&moment.storages[DATABASE.index()].disk, &steps), Tint::Plain));
-    if config.breaker.is_some() {
-        // Two rows leave space for the lanes. An order goes along the lower one.
-        picture.structure =
-            Structure::Places(Vec::from([[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]));
-        picture.figure = Some(Figure::Lanes(breaker_lanes::lanes(moment)));
-        picture.figure_place = FigurePlace::Below(41);
-    }
+    picture.stage_needed = Some(TIMELINE_STAGE);
+    picture.has_quiet_clients = matches!(moment.focus, "saga" | "waiting" | "breaker");
+    (picture.figure, picture.figure_place) = match moment.focus {
+        "saga" => (Some(Figure::Lanes(saga_lanes::lanes(moment, &steps))), FigurePlace::Alone),
+        "breaker" => (Some(Figure::Lanes(breaker_lanes::lanes(moment))), FigurePlace::Alone),
+        "waiting" => {
+            // Two rows leave space for the chart. An order goes along the lower one.
+            picture.structure =
+                Structure::Places(Vec::from([[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]));
+            picture.stage_needed = Some([800, 480]);
+            (Some(Figure::Chart(waiting::chart(moment))), FigurePlace::Below(40))
+        }
+        _ => (None, FigurePlace::Beside),
+    };
     picture
 }
 
 fn step_word(kind: u8) -> Option<&'static str> {
     STEPS.iter().find(|step| step.0 == kind).map(|step| step.1)
-}
-
-/// The steps of the only order, or else how many orders are in each state.
-fn tally(database: &Disk, steps: &[PastNote]) -> Phrase {
-    let orders = &database.orders;
-    if let (1, Some(number)) = (orders.len(), orders.keys().next()) {
-        let own = steps.iter().filter(|it| it.2.args[0] == Value::from(*number));
-        let words = Phrase::list(own.filter_map(|it| step_word(it.2.kind)).map(Phrase::new));
-        return Phrase::new("saga").with("number", *number).with_phrase("steps", words);
-    }
-    let count = |state| orders.values().filter(|it| **it == state).count() as u64;
-    Phrase::new(if orders.is_empty() { "no-orders" } else { "totals" })
-        .with("complete", count(OrderState::Complete))
-        .with("reserved", count(OrderState::Reserved))
-        .with("cancelled", count(OrderState::Cancelled))
 }
 
 fn service_card(sign: Sign, name: &'static str, status: &'static str) -> Card {
@@ -110,7 +116,8 @@ fn gateway_card(config: &Config, gateway: &Gateway) -> Card {
     let (busy, waiting) = (gateway.visits.len(), &gateway.waiting);
     let mut card = Card::new(Sign::new("DoorOpen"), Some(Phrase::new("gateway")));
     card.status = Some(counted("workers", busy).with("workers", config.workers as u64));
-    card.tint = (busy >= config.workers).then_some(Tint::Warning);
+    card.is_filled = busy >= config.workers;
+    card.tint = card.is_filled.then_some(Tint::Warning);
     let free = (busy..config.workers).map(|_| Cell::new(Phrase::new("free"), Tint::Quiet, false));
     let workers = gateway.visits.values().map(|visit| cell(visit.request)).chain(free);
     card.rows = Vec::from([
@@ -124,17 +131,20 @@ fn orders_card(config: &Config, orders: &Orders, disk: &Disk, now: Time) -> Card
     let mut card = Card::new(Sign::new("ClipboardList"), Some(Phrase::new("orders")));
     let count = |steps: &[Step]| orders.open.values().filter(|it| steps.contains(&it.step)).count();
     let (charging, undoing) = (count(&[Step::Charge]), count(&[Step::Cancel, Step::Refund]));
+    card.is_filled = orders.breaker.open_until.is_some_and(|until| now < until);
+    card.tint = card.is_filled.then_some(Tint::Warning);
     card.status = Some(match orders.open.len() {
-        _ if orders.breaker.open_until.is_some_and(|until| now < until) => {
-            Phrase::new("fails-fast")
-        }
+        _ if card.is_filled => Phrase::new("breaker-is-open"),
         0 => Phrase::new("is-idle"),
-        _ if charging > 0 => counted("charges", charging),
-        _ if undoing > 0 => counted("undoes", undoing),
+        _ if charging > 0 => Phrase::new("charges"),
+        _ if undoing > 0 => Phrase::new("undoes"),
         _ => Phrase::new("waits-for-database"),
     });
     card.rows.extend(config.breaker.map(|_| breaker_row(config, &orders.breaker, now)));
-    let open = disk.open.keys().map(|it| Cell::new(Phrase::of(*it), Tint::Hue(2), false));
+    let open = disk
+        .open
+        .keys()
+        .map(|it| Cell::new(Phrase::new("order").with("number", *it), Tint::Hue(2), false));
     card.rows.push(match config.breaker {
         Some(_) => Row::memory("failures", Content::plain(Phrase::of(orders.breaker.failures))),
         None => Row::disk("open-orders", cells(open, disk.open.len())),
@@ -154,7 +164,7 @@ fn breaker_row(config: &Config, breaker: &Breaker, now: Time) -> Row {
     }
 }
 
-/// The latest records of a disk, each as a word with its colour.
+/// The latest record of a disk, as a word with its colour.
 fn record_rows<T: Copy>(
     records: &BTreeMap<u32, T>,
     look: impl Fn(u32, T) -> (&'static str, Tint),
@@ -164,9 +174,7 @@ fn record_rows<T: Copy>(
         let label = Phrase::new("order").with("number", *number);
         Row::new(label, Content::Words(Phrase::new(id), tint)).on_disk()
     };
-    let mut rows: Vec<Row> = records.iter().rev().take(RECORDS_MAX).map(row).collect();
-    rows.resize_with(RECORDS_MAX, Row::blank);
-    rows
+    Vec::from([records.last_key_value().map_or_else(|| Row::disk("no-order", Content::Blank), row)])
 }
 
 fn payment_card(disk: &Disk, steps: &[PastNote]) -> Card {

@@ -1,0 +1,89 @@
+//! One page over time: its versions at the origin, and the copies and changes that edges keep.
+
+use super::Moment;
+use crate::cache::config::ORIGIN;
+use crate::cache::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_lanes::{Original, arrivals, bar, next_crash, timeline};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
+use faultline_kernel::{NodeId, Time, Value};
+
+/// How many of the latest copies are drawn.
+const COPIES_MAX: usize = 8;
+const FETCHING: [u8; 2] = [note::MISSES, note::WRITES_THROUGH];
+const REMOVING: [u8; 4] = [note::EXPIRES, note::PURGES, note::REMOVES_OLDEST, note::REMOVES_UNUSED];
+
+/// The lanes for the page that was asked for or changed last.
+pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
+    let uses = [&FETCHING[..], &[note::HITS, note::CHANGES, note::WRITES_BACK]].concat();
+    let mut notes = latest(moment.past.notes(&[&uses[..], &REMOVING].concat()));
+    let last = notes.iter().rfind(|it| uses.contains(&it.2.kind));
+    let page = last.map_or(1_u32.into(), |it| it.2.args[0]);
+    notes.retain(|it| it.2.args[0] == page);
+    let changes = moment.past.notes(&[note::CHANGES]).into_iter().filter(|it| it.2.args[0] == page);
+    let values =
+        [(Time::ZERO, 1_u32.into())].into_iter().chain(changes.map(|it| (it.0, it.2.args[1])));
+    let original =
+        Original { node: ORIGIN, values: latest(values.collect()), words: ["is", "was"] };
+    // Between two edges, the arrows of the origin cross no lane.
+    let mut nodes: Vec<NodeId> = moment.config.edge_nodes().collect();
+    nodes.insert(nodes.len().div_ceil(2), ORIGIN);
+    let mut lanes = timeline(nodes, &["page", "purge", "write", "written"]);
+    lanes.title = Some(Phrase::new("copies").with("page", page));
+    lanes.clients_above = u8::from(moment.config.edges == 1);
+    lanes.bars = original.bars();
+    add_copies(&mut lanes, moment, &original, &notes);
+    for &(time, node, told) in &notes {
+        let (id, tint) = match told.kind {
+            note::HITS if original.had(told.args[1], time) => ("serves", Tint::Good),
+            note::HITS => ("serves", Tint::Warning),
+            note::EXPIRES => ("expires", Tint::Plain),
+            note::WRITES_BACK => {
+                add_unsaved(&mut lanes, moment, node, time);
+                continue;
+            }
+            _ => continue,
+        };
+        let words = Phrase::new(id).with("version", told.args[1]);
+        lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
+    }
+    lanes
+}
+
+/// A copy begins when a fetch is answered, and has the version of that answer.
+fn add_copies(lanes: &mut Lanes, moment: &Moment<'_>, original: &Original, notes: &[PastNote]) {
+    let (requests, crashes) = (latest(moment.past.requests()), moment.past.crashes());
+    let fetches: Vec<_> = notes.iter().filter(|it| FETCHING.contains(&it.2.kind)).collect();
+    for &&(asked, edge, told) in &fetches[fetches.len().saturating_sub(COPIES_MAX)..] {
+        let mut all = requests.iter();
+        let request = all.find(|it| (it.asked, it.node, it.args[0]) == (asked, edge, told.args[0]));
+        let Some((from, ..)) = request.and_then(|it| it.answer) else { continue };
+        let version = moment.past.carried(edge, from).into_iter().find(|it| it.0 == "version");
+        let Some((_, version @ Value::Number(_))) = version else { continue };
+        let is_end = |it: &&PastNote| it.1 == edge && it.0 > from && REMOVING.contains(&it.2.kind);
+        let removed = notes.iter().find(is_end).map(|it| it.0);
+        let until = removed.into_iter().chain(next_crash(&crashes, edge, from)).min();
+        let refusals = moment.past.notes(&[note::LACKS_LEASE]);
+        if from < asked + moment.config.ttl
+            && !refusals.iter().any(|it| (it.0, it.1) == (from, edge))
+        {
+            lanes.bars.extend(original.copy(edge, version, from, until));
+        }
+    }
+}
+
+/// A change that an edge has called stored, until the origin confirms it or the edge crashes.
+fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, edge: NodeId, from: Time) {
+    let confirmations = arrivals(moment.past, &INFO, edge, &["written"]);
+    let confirmed = confirmations.iter().find(|it| it.asked > Some(from)).map(|it| it.time);
+    let crash = next_crash(&moment.past.crashes(), edge, from);
+    let until = confirmed.into_iter().chain(crash).min();
+    let id = if until.is_some() && until == crash { "is-lost" } else { "in-memory" };
+    lanes.bars.push(bar(
+        edge,
+        from,
+        until,
+        Cell::new(Phrase::new(id), Tint::Warning, id == "is-lost"),
+    ));
+}

@@ -1,0 +1,54 @@
+//! The customers who have no answer yet, over time.
+
+use super::Moment;
+use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shop::config::GATEWAY;
+use crate::shop::protocol_info::INFO;
+use alloc::collections::BTreeMap;
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::Time;
+use faultline_kernel::illustration::{Bar, Cell, Chart, PastRequest, Phrase, Series, Tint};
+
+/// How many of the latest requests of some kinds were open, at each time at which that changed.
+fn open(moment: &Moment<'_>, is_wanted: &dyn Fn(&PastRequest) -> bool) -> Vec<(Time, u64)> {
+    let mut changes = BTreeMap::<Time, i64>::from([(Time::ZERO, 0)]);
+    let (requests, crashes) = (latest(moment.past.requests()), moment.past.crashes());
+    for request in requests.iter().filter(|it| it.node == GATEWAY && is_wanted(it)) {
+        let crash = || crashes.iter().find(|it| it.1 == GATEWAY && it.0 >= request.asked);
+        *changes.entry(request.asked).or_default() += 1;
+        if let Some(end) = request.answer.map(|it| it.0).or_else(|| crash().map(|it| it.0)) {
+            *changes.entry(end).or_default() -= 1;
+        }
+    }
+    let mut count = 0_u64;
+    let point = |(time, change)| {
+        count = count.saturating_add_signed(change);
+        (time, count)
+    };
+    changes.into_iter().map(point).collect()
+}
+
+/// Those who buy beside those who only look.
+pub(super) fn chart(moment: &Moment<'_>) -> Chart {
+    let curve = |id, tint, looks: bool| {
+        let is_wanted =
+            |it: &PastRequest| (INFO.requests[usize::from(it.kind)].id == "look") == looks;
+        Series::steps(Some(Phrase::new(id)), tint, open(moment, &is_wanted))
+    };
+    let series = vec![curve("buyers", Tint::Hue(2), false), curve("lookers", Tint::Hue(1), true)];
+    Chart::new(Phrase::new("unanswered"), series)
+}
+
+/// A bar on the lane of the gateway from when it has more requests than workers until one is free.
+pub(super) fn bars(moment: &Moment<'_>) -> Vec<Bar> {
+    let (mut bars, mut was_full) = (Vec::new(), false);
+    for (time, count) in open(moment, &|_| true) {
+        let is_full = count + u64::from(was_full) > moment.config.workers as u64;
+        if is_full != core::mem::replace(&mut was_full, is_full) {
+            let cell = Cell::new(Phrase::new("queues"), Tint::Warning, true);
+            switch(&mut bars, GATEWAY, time, is_full.then_some(cell));
+        }
+    }
+    bars
+}
