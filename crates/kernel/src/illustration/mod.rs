@@ -46,6 +46,9 @@ pub struct Illustration {
     pub tally: Option<(Phrase, Tint)>,
     /// The field of messages whose number gives them their [`Tint::Hue`], such as the term.
     pub hue_field: Option<&'static str>,
+    /// Whether most of its messages are background, so that a step shows only those that it points
+    /// at. Otherwise it leaves out only routine ones.
+    pub has_much_traffic: bool,
     /// The figure that explains the run.
     pub figure: Option<Figure>,
     /// Where it stands.

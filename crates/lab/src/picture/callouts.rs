@@ -1,10 +1,10 @@
 //! What stands beside a node: the property that broke there, and the client that asks it.
 
-use super::arrangement::Arrangement;
+use super::arrangement::{Arrangement, Detail};
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
-use super::shapes::{Colour, Paint, Subject};
+use super::shapes::{Colour, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::base::scene::Condition;
 use crate::catalogue::words::{self, TextArgument, plain, say};
@@ -25,6 +25,9 @@ const DIRECTIONS: u8 = 24;
 const LINGER_LATENCIES: u64 = 6;
 /// How many nodes have their clients shown.
 const CLIENTS_MAX: usize = 6;
+/// Among so many discs a callout keeps off the lines, of which so many pieces are looked at.
+const ROUTED_NODES_MAX: usize = 20;
+const PIECES_MAX: usize = 300;
 /// The width and height of each of several clients that wait.
 const WAITING_SIZE: f32 = 14.0;
 
@@ -236,10 +239,28 @@ fn connector(callout: Rect, node: Rect) -> [Point; 2] {
     [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
 }
 
+/// The pieces of the strong lines between a few discs, such as the route of a lookup.
+fn routes_between_discs<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
+    let mut pieces = Vec::new();
+    if matches!(nodes.detail, Detail::Disc(_)) && nodes.outlines.len() <= ROUTED_NODES_MAX {
+        for mark in &canvas.picture.marks {
+            if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
+                (mark.subject, mark.shapes.first())
+                && paint.stroke.is_some_and(|(colour, _)| colour != Colour::Rule)
+            {
+                pieces.extend(points.windows(2));
+            }
+        }
+    }
+    pieces.truncate(PIECES_MAX);
+    pieces
+}
+
 /// The best free place beside a node, and its cost: near, and away from where messages pass.
 fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Option<(f32, Rect)> {
     let outwards = (node.centre() - nodes.area.centre()).unit();
     let others = || nodes.outlines.iter().filter(|other| **other != node).take(16);
+    let routes = routes_between_discs(canvas, nodes);
     let candidate = |distance: f32, turn: u8| {
         let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
         let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);
@@ -252,6 +273,8 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
         }
         let is_reached = canvas.taken.iter().all(|it| *it == node || !it.is_crossed(start, end));
         let covered = others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count();
+        let covered =
+            covered + 4 * routes.iter().filter(|it| rect.is_crossed(it[0], it[1])).count();
         let cost = ((end - start).length() - 20.0).abs() - 14.0 * direction.dot(outwards);
         // Nearer to another node, it would seem to belong there.
         let off = |other: &Rect| (rect.centre() - other.centre()).length();

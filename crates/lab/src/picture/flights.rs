@@ -83,6 +83,11 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) 
             false => (None, Colour::Soft),
         };
         let is_pointed = may_be_pointed && step.is_at_message(way, words.as_deref());
+        let is_background = message.kind.routine || run.illustration.has_much_traffic;
+        if step.is_pointing() && is_background && !is_pointed && message.fate != MessageState::Held
+        {
+            continue;
+        }
         let route = route(nodes, way);
         // The simulator loses a message halfway. That is drawn where its way is blocked.
         let obstacle = network::obstacle(run.scene, nodes, way, &route);

@@ -29,6 +29,8 @@ const OUTLINE_WIDTH: f32 = 2.5;
 const HALO_WIDTH: f32 = 6.0;
 /// How many messages in flight are looked at.
 const LIT_MESSAGES_MAX: usize = 200;
+/// A higher part of a figure gets a pale outline, which leaves its contents the first thing to see.
+const FIGURE_HEIGHT_MIN: f32 = 120.0;
 
 /// The pointer of a moment. Without one it draws nothing.
 pub(super) struct Pointing<'a> {
@@ -213,7 +215,10 @@ fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
         if let Some(radius) = spot.radius {
             let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
             let rect = Rect::at(first, last - first);
-            if let Subject::Message(_) | Subject::Link(..) = subject {
+            if rect.size().y > FIGURE_HEIGHT_MIN && subject == Subject::Figure {
+                halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, OUTLINE_WIDTH)));
+                first_halo = first_halo.min(spot.mark);
+            } else if let Subject::Message(_) | Subject::Link(..) = subject {
                 halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, HALO_WIDTH)));
                 first_halo = first_halo.min(spot.mark);
             } else {

@@ -6,10 +6,10 @@ use super::{BitTorrent, Disk, Message};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Cell, Chart, Column, Figure, Grid, Illustrated, Illustration, Phrase, Region, Series,
-    Sign, Structure, Tint, Trace,
+    Bars, Cell, Chart, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase,
+    Region, Series, Sign, Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// Up to so many peers and pieces, each peer has a cell for each piece.
 const GRID_MAX: u32 = 10;
@@ -31,14 +31,18 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.regions.extend(peer.map(region));
     }
     let peers = config.leechers + 1;
+    picture.has_much_traffic = true;
+    picture.stage_needed = (peers <= BARS_MAX).then_some([830, 490]);
+    picture.figure_place = FigurePlace::Right(if peers <= BARS_MAX { 46 } else { 42 });
     if peers.max(config.pieces) <= GRID_MAX {
         // The count is the title, because on a phone there is no space for both.
         picture.figure = Some(Figure::Grid(pieces(moment)));
         return picture;
     }
     picture.tally = Some((sent(moment), Tint::Plain));
-    picture.figure = Some(match peers {
-        ..=BARS_MAX => Figure::Bars(counts(moment)),
+    picture.figure = Some(match (peers, config.free_rider) {
+        (_, Some(rider)) => Figure::Chart(race(moment, rider)),
+        (..=BARS_MAX, None) => Figure::Bars(counts(moment)),
         _ => Figure::Chart(progress(moment)),
     });
     picture
@@ -99,14 +103,22 @@ fn bans(moment: &Moment<'_>) -> Vec<Trace> {
 }
 
 /// The last piece of each peer that did not have the right hash.
-fn discarded(moment: &Moment<'_>) -> Column {
-    let mut cells = alloc::vec![None; moment.members.len()];
+fn discarded(moment: &Moment<'_>, rows: usize) -> Column {
+    let mut cells = alloc::vec![None; rows];
     for (_, peer, discards) in moment.past.notes(&[note::DISCARDS]) {
         let mut cell = Cell::new(Phrase::of(discards.args[0]), Tint::Warning, true);
         cell.sign = Some(Sign::new("Trash2"));
         cells[peer.index()] = Some(cell);
     }
     Column::new(Phrase::new("discarded"), cells)
+}
+
+/// How many running leechers have a piece. One that could be lost stands out.
+fn copies(moment: &Moment<'_>, piece: u32) -> Cell {
+    let running = moment.nodes().skip(1).filter_map(|(_, node, _)| node);
+    let count = running.filter(|it| it.file.pieces.contains(&piece)).count() as u64;
+    let tint = if count <= 1 { Tint::Warning } else { Tint::Plain };
+    Cell::new(Phrase::new("times").with("count", count), tint, count == 0)
 }
 
 fn pieces(moment: &Moment<'_>) -> Grid {
@@ -122,7 +134,8 @@ fn pieces(moment: &Moment<'_>) -> Grid {
         Some((to, piece))
     });
     let from_seed: BTreeSet<(NodeId, u64)> = sends.collect();
-    let mut grid = Grid::new(sent(moment), &peers);
+    let (mut grid, counts_copies) = (Grid::new(sent(moment), &peers), moment.focus == "copies");
+    grid.rows.extend(counts_copies.then(|| (Phrase::new("copies"), None)));
     for piece in 1..=moment.config.pieces {
         let cell = |(peer, file): (NodeId, &Disk)| {
             let (tint, filled) = match file.pieces.contains(&piece) {
@@ -136,7 +149,9 @@ fn pieces(moment: &Moment<'_>) -> Grid {
             };
             Some(Cell::new(Phrase::of(piece), tint, filled))
         };
-        grid.columns.push(Column::new(Phrase::of(piece), files(moment).map(cell).collect()));
+        let mut cells: Vec<_> = files(moment).map(cell).collect();
+        cells.extend(counts_copies.then(|| Some(copies(moment, piece))));
+        grid.columns.push(Column::new(Phrase::of(piece), cells));
     }
     let look = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
     grid.key = Vec::from([
@@ -146,30 +161,49 @@ fn pieces(moment: &Moment<'_>) -> Grid {
     ]);
     grid.key.extend(moment.config.skip_hash.then(|| look("damaged", Tint::Warning, true)));
     if moment.config.damages.is_some() && !moment.config.skip_hash {
-        grid.columns.push(discarded(moment));
+        grid.columns.push(discarded(moment, grid.rows.len()));
         grid.key.push(look("wrong-hash", Tint::Warning, true));
     }
     grid
 }
 
 fn counts(moment: &Moment<'_>) -> Bars {
-    let bar = |(peer, file): (NodeId, &Disk)| {
-        let is_free_rider = moment.config.free_rider == Some(peer);
-        let tint = if is_free_rider { Tint::Warning } else { FROM_OTHERS };
-        (Phrase::of(peer), file.pieces.len() as u64, tint)
-    };
+    let bar =
+        |(peer, file): (NodeId, &Disk)| (Phrase::of(peer), file.pieces.len() as u64, FROM_OTHERS);
     let title = Phrase::new("counts").with("pieces", moment.config.pieces);
     Bars::new(title, files(moment).map(bar).collect())
 }
 
+/// How many pieces these leechers have had together. Only the latest notes are known, so the curve
+/// is counted back from the present.
+fn held(moment: &Moment<'_>, is_counted: &dyn Fn(NodeId) -> bool) -> Vec<(Time, u64)> {
+    let counted = files(moment).skip(1).filter(|it| is_counted(it.0));
+    let now: u64 = counted.map(|(_, file)| file.pieces.len() as u64).sum();
+    let arrivals = moment.past.notes(&[note::HAS_PIECE]);
+    let times = arrivals.iter().rev().filter(|it| is_counted(it.1)).map(|it| it.0);
+    let mut points: Vec<_> = times.chain([Time::ZERO]).zip((0..=now).rev()).collect();
+    points.reverse();
+    points
+}
+
+/// The pieces of the free rider, and those of the other leechers on average.
+fn race(moment: &Moment<'_>, rider: NodeId) -> Chart {
+    let others = u64::from(moment.config.leechers.max(2) - 1);
+    let mut average = held(moment, &|it| it != rider);
+    average.iter_mut().for_each(|it| it.1 /= others);
+    average.dedup_by_key(|it| it.1);
+    let series = Vec::from([
+        Series::steps(Some(Phrase::new("average")), FROM_OTHERS, average),
+        Series::steps(Some(Phrase::of(rider)), Tint::Warning, held(moment, &|it| it == rider)),
+    ]);
+    let mut chart = Chart::new(Phrase::new("counts").with("pieces", moment.config.pieces), series);
+    chart.whole = Some(moment.config.pieces.into());
+    chart
+}
+
 /// The pieces that all leechers have together, and those that the first seed has sent.
 fn progress(moment: &Moment<'_>) -> Chart {
-    // Only the latest notes are known, so the curve is counted back from the present.
-    let held: u64 = files(moment).skip(1).map(|(_, file)| file.pieces.len() as u64).sum();
-    let arrivals = moment.past.notes(&[note::HAS_PIECE]);
-    let counted = arrivals.iter().rev().zip((1..=held).rev());
-    let mut all: Vec<_> = counted.map(|((time, ..), count)| (*time, count)).collect();
-    all.reverse();
+    let all = held(moment, &|_| true);
     let sent = moment.past.notes(&[note::SEED_SENDS]).into_iter().filter_map(|(time, _, sends)| {
         let Value::Number(count) = sends.args[2] else { return None };
         Some((time, count))

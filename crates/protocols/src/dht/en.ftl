@@ -125,7 +125,6 @@ dht-picture-says = { $owner ->
    *[other] { $origin } says that { $owner } has “{ $text }”
     }
 dht-picture-finger = finger
-dht-picture-successor = successor
 dht-picture-arc = the positions that a node owns
 dht-picture-knows-successor = to its successor
 dht-picture-hop = a hop of the search
@@ -133,4 +132,11 @@ dht-picture-no-hop = a finger, or no answer
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching
-dht-picture-predecessor = predecessor: { $before }
+dht-picture-predecessor = follows { $before }, it believes
+dht-picture-belongs = but it belongs to { $owner }
+dht-picture-skips = The ring skips { $count ->
+    [one] one node
+   *[other] { $count } nodes
+    }
+dht-picture-focus = The ring
+dht-picture-focus-positions = The ring, with positions

@@ -18,6 +18,8 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 const ROUTE_STAYS: Span = Span(300_000);
 /// How many lookups are shown if they began at the same time.
 const LOOKUPS_MAX: usize = 2;
+/// Among more nodes than these, none says that its predecessor is down.
+const DETAILED_MAX: usize = 8;
 
 /// The lookup of a client.
 struct Search {
@@ -48,7 +50,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
             .push(RingKey::new(key_of(search.text).0.into(), Cell::new(text, Tint::Plain, true)));
     }
     searches.retain(|it| it.found.is_none_or(|(_, time)| moment.now.since(time) <= ROUTE_STAYS));
-    ring.centre = centre(&searches, rings.len());
+    let on_ring = nodes.iter().flatten().filter(|it| it.is_member()).count();
+    let skipped = on_ring.saturating_sub(cycle_length(&nodes, &rings));
+    ring.centre = centre(&searches, rings.len(), skipped);
+    if let [search] = &searches[..]
+        && let Some(owner) = true_owner(moment, search).filter(|it| is_wrong(search, *it))
+    {
+        ring.centre.insert(1, Phrase::new("belongs").with("owner", owner));
+    }
     for search in &searches {
         add_route(moment, search, &mut ring.chords);
     }
@@ -66,8 +75,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
         ring.arcs
             .extend(before.map(|before| RingArc::new(position(before), position(id), tint(id))));
     }
-    add_successors(config, &nodes, &mut ring, &|node| (rings.len() > 1).then(|| tint(node)));
-    ring.shows_positions = true;
+    add_successors(&nodes, &mut ring, &|node| (rings.len() > 1).then(|| tint(node)));
+    ring.shows_positions = moment.focus == "positions";
     let legend = [
         (RingPart::Arc, "arc"),
         (RingPart::Rim, "knows-successor"),
@@ -77,6 +86,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     ring.legend = legend.map(|(part, id)| (part, Phrase::new(id))).into();
     picture.figure = Some(Figure::KeyRing(ring));
     picture.figure_place = FigurePlace::Alone;
+    picture.stage_needed = Some(if config.nodes <= 8 { [720, 440] } else { [820, 490] });
+    picture.has_much_traffic = true;
     picture.traces = Some(Vec::new());
     picture
 }
@@ -129,8 +140,30 @@ fn searches(moment: &Illustrated<'_, Dht>) -> Vec<Search> {
     all
 }
 
-fn centre(searches: &[Search], rings: usize) -> Vec<Phrase> {
-    let rings = Phrase::new("rings").with("count", rings as u64);
+/// How many nodes the successors lead through, if they form one ring.
+fn cycle_length(nodes: &[Option<&Node>], rings: &[NodeId]) -> usize {
+    let [first] = *rings else { return nodes.len() };
+    let next =
+        |id: &NodeId| nodes[id.index()]?.successors.first().copied().filter(|it| *it != first);
+    core::iter::successors(Some(first), next).take(nodes.len()).count()
+}
+
+/// The running member that comes next after the item.
+fn true_owner(moment: &Illustrated<'_, Dht>, search: &Search) -> Option<NodeId> {
+    let members = moment.nodes().filter(|(_, node, _)| node.is_some_and(Node::is_member));
+    let distance = |id: &NodeId| key_of(search.text).distance_to(moment.config.position(*id));
+    members.map(|(member, ..)| member.id).min_by_key(distance)
+}
+
+fn is_wrong(search: &Search, owner: NodeId) -> bool {
+    search.found.is_some_and(|it| it.0 != owner)
+}
+
+fn centre(searches: &[Search], rings: usize, skipped: usize) -> Vec<Phrase> {
+    let rings = match skipped {
+        0 => Phrase::new("rings").with("count", rings as u64),
+        _ => Phrase::new("skips").with("count", skipped as u64),
+    };
     let about = |id, search: &Search| {
         let phrase = Phrase::new(id).with("text", search.text).with("hops", search.hops);
         phrase.with("origin", search.origin).with("owner", search.found.map(|it| it.0))
@@ -172,7 +205,9 @@ fn add_route(moment: &Illustrated<'_, Dht>, search: &Search, chords: &mut Vec<Tr
         }
     }
     if let Some((owner, _)) = search.found {
-        return chords.push(Trace::arrow(last, owner, Tint::Good));
+        let is_wrong = true_owner(moment, search).is_some_and(|it| is_wrong(search, it));
+        let tint = if is_wrong { Tint::Warning } else { Tint::Good };
+        return chords.push(Trace::arrow(last, owner, tint));
     }
     let Some(node) = &moment.storages[search.origin.index()].node else { return };
     for finger in node.fingers.iter().flatten().filter(|it| node.successors.first() != Some(it)) {
@@ -183,9 +218,8 @@ fn add_route(moment: &Illustrated<'_, Dht>, search: &Search, chords: &mut Vec<Tr
     }
 }
 
-/// An arrow from each node to its successor. The longest one says what it is.
+/// An arrow from each node to its successor.
 fn add_successors(
-    config: &Config,
     nodes: &[Option<&Node>],
     ring: &mut KeyRing,
     tint_of_ring: &dyn Fn(NodeId) -> Option<Tint>,
@@ -197,12 +231,7 @@ fn add_successors(
         let is_drawn = ring.chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
         (!is_drawn).then(|| Trace::arrow(from, to, tint.unwrap_or(Tint::Quiet)))
     };
-    let mut arrows: Vec<Trace> = (0..).map(NodeId).zip(nodes).filter_map(arrow).collect();
-    let length = |it: &&mut Trace| config.position(it.from).distance_to(config.position(it.to));
-    if let Some(longest) = arrows.iter_mut().max_by_key(length) {
-        longest.words = Some(Phrase::new("successor"));
-    }
-    ring.rim = arrows;
+    ring.rim = (0..).map(NodeId).zip(nodes).filter_map(arrow).collect();
 }
 
 /// What sets a node apart from the other members.
@@ -212,8 +241,7 @@ fn status(id: NodeId, node: &Node, nodes: &[Option<&Node>], searches: &[Search])
         (Stage::Outside, _) => Some(Phrase::new("outside")),
         (Stage::Joining(_), _) => Some(Phrase::new("joins")),
         _ if searches.iter().any(asks) => Some(Phrase::new("searches")),
-
-        (_, Some(before)) if nodes[before.index()].is_none() => {
+        (_, Some(before)) if nodes[before.index()].is_none() && nodes.len() <= DETAILED_MAX => {
             Some(Phrase::new("predecessor").with("before", before))
         }
         (Stage::Member, _) => None,

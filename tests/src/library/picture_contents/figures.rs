@@ -64,7 +64,7 @@ fn curves_are_named_at_their_ends_and_a_comparison_is_dashed() {
 fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
     let marks = [
         ("detector", "crash", 1_400_000, "n3 crashes"),
-        ("balancer", "two-choices", 400_000, "the work alone"),
+        ("balancer", "one-large", 1_000_000, "Server crashes"),
         ("partitioning", "hot-key", 400_000, "an equal share"),
     ];
     for (protocol, story, time_us, words) in marks {

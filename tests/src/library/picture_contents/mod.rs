@@ -7,4 +7,5 @@ mod raft;
 mod replicas;
 mod rings;
 mod services;
+mod shares;
 mod steps;

@@ -78,8 +78,8 @@ fn a_cache_shows_a_stale_copy_and_a_change_that_is_lost() {
 fn a_balancer_shows_its_old_report_beside_the_true_queue() {
     let Some(picture) = picture_at("balancer", "old-information", 500_000) else { return };
     assert_has(&card(&picture, 1), "Server C|reported 0");
-    assert_has(&card(&picture, 4), "queue|10");
-    assert!(figure(&picture).iter().any(|text| text.starts_with("median")));
+    let in_queue = texts(&picture, |it| it == Subject::InFigure(NodeId(3)));
+    assert_eq!(in_queue.iter().filter(|it| it.parse::<u32>().is_ok()).count(), 10);
 }
 
 #[test]

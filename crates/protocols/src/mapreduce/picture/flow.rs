@@ -9,7 +9,7 @@ use faultline_kernel::illustration::{Branch, Cell, Illustrated, Phrase, Tint, Tr
 use faultline_kernel::{NodeId, ShortText};
 
 /// How many sums stand in one line.
-const WORDS_PER_LINE: usize = 3;
+const WORDS_PER_LINE: usize = 2;
 
 /// What the nodes hold of the last job.
 struct Progress<'a> {

@@ -1,5 +1,5 @@
 //! The picture: the coordinator among its workers, and below them the data on its way through the
-//! phases. With a slow worker the schedule says more.
+//! phases; or the schedule.
 
 mod flow;
 mod schedule;
@@ -16,9 +16,9 @@ use faultline_kernel::{NodeId, ShortText};
 
 pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     let (mut picture, mut places) = (Illustration::default(), Vec::new());
-    // The workers stand in two rows, half of them on each side of the coordinator.
-    let columns = u8::try_from(moment.config.workers.div_ceil(2)).unwrap_or(1);
-    let middle = columns.div_ceil(2);
+    let is_schedule = moment.focus == "schedule";
+    // The workers stand in one row, below the coordinator.
+    let workers = u8::try_from(moment.config.workers).unwrap_or(1);
     for (member, node, _) in moment.nodes() {
         let (coordinator, worker) = match node {
             Some(Node::Coordinator(coordinator)) => (Some(coordinator), None),
@@ -27,21 +27,25 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
         };
         if member.id == COORDINATOR {
             picture.cards.push(coordinator_card(coordinator));
-            places.push([middle, 1]);
+            places.push([workers - 1, 0]);
         } else {
-            let rank = u8::try_from(member.rank).unwrap_or(0);
             let is_slow = moment.config.slow_worker == Some(member.id);
-            picture.cards.push(worker_card(member.id, worker, is_slow));
-            places.push([rank / 2 + u8::from(rank / 2 >= middle), rank % 2 * 2]);
+            let mut card = worker_card(member.id, worker, is_slow);
+            if !is_schedule {
+                (card.tint, card.rows) = (Some(Tint::node(member.id)), Vec::new());
+            }
+            picture.cards.push(card);
+            places.push([2 * u8::try_from(member.rank).unwrap_or(0), 1]);
         }
     }
     picture.structure = Structure::Places(places);
     picture.traces = Some(given_up(moment));
-    let (figure, percent) = match moment.config.slow_worker {
-        Some(_) => (Figure::Lanes(schedule::lanes(moment)), 46),
-        None => (Figure::Tree(flow::tree(moment)), 58),
+    picture.has_much_traffic = true;
+    (picture.figure, picture.figure_place) = match is_schedule {
+        true => (Some(Figure::Lanes(schedule::lanes(moment))), FigurePlace::Alone),
+        false => (Some(Figure::Tree(flow::tree(moment))), FigurePlace::Below(64)),
     };
-    (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
+    picture.stage_needed = (is_schedule && workers <= 4).then_some([820, 480]);
     picture
 }
 
@@ -88,11 +92,11 @@ fn worker_card(id: NodeId, worker: Option<&Worker>, is_slow: bool) -> Card {
     let letter = char::from_u32(u32::from('A') + id.0 - 1).unwrap_or('?');
     let name = Phrase::new("worker").with("letter", ShortText::format(format_args!("{letter}")));
     let mut card = Card::new(if is_slow { Sign::new("Snail") } else { Sign::SERVER }, Some(name));
-    card.tint = Some(Tint::node(id));
+    card.tint = Some(if is_slow { Tint::Warning } else { schedule::MAP });
     let task = worker.and_then(|it| it.task.as_ref()).filter(|it| it.phase != TaskPhase::Finished);
     card.status = Some(task.map_or(Phrase::new("is-idle"), |task| task_name(task.task)));
     let pieces = worker.into_iter().flat_map(|worker| worker.map_output.keys());
-    let cells = pieces.map(|piece| Cell::new(Phrase::of(piece + 1), Tint::node(id), true));
+    let cells = pieces.map(|piece| Cell::new(Phrase::of(piece + 1), schedule::MAP, true));
     card.rows.push(Row::memory("has-maps", Content::Cells(cells.collect(), 0)));
     card
 }

@@ -1,5 +1,6 @@
-//! The picture: the queue of each server, what the balancer believes of them, and how long the
-//! clients have waited.
+//! The picture: each server with its queue, what the balancer believes of them, and a figure.
+
+mod figures;
 
 use super::config::BALANCER;
 use super::protocol_info::note;
@@ -9,13 +10,17 @@ use crate::shared::declare::service_cards::{counted, dots, lettered};
 use alloc::vec::Vec;
 use core::iter::{once, repeat};
 use faultline_kernel::illustration::{
-    Card, Content, Figure, Histogram, Illustrated, Illustration, PastRequest, Phrase, Row, Sign,
-    Structure, Tint, Trace,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Structure,
+    Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Span, Value};
+use faultline_kernel::{NodeId, NodeSpec, Value};
 
 /// So many servers stand in one column, and the balancer's card lists them.
 const COLUMN_MAX: u32 = 6;
+/// With more servers than these, no stage has space for a row of each.
+const ROWS_MAX: u32 = 16;
+/// A queue of this length is the first thing to see.
+const OVERLOADED_MIN: usize = 8;
 
 /// Two servers with the numbers of their requests; first the one that was picked.
 type Draw = [(NodeId, u64); 2];
@@ -39,7 +44,20 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
         picture.structure = Structure::Places(Vec::from([[0, 0], [1, 0]]));
     }
     picture.traces = Some(traces(config, balancer, draw));
-    picture.figure = Some(Figure::Histogram(waits(moment)));
+    let is_listed = config.servers <= ROWS_MAX;
+    let is_dense = config.servers > 4 || config.database.is_some();
+    let (figure, percent) = match moment.focus {
+        "queues" if is_listed => {
+            picture.cards.iter_mut().skip(1).for_each(|card| card.rows.clear());
+            (Figure::Grid(figures::queues(moment, draw)), if is_dense { 42 } else { 50 })
+        }
+        "passes" if is_listed => (Figure::Grid(figures::passes(moment, balancer)), 52),
+        "answers" => (Figure::Chart(figures::answers(moment)), 44),
+        _ => (Figure::Histogram(figures::waits(moment)), 30),
+    };
+    (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Right(percent));
+    picture.stage_needed = (!is_dense).then_some([if percent > 44 { 880 } else { 780 }, 460]);
+    picture.has_much_traffic = true;
     picture
 }
 
@@ -53,6 +71,7 @@ fn on_both_sides(servers: u32) -> Structure {
 
 fn balancer_card(config: &Config, balancer: Option<&Balancer>, draw: Option<Draw>) -> Card {
     let mut card = Card::new(Sign::new("Split"), Some(Phrase::new("balancer")));
+    card.tint = Some(Tint::Plain);
     card.status = Some(Phrase::new(match config.policy {
         Policy::Random => "random",
         Policy::RoundRobin => "round-robin",
@@ -105,8 +124,9 @@ fn worker_card(config: &Config, member: &NodeSpec, worker: &Worker) -> Card {
         true => Phrase::new("is-idle"),
         false => Phrase::new("is-busy"),
     };
-    card.status = Some(status.with("queue", worker.queue.len() as u64).with("done", worker.done));
-    card.tint = is_slow.then_some(Tint::Warning);
+    card.status = Some(status.with("done", worker.done));
+    card.tint = Some(if is_slow { Tint::Warning } else { Tint::Hue(1) });
+    card.is_filled = worker.queue.len() >= OVERLOADED_MIN;
     // The first request is being worked on.
     let tints = once(Tint::Good).chain(repeat(Tint::Hue(1)));
     // The smallest card has no space for a label beside the queue.
@@ -143,17 +163,4 @@ fn traces(config: &Config, balancer: Option<&Balancer>, draw: Option<Draw>) -> V
     let servers = || nodes(config.server_numbers());
     let stored = servers().filter_map(|it| Some(Trace::line(it, config.database_node()?)));
     servers().enumerate().map(link).chain(stored).collect()
-}
-
-fn waits(moment: &Illustrated<'_, LoadBalancing>) -> Histogram {
-    let mut requests = moment.past.requests();
-    requests.retain(|request| request.node == BALANCER);
-    let wait = |request: &PastRequest| Some(request.answer?.0.since(request.asked));
-    let mut histogram =
-        Histogram::new(Phrase::new("waits"), requests.iter().filter_map(wait).collect());
-    let open = requests.len() - histogram.samples.len();
-    histogram.others.push((open as u64, Phrase::new("unanswered")));
-    histogram.marks.push((moment.config.work, Phrase::new("work")));
-    histogram.axis_min = Span(10 * moment.config.work.0);
-    histogram
 }

@@ -1,6 +1,8 @@
 //! The picture: which server has which key, and which keys the last change has moved. With
 //! consistent hashing that is the ring; with the other rules the servers are buckets above a table.
 
+mod handover;
+
 use super::config::{Config, ROUTER, Rule};
 use super::node_state::{Disk, Node, Router, ServerList};
 use super::protocol_info::note;
@@ -63,7 +65,15 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
         picture.cards.push(cluster.server_card(member.id, node));
     }
     let (summary, tint) = cluster.summary();
-    if config.rule == Rule::Ring && config.work.is_none() {
+    if moment.focus == "handover" {
+        let keys = config.keys.min(KEYS_SHOWN_MAX);
+        picture.figure = Some(Figure::Lanes(handover::lanes(moment, &cluster.disks, keys)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([820, 490]));
+        return picture;
+    } else if config.rule == Rule::Ring && config.work.is_none() {
+        picture.stage_needed =
+            Some(if config.servers <= ROWS_MAX { [780, 470] } else { [860, 510] });
+        picture.has_much_traffic = true;
         picture.figure = Some(Figure::KeyRing(cluster.ring(summary)));
         picture.figure_place = FigurePlace::Alone;
         picture.traces = Some(Vec::new());
@@ -77,13 +87,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
         let hot = passed.iter().filter(|(.., note)| note.args[0] == HOT_KEY.into()).count();
         let tally = Phrase::new("hot").with("hot", hot as u64).with("all", passed.len() as u64);
         picture.tally = Some((tally, Tint::Warning));
+        picture.has_much_traffic = true;
     }
     let is_small = config.keys <= KEYS_SHOWN_MAX;
     let (figure, percent) = match config.rule {
         _ if config.work.is_some() => {
-            ((config.servers <= ROWS_MAX).then(|| Figure::Bars(load(moment))), 32)
+            ((config.servers <= ROWS_MAX).then(|| Figure::Bars(load(moment))), 42)
         }
-        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 36),
+        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 40),
         Rule::Rendezvous | Rule::Ring => {
             ((is_small && config.servers <= ROWS_MAX).then(|| Figure::Grid(cluster.bids())), 57)
         }
@@ -218,6 +229,8 @@ impl<'a> Cluster<'a> {
         card.rows.push(Row::new(Phrase::default(), keys).on_disk());
         if self.config.work.is_some() {
             card.rows.insert(0, Row::memory("queue", self.queue(node)));
+            card.is_filled = self.config.hot > 0 && disk.keys.contains(&HOT_KEY);
+            card.status = card.is_filled.then(|| Phrase::new("has-hot-key")).or(card.status);
         }
         card
     }
@@ -285,16 +298,17 @@ impl<'a> Cluster<'a> {
         (is_few || !cell.filled || self.is_misplaced(key)).then(|| RingKey::new(position, cell))
     }
 
-    /// The server of each key before the last change, and its server now.
+    /// The server of each key before the last change, and its server after it.
     fn remainders(&self) -> Grid {
-        let rows = ["before", "now"].map(|id| (Phrase::new(id), None));
+        let rows = ["before", "after"].map(|id| (Phrase::new(id), None));
+        let has_moved = self.keys.iter().any(|key| key.moved().is_some());
         let mut grid = Grid::with_rows(Phrase::new("remainders"), rows.into());
         grid = grid.with_key("has-stayed", "has-moved");
         let cell =
             |server, filled| Cell::new(Phrase::of(letter(server)), Tint::node(server), filled);
         for key in &self.keys {
             let now = key.holder().map(|server| cell(server, key.moved().is_none()));
-            let cells = [key.before.map(|server| cell(server, true)), now];
+            let cells = [key.before.map(|server| cell(server, true)), now.filter(|_| has_moved)];
             grid.columns.push(Column::new(Phrase::of(key.number), cells.into()));
         }
         grid

@@ -1,0 +1,80 @@
+//! Who got which request, task and key: balancer, MapReduce, partitioning, Chord and BitTorrent.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_lab::{Scenario, library_scenario};
+
+fn of_node(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
+}
+
+#[test]
+fn a_request_that_was_never_answered_stays_among_the_latest() {
+    let Some(picture) = picture_at("balancer", "passed-once", 980_000) else { return };
+    assert_eq!(of_node(&picture, 3), ["Server B", "6", "38", "42"]);
+}
+
+#[test]
+fn a_request_that_is_passed_again_stands_at_both_servers() {
+    let Some(picture) = picture_at("balancer", "crash", 510_000) else { return };
+    let has_it = |server| of_node(&picture, server).contains(&"10");
+    assert_eq!([2, 3, 4, 5].map(has_it), [false, true, true, false]);
+}
+
+#[test]
+fn the_schedule_shows_the_maps_that_a_crash_has_lost_and_who_does_them_again() {
+    let Some(picture) = picture_at("mapreduce", "started-again", 417_000) else { return };
+    for (worker, task) in [(4, "map 3: lost"), (4, "map 7: lost"), (5, "map 3 again")] {
+        assert!(of_node(&picture, worker).contains(&task), "{task}");
+    }
+    assert!(of_node(&picture, 5).contains(&"map 4"));
+}
+
+#[test]
+fn a_new_server_has_a_bar_for_its_keys_only_if_they_arrive() {
+    for (story, has_them) in [("copies-kept", true), ("deleted-early", false)] {
+        let Some(picture) = picture_at("partitioning", story, 290_000) else { return };
+        assert_eq!(of_node(&picture, 6).contains(&"has keys 5, 9, 12, 17"), has_them, "{story}");
+    }
+}
+
+#[test]
+fn a_wrong_answer_of_a_lookup_is_not_drawn_as_a_right_one() {
+    let Some(picture) = picture_at("dht", "ignored-newcomer", 2_024_000) else { return };
+    assert!(texts(&picture, |_| true).contains(&"but it belongs to n8"));
+    let last_hop =
+        picture.marks.iter().filter(|it| it.subject == Subject::Link(NodeId(6), NodeId(0)));
+    let colours = last_hop.flat_map(|it| &it.shapes).filter_map(|shape| match shape {
+        Shape::Path(_, paint) => Some(paint.stroke?.0),
+        _ => None,
+    });
+    assert_eq!(colours.collect::<Vec<_>>(), [Colour::Warning]);
+}
+
+#[test]
+fn the_copies_of_a_piece_are_counted_without_the_seed() {
+    let Some(picture) = picture_at("bittorrent", "random-pieces", 2_450_000) else { return };
+    let all = texts(&picture, |it| it == Subject::Figure);
+    let count = |text| all.iter().filter(|it| **it == text).count();
+    assert_eq!([count("8×"), count("0×")], [7, 1]);
+}
+
+#[test]
+fn the_usual_picture_of_a_balancer_has_the_waiting_times() {
+    if faultline_lab::words::id(&["balancer", "title"]).is_none() {
+        return;
+    }
+    let scenario = library_scenario("balancer", "one-slow").expect("it is there");
+    let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+    go_to(&mut session, Time(1_000_000));
+    let mut has = |focus, start| {
+        session.set_focus(focus);
+        let picture = session.picture(Point::new(900.0, 520.0));
+        texts(&picture, |_| true).iter().any(|text| text.starts_with(start))
+    };
+    assert!(has("", "median") && has("", "the work alone") && !has("queues", "median"));
+    assert!(!has("no such focus", "median"), "an unknown focus changes nothing");
+    assert_eq!(session.scenario().staging.focus(), "queues");
+}
