@@ -87,13 +87,21 @@ pub struct Region {
     pub nodes: Vec<NodeId>,
     /// Its colour.
     pub tint: Tint,
+    /// Whether it lies around its nodes like a rubber band, instead of being a box.
+    pub is_tight: bool,
 }
 
 impl Region {
     /// An area around these nodes.
     #[must_use]
     pub fn new(name: Phrase, nodes: Vec<NodeId>, tint: Tint) -> Self {
-        Self { name, nodes, tint }
+        Self { name, nodes, tint, is_tight: false }
+    }
+
+    /// The same, tight around its nodes: for areas whose intersection is the point.
+    #[must_use]
+    pub fn tight(self) -> Self {
+        Self { is_tight: true, ..self }
     }
 }
 
