@@ -18,7 +18,7 @@ pub(super) enum Detail {
 }
 
 /// From the best to the smallest, each with the gap that it needs where messages pass.
-const DETAILS: [(Detail, f32); 18] = [
+const DETAILS: [(Detail, f32); 19] = [
     (Detail::Card(208.0, usize::MAX), 130.0),
     (Detail::Card(176.0, usize::MAX), 90.0),
     (Detail::Card(152.0, usize::MAX), 62.0),
@@ -29,6 +29,7 @@ const DETAILS: [(Detail, f32); 18] = [
     (Detail::Card(112.0, 0), 32.0),
     (Detail::Card(96.0, 0), 22.0),
     (Detail::Card(64.0, 0), 14.0),
+    (Detail::Card(cards::NAME_ONLY, 0), 14.0),
     (Detail::Disc(22.0), 26.0),
     (Detail::Disc(18.0), 12.0),
     (Detail::Disc(15.0), 4.0),
@@ -63,7 +64,7 @@ impl Arrangement {
         area: Rect,
         contents: &[NodeContents],
     ) -> Option<Self> {
-        // The smallest card has little but a name, so it serves only nodes that have one.
+        // The smallest cards have little but a name, so they serve only nodes that have one.
         let has_names = contents.iter().any(|node| node.tag.is_some());
         let is_card =
             |it: &Detail| matches!(it, Detail::Card(wide, _) if has_names || *wide > 64.0);

@@ -11,6 +11,9 @@ use crate::base::scene::{Condition, SceneNode};
 
 const PADDING: f32 = 8.0;
 pub(super) const HEADING_HEIGHT: f32 = 45.0;
+/// The width of a card that has nothing but its name, and its height.
+pub(super) const NAME_ONLY: f32 = 48.0;
+const NAME_HEIGHT: f32 = 31.0;
 const LINE_HEIGHT: f32 = 21.0;
 /// The width of a sign with the gap behind it.
 const SIGN_WIDTH: f32 = 23.0;
@@ -24,7 +27,8 @@ pub(super) fn size(contents: &NodeContents, detail: Detail) -> Point {
                 0 => 0.0,
                 rows => float(rows) * LINE_HEIGHT + 6.0,
             };
-            Point::new(width.max(needed), HEADING_HEIGHT + rows)
+            let height = if width <= NAME_ONLY { NAME_HEIGHT } else { HEADING_HEIGHT + rows };
+            Point::new(width.max(needed), height)
         }
         Detail::Disc(radius) => Point::new(radius, radius) * 2.0,
     }
@@ -45,7 +49,8 @@ pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
     name(canvas, contents, row(outline.top + 16.0));
     // Thin letters are narrower, and the protocol's own words say more than the role.
     let fonts = contents.status.iter().flat_map(|it| [(it, Font::SMALL_BOLD), (it, Font::SMALL)]);
-    let fitting = fonts.into_iter().find(|(status, font)| font.width(status) <= right - left);
+    let mut fonts = fonts.filter(|_| outline.size().y > NAME_HEIGHT + 1.0);
+    let fitting = fonts.find(|(status, font)| font.width(status) <= right - left);
     if fitting.is_none_or(|(status, _)| *status != contents.status[0]) {
         canvas.picture.left_out.push(contents.status[0].clone());
     }
