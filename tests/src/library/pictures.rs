@@ -190,44 +190,6 @@ mod contents {
     }
 
     #[test]
-    fn paxos_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
-        let before = picture_at("paxos", "adopted-value", 167_000);
-        let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
-        assert!(messages.contains(&"Promise 2 (1: blue)"), "{messages:?}");
-        let acceptor = texts(&before, |it| it == Subject::Node(NodeId(2)));
-        assert_eq!(
-            acceptor,
-            ["n3", "Acceptor 1", "refuses below 2", "promised", "ballot 2", "accepted", "1: blue"]
-        );
-        let count = |picture: &Picture, word: &str| {
-            let in_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_));
-            texts(picture, in_figure).iter().filter(|it| **it == word).count()
-        };
-        assert_eq!([count(&before, "blue"), count(&before, "chosen")], [1, 0]);
-        let after = picture_at("paxos", "adopted-value", 196_000);
-        assert_eq!([count(&after, "blue"), count(&after, "chosen")], [4, 1]);
-    }
-
-    #[test]
-    fn a_vote_that_no_disk_has_yet_chooses_nothing() {
-        let mut scenario =
-            faultline_lab::library_scenario("paxos", "two-phases").expect("it is there");
-        scenario.network.disk_us = [40_000; 2];
-        let mut session = without_story(&scenario);
-        let mut seen = [false; 2];
-        for millis in (0..400).step_by(5) {
-            go_to(&mut session, Time(millis * 1_000));
-            let picture = session.picture(LAPTOP);
-            let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
-            let saved = on_cards.iter().filter(|text| text.contains(": ")).count();
-            let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
-            assert!(saved >= 2 || !is_chosen, "at {millis} ms");
-            seen[usize::from(is_chosen)] = true;
-        }
-        assert_eq!(seen, [true; 2]);
-    }
-
-    #[test]
     fn the_curve_of_a_rumour_counts_the_sites_that_have_heard_it() {
         for (time_us, count) in [(0, "know it: 0"), (20_000_000, "know it: 16")] {
             let picture = picture_at("rumour", "spreads", time_us);

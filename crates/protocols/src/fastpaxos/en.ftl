@@ -157,6 +157,9 @@ fastpaxos-badge = round { $number }
 
 ## The picture
 
+fastpaxos-picture-focus = Table of rounds
+fastpaxos-picture-focus-delays = Message delays
+fastpaxos-picture-focus-timeline = Timeline
 fastpaxos-picture-coordinator = { $count ->
     [one] Coordinator
    *[other] Coordinator { $number }
@@ -167,28 +170,47 @@ fastpaxos-picture-learner = { $count ->
     [one] Learner
    *[other] Learner { $number }
     }
-fastpaxos-picture-wants = wants
-fastpaxos-picture-chosen = learned
-fastpaxos-picture-promised = promise
-fastpaxos-picture-promises = promises
-fastpaxos-picture-accepted = accepted
-fastpaxos-picture-agree = agree
+fastpaxos-picture-agree = { $count } agree
 fastpaxos-picture-ballot = round { $ballot }
-fastpaxos-picture-vote = { $ballot }: { $value }
 fastpaxos-picture-stands-by = stands by
-fastpaxos-picture-prepares = prepares round { $ballot }
+fastpaxos-picture-prepares = starts round { $ballot }
 fastpaxos-picture-has-opened = fast round { $ballot }
-fastpaxos-picture-proposes = proposes { $ballot }: { $value }
-fastpaxos-picture-preempted = round { $ballot } refused
-fastpaxos-picture-takes-any = takes any value
+fastpaxos-picture-proposes = proposes { $value }
+fastpaxos-picture-preempted = was refused
+fastpaxos-picture-wishes = wants { $value }
+fastpaxos-picture-takes-any = takes any
+fastpaxos-picture-holds = has { $value }
 fastpaxos-picture-is-free = no promise
-fastpaxos-picture-is-bound = refuses below { $ballot }
 fastpaxos-picture-waits = is listening
-fastpaxos-picture-knows = knows the value
+fastpaxos-picture-knows = knows: { $value }
+fastpaxos-picture-is-bound = promised { $ballot }
 fastpaxos-picture-two-values = { $first }, { $last }
-fastpaxos-picture-rounds = Rounds: fast needs { $fast }, classic { $classic }
-fastpaxos-picture-fast = { $ballot } fast
-fastpaxos-picture-classic = { $ballot } classic
-fastpaxos-picture-has-accepted = accepted
-fastpaxos-picture-has-promised = only promised
+fastpaxos-picture-reports = reports
+fastpaxos-picture-refused = refused
 fastpaxos-picture-is-chosen = chosen
+fastpaxos-picture-prepare = Prepare { $ballot }
+fastpaxos-picture-has-promised = promised { $ballot }
+fastpaxos-picture-gives-promise = promises { $ballot }
+fastpaxos-picture-refuses = refuses { $value }
+fastpaxos-picture-forgets = forgets promise { $ballot }
+fastpaxos-picture-learns = learns { $value }
+fastpaxos-picture-backs-off = waits
+fastpaxos-picture-gives-way = gives way
+fastpaxos-picture-chosen-band = { $value } is chosen
+fastpaxos-picture-chosen-too = { $value } is chosen too
+fastpaxos-picture-rounds = A fast round needs { $fast } votes, a classic one { $classic }
+fastpaxos-picture-fast = fast round { $ballot }
+fastpaxos-picture-classic = round { $ballot }
+fastpaxos-picture-told = heard
+fastpaxos-picture-voted = accepted
+fastpaxos-picture-reported = as the coordinator sees it
+fastpaxos-picture-no-report = nothing
+fastpaxos-picture-unheard = ?
+fastpaxos-picture-from-round = round { $ballot }
+fastpaxos-picture-at-most = { $value } at most
+fastpaxos-picture-may-be-chosen = { $count }: enough
+fastpaxos-picture-cannot-be-chosen = { $count }: too few
+fastpaxos-picture-proposal = round { $ballot }: { $value }
+fastpaxos-picture-has-accepted = round { $ballot }: { $value }
+fastpaxos-picture-delay = delay { $number }
+fastpaxos-picture-is-idle = no request

@@ -4,6 +4,7 @@ mod figures;
 mod gossip;
 mod lanes;
 mod raft;
+mod paxos;
 mod replicas;
 mod rings;
 mod services;

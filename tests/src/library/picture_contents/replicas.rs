@@ -96,22 +96,6 @@ fn the_areas_of_a_write_and_a_read_overlap_only_if_the_quorums_do() {
 }
 
 #[test]
-fn logs_have_gaps_until_a_new_leader_fills_them() {
-    let Some(before) = picture_at("multipaxos", "new-leader-holes", 172_670) else { return };
-    assert_eq!(["gap", "no-op"].map(|text| count_in_figure(&before, text)), [2, 0]);
-    let Some(after) = picture_at("multipaxos", "new-leader-holes", 614_031) else { return };
-    assert_eq!(["gap", "no-op"].map(|text| count_in_figure(&after, text)), [0, 5]);
-}
-
-#[test]
-fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
-    let Some(fast) = picture_at("fastpaxos", "collision", 92_600) else { return };
-    assert_eq!(["red", "blue", "chosen"].map(|text| count_in_figure(&fast, text)), [3, 2, 0]);
-    let Some(classic) = picture_at("fastpaxos", "collision", 118_900) else { return };
-    assert_eq!(["red", "chosen"].map(|text| count_in_figure(&classic, text)), [6, 1]);
-}
-
-#[test]
 fn the_lanes_show_what_a_traitor_told_each_replica() {
     let Some(picture) = picture_at("pbft", "two-stories", 77_000) else { return };
     let told = |node| texts(&picture, |it| it == Subject::InFigure(NodeId(node)));

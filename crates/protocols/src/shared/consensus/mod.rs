@@ -1,7 +1,10 @@
-//! Ballots, quorums, and what the checkers of the Paxos protocols record of them.
+//! Ballots, quorums, and what the checkers and pictures of the Paxos protocols make of them.
 //! They never know a knob or the messages of one variant.
 
 pub(crate) mod ballot;
+pub(crate) mod ballot_deeds;
 pub(crate) mod ballot_history;
+pub(crate) mod ballot_lanes;
 pub(crate) mod ballot_picture;
+pub(crate) mod ballot_table;
 pub(crate) mod quorum;

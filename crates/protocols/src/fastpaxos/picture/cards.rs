@@ -1,0 +1,71 @@
+//! Each node with what it is doing. The figure has what the acceptors hold.
+
+use super::super::node_state::{Acceptor, Coordinator, Node, Phase, Role};
+use super::super::{Config, Disk, show};
+use super::Moment;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::ballot_picture::{fill, name};
+use alloc::vec::Vec;
+use faultline_kernel::NodeSpec;
+use faultline_kernel::illustration::{Card, Phrase, Sign, Tint};
+
+pub(super) fn all(moment: &Moment<'_>) -> Vec<Card> {
+    moment.nodes().map(|(member, node, disk)| card(moment.config, member, node, disk)).collect()
+}
+
+fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
+    let (sign, id, count) = match member.class {
+        "proposer" => (Sign::new("Megaphone"), "proposer", config.roles.proposers),
+        "acceptor" => (Sign::new("Stamp"), "acceptor", config.roles.acceptors),
+        "learner" => (Sign::new("BookOpen"), "learner", config.roles.learners),
+        _ => (Sign::new("Gavel"), "coordinator", config.roles.coordinators),
+    };
+    let concern = match node.map(|node| &node.role) {
+        Some(Role::Proposer(proposer)) => proposer.client_value,
+        Some(Role::Coordinator(Coordinator { phase: Phase::Proposing(value, _), .. })) => {
+            Some(*value)
+        }
+        Some(Role::Coordinator(_) | Role::Acceptor(_) | Role::Learner(_)) | None => None,
+    };
+    let mut card = Card::new(sign, Some(name(id, member).with("count", count)));
+    card.status = node.map(|node| status(config, node));
+    card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
+    fill(&mut card, node.and_then(|node| node.chosen).or(disk.accepted));
+    card
+}
+
+fn status(config: &Config, node: &Node) -> Phrase {
+    if let Some(vote) = node.chosen {
+        return Phrase::new("knows").with("value", vote.value);
+    }
+    match &node.role {
+        Role::Proposer(it) => match it.client_value {
+            Some(value) => Phrase::new("wishes").with("value", value),
+            None => Phrase::new("is-idle"),
+        },
+        Role::Learner(_) => match show::vote_count(node, config) {
+            Some(votes) => Phrase::new("agree").with("count", votes.yes.len() as u64),
+            None => Phrase::new("waits"),
+        },
+        Role::Acceptor(acceptor) => acceptor_status(acceptor),
+        Role::Coordinator(coordinator) => {
+            let phrase = match coordinator.phase {
+                Phase::Idle => Phrase::new("stands-by"),
+                Phase::Preparing(_) => Phrase::new("prepares"),
+                Phase::FastRoundOpen(_) => Phrase::new("has-opened"),
+                Phase::Proposing(value, _) => Phrase::new("proposes").with("value", value),
+                Phase::Preempted(_) => Phrase::new("preempted"),
+            };
+            phrase.with("ballot", coordinator.tried)
+        }
+    }
+}
+
+fn acceptor_status(acceptor: &Acceptor) -> Phrase {
+    match (acceptor.accepted, acceptor.promised) {
+        _ if show::may_accept_any(acceptor) => Phrase::new("takes-any"),
+        (Some(vote), _) => Phrase::new("holds").with("value", vote.value),
+        (None, Ballot::NONE) => Phrase::new("is-free"),
+        (None, promised) => Phrase::new("is-bound").with("ballot", promised),
+    }
+}

@@ -1,0 +1,73 @@
+//! The servers that chose a command, and those that promised a later ballot. Paxos is safe because
+//! the two have a server in common.
+
+use super::super::protocol_info::note;
+use super::{Moment, arrivals, notes, tint_of};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::ballot_deeds::ballot_of;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{PastNote, Phrase, Region, Tint};
+use faultline_kernel::{NodeId, Value};
+
+/// A command that a leader has found to be chosen.
+struct Choice {
+    command: Value,
+    slot: Value,
+    ballot: Ballot,
+    servers: Vec<NodeId>,
+}
+
+/// How many of the latest choices are looked at.
+const CHOICES_MAX: usize = 16;
+
+pub(super) fn regions(moment: &Moment<'_>) -> Vec<Region> {
+    let (choices, starts) = (choices(moment), notes(moment, &[note::PREPARES]));
+    let ballot = |start: &&PastNote| ballot_of(start.2.args[0]);
+    let highest = starts.iter().max_by_key(ballot);
+    let is_lower = |it: Ballot| highest.is_some_and(|highest| it < ballot(&highest));
+    let inherited = choices.iter().rfind(|it| is_lower(it.ballot)).or(choices.last());
+    let is_rival =
+        |it: &&Choice| inherited.is_some_and(|to| to.slot == it.slot && to.command != it.command);
+    let shown: Vec<&Choice> = inherited.into_iter().chain(choices.iter().rfind(is_rival)).collect();
+    let chose = |it: &&Choice| {
+        let name = Phrase::new("chose").with("command", it.command).with("slot", it.slot);
+        Region::new(name, it.servers.clone(), tint_of(it.command)).tight()
+    };
+    // If quorums may miss each other, those of the last two ballots may be such.
+    let before = starts.iter().filter(|it| is_lower(ballot(it))).max_by_key(ballot);
+    let starts =
+        before.filter(|_| moment.config.sabotage.quorums_may_miss).into_iter().chain(highest);
+    let later = starts.filter(|start| shown.iter().all(|it| it.ballot < ballot(start)));
+    shown.iter().map(chose).chain(later.map(|start| promisers(moment, start))).collect()
+}
+
+fn choices(moment: &Moment<'_>) -> Vec<Choice> {
+    let votes = notes(moment, &[note::PROPOSES, note::ACCEPTS]);
+    let choice = |(time, leader, told): &PastNote| {
+        let [.., command, slot] = told.args;
+        let same = votes.iter().filter(|it| it.0 <= *time && it.2.args[..2] == [command, slot]);
+        let ballot = same.clone().rfind(|it| it.1 == *leader)?.2.args[2];
+        // A leader that has promised a higher ballot proposes without accepting.
+        let has_voted = |it: &&PastNote| it.2.args[2] == ballot && it.2.args[3] != Value::Nothing;
+        let servers = same.filter(has_voted).map(|it| it.1).collect();
+        Some(Choice { command, slot, ballot: ballot_of(ballot), servers })
+    };
+    let chosen = notes(moment, &[note::IS_CHOSEN]);
+    chosen[chosen.len().saturating_sub(CHOICES_MAX)..].iter().filter_map(choice).collect()
+}
+
+/// The candidate of a ballot, and those whose promises it has counted.
+fn promisers(moment: &Moment<'_>, (start, candidate, told): &PastNote) -> Region {
+    let ends = notes(moment, &[note::LEADS, note::PREPARES, note::IS_PREEMPTED]);
+    let end = ends.iter().find(|it| {
+        it.1 == *candidate && (it.0 > *start || it.2.kind == note::LEADS && it.0 == *start)
+    });
+    let mut servers = Vec::from([*candidate]);
+    for (time, from, asked) in arrivals(moment, *candidate, &["promise", "report"]) {
+        let is_in_time = asked >= Some(*start) && end.is_none_or(|end| time <= end.0);
+        servers.extend((is_in_time && !servers.contains(&from)).then_some(from));
+    }
+    let is_enough = servers.len() >= moment.config.phase1_quorum.enough as usize;
+    let (id, tint) = if is_enough { ("promisers", Tint::Good) } else { ("too-few", Tint::Warning) };
+    Region::new(Phrase::new(id).with("ballot", told.args[0]), servers, tint).tight()
+}

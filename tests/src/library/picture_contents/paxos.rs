@@ -1,0 +1,183 @@
+//! The pictures of Paxos, Multi-Paxos and Fast Paxos.
+
+use crate::library::pictures::{go_to, outlines, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, Session, library_scenario, words};
+use serde_json::json;
+
+const LAPTOP: Point = Point::new(900.0, 520.0);
+
+/// The run of a story without its steps, in the usual picture; `None` without its protocol.
+fn usual(protocol: &str, story: &str, change: impl Fn(&mut Scenario)) -> Option<Session> {
+    words::id(&[protocol, "title"])?;
+    let scenario = library_scenario(protocol, story).expect("it is there");
+    let mut written = serde_json::to_value(scenario).expect("it can be written");
+    (written["focus"], written["steps"]) = (json!(""), json!([]));
+    let mut scenario: Scenario = serde_json::from_value(written).expect("it can be read");
+    change(&mut scenario);
+    Some(open(&scenario))
+}
+
+fn counts<const N: usize>(picture: &Picture, words: [&str; N]) -> [usize; N] {
+    let all = texts(picture, |it| matches!(it, Subject::Figure | Subject::InFigure(_)));
+    words.map(|word| all.iter().filter(|it| it.replace('\u{a0}', " ") == word).count())
+}
+
+/// The texts in the row or on the lane of `n1`, `n2` and so on.
+fn row(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
+}
+
+/// The numbers of the nodes within each tight area.
+fn areas(picture: &Picture) -> Vec<Vec<u32>> {
+    let members = |line: &[Point]| {
+        let is_within = |it: &(NodeId, Rect, f32)| {
+            let side = |two: &[Point]| (two[1] - two[0]).turned().dot(it.1.centre() - two[0]);
+            line.windows(2).all(|two| side(two) >= 0.0)
+                || line.windows(2).all(|two| side(two) <= 0.0)
+        };
+        outlines(picture).iter().filter(|it| is_within(it)).map(|it| it.0.0 + 1).collect()
+    };
+    let figure = picture.marks.iter().filter(|mark| mark.subject == Subject::Figure);
+    let area = |shape: &Shape| match shape {
+        Shape::Path(line, paint) if paint.fill.is_some() => Some(members(line)),
+        _ => None,
+    };
+    figure.flat_map(|mark| &mark.shapes).filter_map(area).collect()
+}
+
+/// The left and right end of each bar of a node with these words.
+fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
+    let own = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(number - 1)));
+    let ends = |shapes: &[Shape]| match shapes {
+        [Shape::Box(bar, ..), Shape::Box(..), Shape::Text(_, text, ..)] if text == words => {
+            Some([bar.left, bar.right])
+        }
+        _ => None,
+    };
+    own.filter_map(|mark| ends(&mark.shapes)).collect()
+}
+
+#[test]
+fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
+    let Some(before) = picture_at("paxos", "adopted-value", 167_000) else { return };
+    let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
+    assert!(messages.contains(&"Promise 2 (1: blue)"), "{messages:?}");
+    let card = texts(&before, |it| it == Subject::Node(NodeId(2)));
+    let held = ["Acceptor 1", "refuses below 2", "promised", "ballot 2", "accepted", "1: blue"];
+    assert!(card.ends_with(&held), "{card:?}");
+    assert_eq!(row(&before, 3), ["Acceptor 1", "promise", "blue", "reports", "blue"]);
+    assert_eq!(counts(&before, ["quorum", "chosen"]), [1, 0]);
+    let Some(after) = picture_at("paxos", "adopted-value", 196_000) else { return };
+    assert_eq!(counts(&after, ["blue", "quorum", "chosen"]), [5, 2, 1]);
+}
+
+#[test]
+fn a_vote_that_no_disk_has_yet_chooses_nothing() {
+    let slow_disks = |scenario: &mut Scenario| scenario.network.disk_us = [40_000; 2];
+    let Some(mut session) = usual("paxos", "two-phases", slow_disks) else { return };
+    let mut seen = [false; 2];
+    for millis in (0..400).step_by(5) {
+        go_to(&mut session, Time(millis * 1_000));
+        let picture = session.picture(LAPTOP);
+        let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
+        let saved = on_cards.iter().filter(|text| text.contains(": ")).count();
+        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
+        assert!(saved >= 2 || !is_chosen, "at {millis} ms");
+        seen[usize::from(is_chosen)] = true;
+    }
+    assert_eq!(seen, [true; 2]);
+}
+
+#[test]
+fn a_value_is_chosen_with_the_vote_that_completes_a_majority() {
+    for (time_us, count) in [(87_394, 0), (87_395, 1)] {
+        let Some(picture) = picture_at("paxos", "two-phases", time_us) else { return };
+        assert_eq!(counts(&picture, ["Phase 1", "blue is chosen"]), [1, count]);
+    }
+}
+
+#[test]
+fn a_duel_has_promises_and_refusals_and_no_vote() {
+    let Some(picture) = picture_at("paxos", "duelling-proposers", 102_000) else { return };
+    let words = ["promised 2", "no", "accepted blue", "accepted red"];
+    assert_eq!(counts(&picture, words), [3, 6, 0, 0]);
+}
+
+#[test]
+fn quorums_overlap_unless_they_are_too_small() {
+    let cases: [(_, _, _, [&[u32]; 2]); 5] = [
+        ("paxos", "acceptor-crash", 390_000, [&[3, 4], &[3, 5]]),
+        ("paxos", "quorums-wrong", 99_700, [&[3, 4], &[5, 6]]),
+        ("multipaxos", "moved-server", 330_000, [&[1, 2, 3], &[3, 4, 5]]),
+        ("multipaxos", "quorums-right", 468_000, [&[1, 2], &[2, 3, 4, 5]]),
+        ("multipaxos", "quorums-wrong", 134_000, [&[1, 2], &[3, 4]]),
+    ];
+    for (protocol, story, time_us, quorums) in cases {
+        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        assert_eq!(areas(&picture), quorums, "{protocol}/{story}");
+    }
+}
+
+#[test]
+fn logs_have_gaps_until_a_new_leader_fills_them() {
+    let Some(before) = picture_at("multipaxos", "new-leader-holes", 172_670) else { return };
+    assert_eq!(counts(&before, ["gap", "no-op"]), [2, 0]);
+    let Some(after) = picture_at("multipaxos", "new-leader-holes", 614_031) else { return };
+    assert_eq!(counts(&after, ["gap", "no-op"]), [0, 5]);
+}
+
+#[test]
+fn a_log_says_what_became_of_a_repeated_request() {
+    for (story, count) in [("asked-twice", [2, 0]), ("applied-twice", [0, 2])] {
+        let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
+        assert_eq!(counts(&picture, ["repeat: skipped", "applied again"]), count);
+    }
+}
+
+#[test]
+fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
+    let Some(fast) = picture_at("multipaxos", "lease-fast-clocks", 310_000) else { return };
+    assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "bound to n1")[0][1]);
+    assert_eq!(counts(&fast, ["two leaders with a lease"]), [1]);
+    let Some(safe) = picture_at("multipaxos", "lease", 320_000) else { return };
+    let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "bound to n1"));
+    assert!(!held.is_empty() && held.iter().all(|bar| bar[1] < granted[0][1]));
+}
+
+#[test]
+fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
+    let Some(mut session) = usual("fastpaxos", "collision", |_| {}) else { return };
+    for (time_us, count) in [(92_600, [3, 2, 0]), (118_900, [6, 2, 1])] {
+        go_to(&mut session, Time(time_us));
+        assert_eq!(counts(&session.picture(LAPTOP), ["red", "blue", "chosen"]), count);
+    }
+}
+
+#[test]
+fn a_collision_doubles_the_message_delays() {
+    for (story, count) in [("fast-round", [1, 0]), ("collision", [1, 1])] {
+        let Some(picture) = picture_at("fastpaxos", story, 143_000) else { return };
+        assert_eq!(counts(&picture, ["delay 2", "delay 4"]), count);
+    }
+}
+
+#[test]
+fn a_coordinator_counts_the_silent_acceptors_for_each_value() {
+    let words = ["?", "4: enough", "3: too few", "3: enough"];
+    for (story, count) in [("recovery", [4, 1, 1, 0]), ("bare-majority", [4, 1, 0, 1])] {
+        let Some(picture) = picture_at("fastpaxos", story, 381_000) else { return };
+        assert_eq!(counts(&picture, words), count, "{story}");
+    }
+}
+
+#[test]
+fn eleven_nodes_keep_their_names_above_the_table_on_a_phone() {
+    let Some(mut session) = usual("fastpaxos", "one-vote", |_| {}) else { return };
+    go_to(&mut session, Time(950_000));
+    let picture = session.picture(Point::new(390.0, 440.0));
+    assert!(texts(&picture, |it| it == Subject::Node(NodeId(2))).contains(&"Coordinator 3"));
+    assert_eq!(counts(&picture, ["chosen"]), [1]);
+}
