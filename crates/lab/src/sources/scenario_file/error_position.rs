@@ -2,7 +2,7 @@
 
 use super::spelling::stem;
 use crate::PathStep;
-use serde_json::value::RawValue;
+use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use toml::Spanned;
@@ -42,18 +42,43 @@ pub(super) fn in_json(text: &str, path: &[PathStep]) -> Option<(usize, usize)> {
     let mut part: &str = text;
     for step in path {
         let next = match step {
-            PathStep::Key(key) => serde_json::from_str::<BTreeMap<String, &RawValue>>(part)
-                .ok()
-                .and_then(|all| find(key, all.iter().map(|(key, value)| (&**key, value.get())))),
-            PathStep::Item(item) => serde_json::from_str::<Vec<&RawValue>>(part)
-                .ok()
-                .and_then(|items| items.get(*item).map(|value| value.get())),
+            PathStep::Key(key) => {
+                let entries = entries_of(part);
+                find(key, entries.iter().map(|(key, value)| (&**key, *value)))
+            }
+            PathStep::Item(item) => parts_after('[', part).get(*item).copied(),
         };
         let Some(next) = next else { break };
         part = next;
     }
     let start = part.as_ptr() as usize - text.as_ptr() as usize;
     (start > 0).then(|| line_and_column(text, start))
+}
+
+/// The texts of the values of an object of JSON, by their keys.
+fn entries_of(object: &str) -> BTreeMap<String, &str> {
+    let parts = parts_after('{', object);
+    let mut entries = BTreeMap::new();
+    for [key, value] in parts.as_chunks().0 {
+        entries.extend(serde_json::from_str(key).ok().map(|key| (key, *value)));
+    }
+    entries
+}
+
+/// The texts of the items of a list, or of the keys and values of an object in turn; none if the
+/// JSON begins with another bracket. The feature `raw_value` of `serde_json` would find them, but it
+/// puts a second parser and the formatting of floats into the first load of the page.
+fn parts_after(bracket: char, json: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut rest = json.trim_start().strip_prefix(bracket);
+    while let Some(text) = rest.map(str::trim_start) {
+        let mut values = serde_json::Deserializer::from_str(text).into_iter::<IgnoredAny>();
+        let Some(Ok(_)) = values.next() else { break };
+        let (part, after) = text.split_at(values.byte_offset());
+        parts.push(part);
+        rest = after.trim_start().strip_prefix([',', ':']);
+    }
+    parts
 }
 
 /// The entry with this key, or else with another spelling of it.
@@ -107,5 +132,17 @@ mod tests {
         assert_eq!(in_json(text, &path(&["inputs", "1", "at_us"])), Some((5, 16)));
         assert_eq!(in_json(text, &path(&["inputs", "1", "node"])), Some((5, 5)));
         assert_eq!(in_json(text, &path(&["nowhere"])), None);
+    }
+
+    #[test]
+    fn brackets_and_commas_in_texts_do_not_divide_json() {
+        let text = r#" {"a\"]": [",:}" ,[], 1.5,{}] , "b" :null}"#;
+        assert_eq!(
+            parts_after('{', text),
+            [r#""a\"]""#, r#"[",:}" ,[], 1.5,{}]"#, "\"b\"", "null"]
+        );
+        assert_eq!(in_json(text, &path(&["a\"]", "3"])), Some((1, 27)));
+        assert_eq!(in_json(text, &path(&["a\"]", "1", "0"])), Some((1, 19)));
+        assert_eq!(in_json(text, &path(&["0"])), None);
     }
 }
