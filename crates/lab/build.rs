@@ -60,7 +60,8 @@ fn list<'a>(
 
 /// The source of the catalogue: for each protocol the statics with all that belongs to it, and an
 /// entry that refers to them. In chunks, only the first protocol is referred to, with the text of
-/// its first scenario. Everything else is returned by functions that load the chunk in which it is.
+/// its first scenario and the figure of its usual picture, the grid. Everything else is returned by
+/// functions that load the chunk in which it is.
 fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
     let (mut statics, mut entries, mut arms) = (String::new(), String::new(), String::new());
     for id in ids {
@@ -77,11 +78,12 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
              static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
              table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"))));\n"
         );
-        statics += &picture_kit::source(&name, &protocols.join(id));
+        statics += &picture_kit::source(&name, &protocols.join(id), |_| true);
         statics += &bundle(&name, &name, &scenario_texts(&scenarios, usize::MAX));
         let included = match in_chunks {
             false => format!("Some(&{name})"),
             true if *id == ids[0] => {
+                statics += &picture_kit::source("FIRST", &protocols.join(id), |it| *it == "Grid");
                 statics += &bundle("FIRST", &name, &scenario_texts(&scenarios, 1));
                 "Some(&FIRST)".to_owned()
             }
@@ -113,7 +115,7 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
 fn bundle(name: &str, protocol: &str, scenarios: &str) -> String {
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{protocol}_WORDS, picture_kit: &{protocol}_KIT, scenarios: &[{scenarios}] }};\n"
+         words: &{protocol}_WORDS, picture_kit: &{name}_KIT, scenarios: &[{scenarios}] }};\n"
     )
 }
 

@@ -63,6 +63,24 @@ test("a link loads the protocol that it names, and another one in the address to
   assert.deepEqual(pageErrors, []);
 });
 
+test("another figure of the first protocol is loaded when it is chosen or linked", async (t) => {
+  const { page, pageErrors, files } = await open(t);
+  await page.locator(".scene").hover();
+  const choice = page.getByRole("combobox", { name: "Picture" });
+  await choice.waitFor();
+  assert.deepEqual(ownFiles(files), ["page"]);
+  const loaded = page.waitForResponse(/\/raft-/);
+  await choice.selectOption("terms");
+  await loaded;
+  const lane = page.locator(".picture .in-figure").first();
+  await page.waitForURL(/s1=/);
+  await lane.waitFor({ state: "attached" });
+  await page.reload();
+  await lane.waitFor({ state: "attached" });
+  assert.deepEqual(ownFiles(files), ["page", "raft", "page", "raft"]);
+  assert.deepEqual(pageErrors, []);
+});
+
 test("a file that cannot be loaded is a message, and the run stays", async (t) => {
   const { page } = await open(t);
   const title = await page.getByRole("heading", { level: 1 }).textContent();

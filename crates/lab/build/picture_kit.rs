@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-/// The source of the static `NAME_KIT` for the protocol in this folder.
-pub(crate) fn source(name: &str, folder: &Path) -> String {
+/// The source of the static `NAME_KIT` for the protocol in this folder, with those of its figures
+/// that are wanted.
+pub(crate) fn source(name: &str, folder: &Path, is_wanted: fn(&&str) -> bool) -> String {
     let text = [folder.join("picture.rs"), folder.join("picture")].map(|it| read(&it)).concat();
     let sign = |sign: &str| format!("({sign:?}, &icondata_lu::Lu{sign}),");
     let signs: String = names_after(&text, "Sign::new(\"").map(sign).collect();
     let arm = |kind| format!("faultline_kernel::illustration::Figure::{kind}(it) => Some(it),");
-    let arms: String = names_after(&text, "Figure::").map(arm).collect();
+    let arms: String = names_after(&text, "Figure::").filter(is_wanted).map(arm).collect();
     let figure = match arms.is_empty() {
         true => "|_| None".to_owned(),
         false => format!("|figure| match figure {{ {arms} _ => None }}"),

@@ -138,6 +138,13 @@ impl Source {
             return LoadOutcome::Unavailable;
         }
         let scenario = self.read();
+        // The first load has the figure of the usual picture only.
+        if let Ok(scenario) = &scenario
+            && !scenario.staging.focus().is_empty()
+            && !load_protocol(&scenario.protocol).await
+        {
+            return LoadOutcome::Unavailable;
+        }
         if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !load_swarm_page().await {
             return LoadOutcome::Unavailable;
         }

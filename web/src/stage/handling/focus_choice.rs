@@ -2,8 +2,11 @@
 
 use super::HandlingProps;
 use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Session, load_protocol, protocol_title};
 use crate::base::words;
+use crate::state::lab_handle::LabHandle;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -19,6 +22,9 @@ pub(super) fn view(props: &HandlingProps) -> Html {
         {
             lab.change(|session| session.set_focus(&select.value()));
             send.emit(UserAction::Redraw);
+            if !select.value().is_empty() {
+                spawn_local(load_figures(lab.clone(), send.clone()));
+            }
         }
     });
     // A browser ignores `selected` of an option that the user has once chosen, so it is replaced.
@@ -37,4 +43,17 @@ pub(super) fn view(props: &HandlingProps) -> Html {
             </select>
         </span>
     }
+}
+
+/// The first load has the figure of the usual picture only; the others come with the protocol.
+async fn load_figures(lab: LabHandle, send: Callback<UserAction>) {
+    let protocol = lab.read(Session::protocol);
+    if !load_protocol(protocol).await {
+        let text = words::say("page-not-loaded", &[("protocol", protocol_title(protocol).into())]);
+        return send.emit(UserAction::Banner(Some(text)));
+    }
+    // As a change of the session, so that the picture as text follows too.
+    let focus = lab.read(|session| session.focus().to_owned());
+    lab.change(|session| session.set_focus(&focus));
+    send.emit(UserAction::Redraw);
 }
