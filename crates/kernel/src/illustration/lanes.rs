@@ -83,19 +83,27 @@ pub struct LaneArrow {
     pub words: Option<Phrase>,
     /// Their colour.
     pub tint: Tint,
+    /// Whether they are left out once they have arrived or are lost.
+    pub is_hidden: bool,
 }
 
 impl LaneArrow {
     /// What a node sent at this time.
     #[must_use]
     pub fn sent(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
-        Self { node, time, is_sent: true, peer: None, words, tint }
+        Self { node, time, is_sent: true, peer: None, words, tint, is_hidden: false }
     }
 
     /// What a node received at this time.
     #[must_use]
     pub fn received(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
         Self { is_sent: false, ..Self::sent(node, time, words, tint) }
+    }
+
+    /// The same, left out of the past: for messages that add nothing, such as repeats.
+    #[must_use]
+    pub fn hidden(self) -> Self {
+        Self { is_hidden: true, ..self }
     }
 
     /// The same, only for messages to or from this node.

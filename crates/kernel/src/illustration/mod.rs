@@ -21,7 +21,7 @@ pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Su
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
 pub use tree::{Branch, Tree};
 
-use crate::NodeId;
+use crate::{NodeId, Time};
 use alloc::vec::Vec;
 
 /// What the picture of a moment shows beside messages, clients and faults.
@@ -44,7 +44,8 @@ pub struct Illustration {
     pub traces: Option<Vec<Trace>>,
     /// A line above the nodes with the count that matters, such as the sum of all money.
     pub tally: Option<(Phrase, Tint)>,
-    /// The field of messages whose number gives them their [`Tint::Hue`], such as the term.
+    /// The field of messages whose number gives them their [`Tint::Hue`], such as the term. A
+    /// text counts by the number that it ends with, as `x=2` does. Spaces separate several fields.
     pub hue_field: Option<&'static str>,
     /// Whether most of its messages are background, so that a step shows only those that it points
     /// at. Otherwise it leaves out only routine ones.
@@ -58,6 +59,9 @@ pub struct Illustration {
     /// The width and height of a stage on which all of it has space. On a larger one the picture is
     /// magnified, up to one and a half times.
     pub stage_needed: Option<[u16; 2]>,
+    /// When and where a client was answered that had asked for less than the properties promise.
+    /// What the checker reports there is not drawn as a violation, so the picture has to say it.
+    pub unpromised: Vec<(Time, NodeId)>,
 }
 
 /// How the nodes stand. On a tall stage, what leads from left to right leads downwards.

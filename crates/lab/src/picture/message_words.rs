@@ -46,9 +46,17 @@ fn described(
     }
     let id = [run.about.id, "message", kind.id, "short"];
     let words = is_known.then(|| run.say_if_known(&id, &fields)).flatten();
-    let tint = |(id, value): &(&str, Value)| match *value {
-        Value::Number(number) if run.illustration.hue_field == Some(id) => Tint::Hue(number),
-        other => Tint::Of(other),
+    let tint = |(id, value): &(&str, Value)| {
+        let mut hues = run.illustration.hue_field.unwrap_or_default().split(' ');
+        let number = match value {
+            _ if !hues.any(|it| it == *id) => None,
+            Value::Number(number) => Some(*number),
+            Value::Label(text) => {
+                text.as_str().split('=').next_back().and_then(|it| it.parse().ok())
+            }
+            _ => None,
+        };
+        number.map_or(Tint::Of(*value), Tint::Hue)
     };
     let colour = match (kind.exchange_role, kind.routine) {
         (ExchangeRole::Refusal, _) | (_, true) => Colour::Soft,

@@ -67,24 +67,27 @@ const TALLY_HEIGHT: f32 = 22.0;
 /// How many times a sparse picture is magnified at most.
 const MAGNIFIED_MAX: f32 = 1.5;
 
-/// Lays a scene out. The view of the run must be at its moment; `violation` is the event of the
-/// last property that broke before it.
+/// Lays a scene out. The view of the run must be at its moment; `violations` are the events in
+/// which properties broke before it.
 pub(crate) fn lay_out(
     play: &ScenarioRun,
     scene: &Scene,
-    violation: Option<u32>,
+    violations: &[u32],
     size: Point,
     direction: Direction<'_>,
 ) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
-    let run = ViewOfRun::new(play, scene, direction.focus());
+    let mut run = ViewOfRun::new(play, scene, direction.focus());
+    run.violation = violations.iter().copied().rfind(|event| {
+        play.run.log().get(*event).is_some_and(|it| run.is_promised(it.time, it.node_id()))
+    });
     let times = run.illustration.stage_needed.map_or(1.0, |[wide, high]| {
         let times = (size.x / f32::from(wide.max(1))).min(size.y / f32::from(high.max(1)));
         // Sixteenths keep the sizes of fonts exact.
         (times.clamp(1.0, MAGNIFIED_MAX) * 16.0).floor() / 16.0
     });
     let band = direction.band_height(size);
-    let mut picture = draw(&run, violation, size * (1.0 / times), band, direction);
+    let mut picture = draw(&run, size * (1.0 / times), band, direction);
     if times > 1.0 {
         picture.magnify(times);
     }
@@ -93,13 +96,7 @@ pub(crate) fn lay_out(
 }
 
 /// `band` is the height that stays free for the words of steps.
-fn draw(
-    run: &ViewOfRun<'_>,
-    violation: Option<u32>,
-    size: Point,
-    band: f32,
-    direction: Direction<'_>,
-) -> Picture {
+fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -> Picture {
     let (scene, mut canvas) = (run.scene, Canvas::default());
     canvas.picture.size = size;
     let stage = draw_tally(&mut canvas, run, Rect::at(Point::default(), size).grown(-MARGIN));
@@ -132,7 +129,7 @@ fn draw(
         }
     }
     regions::name(&mut canvas, &labels, nodes.area);
-    if let Some(event) = violation {
+    if let Some(event) = run.violation {
         callouts::draw_violation(&mut canvas, run, &nodes, event);
     }
     if !(run.illustration.has_quiet_clients && pointing.passes_over_clients()) {
@@ -214,12 +211,12 @@ fn draw_node(
             cards::CORNER_RADIUS
         }
     };
-    draw_halo(canvas, node, outline, radius);
+    draw_halo(canvas, node, contents.is_witness, outline, radius);
 }
 
 /// The line around a node that shows a violation, is suspected, or has settled.
-fn draw_halo(canvas: &mut Canvas, node: &SceneNode, outline: Rect, radius: f32) {
-    let ring = match (node.witness, node.suspected_by.is_empty(), node.settled) {
+fn draw_halo(canvas: &mut Canvas, node: &SceneNode, is_witness: bool, outline: Rect, radius: f32) {
+    let ring = match (is_witness, node.suspected_by.is_empty(), node.settled) {
         (true, ..) => Paint::line(Colour::Violation, 3.0),
         (_, false, _) => Paint::line(Colour::Warning, 1.5).dashed_if(true),
         (_, _, true) => Paint::line(Colour::Good, 1.5),

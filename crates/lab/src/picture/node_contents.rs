@@ -21,6 +21,8 @@ pub(super) struct NodeContents {
     pub(super) colour: Colour,
     /// Whether its heading is filled with that colour.
     pub(super) is_filled: bool,
+    /// Whether a violation shows at it.
+    pub(super) is_witness: bool,
     pub(super) lines: Vec<Line>,
 }
 
@@ -61,6 +63,7 @@ impl NodeContents {
             status: vec![plain(node.role_word)],
             colour: role_colour(node.role.shape),
             is_filled: false,
+            is_witness: node.witness && run.violation.is_some(),
             lines: Vec::new(),
         };
         match run.illustration.cards.get(node.id.index()) {

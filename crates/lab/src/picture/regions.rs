@@ -14,6 +14,9 @@ const REACH: f32 = 6.0;
 const REACH_STEP: f32 = 4.0;
 /// How many points the line around a tight area has.
 const HULL_STEPS: u8 = 48;
+/// Around nodes in a single row, areas reach so many times as far up and down, if there is space.
+const ROW_TIMES: f32 = 4.0;
+const NAME_SPACE: f32 = 20.0;
 
 /// The name of an area, its colour, and the places for the name, the best first.
 pub(super) type Label = (String, Colour, Vec<Point>);
@@ -34,7 +37,13 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
         let earlier = regions[..place].iter();
         let overlaps = earlier.filter(|it| it.1.iter().any(|node| members.contains(node)));
         let reach = REACH + REACH_STEP * float(overlaps.count().min(1));
-        let own = members.iter().map(|node| nodes.outlines[node.index()].grown(reach));
+        let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
+        let own = members.iter().map(|node| {
+            let rect = nodes.outlines[node.index()].grown(reach);
+            let space = (rect.top - nodes.area.top - NAME_SPACE).max(0.0);
+            let more = if is_row { (reach * (ROW_TIMES - 1.0)).min(space) } else { 0.0 };
+            Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }
+        });
         let own: Vec<Rect> = own.collect();
         let whole = own.iter().fold(own[0], |whole, rect| whole.joined(*rect));
         let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));

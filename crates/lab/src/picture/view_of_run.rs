@@ -9,7 +9,7 @@ use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{Illustration, Phrase, Sign, Tint};
-use faultline_kernel::{NodeId, ProtocolInfo, Value};
+use faultline_kernel::{NodeId, ProtocolInfo, Time, Value};
 use std::any::Any;
 
 pub(crate) struct ViewOfRun<'a> {
@@ -17,6 +17,8 @@ pub(crate) struct ViewOfRun<'a> {
     pub(super) play: &'a ScenarioRun,
     pub(super) scene: &'a Scene,
     pub(super) illustration: Illustration,
+    /// The event of the last violation of what was promised.
+    pub(super) violation: Option<u32>,
     kit: Option<&'static PictureKit>,
 }
 
@@ -26,7 +28,12 @@ impl<'a> ViewOfRun<'a> {
         let illustration = play.run.view().illustrate(scene.moment.time, &past, focus);
         let bundle = protocol_catalogue::entry(about.id).and_then(LoadableProtocol::bundle);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
-        Self { about, play, scene, illustration, kit }
+        Self { about, play, scene, illustration, violation: None, kit }
+    }
+
+    /// Whether the properties were promised for what a node did at a time.
+    pub(super) fn is_promised(&self, time: Time, node: Option<NodeId>) -> bool {
+        !node.is_some_and(|node| self.illustration.unpromised.contains(&(time, node)))
     }
 
     /// The protocol's figure, if it has one.

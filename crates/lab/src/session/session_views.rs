@@ -42,10 +42,10 @@ impl Session {
     /// The picture of this moment on a stage of this size.
     #[must_use]
     pub fn picture(&self, size: Point) -> Picture {
-        let violation = self.broken().last().map(|(_, violation)| violation.event);
+        let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let rests_at = self.follows_story().then_some(self.cursor.time);
         let direction = Direction::new(&self.scenario, self.has_story(), rests_at);
-        picture::lay_out(&self.branch_run().play, &self.scene(), violation, size, direction)
+        picture::lay_out(&self.branch_run().play, &self.scene(), &violations, size, direction)
     }
 
     /// The id and the name of each picture that the protocol has, the usual one first. Empty if it

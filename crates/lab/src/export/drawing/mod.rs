@@ -96,12 +96,13 @@ pub fn draw_stage(
     theme: Theme,
 ) -> Result<Option<String>, Error> {
     let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-    let violation = recording.broken(0..scene.moment.events).last().map(|broken| broken.event);
+    let violations: Vec<u32> =
+        recording.broken(0..scene.moment.events).map(|it| it.event).collect();
     let title = title(&scenario.protocol, &scenario.title);
     let heading = format!("{title}, at {} s", seconds_text(at));
     let sentence = last_marked_event(&recording).unwrap_or_default();
     let direction = picture::Direction::new(scenario, true, Some(at));
-    let picture = picture::lay_out(&recording.play, &scene, violation, size, direction);
+    let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
     Ok(Some(paint(&picture.with_caption(&heading, &sentence), theme, &heading)))
 }
 

@@ -50,7 +50,8 @@ impl Stage<'_> {
             let contents = NodeContents::of(self.run, node);
             canvas.begin(subject(node));
             self.draw_disc(canvas, node, &contents, centre);
-            crate::picture::draw_halo(canvas, node, self.outline(centre), self.radius);
+            let outline = self.outline(centre);
+            crate::picture::draw_halo(canvas, node, contents.is_witness, outline, self.radius);
             self.draw_label(canvas, node, &contents, centre);
         }
     }

@@ -69,7 +69,11 @@ impl<'a> Way<'a> {
 }
 
 /// What the protocol says of a message.
-pub(super) fn described<'a>(run: &ViewOfRun<'_>, lanes: &'a Lanes, arrow: &Arrow) -> Option<&'a LaneArrow> {
+pub(super) fn described<'a>(
+    run: &ViewOfRun<'_>,
+    lanes: &'a Lanes,
+    arrow: &Arrow,
+) -> Option<&'a LaneArrow> {
     // A message may have waited for the disk since its handler ran.
     let log = run.play.run.log();
     let handler = log.get(arrow.event).and_then(|send| log.get(send.caused_by()?));

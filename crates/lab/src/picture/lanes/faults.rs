@@ -165,7 +165,8 @@ fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
         let ends = [left, if lasts { rows.area.right } else { right }];
         Some(Partition { ends, sides: rows.nodes.iter().map(side).collect() })
     };
-    diagram.past.partitions.iter().enumerate().take(EVENTS_MAX).filter_map(partition).collect()
+    let most = if rows.nodes.is_empty() { 0 } else { EVENTS_MAX };
+    diagram.past.partitions.iter().enumerate().take(most).filter_map(partition).collect()
 }
 
 impl Partition {

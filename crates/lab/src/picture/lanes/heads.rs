@@ -102,7 +102,7 @@ pub(super) fn draw_tag(
     outline: Rect,
     font: Font,
 ) {
-    let paint = match node.witness {
+    let paint = match contents.is_witness {
         true => Paint::outline(Colour::Violation, 3.0),
         false => Paint::outline(contents.colour, 1.8),
     };

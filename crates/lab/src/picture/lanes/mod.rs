@@ -31,6 +31,7 @@ use clients::Operation;
 use events::Event;
 use faultline_kernel::illustration::{LaneMessages, Lanes};
 use faultline_kernel::{MessageKind, NodeId, Time};
+use faultline_sim::MarkLevel;
 use periods::{DrawnBar, Period};
 use rows::Rows;
 
@@ -114,11 +115,16 @@ fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTi
     let first = moment.events.checked_sub(LOOKBACK).and_then(|it| run.play.run.log().get(it));
     let from = first.map_or(Time::ZERO, |record| record.time);
     let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
+    past.marks
+        .retain(|it| it.kind != Some(MarkLevel::Broken) || run.is_promised(it.time, Some(it.node)));
     past.arrows.retain(|arrow| {
         let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
         has_lanes && arrow.from != arrow.to && shows(run, lanes, arrow)
     });
     past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
+    if lanes.arrows.iter().any(|it| it.is_hidden) {
+        past.arrows.retain(|it| arrows::described(run, lanes, it).is_none_or(|it| !it.is_hidden));
+    }
     (past, from)
 }
 

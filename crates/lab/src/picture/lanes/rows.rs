@@ -6,6 +6,7 @@ use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::shapes::Subject;
 use crate::picture::view_of_run::ViewOfRun;
+use crate::run::scene_clients::clients_at;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Lanes;
 use faultline_sim::ClientId;
@@ -26,6 +27,8 @@ pub(super) struct Rows {
     /// How many clients have a lane, and how many of these are above the nodes.
     clients: usize,
     clients_above: usize,
+    /// The clients that have asked something lately. Of the others, only the first is drawn.
+    active: Vec<ClientId>,
 }
 
 impl Rows {
@@ -54,7 +57,9 @@ impl Rows {
             area.top += BAND;
         }
         let clients_above = clients.min(lanes.clients_above.into());
-        Self { nodes, area, pitch, client_pitch, clients, clients_above }
+        let active = clients_at(run.play.run.log(), run.scene.moment.events);
+        let active = active.iter().map(|it| it.id).collect();
+        Self { nodes, area, pitch, client_pitch, clients, clients_above, active }
     }
 
     pub(super) fn right_of(self, left: f32) -> Self {
@@ -79,7 +84,8 @@ impl Rows {
 
     /// Each client that has a lane, with the height of its line.
     pub(super) fn clients(&self) -> impl Iterator<Item = (ClientId, f32)> {
-        (0..).map_while(ClientId::new).take(self.clients).map(|id| {
+        let all = (0..).map_while(ClientId::new).take(self.clients);
+        all.filter(|id| id.index() == 0 || self.active.contains(id)).map(|id| {
             let nodes = if id.index() < self.clients_above { 0 } else { self.nodes.len() };
             let above = (float(id.index()) + 0.5) * self.client_pitch + float(nodes) * self.pitch;
             (id, self.area.top + BAND + above)
