@@ -42,20 +42,17 @@ chain-message-update = update
 chain-message-acknowledge = acknowledgement
     .article = an
     .meaning = All updates up to this number have reached the tail.
-    .short = { $acknowledged ->
-        [0] OK
-       *[other] Ack { $acknowledged }
-    }
+    .short = Ack
 chain-message-ask-tail = version query
     .article = a
     .meaning = A client wants to read here. The server has an update of the variable, and has to know whether the tail has it, too.
-    .short = Which version?
+    .short = What do you have?
 chain-message-version = version
     .article = the
     .meaning = The tail has all updates up to this number.
     .short = { $acknowledged ->
         [0] No update yet
-       *[other] Update { $acknowledged }
+       *[other] Up to update { $acknowledged }
     }
 chain-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not acknowledged.
@@ -169,39 +166,21 @@ chain-knob-no_resend = when a server has crashed, the one in front of it sends n
 
 ## The picture
 
+chain-picture-focus = The chain
+chain-picture-focus-history = Timeline of clients and servers
 chain-picture-view = view { $view }
 chain-picture-no-view = knows no view
 chain-picture-view-service = View service
 chain-picture-silent = presumed down
-chain-picture-value = value
+chain-picture-is-silent = presumes { $server } down
+chain-picture-value = data
 chain-picture-pending = pending
-chain-picture-updates = updates
+chain-picture-none = none
+chain-picture-updates = disk
 chain-picture-is-outside = not in the view
 chain-picture-no-op = no-op
 chain-picture-reads = read { $key }
-chain-picture-waits = The last requests: milliseconds until the answer
-chain-picture-request = { $kind ->
-    [read] read { $key }
-    [append] append { $value } to { $key }
-   *[other] write { $key }={ $value }
-    } at { $node }: { $answer }
-chain-picture-history = The last requests, from question to answer
-chain-picture-period = { $kind ->
-    [read] read { $key }
-    [append] append { $value } to { $key }
-   *[other] write { $key }={ $value }
-    }: { $answer }
-chain-picture-answer = { $kind ->
-    [read] { $value ->
-        [none] no value
-       *[other] got { $value }
-    }
-    [differs] not set
-    [elsewhere] sent elsewhere
-    [busy] busy
-   *[other] done
-    }
-chain-picture-no-answer = no answer yet
+chain-picture-told = What the clients asked, and what they were told
 chain-picture-chain = chain
 chain-picture-is-head = head: takes writes
 chain-picture-is-tail = tail: answers reads

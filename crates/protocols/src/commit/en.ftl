@@ -130,10 +130,14 @@ commit-note-lacks-majority = No majority of the acceptors has answered { $node }
 commit-note-gives-up = { $node } has voted yes on transaction { $transaction } and does not learn the outcome. It gives up and aborts. The rule is broken on purpose.
 
 commit-request-book = { $client } asks { $node } to book a trip.
+    .short = book a trip
 
 commit-answer-committed = the trip is booked
+    .short = booked
 commit-answer-aborted = nothing is booked
+    .short = not booked
 commit-answer-busy = busy, the last transaction is not finished everywhere
+    .short = busy
 commit-answer-not-coordinator = { $node } is not the coordinator
 
 commit-property-one-outcome = All commit, or all abort
@@ -155,6 +159,9 @@ commit-knob-give_up = participants that do not learn the outcome abort
 
 ## The picture
 
+commit-picture-focus = Who holds what
+commit-picture-focus-timeline = Timeline of the phases
+commit-picture-focus-bookings = Timeline of the bookings
 commit-picture-client = Traveller { $client }
 commit-picture-coordinator = Coordinator
 commit-picture-company = { $number ->
@@ -203,10 +210,19 @@ commit-picture-knows-all-yes = knows: all voted yes
 commit-picture-inquires = asks the others
 commit-picture-is-blocked = blocked
 commit-picture-keeps-votes = keeps the votes
-commit-picture-has-promised = promised ballot { $ballot }
-commit-picture-sent-vote-yes = Yes
-commit-picture-sent-vote-no = No
-commit-picture-sent-precommitted = OK
-commit-picture-sent-acknowledge = Done
-commit-picture-sent-inquire = Commit or abort?
-commit-picture-sent-report = I don’t know
+commit-picture-majority = majority: { $count } of { $all }
+commit-picture-aborted = released
+commit-picture-decides-commit = decides: commit
+commit-picture-decides-abort = decides: abort
+commit-picture-votes-no = sold out: votes no
+commit-picture-all-yes = knows: all yes
+commit-picture-gives-up = gives up
+commit-picture-takes-over = takes over
+commit-picture-votes-too-early = unsaved yes
+commit-picture-phase-prepare = Phase { $number }: prepare
+commit-picture-phase-precommit = Phase { $number }: precommit
+commit-picture-phase-commit = Phase { $number }: commit
+commit-picture-phase-abort = Phase { $number }: abort
+commit-picture-partly-booked = partly booked
+commit-picture-sent-inquire = Outcome?
+commit-picture-sent-report = No idea

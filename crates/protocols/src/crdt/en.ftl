@@ -22,14 +22,11 @@ crdt-message-seen = version vector
 crdt-message-state = copy of the data
     .article = a
     .meaning = All data of the sender. The receiver should merge them with its own.
-    .short = Copy: { $updates ->
-        [one] 1 update
-       *[other] { $updates } updates
-    }
+    .short = My copy
 crdt-message-update = update
     .article = an
     .meaning = A single update. The receiver should apply it once, and after all updates that the author had.
-    .short = Update { $change }
+    .short = { $change }
 crdt-timer-compare = comparison
     .meaning = When it runs out, the replica asks another one whether it has missed any updates.
 
@@ -92,12 +89,17 @@ crdt-knob-apply_at_once = replicas apply every update that arrives, even twice o
 
 ## The picture
 
+crdt-picture-focus = Inside each copy
+crdt-picture-focus-merge = The last change or merge
+crdt-picture-focus-history = Timeline of the copies
 crdt-picture-equal = All copies are the same
 crdt-picture-different = The copies differ
-crdt-picture-updates = { $all ->
-    [0] no updates yet
-    [one] { $has } of 1 update
-   *[other] { $has } of { $all } updates
+crdt-picture-equal-but-wrong = The copies agree, but a removal was lost
+crdt-picture-counted = Clients have counted { $total }. The copies say { $sums }
+crdt-picture-updates = { $lacks ->
+    [0] got every update
+    [one] lacks 1 update
+   *[other] lacks { $lacks } updates
 }
 crdt-picture-data = data
 crdt-picture-counter = counter
@@ -111,12 +113,34 @@ crdt-picture-up = by { $author }
 crdt-picture-down = − by { $author }
 crdt-picture-sum = sum
 crdt-picture-tag = { $author }:{ $clock }
-crdt-picture-removed = removed, but remembered
+crdt-picture-removed = tombstone: removed, but remembered
 crdt-picture-ignored = removed, but the merge ignores that
-crdt-picture-equal-but-wrong = The copies agree, but a removal was lost
 crdt-picture-empty = empty
-crdt-picture-own = own data
-crdt-picture-copy = + a copy
-crdt-picture-own-of = { $replica } has
-crdt-picture-copy-of = + { $replica } sends
-crdt-picture-merged = = if merged
+crdt-picture-more = …
+crdt-picture-carries = copy: { $data }
+crdt-picture-changes = { $kind ->
+    [increment] counts +{ $what }
+    [decrement] counts −{ $what }
+    [write] writes { $what }
+    [add] adds { $what }
+    [remove] removes { $what }
+    [type] types { $what }
+   *[erase] erases { $what }
+}
+crdt-picture-merges = merges
+crdt-picture-applies = applies
+crdt-picture-forgets-removal = removal lost
+crdt-picture-replaces = replaces its own
+crdt-picture-keeps-own = keeps its own
+crdt-picture-applies-again = applies it again
+crdt-picture-applies-early = applies it early
+crdt-picture-no-change = No change to show
+crdt-picture-before = before
+crdt-picture-change = change
+crdt-picture-after = after
+crdt-picture-last-change = The last change, at { $replica }
+crdt-picture-last-merge = { $replica } merges, tag by tag
+crdt-picture-last-merge-of-counts = { $replica } merges: the higher of each count
+crdt-picture-had = { $replica } had
+crdt-picture-sent = { $replica } sent
+crdt-picture-has = { $replica } has now

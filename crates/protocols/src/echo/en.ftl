@@ -48,5 +48,8 @@ echo-knob-patience_ms = time without a reply after which a node asks again
 ## The picture
 
 echo-picture-waits-for = waits for
-echo-picture-retry = retry
-echo-picture-replies = numbers back
+echo-picture-retry = retry in
+echo-picture-replies = { $count ->
+    [one] has had 1 reply
+   *[other] has had { $count } replies
+}

@@ -17,13 +17,13 @@ leaderless-mark-hint = keeps a copy for { $about }
 
 leaderless-message-read = Read
     .meaning = The coordinator asks a node for its copy.
-    .short = { $key }?
+    .short = Read { $key }
 leaderless-message-found = copy
     .article = a
     .meaning = The copy of the node, with its version.
     .short = { $value ->
         [none] nothing
-       *[other] It is { $value }
+       *[other] I have { $value }
     }
 leaderless-message-store = Write
     .meaning = The node is to store this copy, unless it has a newer one. A client waits for it.
@@ -114,7 +114,11 @@ leaderless-request-read = { $client } asks { $node } to read { $key }{ $replicas
     [one] , and needs an answer from only one replica
    *[other] , and needs answers from { $replicas } replicas
     }.
-    .short = read { $key }
+    .short = read { $key }{ $replicas ->
+        [none] {""}
+        [one] , 1 copy
+       *[other] , { $replicas } copies
+    }
 
 leaderless-answer-stored = stored
 leaderless-answer-found = { $value ->
@@ -122,7 +126,9 @@ leaderless-answer-found = { $value ->
    *[other] the value is { $value }
     }
 leaderless-answer-siblings = there are several values, { $value }
+    .short = several: { $value }
 leaderless-answer-no-quorum = too few replicas have answered
+    .short = no quorum
 leaderless-answer-busy = busy, too many clients are waiting
 
 leaderless-property-fresh-reads = Reads are up to date
@@ -147,38 +153,52 @@ leaderless-knob-read_context = with vector clocks: a write replaces only what th
 
 ## The picture
 
+leaderless-picture-focus = Quorums and versions
+leaderless-picture-focus-history = Timeline of two clients
+leaderless-picture-focus-choices = Timeline of three clients
+leaderless-picture-focus-waits = The waits of the last requests
+leaderless-picture-focus-copies = The wait for each further copy
 leaderless-picture-stand-in = Stand-in
 leaderless-picture-is-no-replica = not a replica
+leaderless-picture-hint = keeps it for { $replica }
+leaderless-picture-is-in-both = in both quorums
 leaderless-picture-copy = copy
 leaderless-picture-version = version
-leaderless-picture-time = written at
-leaderless-picture-clock = clock
-leaderless-picture-replies = replies
-leaderless-picture-hints = hint for
-leaderless-picture-clock-entry = { $node }:{ $counter }
-leaderless-picture-reading = reads { $key }
-leaderless-picture-asking = asks for versions
-leaderless-picture-writing = writes { $copy }
-leaderless-picture-writing-back = writes back { $copy }
+leaderless-picture-time = stamp
+leaderless-picture-reading = reads { $key }: { $has } of { $enough } copies
+leaderless-picture-asking = writes { $key }: { $has } of { $enough } replies
+leaderless-picture-writing = writes { $key }: { $has } of { $enough } stored
+leaderless-picture-writing-back = writes back: { $has } of { $enough }
 leaderless-picture-write-set = write quorum: { $key }={ $value }
 leaderless-picture-stored-so-far = { $key }={ $value } stored so far
 leaderless-picture-read-set = read quorum
-leaderless-picture-read-so-far = read so far
-leaderless-picture-only-reads = Read quorum R = { $read } of N = { $all }
-leaderless-picture-overlap = Read quorum R = { $read }, write quorum W = { $write }: R + W > N = { $all }
-leaderless-picture-may-miss = Read quorum R = { $read }, write quorum W = { $write }: R + W ≤ N = { $all }
-leaderless-picture-waits = The last requests: milliseconds until the answer
+leaderless-picture-only-reads = A read needs R = { $read } of N = { $all } replicas
+leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
+leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all }: a read may miss a write
+leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
+leaderless-picture-told = What the clients asked, and what they were told
+leaderless-picture-weak = not promised to be fresh
+leaderless-picture-stamps = { $copy } stamped { $time }
+leaderless-picture-ignores = ignores { $copy }
+leaderless-picture-versions = The versions, and who keeps them
+leaderless-picture-clock = clock { $entries }
+leaderless-picture-clock-entry = { $node }:{ $counter }
+leaderless-picture-replaced = write { $node }:{ $counter }
+leaderless-picture-millis = { $count } ms
+leaderless-picture-copy-waits = How long a request waits for its copies, on average
+leaderless-picture-copies = { $count ->
+    [one] 1 copy
+   *[other] { $count } copies
+    }
+leaderless-picture-copies-missing = { $count }, still waiting
+leaderless-picture-waits = How long the last three requests have waited
 leaderless-picture-request = { $kind ->
     [read] read { $key }
    *[other] write { $key }={ $value }
-    } at { $node }{ $replicas ->
+    }{ $replicas ->
     [none] {""}
-   *[other] , needs { $replicas }
-    }: { $answer }
-leaderless-picture-history = The last requests, from question to answer
-leaderless-picture-period = { $kind ->
-    [read] read { $key }
-   *[other] write { $key }={ $value }
+    [one] , 1 copy
+   *[other] , { $replicas } copies
     }: { $answer }
 leaderless-picture-answer = { $kind ->
     [stored] done
@@ -189,4 +209,4 @@ leaderless-picture-answer = { $kind ->
        *[other] got { $value }
     }
     }
-leaderless-picture-no-answer = no answer yet
+leaderless-picture-no-answer = waiting

@@ -30,7 +30,7 @@ primarybackup-message-new-view = new view
 primarybackup-message-copy = copy of the data
     .article = a
     .meaning = At the beginning of a view, the primary sends its backups all updates that it has.
-    .short = All data, view { $view }
+    .short = All data
 primarybackup-message-update = update
     .article = an
     .meaning = The backup is to store this update.
@@ -38,10 +38,7 @@ primarybackup-message-update = update
 primarybackup-message-confirm = confirmation
     .article = a
     .meaning = The backup has this update on disk, and all earlier ones.
-    .short = { $updates ->
-        [0] OK
-       *[other] Have update { $updates }
-    }
+    .short = OK
 primarybackup-message-ask-backup = “still primary?” question
     .article = a
     .meaning = A client wants to read. The primary has to know whether another server has taken its place.
@@ -53,7 +50,7 @@ primarybackup-message-agree = “still primary” reply
 primarybackup-message-refuse = refusal
     .article = a
     .meaning = The server is in a newer view. It tells the sender who the primary is there.
-    .short = No, view { $view }
+    .short = Refused: view { $view }
 primarybackup-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not confirmed.
 primarybackup-timer-silence = silence
@@ -140,6 +137,10 @@ primarybackup-answer-elsewhere = { $value ->
     [none] { $node } is not the primary
    *[other] { $node } is not the primary, ask { $value }
     }
+    .short = { $value ->
+        [none] not the primary
+       *[other] ask { $value }
+    }
 primarybackup-answer-busy = busy, too many clients are waiting
 
 primarybackup-property-writes-survive = Confirmed writes survive
@@ -160,40 +161,27 @@ primarybackup-knob-obey_old_views = backups also obey the primary of an old view
 
 ## The picture
 
+primarybackup-picture-focus = Servers and their copies
+primarybackup-picture-focus-history = Timeline of clients and servers
 primarybackup-picture-view = view { $view }
 primarybackup-picture-no-view = knows no view
 primarybackup-picture-view-service = View service
 primarybackup-picture-silent = presumed down
-primarybackup-picture-value = value
+primarybackup-picture-is-silent = presumes { $server } down
+primarybackup-picture-value = data
 primarybackup-picture-pending = pending
-primarybackup-picture-updates = updates
+primarybackup-picture-none = none
+primarybackup-picture-updates = disk
 primarybackup-picture-is-outside = not in the view
 primarybackup-picture-no-op = no-op
 primarybackup-picture-reads = read { $key }
-primarybackup-picture-waits = The last requests: milliseconds until the answer
-primarybackup-picture-request = { $kind ->
-    [read] read { $key }
-    [append] append { $value } to { $key }
-   *[other] write { $key }={ $value }
-    } at { $node }: { $answer }
-primarybackup-picture-history = The last requests, from question to answer
-primarybackup-picture-period = { $kind ->
-    [read] read { $key }
-    [append] append { $value } to { $key }
-   *[other] write { $key }={ $value }
-    }: { $answer }
-primarybackup-picture-answer = { $kind ->
-    [read] { $value ->
-        [none] no value
-       *[other] got { $value }
-    }
-    [differs] not set
-    [elsewhere] sent elsewhere
-    [busy] busy
-   *[other] done
-    }
-primarybackup-picture-no-answer = no answer yet
+primarybackup-picture-told = What the clients asked, and what they were told
 primarybackup-picture-primary = primary
-primarybackup-picture-backups = backups
-primarybackup-picture-copies = stored by
-primarybackup-picture-obeys = obeys
+primarybackup-picture-obeys = backup of { $primary }
+primarybackup-picture-waits-for = primary, awaits { $backups }
+primarybackup-picture-takes-over = takes over
+primarybackup-picture-drops = deletes { $count ->
+    [one] an update
+   *[other] { $count } updates
+    }
+primarybackup-picture-sent-new-view = New view

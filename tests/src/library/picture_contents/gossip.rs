@@ -59,14 +59,6 @@ fn a_rumour_that_dies_early_is_a_tree_whose_sites_have_stopped() {
 }
 
 #[test]
-fn a_lost_removal_is_not_shown_as_agreement() {
-    let Some(picture) = picture_at("crdt", "forgotten-removal", 323_500) else { return };
-    assert_in_figure(&picture, "+ n2 sends");
-    let Some(end) = picture_at("crdt", "forgotten-removal", 431_000) else { return };
-    assert_in_figure(&end, "The copies agree, but a removal was lost");
-}
-
-#[test]
 fn bittorrent_shows_a_discarded_piece_and_who_is_shunned_for_it() {
     let Some(picture) = picture_at("bittorrent", "damaged", 330_000) else { return };
     assert_eq!(row(&picture, 9), ["8"]);
@@ -88,15 +80,6 @@ fn a_detector_suspects_when_phi_reaches_the_threshold() {
     assert!(card(&picture, 1).contains(&"suspects n2"));
     let Some(later) = picture_at("detector", "pause", 1_900_000) else { return };
     assert_in_figure(&later, "3 suspicions so far, 3 taken back");
-}
-
-#[test]
-fn a_replicated_counter_shows_its_counts_and_a_set_its_tombstones() {
-    let Some(counter) = picture_at("crdt", "separate-counts", 62_500) else { return };
-    assert_eq!(row(&counter, 3), ["1", "0", "1", "2"], "the parts and their sum");
-    let Some(set) = picture_at("crdt", "remembered-removal", 431_000) else { return };
-    assert_eq!(row(&set, 3), ["milk", "bread"]);
-    assert!(card(&set, 3).contains(&"bread") && !card(&set, 3).contains(&"milk"));
 }
 
 #[test]

@@ -170,7 +170,7 @@ fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
     }
     let scenario = json!({
         "format": 1, "protocol": "primarybackup", "version": 2, "seed": 1,
-        "config": { "local_reads": 1 },
+        "config": { "local_reads": 1 }, "focus": "history",
         "inputs": [
             { "at_us": 10_000, "do": "crash", "node": "n2" },
             { "at_us": 20_000, "do": "request", "node": "n2", "request": { "get": "x" } },
@@ -224,7 +224,7 @@ fn a_step_points_at_a_past_arrow_by_its_words_and_never_against_its_direction() 
         let request = json!({ "put": "x", "value": 1 });
         let scenario = json!({
             "format": 1, "protocol": "primarybackup", "version": 2, "seed": 1,
-            "config": { "local_reads": 1 },
+            "config": { "local_reads": 1 }, "focus": "history",
             "inputs": [
                 { "at_us": 45_000, "do": "crash", "node": "n2" },
                 { "at_us": 50_000, "do": "request", "node": "n1", "request": request },

@@ -1,5 +1,6 @@
 //! The picture of each protocol shows its subject.
 
+mod copies;
 mod figures;
 mod gossip;
 mod lanes;

@@ -1,12 +1,14 @@
-//! The picture: each replica's copy with its version, the replicas of the last write and those of
-//! the last read as areas that may overlap, and what the clients were told.
+//! The pictures: each replica's copy, with the replicas of the last write and those of the last
+//! read as areas that may overlap; clients and replicas on lanes; and how long clients wait.
 
+mod copies;
+mod history;
 mod quorums;
+mod siblings;
 
-use super::config::Relaxations;
 use super::node_state::{CoordinatedRequest, Disk, Node, RequestPhase};
 use super::versions::{Version, Versions};
-use super::{Config, Leaderless, show};
+use super::{Config, Leaderless};
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_requests::name;
 use alloc::vec::Vec;
@@ -16,35 +18,67 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span};
 
+type Moment<'a> = Illustrated<'a, Leaderless>;
+
 /// How many versions a card lists; none has space for more.
 const VERSIONS_MAX: usize = 6;
 /// More cards than these have no space for their rows, and would leave none for the clients.
 const CARDS_MAX: usize = 7;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Leaderless>) -> Illustration {
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    for (member, node, disk) in moment.nodes() {
-        picture.cards.push(card(config, member.id, node, disk));
-    }
     let requests = moment.past.requests();
+    let is_usual = !["history", "choices", "waits", "copies"].contains(&moment.focus);
+    for (member, node, disk) in moment.nodes() {
+        picture.cards.push(card(config, member.id, node, disk, is_usual));
+    }
     picture.discs = moment.members.len() > CARDS_MAX;
-    picture.structure = Structure::Ring;
-    picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));
-    picture.regions = quorums::regions(moment, &requests);
-    // Where a promise is given up, the order of requests matters more than how long they take.
-    let (figure, share) = if config.relaxations == Relaxations::default() {
-        (Figure::Bars(kv_picture::waits(moment, &requests)), 20)
-    } else {
-        let nodes = moment.members.iter().map(|member| member.id).collect();
-        let share = if config.relaxations.sloppy { 36 } else { 30 };
-        (Figure::Lanes(kv_picture::history::<Leaderless>(nodes, &requests)), share)
+    // In a row, the areas of two quorums overlap as sets do in a diagram.
+    let is_row = moment.members.len() == 3;
+    let row = [2, 0, 1].map(|node| Vec::from([NodeId(node)]));
+    picture.structure = if is_row { Structure::Tiers(row.into()) } else { Structure::Ring };
+    picture.hue_field = Some("copy value");
+    picture.unpromised = quorums::weak_reads(config, &requests);
+    let (figure, place, stage) = match moment.focus {
+        "history" | "choices" => {
+            let lanes = history::lanes(moment, &requests, &picture.unpromised);
+            (Figure::Lanes(lanes), FigurePlace::Alone, [860, 500])
+        }
+        "waits" => {
+            (Figure::Bars(kv_picture::waits(moment, &requests)), FigurePlace::Below(40), [750, 420])
+        }
+        "copies" => {
+            let place = if is_row { FigurePlace::Below(40) } else { FigurePlace::Right(45) };
+            (Figure::Bars(copies::waits(moment, &requests)), place, [750, 420])
+        }
+        _ if config.siblings => {
+            (Figure::Tree(siblings::tree(moment)), FigurePlace::Below(48), [750, 440])
+        }
+        _ => {
+            picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));
+            picture.regions = quorums::regions(moment, &requests);
+            mark_overlap(&mut picture);
+            (Figure::Lanes(kv_picture::told()), FigurePlace::Below(26), [750, 430])
+        }
     };
-    picture.figure = Some(figure);
-    picture.figure_place = FigurePlace::Below(share);
+    (picture.figure, picture.figure_place) = (Some(figure), place);
+    picture.stage_needed = (moment.members.len() <= 4 || picture.discs).then_some(stage);
     picture
 }
 
-fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
+/// A replica that is in both areas is why the read finds the write.
+fn mark_overlap(picture: &mut Illustration) {
+    let [write, read] = &picture.regions[..] else { return };
+    for node in write.nodes.iter().filter(|node| read.nodes.contains(node)) {
+        let card = &mut picture.cards[node.index()];
+        if card.status.is_none() {
+            card.status = Some(Phrase::new("is-in-both"));
+            (card.tint, card.is_filled) = (Some(Tint::Good), true);
+        }
+    }
+}
+
+fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk, has_versions: bool) -> Card {
     let mut card = match config.is_replica(me) {
         true => Card::new(Sign::new("Database"), None),
         false => Card::new(Sign::new("Handshake"), Some(Phrase::new("stand-in"))),
@@ -52,59 +86,58 @@ fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
     let all = || disk.copies.iter().flat_map(|(key, copy)| copy.iter().map(move |it| (*key, it)));
     let more = all().count().saturating_sub(VERSIONS_MAX) as u64;
     let values = all().take(VERSIONS_MAX).map(|(key, it)| kv_picture::variable(key, it.value));
-    let versions = all().take(VERSIONS_MAX).filter_map(|(_, it)| version(config, it));
-    let label = match (config.siblings, config.relaxations.clock_versions) {
-        (true, _) => "clock",
-        (false, true) => "time",
-        (false, false) => "version",
-    };
-    card.rows = Vec::from([
-        Row::disk("copy", Content::Cells(values.collect(), more)),
-        Row::disk(label, Content::Cells(versions.collect(), more)),
-        match node.and_then(|node| show::vote_count(config, node)) {
-            Some(votes) => Row::memory("replies", Content::Votes(votes)),
-            None => hint(node.map_or(disk, |node| &node.durable)),
-        },
-    ]);
+    card.rows.push(Row::disk("copy", Content::Cells(values.collect(), more)));
+    // A copy with which a run begins has no time.
+    let has_version =
+        |it: &(_, &Version)| !config.relaxations.clock_versions || it.1.stamp.counter > 0;
+    let versions = all().take(VERSIONS_MAX).filter(has_version).map(|(_, it)| version(config, it));
+    let label = if config.relaxations.clock_versions { "time" } else { "version" };
+    // Vector clocks are in the tree, and a sloppy quorum needs the space for its fourth node.
+    if (has_versions || config.relaxations.clock_versions)
+        && !(config.siblings || config.relaxations.sloppy)
+    {
+        card.rows.push(Row::disk(label, Content::Cells(versions.collect(), more)));
+    }
     let mut operations = node.iter().flat_map(|node| node.operations.values());
-    let is_no_replica = (!config.is_replica(me)).then(|| Phrase::new("is-no-replica"));
-    card.status = operations.find_map(status).or(is_no_replica);
+    let stands_in = (!config.is_replica(me)).then(|| hint(node.map_or(disk, |it| &it.durable)));
+    card.status = operations.find_map(|operation| status(config, operation)).or(stands_in);
     card.tint = Some(Tint::Plain);
     card
 }
 
-/// What orders a version: its number, its time, or its vector clock.
-fn version(config: &Config, version: &Version) -> Option<Cell> {
-    let text = if config.siblings {
-        let clock = Versions::of(version.clone()).joined_clock();
-        let entry = |(node, counter): (&NodeId, &u64)| {
-            Phrase::new("clock-entry").with("node", *node).with("counter", *counter)
-        };
-        (!clock.is_empty()).then(|| Phrase::list(clock.iter().map(entry)))?
-    } else if config.relaxations.clock_versions {
-        (version.stamp.counter > 0).then(|| Phrase::of(Span(version.stamp.counter)))?
-    } else {
-        Phrase::of(version.stamp.counter)
+/// What orders a version: its number, or its time.
+fn version(config: &Config, Version { stamp, value, .. }: &Version) -> Cell {
+    let text = match config.relaxations.clock_versions {
+        true => Phrase::of(Span(stamp.counter)),
+        false => Phrase::of(stamp.counter),
     };
-    Some(Cell::new(text, Tint::Hue(version.value.into()), false))
+    Cell::new(text, Tint::Hue((*value).into()), false)
 }
 
-/// The replicas for which a node keeps a copy that they have not confirmed.
-fn hint(disk: &Disk) -> Row {
-    let mut replicas: Vec<NodeId> = disk.hints.keys().map(|(replica, _)| *replica).collect();
-    replicas.dedup();
-    let cell = |replica| Cell::new(Phrase::of(replica), Tint::Plain, false);
-    Row::disk("hints", Content::Cells(replicas.into_iter().map(cell).collect(), 0))
+fn clock(version: &Version) -> Phrase {
+    let entry = |(node, counter): (&NodeId, &u64)| {
+        Phrase::new("clock-entry").with("node", *node).with("counter", *counter)
+    };
+    Phrase::list(Versions::of(version.clone()).joined_clock().iter().map(entry))
 }
 
-fn status(operation: &CoordinatedRequest) -> Option<Phrase> {
-    let CoordinatedRequest { request, phase, versions, .. } = operation;
-    let id = match (phase, request.value) {
+/// The replica for which the stand-in keeps a copy.
+fn hint(disk: &Disk) -> Phrase {
+    match disk.hints.keys().next() {
+        Some((replica, _)) => Phrase::new("hint").with("replica", *replica),
+        None => Phrase::new("is-no-replica"),
+    }
+}
+
+fn status(config: &Config, operation: &CoordinatedRequest) -> Option<Phrase> {
+    let CoordinatedRequest { request, phase, found, stored, .. } = operation;
+    let (id, has) = match (phase, request.value) {
         (RequestPhase::Answered, _) => return None,
-        (RequestPhase::Reading, None) => "reading",
-        (RequestPhase::Reading, Some(_)) => "asking",
-        (RequestPhase::Storing, None) => "writing-back",
-        (RequestPhase::Storing, Some(_)) => "writing",
+        (RequestPhase::Reading, None) => ("reading", found.len()),
+        (RequestPhase::Reading, Some(_)) => ("asking", found.len()),
+        (RequestPhase::Storing, None) => ("writing-back", stored.len()),
+        (RequestPhase::Storing, Some(_)) => ("writing", stored.len()),
     };
-    Some(Phrase::new(id).with("key", name(request.key)).with("copy", versions.label(request.key)))
+    let phrase = Phrase::new(id).with("key", name(request.key));
+    Some(phrase.with("has", has as u64).with("enough", operation.enough(config)))
 }

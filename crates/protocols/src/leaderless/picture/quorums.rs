@@ -1,13 +1,12 @@
 //! The quorums of the last write and of the last read after it: their sizes, and their nodes.
 
+use super::Moment;
+use crate::leaderless::Config;
 use crate::leaderless::node_state::RequestPhase;
 use crate::leaderless::protocol_info::INFO;
-use crate::leaderless::{Config, Leaderless};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Illustrated, PastRequest, Phrase, Region, Tint};
+use faultline_kernel::illustration::{Arrival, PastRequest, Phrase, Region, Tint};
 use faultline_kernel::{NodeId, Time, Value};
-
-type Moment<'a> = Illustrated<'a, Leaderless>;
 
 /// Among how many of the latest requests one that is still open counts as the last. An older one
 /// may never be answered.
@@ -25,11 +24,31 @@ fn last<'a>(
     let end = |request: &PastRequest| request.answer.map_or(Time(u64::MAX), |(time, ..)| time);
     let request = of_kind.take(OPEN_MAX).max_by_key(|request| (end(request), request.asked));
     let usual = if kind == "read" { config.read_quorum } else { config.write_quorum };
-    let enough = match request.map(|request| request.args[about(request).args.len() - 1]) {
-        Some(Value::Number(own)) => u32::try_from(own).unwrap_or(u32::MAX).min(usual.of),
-        _ => usual.enough,
+    (request, request.and_then(|it| own_quorum(config, it)).unwrap_or(usual.enough) as usize)
+}
+
+pub(super) fn is_read(request: &PastRequest) -> bool {
+    INFO.requests[usize::from(request.kind)].id == "read"
+}
+
+/// How many replicas the client of a request has asked for, if it has.
+fn own_quorum(config: &Config, request: &PastRequest) -> Option<u32> {
+    let place = INFO.requests[usize::from(request.kind)].args.len() - 1;
+    let Value::Number(own) = request.args[place] else { return None };
+    Some(u32::try_from(own).unwrap_or(u32::MAX).min(config.replica_count()))
+}
+
+/// When and where reads were answered whose clients asked for so few copies that these need not
+/// meet a write quorum. Nobody has promised them the newest value.
+pub(super) fn weak_reads(config: &Config, requests: &[PastRequest]) -> Vec<(Time, NodeId)> {
+    let may_miss = |own: u32| own + config.write_quorum.enough <= config.replica_count();
+    let weak =
+        requests.iter().filter(|it| is_read(it) && own_quorum(config, it).is_some_and(may_miss));
+    let answered = |request: &PastRequest| {
+        let (time, kind, _) = request.answer?;
+        INFO.answers[usize::from(kind)].done.then_some((time, request.node))
     };
-    (request, enough as usize)
+    weak.filter_map(answered).collect()
 }
 
 /// Whether R + W > N, unless there are only reads.
@@ -38,6 +57,7 @@ pub(super) fn sizes(config: &Config, requests: &[PastRequest]) -> Phrase {
     let (read, write, all) = (reads.1 as u64, writes.1 as u64, u64::from(config.replica_count()));
     let phrase = Phrase::new(match (reads.0, writes.0) {
         (Some(_), None) => "only-reads",
+        _ if config.relaxations.sloppy => "sloppy",
         _ if read + write > all => "overlap",
         _ => "may-miss",
     });
@@ -58,13 +78,13 @@ pub(super) fn regions(moment: &Moment<'_>, requests: &[PastRequest]) -> Vec<Regi
             Phrase::new(if nodes.len() < write_size { "stored-so-far" } else { "write-set" });
         Region::new(name.with("key", key).with("value", value), nodes, tint)
     });
-    let found = read.map(|read| {
+    let found = read.and_then(|read| {
         let replies = replies(moment, read, "found");
         // The question leaves when the request comes, so it is the earliest one.
         let asked = replies.iter().filter_map(|reply| reply.asked).min();
         let nodes = senders(moment.config, &replies, asked, read_size);
-        let name = Phrase::new(if nodes.len() < read_size { "read-so-far" } else { "read-set" });
-        Region::new(name, nodes, Tint::Plain)
+        (nodes.len() >= read_size)
+            .then(|| Region::new(Phrase::new("read-set"), nodes, Tint::Hue(0)))
     });
     written.into_iter().chain(found).collect()
 }

@@ -1,20 +1,20 @@
-//! The picture: the coordinator's votes and decision, what each company holds for the trip, and for
-//! how long it has had to hold it.
+//! The pictures: the coordinator's votes and decision, what each company holds for the trip, and
+//! the same along the time.
+
+mod timeline;
 
 use super::config::COORDINATOR;
 use super::disk::{Disk, TransactionState};
 use super::node_state::{Node, Waiting};
-use super::protocol_info::note;
+use super::protocol_info::{INFO, note};
 use super::{Commit, Config};
-use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::quorum::majority;
-use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneEvent, LaneMessages,
-    Lanes, PastNote, Phrase, Row, Sign, Tint, Trace,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region, Row,
+    Sign, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Note, Value, VoteCount};
+use faultline_kernel::{NodeId, NodeSpec, Value, VoteCount};
 
 /// The companies, in the order of the participants. The texts select by their numbers.
 const SIGNS: [Sign; 9] = [
@@ -40,15 +40,43 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
             _ => acceptor(config, member, disk),
         });
     }
-    let mut traces = Vec::new();
-    for participant in config.participants() {
-        let others = [COORDINATOR].into_iter().chain(config.acceptors());
-        traces.extend(others.map(|other| Trace::line(participant, other).weak()));
+    let link = |participant| Trace::line(participant, COORDINATOR);
+    picture.traces = Some(config.participants().map(link).collect());
+    picture.regions.extend(deciding_acceptors(moment));
+    let (lanes, place, stage) = match moment.focus {
+        "timeline" => (Some(timeline::phases(moment)), FigurePlace::Alone, [860, 500]),
+        "bookings" => (Some(timeline::bookings(moment)), FigurePlace::Alone, [860, 500]),
+        _ if config.acceptors > 0 => (None, FigurePlace::Beside, [800, 440]),
+        _ => (Some(timeline::states(moment)), FigurePlace::Below(34), [800, 460]),
+    };
+    if place == FigurePlace::Alone {
+        // The lanes show the votes.
+        picture.cards.iter_mut().for_each(|card| card.rows.truncate(1));
     }
-    picture.traces = Some(traces);
-    picture.figure = Some(Figure::Lanes(lanes(moment)));
-    picture.figure_place = FigurePlace::Below(if config.acceptors == 0 { 42 } else { 30 });
+    (picture.figure, picture.figure_place) = (lanes.map(Figure::Lanes), place);
+    picture.stage_needed = (config.participants.max(config.acceptors) <= 3).then_some(stage);
     picture
+}
+
+/// The majority of the acceptors that was heard last in this transaction.
+fn deciding_acceptors(moment: &Illustrated<'_, Commit>) -> Option<Region> {
+    const FINDS: [u8; 2] = [note::FINDS_ALL_VOTES, note::LACKS_VOTES];
+    let kinds = [FINDS[0], FINDS[1], note::YES_IS_CHOSEN, note::NO_IS_CHOSEN, note::BEGINS];
+    let (time, node, last) = moment.past.notes(&kinds).pop()?;
+    let reply = match last.kind {
+        note::BEGINS => return None,
+        kind if FINDS.contains(&kind) => "promise",
+        _ => "accepted",
+    };
+    let (all, mut nodes) = (moment.config.acceptors, Vec::new());
+    for arrival in moment.past.arrivals(node).iter().rev().filter(|it| it.time <= time) {
+        let is_reply = INFO.messages[usize::from(arrival.kind)].id == reply;
+        if is_reply && nodes.len() < majority(all) as usize && !nodes.contains(&arrival.from) {
+            nodes.push(arrival.from);
+        }
+    }
+    let name = Phrase::new("majority").with("count", majority(all)).with("all", all);
+    (nodes.len() == majority(all) as usize).then(|| Region::new(name, nodes, Tint::Good))
 }
 
 fn word(id: &'static str, tint: Tint) -> Content {
@@ -67,7 +95,7 @@ fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Dis
     card.rows.push(Row::disk("decision", decision));
     let all = config.participants;
     if config.acceptors > 0 {
-        card.rows.push(Row::memory("acceptors", acceptances(config, node)));
+        card.rows.push(acceptances(config, node));
     } else if all > LISTED_VOTES_MAX {
         let yes = config.participants().filter(|it| node.is_some_and(|node| has_yes(node, *it)));
         let votes = VoteCount { yes: yes.collect(), no: Vec::new(), of: all, enough: all };
@@ -102,14 +130,14 @@ fn vote(node: &Node, voter: NodeId, last: Option<&PastNote>) -> Content {
 }
 
 /// The acceptors that have answered a node in its present ballot.
-fn acceptances(config: &Config, node: Option<&Node>) -> Content {
+fn acceptances(config: &Config, node: Option<&Node>) -> Row {
     let yes = match node.map(|node| &node.waiting) {
         Some(Waiting::Acceptances { by, .. }) => by.iter().copied().collect(),
         Some(Waiting::Promises(by)) => by.keys().copied().collect(),
-        _ => return Content::Nothing,
+        _ => return Row::blank(),
     };
     let (of, enough) = (config.acceptors, majority(config.acceptors));
-    Content::Votes(VoteCount { yes, no: Vec::new(), of, enough })
+    Row::memory("acceptors", Content::Votes(VoteCount { yes, no: Vec::new(), of, enough }))
 }
 
 /// What a node is waiting for.
@@ -144,6 +172,7 @@ fn participant(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &D
     let at_rest = (state == Some(TransactionState::Working)).then_some("has-not-voted");
     card.status = node.and_then(status).or(at_rest).map(Phrase::new);
     card.tint = (state == Some(TransactionState::Aborted)).then_some(Tint::Hue(2));
+    card.is_filled = node.is_some_and(|node| node.blocked || node.state().outcome().is_some());
     card
 }
 
@@ -153,43 +182,7 @@ fn acceptor(config: &Config, member: &NodeSpec, disk: &Disk) -> Card {
     let (yes, all) = (disk.ballots.yes.iter().copied().collect(), config.participants);
     let votes = VoteCount { yes, no: Vec::new(), of: all, enough: all };
     card.rows.push(Row::disk("yes-votes", Content::Votes(votes)));
-    card.status = Some(match disk.ballots.promised {
-        Ballot::NONE => Phrase::new("keeps-votes"),
-        ballot => Phrase::new("has-promised").with("ballot", ballot),
-    });
+    card.status = Some(Phrase::new("keeps-votes"));
     card.tint = Some(Tint::Plain);
     card
-}
-
-/// The acceptors of Paxos Commit leave the lanes little space, and blocked nodes ask again and
-/// again. There the lanes show only the states, each as long as it lasts.
-fn lanes(moment: &Illustrated<'_, Commit>) -> Lanes {
-    const HOLDS: [u8; 3] = [note::VOTES_YES, note::VOTES_TOO_EARLY, note::RECOVERS];
-    const BLOCKS: [u8; 2] = [note::IS_BLOCKED, note::LACKS_MAJORITY];
-    const ENDS: [u8; 4] = [note::COMMITS, note::ABORTS, note::VOTES_NO, note::INFERS_ABORT];
-    let config = moment.config;
-    let mut lanes = Lanes::new([COORDINATOR].into_iter().chain(config.participants()).collect());
-    let notes = moment.past.notes(&[&HOLDS[..], &BLOCKS, &ENDS].concat());
-    let last_vote = notes.iter().rposition(|it| it.2.kind == note::VOTES_YES).unwrap_or(0);
-    if config.acceptors > 0 || notes[last_vote..].iter().any(|it| BLOCKS.contains(&it.2.kind)) {
-        lanes.messages = LaneMessages::None;
-    }
-    let state = |node: NodeId, Note { kind, .. }: &Note| match () {
-        () if BLOCKS.contains(kind) => Some(Cell::new(Phrase::new("blocked"), Tint::Warning, true)),
-        () if HOLDS.contains(kind) && node != COORDINATOR => {
-            Some(Cell::new(Phrase::new("held"), Tint::Warning, false))
-        }
-        () => None,
-    };
-    let changes = notes.iter().map(|(time, node, note)| (*time, *node, state(*node, note)));
-    lanes.bars = state_bars(changes, moment.past);
-    for (time, node, Note { kind, .. }) in notes.iter().filter(|it| ENDS.contains(&it.2.kind)) {
-        let (id, tint) = match *kind {
-            note::COMMITS => ("commit", Tint::Good),
-            _ => ("abort", Tint::Hue(2)),
-        };
-        let words = (config.acceptors == 0).then(|| Phrase::new(id));
-        lanes.events.push(LaneEvent::new(*node, *time, words, tint));
-    }
-    lanes
 }

@@ -1,0 +1,111 @@
+//! The lanes: for how long each company holds its place, and the messages that decide it.
+
+use crate::commit::Commit;
+use crate::commit::config::COORDINATOR;
+use crate::commit::protocol_info::note;
+use crate::shared::declare::state_bars::state_bars;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+};
+
+type Moment<'a> = Illustrated<'a, Commit>;
+
+/// The notes with which a participant's place enters a state, each with its look.
+const STATES: [(u8, &str, Tint, bool); 9] = [
+    (note::VOTES_YES, "held", Tint::Warning, false),
+    (note::VOTES_TOO_EARLY, "held", Tint::Warning, false),
+    (note::RECOVERS, "held", Tint::Warning, false),
+    (note::LEARNS_ALL_YES, "all-yes", Tint::Hue(1), false),
+    (note::IS_BLOCKED, "blocked", Tint::Warning, true),
+    (note::LACKS_MAJORITY, "blocked", Tint::Warning, true),
+    (note::COMMITS, "booked", Tint::Good, true),
+    (note::ABORTS, "aborted", Tint::Hue(2), true),
+    (note::INFERS_ABORT, "aborted", Tint::Hue(2), true),
+];
+
+/// The notes that are moments on a lane. Commit and abort are so only for the coordinator.
+const EVENTS: [(u8, &str, Tint); 7] = [
+    (note::COMMITS, "decides-commit", Tint::Good),
+    (note::ABORTS, "decides-abort", Tint::Hue(2)),
+    (note::VOTES_NO, "votes-no", Tint::Warning),
+    (note::GIVES_UP, "gives-up", Tint::Warning),
+    (note::TAKES_OVER_TO_COMMIT, "takes-over", Tint::Plain),
+    (note::TAKES_OVER_TO_ABORT, "takes-over", Tint::Plain),
+    (note::VOTES_TOO_EARLY, "votes-too-early", Tint::Warning),
+];
+
+/// The states alone, each as long as it lasts.
+pub(super) fn states(moment: &Moment<'_>) -> Lanes {
+    let participants = moment.config.participants();
+    let mut lanes = Lanes::new([COORDINATOR].into_iter().chain(participants).collect());
+    lanes.messages = LaneMessages::None;
+    let change = |(time, node, note): PastNote| {
+        let &(_, id, tint, is_filled) = STATES.iter().find(|it| it.0 == note.kind)?;
+        let cell = Cell::new(Phrase::new(id), tint, is_filled);
+        (node != COORDINATOR).then_some((time, node, Some(cell)))
+    };
+    let changes = moment.past.notes(&STATES.map(|it| it.0)).into_iter().filter_map(change);
+    lanes.bars = state_bars(changes, moment.past);
+    lanes.events = events(moment);
+    lanes.events.retain(|event| event.node == COORDINATOR);
+    lanes
+}
+
+fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
+    let event = |(time, node, note): PastNote| {
+        let &(kind, id, tint) = EVENTS.iter().find(|it| it.0 == note.kind)?;
+        let is_bar = node != COORDINATOR && [note::COMMITS, note::ABORTS].contains(&kind);
+        (!is_bar).then(|| LaneEvent::new(node, time, Some(Phrase::new(id)), tint))
+    };
+    moment.past.notes(&EVENTS.map(|it| it.0)).into_iter().filter_map(event).collect()
+}
+
+/// The states with the messages, in the coordinator's phases.
+pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = states(moment);
+    (lanes.messages, lanes.clients_above) = (LaneMessages::News, 1);
+    lanes.events = events(moment);
+    // Each of them ends the phase before it.
+    let (mut number, mut changes) = (0_u32, Vec::new());
+    let kinds = [note::BEGINS, note::PRE_COMMITS, note::COMMITS, note::ABORTS];
+    for (time, node, note) in moment.past.notes(&kinds).iter().filter(|it| it.1 == COORDINATOR) {
+        number = if note.kind == note::BEGINS { 1 } else { number.max(1) + 1 };
+        let (id, tint) = match note.kind {
+            note::BEGINS => ("phase-prepare", Tint::Plain),
+            note::PRE_COMMITS => ("phase-precommit", Tint::Hue(1)),
+            note::COMMITS => ("phase-commit", Tint::Good),
+            _ => ("phase-abort", Tint::Hue(2)),
+        };
+        let cell = Cell::new(Phrase::new(id).with("number", number), tint, false);
+        changes.push((*time, *node, Some(cell)));
+    }
+    let band = |bar: Bar| {
+        let mut band = Band::new(bar.from, bar.cell.text, bar.cell.tint);
+        band.until = bar.until;
+        band
+    };
+    lanes.bands = state_bars(changes, moment.past).into_iter().map(band).collect();
+    lanes
+}
+
+/// The states with two travellers, and the times at which some companies have booked and others
+/// not.
+pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = states(moment);
+    (lanes.messages, lanes.clients_above) = (LaneMessages::Only(&["commit"]), 2);
+    let mut commits = moment.past.notes(&[note::COMMITS]);
+    commits.retain(|it| it.1 != COORDINATOR);
+    let band = |trip: &[PastNote]| {
+        let mut band = Band::new(trip[0].0, Phrase::new("partly-booked"), Tint::Warning);
+        let is_whole = trip.len() >= moment.config.participants as usize;
+        band.until = trip.last().filter(|_| is_whole).map(|it| it.0);
+        band
+    };
+    let trips: Vec<_> = commits.chunk_by(|one, next| one.2.args[0] == next.2.args[0]).collect();
+    // Of a trip that is long ago, the first bookings may be out of sight.
+    let is_known = |place: usize, it: &Band| it.until.is_some() || place + 1 == trips.len();
+    let bands = trips.iter().map(|trip| band(trip)).enumerate();
+    lanes.bands = bands.filter(|(place, it)| is_known(*place, it)).map(|it| it.1).collect();
+    lanes
+}

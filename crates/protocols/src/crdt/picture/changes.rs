@@ -1,0 +1,137 @@
+//! The earlier states of the replicas. No replica keeps them, so they are worked out again from the
+//! requests and the notes, with the data types' own rules, and are used only if they lead to what
+//! every replica has now.
+
+use super::Moment;
+use crate::crdt::protocol_info::{INFO, note};
+use crate::crdt::{Replica, Request, Stamp, Update};
+use crate::shared::consensus::ballot::Decree;
+use alloc::rc::Rc;
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::PastRequest;
+use faultline_kernel::{NodeId, Note, Time, Value};
+
+/// A run with more requests and merges than these is not retraced.
+pub(super) const CHANGES_MAX: usize = 64;
+
+/// The notes after which a replica may have changed.
+pub(super) const NOTES: [u8; 7] = [
+    note::MERGES,
+    note::FORGETS_REMOVAL,
+    note::REPLACES,
+    note::KEEPS_OWN,
+    note::APPLIES,
+    note::APPLIES_AGAIN,
+    note::APPLIES_EARLY,
+];
+
+/// Why a replica changed.
+#[derive(Clone, Copy)]
+pub(super) enum Cause {
+    Request(PastRequest),
+    Note(Note),
+}
+
+/// A replica before and after something happened to it.
+pub(super) struct Change {
+    pub(super) time: Time,
+    pub(super) node: NodeId,
+    pub(super) cause: Cause,
+    pub(super) before: Rc<Replica>,
+    /// The copy that it received, if it did, and its sender.
+    pub(super) received: Option<(NodeId, Rc<Replica>)>,
+    pub(super) after: Rc<Replica>,
+}
+
+/// All changes so far, the earliest first. `None` if there are too many, or if they do not lead to
+/// the `present` replicas, as after a lost disk.
+pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<Change>> {
+    let (requests, notes) = (moment.past.requests(), moment.past.notes(&NOTES));
+    if requests.len() + notes.len() > CHANGES_MAX {
+        return None;
+    }
+    let mut causes: Vec<_> = notes.iter().map(|it| (it.0, it.1, Cause::Note(it.2))).collect();
+    for request in requests {
+        let place = causes.partition_point(|cause| cause.0 <= request.asked);
+        causes.insert(place, (request.asked, request.node, Cause::Request(request)));
+    }
+    let mut states = vec![Rc::new(Replica::default()); present.len()];
+    let (mut changes, mut updates) = (Vec::new(), Vec::new());
+    for (time, node, cause) in causes {
+        let before = states.get(node.index())?.clone();
+        let (mut after, mut received) = (Replica::clone(&before), None);
+        match cause {
+            Cause::Request(request) => {
+                let is_made = before.seen.of(node) < present[node.index()].seen.of(node);
+                let Some(update) = update_of(&request, &before).filter(|_| is_made) else {
+                    continue;
+                };
+                after.apply(&update);
+                updates.push(update);
+            }
+            Cause::Note(note) if moment.config.by_operation => {
+                after.apply(applied(&note, &before, &updates)?);
+            }
+            Cause::Note(note) => {
+                let (from, copy) = merged(&note, &before, &changes)?;
+                after.merge(&copy, moment.config);
+                received = Some((from, copy));
+            }
+        }
+        let after = Rc::new(after);
+        states[node.index()] = after.clone();
+        changes.push(Change { time, node, cause, before, received, after });
+    }
+    states.iter().zip(present).all(|(state, present)| **state == **present).then_some(changes)
+}
+
+/// The update that a replica makes of a request.
+fn update_of(past: &PastRequest, replica: &Replica) -> Option<Update> {
+    let number = |place: usize| {
+        let Value::Number(number) = past.args[place] else { return None };
+        u32::try_from(number).ok()
+    };
+    let text = || {
+        let Value::Label(text) = past.args[0] else { return None };
+        Decree::new(text.as_str())
+    };
+    let request = match INFO.requests[usize::from(past.kind)].id {
+        "increment" => Request::Increment { increment: number(0)? },
+        "decrement" => Request::Decrement { decrement: number(0)? },
+        "write" => Request::Write { write: text()? },
+        "add" => Request::Add { insert: text()? },
+        "remove" => Request::Remove { discard: text()? },
+        "type" => Request::Type { text: text()?, at: number(1)? },
+        _ => Request::Erase { erase: number(0)?, at: number(1)? },
+    };
+    Some(Update {
+        stamp: Stamp { clock: replica.clock + 1, by: past.node },
+        number: replica.seen.of(past.node) + 1,
+        after: replica.seen.clone(),
+        change: request.prepare(&replica.data)?,
+    })
+}
+
+/// The update of which a note tells.
+fn applied<'a>(note: &Note, replica: &Replica, updates: &'a [Update]) -> Option<&'a Update> {
+    let mut alike = updates.iter().filter(|it| Value::from(it.change.label()) == note.args[0]);
+    let is_known = |update: &Update| replica.seen.of(update.stamp.by) >= update.number;
+    match note.kind {
+        note::APPLIES => alike.find(|it| !is_known(it) && Value::Node(it.stamp.by) == note.args[1]),
+        note::APPLIES_AGAIN => alike.rfind(|it| is_known(it)),
+        _ => alike.find(|it| !is_known(it)),
+    }
+}
+
+/// The copy of which a note tells: the first state of its sender with so much news. A later one
+/// with as much differs only in what the receiver has, too.
+fn merged(note: &Note, own: &Replica, changes: &[Change]) -> Option<(NodeId, Rc<Replica>)> {
+    let [Value::Node(from), Value::Number(news), ..] = note.args else { return None };
+    let has_news = |change: &&Change| {
+        let mut seen = own.seen.clone();
+        seen.merge(&change.after.seen);
+        change.node == from && u64::from(seen.total() - own.seen.total()) == news
+    };
+    Some((from, changes.iter().find(has_news)?.after.clone()))
+}

@@ -1,0 +1,191 @@
+//! The pictures of atomic commit, and of copies that are kept with and without a leader.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::Scenario;
+use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use serde_json::{Value, json};
+
+/// The texts of the card of `n1`, `n2` and so on.
+fn card(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
+}
+
+/// The texts on its lane.
+fn lane(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
+}
+
+fn clients(picture: &Picture) -> Vec<&str> {
+    texts(picture, |it| matches!(it, Subject::Client(_)))
+}
+
+#[track_caller]
+fn assert_has(texts: &[&str], words: &[&str]) {
+    assert!(texts.windows(words.len()).any(|some| some == words), "{words:?} in {texts:?}");
+}
+
+fn count(picture: &Picture, text: &str) -> usize {
+    let all = texts(picture, |it| !matches!(it, Subject::Node(_)));
+    all.iter().filter(|it| **it == text).count()
+}
+
+fn has_red(picture: &Picture) -> bool {
+    picture.marks.iter().flat_map(|mark| &mark.shapes).any(|shape| match shape {
+        Shape::Box(.., paint) | Shape::Path(_, paint) => {
+            paint.stroke.is_some_and(|it| it.0 == Colour::Violation)
+                || paint.fill == Some(Colour::Violation)
+        }
+        Shape::Text(..) | Shape::Sign(..) => false,
+    })
+}
+
+/// For each area, whether it takes in `n1`, `n2` and so on.
+fn areas<const N: usize>(picture: &Picture) -> Vec<[bool; N]> {
+    let boxes = |subject| {
+        let marks = picture.marks.iter().filter(move |mark| mark.subject == subject);
+        marks.filter_map(|mark| match mark.shapes.first() {
+            Some(Shape::Box(rect, ..)) => Some(*rect),
+            _ => None,
+        })
+    };
+    let nodes: Vec<Rect> = (0..).map_while(|it| boxes(Subject::Node(NodeId(it))).next()).collect();
+    let members = |area: Rect| std::array::from_fn(|it| area.encloses(nodes[it]));
+    boxes(Subject::Figure).map(members).filter(|it: &[bool; N]| it.contains(&true)).collect()
+}
+
+/// The picture at the end of a run with these inputs.
+fn picture_of(protocol: &str, focus: &str, inputs: &Value) -> Picture {
+    let scenario = json!({
+        "format": 1, "protocol": protocol, "version": 2, "seed": 1, "focus": focus,
+        "inputs": inputs,
+    });
+    let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
+    go_to(&mut session, Time(900_000));
+    session.picture(Point::new(900.0, 520.0))
+}
+
+#[test]
+fn blocked_participants_hold_their_places_and_the_coordinator_has_no_decision() {
+    let Some(picture) = picture_at("commit", "blocked", 900_000) else { return };
+    assert_has(&card(&picture, 1), &["crashed", "decision", "none", "votes", "lost"]);
+    assert_has(&card(&picture, 3), &["Hotel", "blocked", "bed", "held"]);
+    assert_eq!(count(&picture, "blocked"), 3);
+}
+
+#[test]
+fn a_commit_has_its_phases_and_is_partly_booked_until_the_last_company_hears() {
+    let Some(picture) = picture_at("commit", "booked", 130_000) else { return };
+    let phases = ["Phase 1: prepare", "Phase 2: commit", "held", "booked"];
+    assert_eq!(phases.map(|text| count(&picture, text)), [1, 1, 3, 3]);
+    let partly =
+        |time| picture_at("commit", "seen-too-early", time).map(|it| count(&it, "partly booked"));
+    assert_eq!([partly(192_000), partly(225_000)], [Some(0), Some(1)]);
+}
+
+#[test]
+fn the_acceptors_that_decide_are_those_on_the_larger_side() {
+    let Some(picture) = picture_at("commit", "partition-and-acceptors", 460_000) else { return };
+    assert_eq!(areas(&picture), [[false, false, false, false, false, true, true]]);
+}
+
+#[test]
+fn a_confirmed_write_is_missing_at_the_new_primary() {
+    let Some(picture) = picture_at("primarybackup", "asynchronous", 630_000) else { return };
+    assert_has(&card(&picture, 1), &["primary", "data", "x=2"]);
+    assert_has(&card(&picture, 2), &["primary", "data", "x=1"]);
+    assert_has(&clients(&picture), &["write x=2 → done", "read x → 1"]);
+    assert_eq!(count(&picture, "x=2, view 1"), 1, "its repeats are left out");
+}
+
+#[test]
+fn a_primary_says_for_which_backup_it_waits() {
+    let Some(picture) = picture_at("primarybackup", "backup-crashes", 190_000) else { return };
+    assert_has(&card(&picture, 1), &["primary, awaits n3"]);
+    assert_eq!(count(&picture, "Client c2"), 0, "a client that asks nothing has no lane");
+}
+
+#[test]
+fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
+    let Some(picture) = picture_at("chain", "down-the-chain", 71_000) else { return };
+    let is_pending = |number| card(&picture, number).ends_with(&["pending", "x=1"]);
+    assert_eq!([1, 2, 3, 4].map(is_pending), [true, true, false, false]);
+    // Lanes without nodes do not say whom a client asks, so it stands there as well.
+    assert_has(&clients(&picture), &["write x=1 …"]);
+    assert_has(&clients(&picture), &["c1: write x=1"]);
+}
+
+#[test]
+fn a_read_goes_back_while_a_write_has_no_quorum() {
+    let Some(picture) = picture_at("leaderless", "new-then-old", 145_200) else { return };
+    assert_has(&clients(&picture), &["write x=2 …", "read x → 2", "read x → 1"]);
+    assert_has(&card(&picture, 1), &["writes x: 1 of 2 stored"]);
+    assert!(has_red(&picture));
+}
+
+#[test]
+fn the_areas_of_a_write_and_a_read_overlap_only_if_the_quorums_do() {
+    let Some(meet) = picture_at("leaderless", "two-of-three", 292_000) else { return };
+    assert_eq!(areas(&meet), [[true, true, false], [true, false, true]]);
+    assert_has(&card(&meet, 1), &["in both quorums"]);
+    let Some(miss) = picture_at("leaderless", "one-is-enough", 66_000) else { return };
+    assert_eq!(areas(&miss), [[true, false, false], [false, true, false]]);
+}
+
+#[test]
+fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
+    let Some(picture) = picture_at("leaderless", "fast-or-fresh", 260_000) else { return };
+    assert_has(&lane(&picture, 2), &["not promised to be fresh"]);
+    assert!(!has_red(&picture));
+    // The same read is one where the system's own quorums are too small.
+    assert!(picture_at("leaderless", "one-is-enough", 66_000).is_some_and(|it| has_red(&it)));
+}
+
+#[test]
+fn a_version_stands_below_the_siblings_that_it_replaces() {
+    let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
+    let texts = ["write n1:1", "write n3:1", "clock n1:1, n2:2, n3:1"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
+}
+
+#[test]
+fn only_the_last_of_nine_copies_is_still_missing() {
+    let Some(picture) = picture_at("leaderless", "slowest-of-nine", 150_000) else { return };
+    let texts = ["8 copies", "9 copies", "9, still waiting"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [1, 0, 1]);
+}
+
+#[test]
+fn a_lost_removal_is_not_shown_as_agreement() {
+    let Some(picture) = picture_at("crdt", "forgotten-removal", 435_000) else { return };
+    assert_has(&lane(&picture, 1), &["empty", "removes milk"]);
+    assert_has(&lane(&picture, 1), &["bread", "milk", "removal lost"]);
+    assert_eq!(count(&picture, "The copies agree, but a removal was lost"), 1);
+}
+
+#[test]
+fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
+    let Some(counter) = picture_at("crdt", "separate-counts", 62_000) else { return };
+    let rows = ["Lima had", "Oslo sent", "Lima has now", "2"];
+    assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
+    assert_eq!(count(&counter, "0"), 5);
+    let Some(set) = picture_at("crdt", "remembered-removal", 324_500) else { return };
+    assert_eq!(["milk", "bread"].map(|text| count(&set, text)), [3, 2]);
+    assert_has(&card(&set, 1), &["set", "bread"]);
+}
+
+#[test]
+fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
+    if picture_at("crdt", "offline-list", 0).is_none() {
+        return;
+    }
+    let add =
+        json!({ "at_us": 10_000, "do": "request", "node": "n1", "request": { "insert": "tea" } });
+    assert_eq!(count(&picture_of("crdt", "history", &json!([add])), "tea"), 3);
+    let crash = json!({ "at_us": 50_000, "do": "crash", "node": "n2" });
+    let loss = json!({ "at_us": 55_000, "do": "lose-disk", "node": "n2" });
+    let restart = json!({ "at_us": 60_000, "do": "restart", "node": "n2" });
+    let picture = picture_of("crdt", "history", &json!([add, crash, loss, restart]));
+    assert_eq!([count(&picture, "tea"), count(&picture, "merges")], [0, 3]);
+}
