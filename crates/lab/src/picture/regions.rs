@@ -68,10 +68,14 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
             areas
         };
         let beside = pill_size(name) * 0.5 - Point::new(3.0, 3.0);
+        // Above an area in a column of nodes, a name would stand in the next one.
+        let mut centres = nodes.outlines.iter().map(|it| it.centre().x);
+        let is_column = centres.all(|x| (x - whole.centre().x).abs() < 1.0);
+        let first = if is_column { [-1., 0.] } else { [0., -1.] };
         let places = areas.iter().flat_map(|area| {
             let (centre, reach) = (area.centre(), area.size() * 0.5 + beside);
             let at = |[x, y]: [f32; 2]| centre + Point::new(x * reach.x, y * reach.y);
-            [[0., -1.], [0., 1.], [-1., 0.], [1., 0.], [-1., -0.7], [1., 0.7], [0., 0.]].map(at)
+            [first, [0., 1.], [-1., 0.], [1., 0.], [-1., -0.7], [1., 0.7], [0., 0.]].map(at)
         });
         labels.push((name.clone(), colour, places.collect()));
     }

@@ -74,16 +74,18 @@ fn waits_for(Server { replica, primary }: &Server) -> Option<Phrase> {
 
 /// What became of each update, and when another server took over.
 fn history(moment: &Illustrated<'_, PrimaryBackup>) -> Lanes {
+    let relaxations = moment.config.relaxations;
     // Confirmations matter only where a client waits for them.
-    let messages: &[&str] = match moment.config.relaxations.asynchronous {
-        true => &["update", "new-view", "copy"],
+    let messages: &[&str] = match relaxations.asynchronous {
+        true => &["update", "copy"],
         false => &["update", "confirm", "new-view", "refuse"],
     };
     let mut lanes = kv_picture::history(moment.config.group.servers().collect(), messages);
-    lanes.sets_others_aside = moment.config.relaxations.local_reads;
+    // With these, the view service is not what goes wrong.
+    lanes.sets_others_aside = relaxations.local_reads || relaxations.asynchronous;
     // Where no client waits for it, an update that is sent again adds nothing to the first attempt.
     let again = |it: PastNote| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden();
-    if moment.config.relaxations.asynchronous {
+    if relaxations.asynchronous {
         lanes.arrows = moment.past.notes(&[note::SENDS_AGAIN]).into_iter().map(again).collect();
     }
     let mut primary = NodeId(0);
@@ -91,6 +93,7 @@ fn history(moment: &Illustrated<'_, PrimaryBackup>) -> Lanes {
         let (time, node, note) = past;
         let event = |words, tint| LaneEvent::new(node, time, Some(words), tint);
         lanes.events.push(match note.kind {
+            note::IS_SILENT if lanes.sets_others_aside => continue,
             note::IS_SILENT => silence(&past),
             note::DROPS_UPDATES => {
                 event(Phrase::new("drops").with("count", note.args[0]), Tint::Warning)

@@ -24,8 +24,8 @@ pub(super) fn lanes(
         lanes.arrows.extend(unused_copies(moment, request));
     }
     if moment.focus == "choices" {
-        // Three clients leave no space for what their reads write back.
         lanes.clients_below = 2;
+        // Three clients leave no space for what their reads write back.
         let back = |it: PastNote| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden();
         lanes.arrows.extend(moment.past.notes(&[note::WRITES_BACK]).into_iter().map(back));
     }
