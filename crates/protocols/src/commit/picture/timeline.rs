@@ -77,7 +77,10 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
             note::COMMITS => ("phase-commit", Tint::Good),
             _ => ("phase-abort", Tint::Hue(2)),
         };
-        let cell = Cell::new(Phrase::new(id).with("number", number), tint, false);
+        // Three phases leave less space for their names.
+        let phase = if moment.config.three_phases { "short-phase" } else { "phase" };
+        let words = Phrase::new(phase).with("number", number).with_phrase("name", Phrase::new(id));
+        let cell = Cell::new(words, tint, false);
         changes.push((*time, *node, Some(cell)));
     }
     let band = |bar: Bar| {
