@@ -212,7 +212,6 @@ paxos-picture-accept = Accept { $ballot }
 paxos-picture-voted = accepted
 paxos-picture-no-report = promise
 paxos-picture-quorum = quorum
-paxos-picture-has-opened = ballot { $ballot }
 paxos-picture-proposal = proposes { $value }
 paxos-picture-has-accepted = accepted { $value }
 paxos-picture-no = no

@@ -153,7 +153,7 @@ fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
         match events.iter().rposition(is_repeat) {
             Some(earlier) if tint == Tint::Plain => drop(events.remove(earlier)),
             Some(earlier) if tint == Tint::Warning => events[earlier].words = None,
-            _ => {}
+            Some(_) | None => {}
         }
         events.push(LaneEvent::new(node, time, Some(words), tint));
     }

@@ -27,7 +27,11 @@ pub(super) fn ballots(moment: &Moment<'_>) -> Lanes {
     ];
     // The first two are the likeliest rivals, so the others lie between them.
     let mut order = servers(moment);
-    order.get_mut(1..).filter(|rest| rest.len() > 1).into_iter().for_each(|it| it.rotate_left(1));
+    if let [_, rest @ ..] = &mut order[..]
+        && !rest.is_empty()
+    {
+        rest.rotate_left(1);
+    }
     let mut lanes = Lanes::new(order);
     lanes.messages = LaneMessages::Only(&["prepare", "accept"]);
     for (time, node, told) in notes(moment, KINDS) {

@@ -145,8 +145,8 @@ impl Deeds {
         let Some(start) = self.in_ballot(ballot).find(|it| it.act == Act::Starts) else {
             return (Vec::new(), false);
         };
-        let later = self.0.iter().filter(|it| it.node == start.node && it.time >= start.time);
-        let end = later.into_iter().find(|it| match it.act {
+        let mut later = self.0.iter().filter(|it| it.node == start.node && it.time >= start.time);
+        let end = later.find(|it| match it.act {
             Act::Starts => it.ballot != ballot,
             Act::Proposes(_) => it.ballot == ballot,
             Act::Stops | Act::Waits | Act::Defers | Act::Sends(_) | Act::Promises(_) => false,
