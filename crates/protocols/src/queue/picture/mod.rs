@@ -48,6 +48,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
         picture.figure = Some(Figure::Lanes(payment_lanes::lanes(moment, record)));
         picture.figure_place = FigurePlace::Alone;
         picture.has_quiet_clients = true;
+        if config.deliveries_max.is_some() {
+            // All deliveries of a payment should be in sight.
+            picture.stage_needed = picture.stage_needed.map(|_| [800, 480]);
+        }
     } else {
         picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
         picture.figure_place = FigurePlace::Below(50);
@@ -83,7 +87,10 @@ fn broker_card(config: &Config, record: &BrokerRecord, broker: Option<&Broker>) 
     if config.deliveries_max.is_some() {
         let dead = record.dead_letters.iter().map(|it| Phrase::of(it.payment.label()));
         let dead = dead.map(|label| Cell::new(label, Tint::Warning, true));
-        card.rows.push(Row::disk("dead-letters", cells(dead, record.dead_letters.len())));
+        card.rows.push(match record.dead_letters.len() {
+            0 => Row::blank(),
+            len => Row::disk("dead-letters", cells(dead, len)),
+        });
     }
     card.is_filled = config.capacity.is_some_and(|max| record.queue.len() >= max as usize);
     card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(1) });

@@ -49,8 +49,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         _ => (Focus::Usual, None),
     };
     let middle = u8::try_from(moment.config.workers - 1).unwrap_or(0);
-    // Most messages pass below the supervisor, unless failures go up the tree.
-    let bottom = if focus == Focus::Failures { 2 } else { 3 };
+    let (top, bottom) = match focus {
+        // With the root to one side, a phone can turn the tree and keep the rows of the cards.
+        Focus::Addresses if middle > 1 => (0, 6),
+        // Most messages pass below the supervisor, unless failures go up the tree.
+        Focus::Failures => (middle, 2),
+        Focus::Usual | Focus::Tree | Focus::Addresses | Focus::Mailbox | Focus::Lives => {
+            (middle, 3)
+        }
+    };
     for (member, node, disk) in moment.nodes() {
         let (supervisor, worker) = match node {
             Some(Node::Supervisor(supervisor)) => (Some(supervisor), None),
@@ -59,7 +66,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         };
         let column = u8::try_from(2 * member.rank).unwrap_or(0);
         let (mut card, place) = match member.id {
-            TOP => (supervisor_card(moment, focus, "root", supervisor), [middle, 0]),
+            TOP => (supervisor_card(moment, focus, "root", supervisor), [top, 0]),
             SUPERVISOR => (supervisor_card(moment, focus, "supervisor", supervisor), [middle, 1]),
             _ => (worker_card(focus, member.rank, worker, disk), [column, bottom]),
         };
