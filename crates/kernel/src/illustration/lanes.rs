@@ -25,12 +25,18 @@ pub struct Lanes {
     pub clients_below: u8,
     /// Which messages are drawn.
     pub messages: LaneMessages,
+    /// Whether the other messages are left out while a step points, instead of being dots.
+    pub has_quiet_steps: bool,
     /// Other words and colours for past messages than those that they had in flight.
     pub arrows: Vec<LaneArrow>,
     /// What happened at the nodes, the earliest first.
     pub events: Vec<LaneEvent>,
     /// States that last.
     pub bars: Vec<Bar>,
+    /// How much more of an axis that is not linear each filled bar gets, in pixels.
+    pub filled_width: u8,
+    /// Whether the cards before the lanes are wide on a stage of middle size, too.
+    pub has_wide_cards: bool,
     /// Stretches of time across all lanes, such as phases.
     pub bands: Vec<Band>,
     /// A cut: the time at which it crosses each of some lanes. Its name is `picture-cut`.
@@ -85,13 +91,27 @@ pub struct LaneArrow {
     pub tint: Tint,
     /// Whether they are left out once they have arrived or are lost.
     pub is_hidden: bool,
+    /// Whether they are drawn whatever [`Lanes::messages`] says, with these words in flight too.
+    pub is_stressed: bool,
 }
 
 impl LaneArrow {
+    /// The time at which a message in flight is received.
+    pub const NOT_YET: Time = Time(u64::MAX);
+
     /// What a node sent at this time.
     #[must_use]
     pub fn sent(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
-        Self { node, time, is_sent: true, peer: None, words, tint, is_hidden: false }
+        Self {
+            node,
+            time,
+            is_sent: true,
+            peer: None,
+            words,
+            tint,
+            is_hidden: false,
+            is_stressed: false,
+        }
     }
 
     /// What a node received at this time.
@@ -104,6 +124,18 @@ impl LaneArrow {
     #[must_use]
     pub fn hidden(self) -> Self {
         Self { is_hidden: true, ..self }
+    }
+
+    /// What is in flight from one node to another, whenever it was sent. It is stressed.
+    #[must_use]
+    pub fn in_flight(from: NodeId, to: NodeId, words: Option<Phrase>, tint: Tint) -> Self {
+        Self::received(to, Self::NOT_YET, words, tint).with_peer(from).stressed()
+    }
+
+    /// The same, drawn in any case and with its words in flight too.
+    #[must_use]
+    pub fn stressed(self) -> Self {
+        Self { is_stressed: true, ..self }
     }
 
     /// The same, only for messages to or from this node.

@@ -81,6 +81,7 @@ pub(crate) fn lay_out(
     run.violation = violations.iter().copied().rfind(|event| {
         play.run.log().get(*event).is_some_and(|it| run.is_promised(it.time, it.node_id()))
     });
+    run.is_pointed_at = direction.pointer.is_some();
     let times = run.illustration.stage_needed.map_or(1.0, |[wide, high]| {
         let times = (size.x / f32::from(wide.max(1))).min(size.y / f32::from(high.max(1)));
         // Sixteenths keep the sizes of fonts exact.

@@ -19,6 +19,8 @@ pub(crate) struct ViewOfRun<'a> {
     pub(super) illustration: Illustration,
     /// The event of the last violation of what was promised.
     pub(super) violation: Option<u32>,
+    /// Whether a step points at the picture.
+    pub(super) is_pointed_at: bool,
     kit: Option<&'static PictureKit>,
 }
 
@@ -28,7 +30,7 @@ impl<'a> ViewOfRun<'a> {
         let illustration = play.run.view().illustrate(scene.moment.time, &past, focus);
         let bundle = protocol_catalogue::entry(about.id).and_then(LoadableProtocol::bundle);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
-        Self { about, play, scene, illustration, violation: None, kit }
+        Self { about, play, scene, illustration, violation: None, is_pointed_at: false, kit }
     }
 
     /// Whether the properties were promised for what a node did at a time.

@@ -81,10 +81,18 @@ pub(super) fn described<'a>(
     latest(&lanes.arrows, 2 * ARROWS_MAX).iter().rev().find(|it| {
         let (node, peer, is_then) = match it.is_sent {
             true => (arrow.from, arrow.to, it.time == handled),
+            false if it.time == LaneArrow::NOT_YET => {
+                (arrow.to, arrow.from, matches!(arrow.end, ArrowEnd::UnderWay(_)))
+            }
             false => (arrow.to, arrow.from, arrow.end == ArrowEnd::Arrived(it.time)),
         };
         is_then && it.node == node && it.peer.is_none_or(|it| it == peer)
     })
+}
+
+/// Whether the protocol wants a message drawn, whatever its kind.
+pub(super) fn is_stressed(run: &ViewOfRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
+    described(run, lanes, arrow).is_some_and(|it| it.is_stressed)
 }
 
 fn kind_words(run: &ViewOfRun<'_>, arrow: &Arrow) -> String {
@@ -185,8 +193,10 @@ fn flying<'a>(
     };
     let arrow = diagram.past.arrows.iter().rev().find(is_same);
     let has_arrow = arrow.is_some() || shows_kind(diagram.lanes, message.kind);
+    let own = arrow.and_then(|arrow| described(run, diagram.lanes, arrow));
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
-    if is_lost || name.from == name.to || !(has_arrow || diagram.is_alone) {
+    let has_dot = diagram.is_alone && !(diagram.lanes.has_quiet_steps && run.is_pointed_at);
+    if is_lost || name.from == name.to || !(has_arrow || has_dot) {
         return None;
     }
     let is_held = message.fate == MessageState::Held;
@@ -205,7 +215,9 @@ fn flying<'a>(
         true => words_and_colour(run, message),
         false => (None, Colour::Soft),
     };
-    let own = arrow.and_then(|arrow| colour_of(described(run, diagram.lanes, arrow)?.tint));
+    let stressed = own.filter(|it| it.is_stressed && is_worded && !is_held);
+    let words = stressed.and_then(|it| it.words.as_ref()).map(|it| run.say(it)).or(words);
+    let own = own.and_then(|it| colour_of(it.tint));
     // Beside a graph, the message itself is there.
     let link = Subject::Link(name.from, name.to);
     let subject = if diagram.is_alone { Subject::Message(name) } else { link };

@@ -10,12 +10,15 @@ use crate::picture::node_contents::NodeContents;
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::ViewOfRun;
 use crate::picture::{cards, draw_node};
+use faultline_kernel::illustration::Lanes;
 use faultline_sim::ClientId;
 
 /// The least gap between two heads, and the one between a head and its lane.
 const GAP: f32 = 6.0;
 /// The width of a card on a stage of at least this width.
 const CARD_WIDTHS: [(f32, f32); 3] = [(800.0, 182.0), (560.0, 140.0), (0.0, 104.0)];
+/// From this width of the stage on, lanes that want the widest cards get them.
+const WIDE_CARDS_FROM: f32 = 640.0;
 const ROWS_MAX: usize = 6;
 /// The width of a client's sign with the gap behind it.
 const SIGN_WIDTH: f32 = 20.0;
@@ -39,10 +42,17 @@ pub(super) fn draw_names(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) 
 }
 
 /// Draws the nodes with as many rows as have space, and returns where the lanes begin.
-pub(super) fn draw_cards(canvas: &mut Canvas, run: &ViewOfRun<'_>, rows: &Rows) -> f32 {
+pub(super) fn draw_cards(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    lanes: &Lanes,
+    rows: &Rows,
+) -> f32 {
     let nodes = &run.scene.nodes;
     let contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
-    let wide = CARD_WIDTHS.iter().find(|it| rows.area.size().x >= it.0).map_or(0.0, |it| it.1);
+    let is_wanted = lanes.has_wide_cards && rows.area.size().x >= WIDE_CARDS_FROM;
+    let wide = CARD_WIDTHS.iter().find(|it| is_wanted || rows.area.size().x >= it.0);
+    let wide = wide.map_or(0.0, |it| it.1);
     let with_lanes = || rows.nodes.iter().map(|it| (&nodes[it.index()], &contents[it.index()]));
     let fits = |detail: &Detail| {
         with_lanes().all(|(_, node)| cards::size(node, *detail).y + GAP <= rows.pitch)

@@ -77,7 +77,7 @@ impl Drawn for Lanes {
         }
         let rows = Rows::new(canvas, run, self, nodes, aside.rest);
         aside.draw(canvas, run);
-        let left = heads::draw_cards(canvas, run, &rows);
+        let left = heads::draw_cards(canvas, run, self, &rows);
         let diagram = Diagram::new(run, self, rows.right_of(left), true);
         diagram.draw(canvas);
         // Clients and violations belong to the present, so they stand at that point of a lane.
@@ -117,9 +117,11 @@ fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTi
     let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
     past.marks
         .retain(|it| it.kind != Some(MarkLevel::Broken) || run.is_promised(it.time, Some(it.node)));
+    let has_stressed = lanes.arrows.iter().any(|it| it.is_stressed);
     past.arrows.retain(|arrow| {
         let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
-        has_lanes && arrow.from != arrow.to && shows(run, lanes, arrow)
+        let is_stressed = || has_stressed && arrows::is_stressed(run, lanes, arrow);
+        has_lanes && arrow.from != arrow.to && (shows(run, lanes, arrow) || is_stressed())
     });
     past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
     if lanes.arrows.iter().any(|it| it.is_hidden) {
@@ -173,7 +175,7 @@ impl<'a> Diagram<'a> {
         let (bars, bands) = (periods::bars(run, lanes), periods::bands(run, lanes));
         // The times at which something happened, each with the width that its words want.
         let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
-        knots.extend(bars.iter().chain(&bands).flat_map(Period::knots));
+        knots.extend(bars.iter().chain(&bands).flat_map(|it| it.knots(lanes.filled_width)));
         knots.extend(operations.iter().flat_map(Operation::knots));
         knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
         knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));

@@ -27,8 +27,9 @@ pub(super) struct Period {
 
 impl Period {
     /// Its times, each with the width that it wants on the axis.
-    pub(super) fn knots(&self) -> impl Iterator<Item = (Time, f32)> {
-        let begin = (self.from, self.look.size().x * WIDTH_SHARE);
+    pub(super) fn knots(&self, filled_width: u8) -> impl Iterator<Item = (Time, f32)> {
+        let more = if self.look.is_filled { f32::from(filled_width) } else { 0.0 };
+        let begin = (self.from, self.look.size().x * WIDTH_SHARE + more);
         std::iter::once(begin).chain(self.until.map(|until| (until, 0.0)))
     }
 
