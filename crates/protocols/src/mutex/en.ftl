@@ -106,36 +106,61 @@ mutex-knob-keep_permissions = with Maekawa’s algorithm, servers never return a
 
 ## The picture
 
+mutex-picture-focus = As suits the algorithm
+mutex-picture-focus-timeline = Turns along the time
+mutex-picture-focus-permissions = Who has to agree
+mutex-picture-focus-queues = The queues
+mutex-picture-focus-waiting = Who waits for whom
 mutex-picture-coordinator = Coordinator
-mutex-picture-turns = Who is in the critical section
 mutex-picture-queue = queue
-mutex-picture-heard = heard from
-mutex-picture-replies = replies
-mutex-picture-delays = delays
-mutex-picture-asks = asks
 mutex-picture-decides = decides for all
 mutex-picture-has = has
-mutex-picture-last-sent = last sent
+mutex-picture-holds = holds
+mutex-picture-needs = needs
+mutex-picture-grant-of = grant of { $nodes }
+mutex-picture-request-at = timestamp
+mutex-picture-last-sent = sent
 mutex-picture-token = token { $number }
 mutex-picture-clock = clock { $clock }
-mutex-picture-wants-token = waits for the token
-mutex-picture-wants-grant = waits for a grant
+mutex-picture-wants-token = wants the token
+mutex-picture-wants-grant = wants a grant
 mutex-picture-needs-from = needs { $nodes }
 mutex-picture-needs-more = needs { $count } more
+mutex-picture-with-token = inside, has token
+mutex-picture-way-of-token = The way of the token
+mutex-picture-messages = { $count ->
+    [0] No message has arrived yet
+   *[other] Messages that have arrived: { $count }
+}
+mutex-picture-many-messages = Messages that have arrived: { $count } or more
+mutex-picture-who-agrees = Who has to agree?
+mutex-picture-asks = { $node } asks
+mutex-picture-yes = yes
+mutex-picture-asked = asked
+mutex-picture-not-yet = not yet
+mutex-picture-down = down
+mutex-picture-got-in = got in
+mutex-picture-queues = The queue of each server
+mutex-picture-place = { $place ->
+    [1] first
+    [2] second
+    [3] third
+   *[other] place { $place }
+}
 mutex-picture-waits-for = waits for
 mutex-picture-waits = waits
 mutex-picture-inside = inside
+mutex-picture-turn = { $node }’s turn
 mutex-picture-two-inside = two are inside
 mutex-picture-timestamp = timestamp { $of }
-mutex-picture-queues = queues { $of }
 mutex-picture-takes-back = gives up on { $of }
-mutex-picture-forgets = clock back to 0
-mutex-picture-ignores = old
+mutex-picture-forgets = clock { $of } → 0
+mutex-picture-ignores = { $of } is old
 mutex-picture-accepts = accepts the copy
 mutex-picture-asks-again = request again
 mutex-picture-delayed-reply = delayed reply
 mutex-picture-copy = copy
-mutex-picture-sent-request = request
-mutex-picture-sent-release = release
-mutex-picture-sent-grant = grant
-mutex-picture-sent-acknowledge = ack
+mutex-picture-sent-request = Request
+mutex-picture-sent-release = Release
+mutex-picture-sent-grant = Grant
+mutex-picture-sent-acknowledge = Ack

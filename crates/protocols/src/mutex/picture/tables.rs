@@ -1,0 +1,99 @@
+//! Tables with a row for each node: whose permission each request needs, and the queues.
+
+use super::super::config::{Algorithm, COORDINATOR};
+use super::super::protocol_info::note;
+use super::super::{Mutex, Timestamp};
+use super::{blocker, queue, tint};
+use crate::shared::declare::lane_bars::latest;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Cell, Column, Grid, Illustrated, Phrase, Sign, Tint};
+
+/// How many requests have a column: the latest.
+const COLUMNS_MAX: usize = 13;
+
+fn nodes(moment: &Illustrated<'_, Mutex>) -> Vec<NodeId> {
+    moment.members.iter().map(|member| member.id).collect()
+}
+
+/// A request, as the notes tell of it.
+struct Turn {
+    node: NodeId,
+    has_entered: bool,
+    /// Whether it has entered without its permissions.
+    has_skipped: bool,
+}
+
+fn turns(moment: &Illustrated<'_, Mutex>) -> Vec<Turn> {
+    let kinds = [note::ASKS, note::REQUESTS, note::ENTERS, note::SKIPS_ACKNOWLEDGEMENTS];
+    let mut turns: Vec<Turn> = Vec::new();
+    for (_, node, told) in latest(moment.past.notes(&kinds)) {
+        if matches!(told.kind, note::ASKS | note::REQUESTS) {
+            turns.push(Turn { node, has_entered: false, has_skipped: false });
+        } else if let Some(turn) = turns.iter_mut().rev().find(|turn| turn.node == node) {
+            turn.has_entered = true;
+            turn.has_skipped |= told.kind == note::SKIPS_ACKNOWLEDGEMENTS;
+        }
+    }
+    turns.split_off(turns.len().saturating_sub(COLUMNS_MAX))
+}
+
+/// A column for each request, with a cell for each node that must let it in.
+pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
+    let mut rows = nodes(moment);
+    rows.retain(|it| moment.config.algorithm != Algorithm::Coordinator || *it == COORDINATOR);
+    let (mut grid, turns) = (Grid::new(Phrase::new("who-agrees"), &rows), turns(moment));
+    for (place, turn) in turns.iter().enumerate() {
+        let is_last = turns[place + 1..].iter().all(|later| later.node != turn.node);
+        let node = moment.storages[turn.node.index()].node.as_ref();
+        let own = node.and_then(|node| node.own.as_ref()).filter(|_| is_last);
+        if own.is_none() && !turn.has_entered {
+            // A crash has ended it.
+            continue;
+        }
+        let answer = |from: NodeId| {
+            let open = |id, tint| Cell::new(Phrase::new(id), tint, false);
+            match own {
+                _ if own.map_or(!turn.has_skipped, |own| own.permissions.contains(&from)) => {
+                    let mut cell = Cell::new(Phrase::new("yes"), tint(turn.node), true);
+                    cell.sign = Some(Sign::new("Check"));
+                    cell
+                }
+                Some(_) if moment.storages[from.index()].node.is_none() => {
+                    open("down", Tint::Warning)
+                }
+                Some(own) if blocker(moment, own, from).is_some() => open("not-yet", Tint::Warning),
+                Some(_) | None => open("asked", tint(turn.node)),
+            }
+        };
+        let asked = moment.config.permitters(turn.node);
+        let cells = rows.iter().map(|it| asked.contains(it).then(|| answer(*it)));
+        let mut column = Column::new(Phrase::new("asks").with("node", turn.node), cells.collect());
+        let outcome = Phrase::new(if own.is_some() { "inside" } else { "got-in" });
+        let rows = asked.iter().map(|node| node.index()).collect();
+        column.quorum = (turn.has_entered && !turn.has_skipped).then_some((rows, outcome));
+        grid.columns.push(column);
+    }
+    grid
+}
+
+/// A column for each place in the queues. A request that may go on is filled.
+pub(super) fn queues(moment: &Illustrated<'_, Mutex>) -> Grid {
+    let (mut grid, config) = (Grid::new(Phrase::new("queues"), &nodes(moment)), moment.config);
+    let queues: Vec<_> = moment.nodes().map(|it| queue(config, it.1)).collect();
+    let cell = |&(at, is_granted): &(Timestamp, bool)| {
+        let is_inside = super::requests(moment).any(|own| own.at == at && own.inside);
+        let mut cell = Cell::new(
+            Phrase::new("asks").with("node", at.node),
+            tint(at.node),
+            is_granted || is_inside,
+        );
+        cell.above = config.has_clocks().then(|| Phrase::new("timestamp").with("of", at.clock));
+        cell
+    };
+    for place in 0..queues.iter().map(Vec::len).max().unwrap_or(0).min(COLUMNS_MAX) {
+        let cells = queues.iter().map(|queue| queue.get(place).map(cell)).collect();
+        grid.columns.push(Column::new(Phrase::new("place").with("place", place as u64 + 1), cells));
+    }
+    grid
+}
