@@ -14,7 +14,7 @@ const CROWDED = [
   ["lanes", "p=pbft&scene=executed-early", 400],
   ["grid", "p=bittorrent&scene=last-piece", 2_110],
   ["chart", "p=queue&scene=burst", 1_610],
-  ["bars", "p=election&scene=worst-order", 188],
+  ["bars", "p=cache&scene=coalescing", 1_300],
   ["histogram", "p=balancer&scene=two-choices", 516],
 ];
 

@@ -87,18 +87,26 @@ election-knob-skip_question = in the bully algorithm, servers lead without askin
 
 ## The picture
 
+election-picture-focus = The servers
+election-picture-focus-messages = Messages along the time
+election-picture-focus-leaders = Leaders along the time
 election-picture-server = Server { $number }
 election-picture-follows = follows { $leader }
-election-picture-no-leader = knows no leader
-election-picture-has-sent = sent
+election-picture-no-leader = no leader
+election-picture-sends-own = sends its { $number }
+election-picture-passes = passes { $number } on
+election-picture-stops = stops { $number }
 election-picture-number = number { $number }
 election-picture-hops = Messages with a number: { $count }
-election-picture-stands = candidate
+election-picture-hop = hop { $count }
+election-picture-key-passes = this server passed it on
+election-picture-key-stops = stopped it
+election-picture-is-follower = follows
+election-picture-under-way = …
 election-picture-leads = leader
 election-picture-objects = objects
 election-picture-no-answer = no answer
 election-picture-two-leaders = two leaders
-election-picture-sent-election = election
 election-picture-sent-leader = I lead
-election-picture-sent-check = there?
-election-picture-sent-alive = alive
+election-picture-sent-check = Still there?
+election-picture-sent-alive = Alive

@@ -1,0 +1,71 @@
+//! The pictures: the ring with the way of each number, or who follows whom, or who leads when. A
+//! server is called by its number.
+
+mod ring;
+mod terms;
+
+use super::config::Algorithm;
+use super::{Config, Election, Node};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure, Tint, Trace,
+};
+use faultline_kernel::{NodeId, NodeSpec};
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Election>) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.has_quiet_clients = true;
+    picture.cards.extend(moment.nodes().map(|it| card(moment.config, it.0.id, it.1)));
+    picture.structure = Structure::Ring;
+    picture.stage_needed = (moment.config.servers <= 6).then_some([800, 480]);
+    match (moment.focus, moment.config.algorithm) {
+        ("messages" | "leaders", _) => {
+            picture.figure = Some(Figure::Lanes(terms::lanes(moment)));
+            picture.figure_place = FigurePlace::Alone;
+        }
+        (_, Algorithm::Ring) => ring::add(&mut picture, moment),
+        (_, Algorithm::Bully) => {
+            picture.traces = Some(followers(moment));
+            picture.stage_needed = (moment.config.servers <= 5).then_some([640, 390]);
+        }
+    }
+    picture
+}
+
+/// An arrow from each server to its leader, while that is up and no message takes that way.
+fn followers(moment: &Illustrated<'_, Election>) -> Vec<Trace> {
+    let follows = |(member, node, _): (&NodeSpec, Option<&Node>, _)| {
+        let leader = node.filter(|node| !node.takes_part)?.leader?;
+        let is_between = |from, to| [(from, to), (to, from)].contains(&(member.id, leader));
+        let is_free = !moment.in_flight.iter().any(|it| is_between(it.0, it.1));
+        let arrow = Trace::arrow(member.id, leader, tint(moment.config, leader));
+        let is_up = moment.storages.get(leader.index())?.node.is_some();
+        (is_up && is_free).then(|| arrow.saying(Phrase::new("is-follower")))
+    };
+    moment.nodes().filter_map(follows).collect()
+}
+
+/// The colour of a server's number. The highest ones have the strongest.
+fn hue(config: &Config, number: u64) -> Tint {
+    Tint::Hue((u64::from(config.servers) + 1).saturating_sub(number))
+}
+
+fn tint(config: &Config, server: NodeId) -> Tint {
+    hue(config, config.number(server).into())
+}
+
+fn card(config: &Config, id: NodeId, node: Option<&Node>) -> Card {
+    let leader = node.and_then(|node| node.leader);
+    let sign = if leader == Some(id) { Sign::CROWN } else { Sign::SERVER };
+    let mut card = Card::new(sign, Some(Phrase::new("server").with("number", config.number(id))));
+    card.status = match leader {
+        _ if node.is_none_or(|node| node.takes_part) || leader == Some(id) => None,
+        Some(leader) => Some(Phrase::new("follows").with("leader", config.number(leader))),
+        None => Some(Phrase::new("no-leader")),
+    };
+    if card.status.is_some() || leader == Some(id) {
+        card.tint = Some(leader.map_or(Tint::Plain, |leader| tint(config, leader)));
+    }
+    card.is_filled = leader == Some(id);
+    card
+}

@@ -1,0 +1,125 @@
+//! The ring with the number that each server has sent last, and how far each number has come.
+
+use super::super::protocol_info::note;
+use super::super::{Config, Election};
+use super::hue;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bars, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Sign, Tint,
+    Trace,
+};
+use faultline_kernel::{NodeId, Value};
+
+/// With more servers than these, the way of a number is a bar.
+const TABLE_MAX: u32 = 8;
+
+/// What a server has done with a number: the server, the kind of its note, and the number.
+type Deed = (NodeId, u8, u64);
+
+/// Those of the last election.
+fn deeds(moment: &Illustrated<'_, Election>) -> Vec<Deed> {
+    let kinds = [
+        note::STARTS,
+        note::PASSES_ON,
+        note::PASSES_ALL,
+        note::STOPS,
+        note::REPLACES,
+        note::COMES_BACK,
+    ];
+    let notes = moment.past.notes(&kinds);
+    let last_start = notes.iter().rposition(|told| told.2.kind == note::STARTS).unwrap_or(0);
+    let before = notes[..last_start].iter().rposition(|told| told.2.kind == note::COMES_BACK);
+    let deeds = notes[before.map_or(0, |it| it + 1)..].iter().filter_map(|(_, node, told)| {
+        if let Value::Number(number) = told.args[0] {
+            Some((*node, told.kind, number))
+        } else {
+            None
+        }
+    });
+    deeds.collect()
+}
+
+fn is_sending(deed: &&Deed) -> bool {
+    matches!(deed.1, note::STARTS | note::PASSES_ON | note::PASSES_ALL)
+}
+
+pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>) {
+    let (config, deeds) = (moment.config, deeds(moment));
+    let mut traces = Vec::new();
+    for ((member, node, _), card) in moment.nodes().zip(&mut picture.cards) {
+        let own = || deeds.iter().rev().filter(|deed| deed.0 == member.id);
+        let next = config.after(member.id, 1);
+        // A number may still wait for the message before it to be acknowledged.
+        let waits = node.is_some_and(|node| node.outgoing.len() > 1);
+        let is_in_use =
+            waits || moment.in_flight.iter().any(|it| (it.0, it.1) == (member.id, next));
+        traces.push(match own().find(is_sending).filter(|_| !is_in_use) {
+            Some(&(.., number)) => {
+                Trace::arrow(member.id, next, hue(config, number)).saying(Phrase::of(number))
+            }
+            None => Trace::arrow(member.id, next, Tint::Quiet),
+        });
+        let takes_part = node.is_some_and(|node| node.takes_part);
+        if let Some(&(_, kind, number)) = own().next().filter(|_| takes_part) {
+            let id = match kind {
+                note::STARTS => "sends-own",
+                note::STOPS | note::REPLACES => "stops",
+                _ => "passes",
+            };
+            card.status = Some(Phrase::new(id).with("number", number));
+            card.tint = Some(if kind == note::PASSES_ALL { Tint::Warning } else { Tint::Plain });
+        }
+    }
+    let sent = || deeds.iter().filter(is_sending);
+    let title = Phrase::new("hops").with("count", sent().count() as u64);
+    let bar = |number: u64| {
+        (name(number), sent().filter(|it| it.2 == number).count() as u64, hue(config, number))
+    };
+    picture.figure = Some(match config.servers <= TABLE_MAX {
+        true => Figure::Grid(ways(config, title, &deeds)),
+        false => Figure::Bars(Bars::new(title, numbers(config).map(bar).collect())),
+    });
+    (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(40));
+}
+
+fn numbers(config: &Config) -> impl Iterator<Item = u64> {
+    (1..=u64::from(config.servers)).rev()
+}
+
+fn name(number: u64) -> Phrase {
+    Phrase::new("number").with("number", number)
+}
+
+/// A row for each number, with a cell for each server that it has reached since it was last sent.
+fn ways(config: &Config, title: Phrase, deeds: &[Deed]) -> Grid {
+    let look = |text, tint, kind| {
+        let mut cell = Cell::new(text, tint, !matches!(kind, note::STOPS | note::REPLACES));
+        cell.sign = match kind {
+            note::STOPS | note::REPLACES => Some(Sign::new("X")),
+            note::COMES_BACK => Some(Sign::CROWN),
+            _ => None,
+        };
+        cell
+    };
+    let way = |number: u64| -> Vec<Cell> {
+        let start = deeds.iter().rposition(|it| (it.1, it.2) == (note::STARTS, number));
+        let reached = deeds[start.map_or(0, |it| it + 1)..].iter().filter(|it| it.2 == number);
+        let cell = |&(node, kind, _): &Deed| {
+            let tint = if kind == note::PASSES_ALL { Tint::Warning } else { hue(config, number) };
+            look(Phrase::of(config.number(node)), tint, kind)
+        };
+        let is_under_way = deeds.iter().rfind(|it| it.2 == number).as_ref().is_some_and(is_sending);
+        let next =
+            is_under_way.then(|| Cell::new(Phrase::new("under-way"), hue(config, number), false));
+        reached.take(config.servers as usize).map(cell).chain(next).collect()
+    };
+    let ways: Vec<Vec<Cell>> = numbers(config).map(way).collect();
+    let mut grid = Grid::with_rows(title, numbers(config).map(|it| (name(it), None)).collect());
+    for step in 0..config.servers as usize {
+        let cells = ways.iter().map(|way| way.get(step).cloned()).collect();
+        grid.columns.push(Column::new(Phrase::new("hop").with("count", step as u64 + 1), cells));
+    }
+    let key = [("key-passes", note::PASSES_ON), ("key-stops", note::STOPS)];
+    grid.key = key.map(|(id, kind)| look(Phrase::new(id), Tint::Plain, kind)).into();
+    grid
+}

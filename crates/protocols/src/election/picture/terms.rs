@@ -1,0 +1,78 @@
+//! Lanes that show who leads when, with the highest server at the top.
+
+use super::super::protocol_info::{INFO, note};
+use super::super::{Election, Message};
+use super::tint;
+use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
+use crate::shared::declare::past_messages::arrived;
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Time, Value};
+
+/// How many checks at each server are drawn: the latest.
+const CHECKS_MAX: usize = 8;
+
+pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
+    let (config, has_all) = (moment.config, moment.focus == "messages");
+    let mut nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
+    nodes.sort_by_cached_key(|node| config.servers - config.number(*node));
+    let mut lanes = Lanes::new(nodes);
+    lanes.messages = if has_all { LaneMessages::News } else { LaneMessages::Described };
+    (lanes.filled_width, lanes.has_quiet_steps) = (50, true);
+    // The checks of one server stand for those of all.
+    let lowest = lanes.nodes.last().copied().unwrap_or_default();
+    let mut leaders = vec![None; moment.members.len()];
+    let kinds = [note::LEADS, note::FOLLOWS, note::OBJECTS, note::MISSES_LEADER];
+    for (time, node, told) in latest(moment.past.notes(&kinds)) {
+        let warning = |id| LaneEvent::new(node, time, Some(Phrase::new(id)), Tint::Warning);
+        match (told.kind, told.args[0]) {
+            (note::LEADS, _) => {
+                let cell = Cell::new(Phrase::new("leads"), tint(config, node), true);
+                leaders[node.index()] = Some(node);
+                switch(&mut lanes.bars, node, time, Some(cell));
+            }
+            (note::FOLLOWS, Value::Node(leader)) => {
+                let words = Some(Phrase::new("sent-leader"));
+                let arrow = LaneArrow::received(node, time, words, tint(config, leader));
+                let is_news = leaders[node.index()].replace(leader) != Some(leader);
+                lanes.arrows.extend(is_news.then(|| arrow.with_peer(leader)));
+                switch(&mut lanes.bars, node, time, None);
+            }
+            (note::OBJECTS, _) => lanes.events.push(warning("objects")),
+            _ if has_all || node == lowest => lanes.events.push(warning("no-answer")),
+            _ => {}
+        }
+    }
+    end_at(&mut lanes.bars, &ends(moment));
+    lanes.bands = overlaps(&lanes.bars, "two-leaders");
+    if !has_all {
+        add_checks(&mut lanes, moment, lowest);
+    }
+    lanes
+}
+
+/// A server does not lead any more when it crashes or becomes a candidate.
+fn ends(moment: &Illustrated<'_, Election>) -> Vec<(Time, NodeId)> {
+    let starts = latest(moment.past.notes(&[note::STARTS])).into_iter().map(|it| (it.0, it.1));
+    starts.chain(latest(moment.past.crashes())).collect()
+}
+
+/// The checks of one server that have arrived or are on their way, and their answers.
+fn add_checks(lanes: &mut Lanes, moment: &Illustrated<'_, Election>, from: NodeId) {
+    let words = |id| Some(Phrase::new(id));
+    for to in moment.members.iter().map(|member| member.id) {
+        let checks = arrived(moment.past, &INFO, to, "check");
+        for check in checks.iter().rev().filter(|it| it.from == from).take(CHECKS_MAX) {
+            let asked = LaneArrow::received(to, check.time, words("sent-check"), Tint::Plain);
+            let answer = LaneArrow::sent(to, check.time, words("sent-alive"), Tint::Plain);
+            lanes.arrows.extend([asked, answer].map(|arrow| arrow.with_peer(from)));
+        }
+        let mut on_way = moment.in_flight.iter().filter(|it| (it.0, it.1) == (from, to));
+        if on_way.all(|it| *it.2 == Message::AreYouThere) {
+            lanes.arrows.push(LaneArrow::in_flight(from, to, words("sent-check"), Tint::Plain));
+        }
+    }
+}
