@@ -1,28 +1,70 @@
 //! The picture: a lane for each server, with the timestamp of every event by the clock that
 //! decides the order.
 
-use super::protocol_info::note;
+use super::protocol_info::{INFO, note};
 use super::{Clocks, Config, Disk, Order, Post, post_order, wall_clock_sync};
+use crate::shared::declare::past_messages::{arrived, number};
 use alloc::string::String;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
-    Lanes, Phrase, Row, Sign, Tint,
+    Bar, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
+    Lanes, PastNote, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many notes are drawn: the latest.
 const NOTES_MAX: usize = 60;
+/// How many posts stand above the lanes, and how many receipts show their sum: the latest.
+const POSTS_MAX: usize = 4;
+const SUMS_MAX: usize = 8;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Clocks>) -> Illustration {
     let mut picture = Illustration::default();
+    picture.has_quiet_clients = true;
     for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
         let disk = node.map_or(disk, |node| &node.durable);
         picture.cards.push(card(moment, member.id, disk, wall_clock_sync::shown(disk, *clock)));
     }
+    picture.tally = moment
+        .nodes()
+        .take(shown(moment))
+        .last()
+        .map(|it| chat(moment.config.order, it.0.id, it.2));
+    picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
     picture.figure = Some(Figure::Lanes(lanes(moment)));
     picture.figure_place = FigurePlace::Alone;
     picture
+}
+
+/// How many servers have a lane.
+fn shown(moment: &Illustrated<'_, Clocks>) -> usize {
+    if moment.focus == "pair" { 2 } else { moment.members.len() }
+}
+
+/// The end of the chat as one server shows it, with the timestamps that have put it in this order.
+fn chat(order: Order, node: NodeId, disk: &Disk) -> (Phrase, Tint) {
+    let (clock, field) = match order {
+        Order::WallClock => ("by-wall", 0),
+        Order::Lamport => ("by-lamport", 1),
+        Order::Vector => ("by-vector", 2),
+        Order::Hybrid => ("by-hybrid", 3),
+    };
+    let stamped = |post: &Post| {
+        Phrase::new("stamped")
+            .with("text", post.text)
+            .with("stamp", post.timestamps.values()[field])
+    };
+    let (latest, first) = (order.latest(&disk.posts), disk.posts.len().saturating_sub(POSTS_MAX));
+    let then = |one, next| Phrase::new("then").with_phrase("one", one).with_phrase("next", next);
+    let is_wrong = post_order::misplaced(&disk.posts).next().is_some() || latest.len() > 1;
+    let words = match (latest.as_slice(), disk.posts[first..].iter().map(stamped).reduce(then)) {
+        ([one, other, ..], _) => Phrase::new("conflict")
+            .with_phrase("one", stamped(one))
+            .with_phrase("other", stamped(other)),
+        (_, Some(posts)) => Phrase::new("shows").with_phrase("posts", posts),
+        (_, None) => Phrase::new(clock),
+    };
+    (words.with("node", node), if is_wrong { Tint::Warning } else { Tint::Plain })
 }
 
 fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time) -> Card {
@@ -44,19 +86,16 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
         }
         Order::Hybrid => card.rows.push(clock("hybrid", Phrase::of(disk.clocks.hybrid))),
     }
-    if matches!(order, Order::WallClock | Order::Hybrid) {
-        let (id, error) = match wall >= moment.now {
-            true => ("ahead", wall.since(moment.now)),
-            false => ("behind", moment.now.since(wall)),
-        };
-        let error = match error.0 {
-            0..1_000 => Content::Words(Phrase::new("right"), Tint::Quiet),
-            _ => Content::Words(Phrase::new(id).with("error", error), Tint::Warning),
-        };
-        card.rows.push(clock("wall", time));
-        card.rows.push(Row::disk("error", error));
-    }
+    let has_time = matches!(order, Order::WallClock | Order::Hybrid);
+    card.rows.extend(has_time.then(|| clock("wall", time)));
+    let (side, error) = match wall >= moment.now {
+        true => ("ahead", wall.since(moment.now)),
+        false => ("behind", moment.now.since(wall)),
+    };
+    card.is_filled = has_time && error >= Span::millis(1);
     let (status, tint) = match (post_order::misplaced(&disk.posts).next(), latest.as_slice()) {
+        _ if card.is_filled => (Some(Phrase::new(side).with("error", error)), Tint::Warning),
+        _ if has_time => (Some(Phrase::new("right")), Tint::node(node)),
         (Some(_), _) => (Some(Phrase::new("misplaced")), Tint::Warning),
         (None, [_, _, ..]) => (Some(Phrase::new("concurrent")), Tint::Warning),
         (None, [last]) => (Some(Phrase::new("last").with("text", last.text)), Tint::node(node)),
@@ -87,18 +126,15 @@ fn stamp(order: Order, node: NodeId, clocks: [Value; 4], is_post: bool) -> Vec<C
 }
 
 fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
-    let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
+    let mut lanes = Lanes::new(moment.members.iter().take(shown(moment)).map(|it| it.id).collect());
+    lanes.sets_others_aside = true;
     let order = moment.config.order;
-    lanes.title = Some(Phrase::new(match order {
-        Order::WallClock => "by-wall",
-        Order::Lamport => "by-lamport",
-        Order::Vector => "by-vector",
-        Order::Hybrid => "by-hybrid",
-    }));
+    lanes.has_wide_cards = true;
     let kinds = [note::STAMPS, note::SETS_CLOCK, note::IGNORES_TIME, note::REFUSES_POST];
     let (notes, mut requests) = (moment.past.notes(&kinds), moment.past.requests());
     requests.drain(..requests.len().saturating_sub(4 * NOTES_MAX));
-    for &(time, node, told) in &notes[notes.len().saturating_sub(NOTES_MAX)..] {
+    let notes = &notes[notes.len().saturating_sub(NOTES_MAX)..];
+    for &(time, node, told) in notes {
         let [first, second, _, error] = told.args;
         let warning = |words| LaneEvent::new(node, time, Some(words), Tint::Warning);
         let mut event = LaneEvent::new(node, time, None, Tint::node(node));
@@ -116,15 +152,53 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
             }
             note::SETS_CLOCK => {
                 if let (Value::Span(estimate), Value::Span(error)) = (second, error) {
-                    let words = Phrase::new("it-is").with("time", Span(estimate.0 - error.0));
-                    lanes.arrows.push(LaneArrow::received(node, time, Some(words), Tint::Plain));
+                    let told = Span(estimate.0.saturating_sub(error.0));
+                    event.words = Some(Phrase::new("sets").with("told", told).with("half", error));
+                    event.stamp.push(Cell::new(Phrase::of(second), event.tint, true));
                 }
-                event.words = Some(Phrase::new("sets").with("after", second));
+                let answers = arrived(moment.past, &INFO, node, "time");
+                let asked = answers.iter().rev().find(|it| it.time == time).and_then(|it| it.asked);
+                let words = Phrase::new("round-trip").with("span", told.args[2]);
+                lanes.bars.extend(asked.map(|asked| {
+                    let mut bar = Bar::new(node, asked, Cell::new(words, event.tint, false));
+                    bar.until = Some(time);
+                    bar
+                }));
             }
             note::IGNORES_TIME => event = warning(Phrase::new("too-slow")),
             _ => event = warning(Phrase::new("refuses").with("text", first)),
         }
         lanes.events.push(event);
     }
+    if order == Order::Lamport {
+        add_sums(&mut lanes, moment, notes);
+    }
+    lanes.events.retain(|event| event.node.index() < shown(moment));
+    lanes.bars.retain(|bar| bar.node.index() < shown(moment));
     lanes
+}
+
+/// Writes at each receipt how Lamport's clock has come to its number.
+fn add_sums(lanes: &mut Lanes, moment: &Illustrated<'_, Clocks>, notes: &[PastNote]) {
+    let first = notes.len().saturating_sub(SUMS_MAX);
+    for (place, (event, &(time, node, told))) in lanes.events.iter_mut().zip(notes).enumerate() {
+        let mut earlier = notes[..place].iter().rev();
+        let before =
+            earlier.find(|it| it.1 == node && it.2.kind == note::STAMPS).map(|it| it.2.args[1]);
+        let (Value::Number(own), Value::Number(after)) =
+            (before.unwrap_or(Value::Number(0)), told.args[1])
+        else {
+            continue;
+        };
+        if place >= first
+            && event.words.is_none()
+            && let Some(theirs) = number(&moment.past.carried(node, time), "lamport")
+        {
+            let is_ignored = moment.config.sabotage.ignore_timestamps;
+            let (id, from) = if is_ignored { ("adds", own) } else { ("higher", own.max(theirs)) };
+            let words = Phrase::new(id).with("own", own).with("theirs", theirs);
+            // A lost disk has reset the counter without a note.
+            event.words = (after == from + 1 && (!is_ignored || theirs > own)).then_some(words);
+        }
+    }
 }

@@ -91,19 +91,26 @@ globalsnapshot-knob-ignore_order = messages may overtake one another
 
 ## The picture
 
+globalsnapshot-picture-focus = Markers and payments
+globalsnapshot-picture-focus-balances = Balances and payments
 globalsnapshot-picture-dollars = ${ $amount }
 globalsnapshot-picture-has = has now
-globalsnapshot-picture-recorded = recorded
-globalsnapshot-picture-in-channels = in channels
-globalsnapshot-picture-markers = markers
-globalsnapshot-picture-not-recorded = has not recorded
-globalsnapshot-picture-says = says
-globalsnapshot-picture-records = records
-globalsnapshot-picture-in-channel = in channel
-globalsnapshot-picture-sum = adds up
-globalsnapshot-picture-pays = pays
+globalsnapshot-picture-counted = counted
+globalsnapshot-picture-not-counted = not counted yet
+globalsnapshot-picture-has-said = has answered
+globalsnapshot-picture-awaits-one = needs { $node }’s marker
+globalsnapshot-picture-awaits = needs { $count } markers
+globalsnapshot-picture-recording = collects markers
+globalsnapshot-picture-says = says ${ $amount }
+globalsnapshot-picture-records = records ${ $amount }
+globalsnapshot-picture-in-channel = ${ $amount } in transit
+globalsnapshot-picture-sum = sum: ${ $amount }
 globalsnapshot-picture-cut = cut
-globalsnapshot-picture-money = ${ $held } on the servers, ${ $way } on its way
-globalsnapshot-picture-so-far = Recorded so far: ${ $held } on servers + ${ $way } in channels
-globalsnapshot-picture-snapshot = Snapshot: ${ $held } on servers + ${ $way } in channels = ${ $sum }
-globalsnapshot-picture-miscounted = Snapshot: ${ $held } + ${ $way } in channels = ${ $sum }, not ${ $all }
+globalsnapshot-picture-sent-marker = Marker
+globalsnapshot-picture-sent-question = Balance?
+globalsnapshot-picture-money = ${ $held } on the servers, ${ $way } in transit
+globalsnapshot-picture-plus = { $left } + { $right }
+globalsnapshot-picture-in-transit = ${ $amount } in transit
+globalsnapshot-picture-so-far = Counted so far: { $terms }
+globalsnapshot-picture-right = Counted: { $terms } = ${ $sum }
+globalsnapshot-picture-miscounted = Counted: { $terms } = ${ $sum }, not ${ $all }

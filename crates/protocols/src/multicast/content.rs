@@ -7,7 +7,7 @@ use faultline_kernel::{ProtocolRequest, ShortText};
 use serde::{Deserialize, Serialize};
 
 /// What is on the account at first.
-const FIRST_BALANCE: u64 = 1_000;
+pub(super) const FIRST_BALANCE: u64 = 1_000;
 
 /// What a client wants to tell the group.
 ///

@@ -101,20 +101,32 @@ multicast-knob-ignore_proposals = with agreed timestamps, the sender does not wa
 
 ## The picture
 
+multicast-picture-focus = Deliveries along the time
+multicast-picture-focus-balances = Balances along the time
+multicast-picture-focus-receiver = Balances, and what reaches the last server
+multicast-picture-focus-timestamps = The table of timestamps
 multicast-picture-sequencer = Sequencer
 multicast-picture-delivered = delivered
 multicast-picture-held-back = held back
 multicast-picture-balance = balance: { $balance }
+multicast-picture-last = last: “{ $text }”
+multicast-picture-empty = no messages yet
 multicast-picture-sends = sends
-multicast-picture-sends-after = sends, after “{ $cause }”
+multicast-picture-numbered = no. { $number }: { $text }
+multicast-picture-after = { $text } (after { $cause })
 multicast-picture-delivers = delivers
-multicast-picture-holds-back = holds back
-multicast-picture-waits-for = waits for { $of }
-multicast-picture-needs-number = waits for a number
+multicast-picture-early = arrives early
+multicast-picture-needs-number = needs a number
 multicast-picture-numbers = gives number { $number }
+multicast-picture-number = number { $number }
+multicast-picture-outage = no numbers
 multicast-picture-proposes = proposes { $clock }
-multicast-picture-agrees = final: { $clock }, { $of }
-multicast-picture-decides = takes { $clock } alone
+multicast-picture-agrees = final: { $clock }
+multicast-picture-decides = own timestamp: { $clock }
 multicast-picture-again = delivers again
 multicast-picture-too-early = delivers too early
 multicast-picture-makes = = { $balance }
+multicast-picture-proposals = The timestamp of each message
+multicast-picture-for = for { $text }
+multicast-picture-final = final
+multicast-picture-highest = { $clock }, from { $of }

@@ -59,14 +59,14 @@ fn a_paused_worker_holds_its_lease_beside_the_next_one_and_is_refused() {
     assert!(["holds token 1", "paused"].iter().all(|it| on_lane(&picture, 2).contains(it)));
     assert!(on_lane(&picture, 3).contains(&"holds token 2"));
     assert!(on_lane(&picture, 1).contains(&"refuses: 1 < 2"));
-    assert!(in_figure(&picture).contains(&"two believe they hold the lock"));
+    assert!(in_figure(&picture).contains(&"both believe they hold the lock"));
 }
 
 #[test]
 fn an_answer_is_held_back_while_its_question_is_in_flight() {
     let Some(picture) = picture_at("multicast", "question-first", 90_000) else { return };
     assert!(
-        ["holds back", "Yes", "waits for n1"].iter().all(|it| on_lane(&picture, 2).contains(it))
+        ["arrives early", "Yes", "held back"].iter().all(|it| on_lane(&picture, 2).contains(it))
     );
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), ["Tea?"]);
 }
@@ -83,9 +83,9 @@ fn a_server_that_is_down_sends_nothing() {
 #[test]
 fn a_snapshot_has_a_cut_and_counts_the_money_that_crosses_it() {
     let Some(picture) = picture_at("globalsnapshot", "on-the-way", 340_000) else { return };
-    let sum = "Snapshot: $280 on servers + $20 in channels = $300";
+    let sum = "Counted: $100 + $100 + $80 + $20 in transit = $300";
     assert!([sum, "cut"].iter().all(|it| in_figure(&picture).contains(it)));
-    assert!(on_lane(&picture, 1).contains(&"in channel"));
+    assert!(on_lane(&picture, 1).contains(&"$20 in transit"));
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn a_past_broadcast_says_once_what_it_carried() {
 fn lanes_have_only_the_kinds_of_message_that_they_name() {
     let Some(picture) = picture_at("locks", "two-holders", 448_500) else { return };
     let words = on_arrows(&picture);
-    assert!(words.contains(&"token 2") && words.contains(&"Read"), "{words:?}");
+    assert!(words.contains(&"token 2") && words.contains(&"write 11, token 1"), "{words:?}");
     let asks = shapes_of(&picture, Subject::Link(NodeId(3), NodeId(0)));
     let heads = asks.filter(|it| matches!(it, Shape::Path(_, Paint { fill: Some(_), .. })));
     assert_eq!(heads.count(), 1, "only the release, and no request for the lock");

@@ -6,6 +6,7 @@ mod gossip;
 mod lanes;
 mod raft;
 mod paxos;
+mod order;
 mod replicas;
 mod rings;
 mod services;

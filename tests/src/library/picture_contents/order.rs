@@ -1,0 +1,84 @@
+//! The protocols about turns, leaders and the order of events.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Subject};
+
+/// What the row or the lane of a node says.
+fn of_node(picture: &Picture, node: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(node)))
+}
+
+fn count(picture: &Picture, words: &str) -> usize {
+    texts(picture, |_| true).iter().filter(|it| **it == words).count()
+}
+
+#[test]
+fn three_turns_need_three_nine_or_eighteen_consents() {
+    let stories = [("centralised", 3, 9), ("decentralised", 9, 19), ("distributed", 18, 36)];
+    for (story, consents, messages) in stories {
+        let Some(picture) = picture_at("mutex", story, 399_000) else { return };
+        assert_eq!([count(&picture, "yes"), count(&picture, "got in")], [consents, 3], "{story}");
+        assert_eq!(count(&picture, &format!("Messages that have arrived: {messages}")), 1);
+    }
+}
+
+#[test]
+fn a_stay_that_overlaps_another_is_no_turn() {
+    let Some(picture) = picture_at("mutex", "taken-back", 260_000) else { return };
+    assert_eq!([count(&picture, "two are inside"), count(&picture, "n2’s turn")], [1, 0]);
+}
+
+#[test]
+fn a_step_leaves_out_the_clients_that_it_does_not_name() {
+    let Some(free) = picture_at("mutex", "three-at-once", 90_000) else { return };
+    let story = faultline_lab::library_scenario("mutex", "three-at-once").expect("it is there");
+    let mut session = open(&story);
+    session.tell_story();
+    for time_us in [55_000, 90_000] {
+        go_to(&mut session, Time(time_us));
+    }
+    let has_clients = |it: &Picture| !texts(it, |it| matches!(it, Subject::Client(_))).is_empty();
+    assert!(has_clients(&free) && !has_clients(&session.picture(Point::new(900.0, 520.0))));
+}
+
+#[test]
+fn a_slow_leader_leads_beside_the_next_one() {
+    let Some(picture) = picture_at("election", "two-leaders", 670_000) else { return };
+    assert!([3, 4].iter().all(|node| of_node(&picture, *node).contains(&"leader")));
+    assert_eq!([count(&picture, "two leaders"), count(&picture, "Alive")], [1, 1]);
+}
+
+#[test]
+fn a_write_in_flight_says_on_which_condition_it_holds() {
+    for (story, words) in [("compare-and-set", "write 11 if 10"), ("lost-update", "write 11")] {
+        let Some(picture) = picture_at("locks", story, 133_000) else { return };
+        assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), [words; 2]);
+    }
+}
+
+#[test]
+fn a_receipt_shows_how_a_lamport_clock_came_to_its_number() {
+    let Some(picture) = picture_at("clocks", "numbers", 354_000) else { return };
+    assert!(of_node(&picture, 2).contains(&"max(2, 3) + 1"));
+    assert_eq!(count(&picture, "Chat at n3: “Tea?” (1) → “Yes” (3)"), 1);
+}
+
+#[test]
+fn two_orders_lead_to_two_balances() {
+    let Some(picture) = picture_at("multicast", "two-balances", 75_000) else { return };
+    for (node, last) in [(0, "1210"), (1, "1200"), (2, "1210")] {
+        let lane = of_node(&picture, node);
+        assert!(["1000", "1100", last].iter().all(|it| lane.contains(it)), "{lane:?}");
+    }
+}
+
+#[test]
+fn a_client_that_asks_one_server_after_the_other_makes_a_cut_too() {
+    for (time_us, terms) in [(345_000, "$100 + $120 = $320"), (545_000, "$80 + $100 = $280")] {
+        let Some(picture) = picture_at("globalsnapshot", "counting", time_us) else { return };
+        let sum = format!("Counted: $100 + {terms}, not $300");
+        assert_eq!([count(&picture, &sum), count(&picture, "cut")], [1, 1]);
+    }
+}
