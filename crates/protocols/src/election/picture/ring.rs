@@ -79,7 +79,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
         true => Figure::Grid(ways(config, title, &deeds)),
         false => Figure::Bars(Bars::new(title, numbers(config).map(bar).collect())),
     });
-    (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(40));
+    (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(42));
 }
 
 fn numbers(config: &Config) -> impl Iterator<Item = u64> {
