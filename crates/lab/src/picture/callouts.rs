@@ -11,7 +11,7 @@ use crate::catalogue::words::{self, TextArgument, plain, say};
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::mean_latency;
 use crate::run::scene_clients::{RequestState, SceneClient, clients_at, open_requests};
-use faultline_kernel::illustration::{Figure, FigurePlace};
+use faultline_kernel::illustration::Figure;
 use faultline_kernel::{NodeId, Span, Value};
 use faultline_sim::{ClientId, Record};
 
@@ -29,8 +29,6 @@ const CLIENTS_MAX: usize = 6;
 /// Among so many discs a callout keeps off the lines, of which so many pieces are looked at.
 const ROUTED_NODES_MAX: usize = 20;
 const PIECES_MAX: usize = 300;
-/// Among how many of the latest events on lanes a request is looked for.
-const TOLD_MAX: usize = 32;
 /// The width and height of each of several clients that wait.
 const WAITING_SIZE: f32 = 14.0;
 
@@ -87,12 +85,7 @@ pub(super) fn draw_clients(
         Some(Figure::Lanes(lanes)) => Some(lanes),
         _ => None,
     };
-    // Lanes that are the whole stage may tell of a request in its place.
-    let is_alone = run.illustration.figure_place == FigurePlace::Alone;
-    let events =
-        || lanes.iter().filter(|_| is_alone).flat_map(|it| it.events.iter().rev().take(TOLD_MAX));
-    let is_told = |it: &Record| events().any(|told| (told.node.0, told.time) == (it.node, it.time));
-    let recent: Vec<_> = recent.filter_map(|it| log.client(it).filter(|_| !is_told(it))).collect();
+    let recent: Vec<_> = recent.filter_map(|record| log.client(record)).collect();
     let (mut open, mut clients) =
         (open_requests(log, moment.events), clients_at(log, moment.events));
     // A client that has a lane is on the stage already, but only lanes of nodes show whom it asks.

@@ -38,6 +38,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
+    // The lanes tell of each request in its place.
+    picture.has_quiet_clients = moment.focus == "history";
     for ((_, node, _), replica) in moment.nodes().zip(&replicas) {
         picture.cards.push(card(moment, node, replica, all.total()));
     }
