@@ -20,7 +20,7 @@ const ARROWS_MAX: usize = 16;
 /// How far right of the line between its nodes a message is: usually, and beside an oncoming one
 /// that a step points at.
 const KEPT_RIGHT: f32 = 3.0;
-const APART: f32 = 11.5;
+pub(super) const APART: f32 = 11.5;
 /// While a step points, the other messages keep their words only if they take so few ways.
 const WORDED_ASIDE_MAX: usize = 4;
 /// Among how many events past messages are looked for, and how many of them are read for a target.

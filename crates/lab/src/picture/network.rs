@@ -2,7 +2,7 @@
 
 use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
-use super::flights::{Fate, Flight};
+use super::flights::{APART, Fate, Flight};
 use super::geometry::{Point, Rect};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
@@ -32,8 +32,7 @@ pub(super) fn draw(
         None => links(canvas, scene, nodes, flights),
         Some(traces) => {
             for trace in traces.iter().filter(|trace| !is_replaced(flights, trace)) {
-                let route = Route::between(nodes, trace.from.index(), trace.to.index());
-                draw_trace(canvas, trace, &route.0);
+                draw_trace(canvas, trace, &way_of(trace, traces, nodes).0);
             }
         }
     }
@@ -43,6 +42,17 @@ pub(super) fn draw(
         draw_cut(canvas, link, &route.0, route.at(0.5));
     }
     walls
+}
+
+/// Two arrows with words between the same nodes each keep to their right.
+fn way_of(trace: &Trace, all: &[Trace], nodes: &Arrangement) -> Route {
+    let mut route = Route::between(nodes, trace.from.index(), trace.to.index());
+    let speaks = |it: &Trace| it.is_arrow && it.words.is_some();
+    let is_oncoming = |it: &Trace| (it.to, it.from) == (trace.from, trace.to) && speaks(it);
+    if speaks(trace) && all.iter().any(is_oncoming) {
+        route.move_right(APART);
+    }
+    route
 }
 
 pub(super) fn draw_trace(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
@@ -67,9 +77,10 @@ pub(super) fn name_traces(
     nodes: &Arrangement,
     flights: &[Flight],
 ) {
-    for trace in run.illustration.traces.iter().flatten().filter(|it| !is_replaced(flights, it)) {
+    let traces = run.illustration.traces.as_deref().unwrap_or_default();
+    for trace in traces.iter().filter(|it| !is_replaced(flights, it)) {
         let Some(words) = trace.words.as_ref().map(|words| run.say(words)) else { continue };
-        let route = Route::between(nodes, trace.from.index(), trace.to.index());
+        let route = way_of(trace, traces, nodes);
         let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].into_iter();
         let mut places = shares.map(|share| Rect::around(route.at(share), pill_size(&words)));
         if let Some(rect) = places.find(|it| canvas.is_free(*it) && nodes.area.encloses(*it)) {
