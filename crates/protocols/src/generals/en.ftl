@@ -22,14 +22,14 @@ generals-badge = { $number ->
 generals-message-plan = attack plan
     .article = an
     .meaning = The first general tells the second when they are to attack.
-    .short = Attack at { $attack-at }
+    .short = Let’s attack
 generals-message-confirmation = confirmation
     .article = a
     .meaning = A general has received the last message, and tells the other one so.
     .short = { $number ->
         [2] Got the plan
         [3] Got your reply
-       *[other] Confirmed (no. { $number })
+       *[other] Message { $number }
     }
 generals-timer-attack = attack
     .meaning = When it runs out, the general attacks, or stays if confirmations are missing.
@@ -81,8 +81,6 @@ generals-picture-general = General { $number ->
     [1] A
    *[other] B
 }
-generals-picture-sent-plan = plan
-generals-picture-sent-confirmation = got it
 generals-picture-no-plan = knows no plan
 generals-picture-unsure = not sure
 generals-picture-ready = will attack
@@ -93,9 +91,33 @@ generals-picture-count = { $wanted ->
     [0] no need
    *[other] { $has } of { $wanted }
 }
-generals-picture-attack-in = time left
+generals-picture-client = King
+generals-picture-message = { $number ->
+    [1] Let’s attack
+    [2] Got the plan
+   *[other] Got your reply
+}
+generals-picture-numbered = { $number ->
+    [1] plan
+   *[other] { $number }
+}
+generals-picture-night = { $number ->
+    [1] first night
+    [2] second night
+    [3] third night
+   *[other] another night
+}
+generals-picture-focus = Messengers
+generals-picture-focus-nights = How the nights end
 generals-picture-nights = { $nights ->
     [0] The first night is not over yet
-    [1000] The last 1000 nights: { $both } together, { $alone } alone, { $neither } no attack
-   *[other] Nights: { $both } together, { $alone } alone, { $neither } no attack
+    [one] How the first night ended
+   *[other] How the last { $nights } nights ended
+}
+generals-picture-both = both attack
+generals-picture-neither = neither attacks
+generals-picture-alone = { $general } alone
+generals-picture-night-count = { $count ->
+    [one] 1 night
+   *[other] { $count } nights
 }
