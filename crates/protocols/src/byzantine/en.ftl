@@ -108,11 +108,19 @@ byzantine-picture-name = { $number ->
    *[other] Jon
 }
 byzantine-picture-commander = Cmdr
-byzantine-picture-signed = from { $general }
+byzantine-picture-client = King
+byzantine-picture-from = from { $general }
 byzantine-picture-majority = { $order ->
     [attack] attacks
    *[retreat] retreats
 }: { $count } of { $of }
-byzantine-picture-forged = forged
-byzantine-picture-lie = lie: { $order }
-byzantine-picture-reports = What each row has from each column
+byzantine-picture-order = “{ $order }”
+byzantine-picture-report = he said “{ $order }”
+byzantine-picture-lie = lie: he said “{ $order }”
+byzantine-picture-signed = signed: “{ $order }”
+byzantine-picture-forgery = forged: “{ $order }”
+byzantine-picture-signed-orders = The signatures on each order
+byzantine-picture-valid = valid
+byzantine-picture-forged = forged: ignored
+byzantine-picture-believed = forged: believed
+byzantine-picture-reports = What each loyal lieutenant has from whom

@@ -1,40 +1,55 @@
-//! The picture: what each lieutenant was told by whom, what he makes of it, and where a traitor
-//! has lied.
+//! The picture is that of the paper: the commander's orders, and what the lieutenants say that he
+//! said. Many reports, and signed orders, stand in a table.
 
 use super::config::COMMANDER;
 use super::protocol_info::note;
 use super::{Byzantine, Config, KnownOrder, Order, show};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint, Trace,
+    Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration, PastNote,
+    Phrase, Row, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
-/// Up to so many generals, the reports are on the cards; with more, in a table.
+/// Up to so many generals, the reports are arrows and stand on the cards; with more, in a table.
 const ON_CARDS_MAX: u32 = 4;
+/// With the commander between three lieutenants, no two ways cross.
+const PLACES_OF_FOUR: [[u8; 2]; 4] = [[4, 3], [0, 0], [4, 7], [8, 0]];
 
 type Moment<'a> = Illustrated<'a, Byzantine>;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let config = moment.config;
-    let has_table = !config.signed && config.generals > ON_CARDS_MAX;
-    let mut picture = Illustration::default();
-    picture.stage_needed = Some([660, 400]);
-    picture.structure = Structure::Ring;
+    let (config, mut picture) = (moment.config, Illustration::default());
+    let are_few = config.generals <= ON_CARDS_MAX;
     for general in config.not_on(&[]) {
         let mut card = heading(config, general, known(moment, general));
-        card.rows = match general {
-            COMMANDER => Vec::new(),
-            _ if config.signed => signed_orders(moment, general),
-            _ if has_table => Vec::new(),
-            _ => reports(config, general, known(moment, general)),
-        };
+        if are_few && !config.signed && is_loyal_lieutenant(config, general) {
+            card.rows = reports(config, general, known(moment, general));
+        }
         picture.cards.push(card);
     }
-    picture.traces = Some(orders_and_lies(moment));
-    picture.figure = has_table.then(|| Figure::Grid(table(moment)));
+    picture.traces = Some(orders_and_reports(moment));
+    (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
+    picture.stage_needed = Some(if config.generals == 3 { [660, 400] } else { [780, 460] });
+    if config.signed {
+        picture.figure = Some(Figure::Grid(signatures(moment)));
+        picture.figure_place = if are_few { FigurePlace::Below(42) } else { FigurePlace::Beside };
+    } else if !are_few {
+        picture.figure = Some(Figure::Grid(table(moment)));
+        picture.figure_place = FigurePlace::Right(46);
+        picture.stage_needed = None;
+    } else if config.generals == ON_CARDS_MAX {
+        picture.structure = Structure::Places(PLACES_OF_FOUR.into());
+    }
     picture
+}
+
+fn is_loyal_lieutenant(config: &Config, general: NodeId) -> bool {
+    general != COMMANDER && !config.is_traitor(general)
+}
+
+fn loyal_lieutenants(config: &Config) -> Vec<NodeId> {
+    config.not_on(&[]).filter(|general| is_loyal_lieutenant(config, *general)).collect()
 }
 
 fn known<'a>(moment: &Moment<'a>, general: NodeId) -> Option<&'a KnownOrder> {
@@ -62,6 +77,7 @@ fn heading(config: &Config, general: NodeId, known: Option<&KnownOrder>) -> Card
         (card.sign, card.tint) = (Some(Sign::new("VenetianMask")), Some(Tint::Warning));
     } else if let Some(order) = known.and_then(|known| known.decided) {
         (card.sign, card.tint) = (Some(sign(order)), Some(tint(order)));
+        card.is_filled = true;
         if general != COMMANDER && !config.signed && !config.trust_commander {
             let votes = known.map(|known| show::votes(config, known, general)).unwrap_or_default();
             let count = votes.iter().filter(|(_, vote)| *vote == order).count() as u64;
@@ -82,79 +98,87 @@ fn reports(config: &Config, me: NodeId, known: Option<&KnownOrder>) -> Vec<Row> 
     let row = |other| {
         let order = report(config, me, known, other);
         let said = order.map(|order| Content::Words(Phrase::of(order.word()), tint(order)));
-        Row::new(short_name(other), said.unwrap_or_default())
+        Row::new(
+            Phrase::new("from").with_phrase("general", short_name(other)),
+            said.unwrap_or_default(),
+        )
     };
     config.not_on(&[me]).map(row).collect()
 }
 
-/// For each order, from whom the lieutenant has it with valid signatures, or that it was forged.
-fn signed_orders(moment: &Moment<'_>, me: NodeId) -> Vec<Row> {
-    let row = |order: Order| {
-        let content = known(moment, me).and_then(|known| {
-            let path = known.heard.iter().find(|(_, heard)| **heard == order).map(|it| it.0);
-            if let Some(from) = path.and_then(|path| path.last()) {
-                let phrase = Phrase::new("signed").with_phrase("general", short_name(*from));
-                return Some(Content::Words(phrase, tint(order)));
-            }
-            let is_forged =
-                forgeries(moment).any(|(_, to, forged)| (to, forged) == (me, order.word()));
-            is_forged.then(|| Content::Words(Phrase::new("forged"), Tint::Warning))
-        });
-        Row::new(Phrase::of(order.word()), content.unwrap_or_default())
-    };
-    [Order::Attack, Order::Retreat].map(row).into()
+/// For each loyal lieutenant and each order: from whom he has it, and whether its seal is whole.
+fn signatures(moment: &Moment<'_>) -> Grid {
+    let (lieutenants, forged) = (loyal_lieutenants(moment.config), forgeries(moment));
+    let mut grid = Grid::new(Phrase::new("signed-orders"), &lieutenants);
+    for order in [Order::Attack, Order::Retreat] {
+        let cell = |me: &NodeId| {
+            let heard = known(moment, *me)?.heard.iter().find(|(_, heard)| **heard == order);
+            let sender = heard.and_then(|(path, _)| path.last().copied());
+            let is_it = |it: &&(NodeId, NodeId, Value)| {
+                (it.1, it.2) == (*me, order.word()) && sender.is_none_or(|from| from == it.0)
+            };
+            let forger = forged.iter().find(is_it).map(|it| it.0);
+            let (id, tint, seal) = match (sender, forger) {
+                (Some(_), Some(_)) => ("believed", Tint::Warning, Sign::new("BadgeX")),
+                (None, _) => ("forged", Tint::Warning, Sign::new("BadgeX")),
+                (Some(_), None) => ("valid", tint(order), Sign::new("BadgeCheck")),
+            };
+            let mut cell = Cell::new(Phrase::new(id), tint, sender.is_some());
+            cell.above = Some(Phrase::new("from").with("general", sender.or(forger)?));
+            cell.sign = Some(seal);
+            Some(cell)
+        };
+        let heading = Phrase::new("order").with("order", order.word());
+        grid.columns.push(Column::new(heading, lieutenants.iter().map(cell).collect()));
+    }
+    grid
 }
 
 /// The forgeries of the last order that have arrived: sender, receiver and order.
-fn forgeries(moment: &Moment<'_>) -> impl Iterator<Item = (NodeId, NodeId, Value)> {
+fn forgeries(moment: &Moment<'_>) -> Vec<(NodeId, NodeId, Value)> {
     let notes = moment.past.notes(&[note::FINDS_FORGERY, note::ACCEPTS_FORGERY, note::GIVES_ORDER]);
     let latest = notes.into_iter().rev().take_while(|(.., told)| told.kind != note::GIVES_ORDER);
-    latest.filter_map(|(_, to, told)| {
+    let forgery = |(_, to, told): PastNote| {
         let Value::Node(from) = told.args[0] else { return None };
         Some((from, to, told.args[1]))
-    })
+    };
+    latest.filter_map(forgery).collect()
 }
 
-/// What the commander has told each lieutenant, and each report of it that is not true.
-fn orders_and_lies(moment: &Moment<'_>) -> Vec<Trace> {
-    let config = moment.config;
+/// What the commander has told each lieutenant, and what the loyal ones have heard of it from the
+/// others. Among many generals, only the lies are drawn.
+fn orders_and_reports(moment: &Moment<'_>) -> Vec<Trace> {
+    let (config, forged) = (moment.config, forgeries(moment));
+    let are_few = config.generals <= ON_CARDS_MAX;
     let heard = |general, path: &[NodeId]| known(moment, general)?.heard.get(path).copied();
-    let mut lies: Vec<_> = forgeries(moment).collect();
+    let arrow = |from, to, tint, id, order: Value| match are_few {
+        true => Trace::arrow(from, to, tint).saying(Phrase::new(id).with("order", order)),
+        false => Trace::arrow(from, to, tint),
+    };
+    let [given, passed_on] = if config.signed { ["signed"; 2] } else { ["order", "report"] };
     let mut traces = Vec::new();
     for to in config.not_on(&[COMMANDER]) {
         traces.push(match heard(to, &[COMMANDER]) {
-            Some(order) => {
-                Trace::arrow(COMMANDER, to, tint(order)).saying(Phrase::of(order.word()))
-            }
+            Some(order) => arrow(COMMANDER, to, tint(order), given, order.word()),
             None => Trace::line(COMMANDER, to).weak(),
         });
-        for from in config.not_on(&[COMMANDER, to]).filter(|_| !config.signed) {
-            if let Some(order) = heard(to, &[COMMANDER, from])
-                && heard(from, &[COMMANDER]).is_some_and(|told| told != order)
-                && config.is_traitor(from)
-            {
-                lies.push((from, to, order.word()));
-            }
-        }
-    }
-    for (from, to, order) in lies {
-        if !traces.iter().any(|trace| (trace.from, trace.to) == (from, to)) {
-            let words = Phrase::new("lie").with("order", order);
-            traces.push(Trace::arrow(from, to, Tint::Warning).saying(words));
-        }
-    }
-    for from in config.not_on(&[COMMANDER]).filter(|_| config.generals <= ON_CARDS_MAX) {
-        for to in config.not_on(&[COMMANDER]).filter(|to| from < *to) {
-            let joins = |it: &Trace| [(from, to), (to, from)].contains(&(it.from, it.to));
-            if !traces.iter().any(joins) {
-                traces.push(Trace::line(from, to).weak());
+        for from in config.not_on(&[COMMANDER, to]).filter(|_| !config.is_traitor(to)) {
+            if let Some((.., order)) = forged.iter().find(|it| (it.0, it.1) == (from, to)) {
+                traces.push(arrow(from, to, Tint::Warning, "forgery", *order));
+            } else if let Some(order) = heard(to, &[COMMANDER, from]) {
+                let differs = heard(from, &[COMMANDER]).is_some_and(|told| told != order);
+                if differs && config.is_traitor(from) {
+                    traces.push(arrow(from, to, Tint::Warning, "lie", order.word()));
+                } else if are_few {
+                    traces.push(arrow(from, to, tint(order), passed_on, order.word()));
+                }
             }
         }
     }
     traces
 }
 
-/// A row for each lieutenant, with what he counts as the word of each general.
+/// A row for each loyal lieutenant, with what he counts as the word of each general.
 fn table(moment: &Moment<'_>) -> Grid {
     let config = moment.config;
     let look = |order, text| {
@@ -162,7 +186,7 @@ fn table(moment: &Moment<'_>) -> Grid {
         cell.sign = Some(sign(order));
         cell
     };
-    let lieutenants: Vec<NodeId> = config.not_on(&[COMMANDER]).collect();
+    let lieutenants = loyal_lieutenants(config);
     let votes = |me: &NodeId| known(moment, *me).map(|known| show::votes(config, known, *me));
     let votes: Vec<_> = lieutenants.iter().map(|me| votes(me).unwrap_or_default()).collect();
     let mut grid = Grid::new(Phrase::new("reports"), &lieutenants);
