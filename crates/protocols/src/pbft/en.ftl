@@ -38,7 +38,10 @@ pbft-message-commit = commit
 pbft-message-reply = reply
     .article = a
     .meaning = The result of a request.
-    .short = { $result }
+    .short = { $result ->
+    [done] done
+   *[other] result: { $result }
+    }
 pbft-message-checkpoint = checkpoint
     .article = a
     .meaning = A replica tells the others its state after a certain number of requests.
@@ -46,7 +49,7 @@ pbft-message-checkpoint = checkpoint
 pbft-message-view-change = view-change
     .article = a
     .meaning = A replica wants another primary, and says which requests it has prepared.
-    .short = View { $view }, please
+    .short = View change
 pbft-message-new-view = new-view
     .article = a
     .meaning = A new primary begins its view, and proves that a quorum wants it.
@@ -219,3 +222,29 @@ pbft-picture-quorum-size = A quorum is { $count } of { $all } replicas
 pbft-picture-prepared = prepared
 pbft-picture-executes = executes
 pbft-picture-lie = lie: { $value }
+pbft-picture-focus = Every message
+pbft-picture-focus-phases = The phases of a request
+pbft-picture-focus-numbers = The order of requests
+pbft-picture-focus-quorums = Quorums
+pbft-picture-focus-replies = Replies
+pbft-picture-told = #{ $number } is { $command }
+pbft-picture-reports = prepared { $command }
+pbft-picture-numbers = The order of requests at each correct replica
+pbft-picture-number = number { $number }
+pbft-picture-is-executed = executed
+pbft-picture-not-executed = not yet
+pbft-picture-only-told = only told
+pbft-picture-votes = { $count } of { $enough } votes
+pbft-picture-agree = agree
+pbft-picture-believes-number = told #{ $number }: { $command }
+pbft-picture-has-executed = executed { $command }
+pbft-picture-has = has { $variables }
+pbft-picture-result = { $result ->
+    [done] done
+   *[other] result: { $result }
+    }
+pbft-picture-equal-replies = { $count ->
+    [one] a single reply
+   *[other] { $count } equal replies
+    }
+pbft-picture-waits = waits for { $command }

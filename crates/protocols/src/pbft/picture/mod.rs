@@ -1,76 +1,110 @@
-//! The picture is Figure 1 of the paper: a lane for each client and replica, in the phases of a
-//! request. Each replica shows the certificate that it is filling, or else what it has executed.
-//! Where quorums are too small, the picture shows those instead.
+//! The usual picture has a lane for each client and replica, with every message. Each replica shows
+//! the certificate that it is filling, or else what it has executed.
+//!
+//! | focus | shows |
+//! |---|---|
+//! | `phases` | Figure 1 of the paper: the last request, with a colour for each phase |
+//! | `numbers` | which request has which number at each replica |
+//! | `quorums` | the replicas that agree on a number, as areas |
+//! | `replies` | what each replica has told a client |
 
+mod lanes;
+mod numbers;
 mod quorums;
+mod replies;
 
 use super::node_state::{Client, Node, Replica};
-use super::protocol_info::note;
 use super::{Config, Pbft, show};
 use crate::shared::consensus::ballot_picture::name;
 use crate::shared::kv::kv_picture;
+use crate::shared::kv::kv_store::Command;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow,
-    LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint,
+    Card, Cell, Content, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Value};
+use faultline_kernel::{NodeId, NodeSpec};
 
 /// How many executed requests a card lists; none has space for more.
 const EXECUTED_MAX: u64 = 6;
 
-/// The notes that lanes are made of.
-const NOTES: [u8; 15] = [
-    note::ASKS,
-    note::ASKS_ALL,
-    note::BELIEVES,
-    note::BELIEVES_FIRST,
-    note::PROPOSES,
-    note::ACCEPTS,
-    note::PREPARES,
-    note::EXECUTES,
-    note::SUSPECTS_PRIMARY,
-    note::WAITS_FOR_VIEW,
-    note::JOINS_VIEW_CHANGE,
-    note::BEGINS_VIEW,
-    note::LIES_ABOUT_NUMBER,
-    note::CONFIRMS,
-    note::LIES_TO_CLIENT,
-];
-/// How many of the latest ones; lanes have no space for more.
-const NOTES_MAX: usize = 400;
+type Moment<'a> = Illustrated<'a, Pbft>;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Pbft>) -> Illustration {
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    for (member, node, disk) in moment.nodes() {
-        picture.cards.push(match node {
-            Some(Node::Replica(replica)) => replica_card(config, member.id, replica, true),
-            Some(Node::Client(client)) => client_card(config, member, client),
-            None if config.is_replica(member.id) => {
-                replica_card(config, member.id, &disk.replica.clone().unwrap_or_default(), false)
+    for (member, node, _) in moment.nodes() {
+        picture.cards.push(match (node, replica(moment, member.id)) {
+            (_, Some(replica)) => replica_card(config, member.id, replica, node.is_some()),
+            (Some(Node::Client(client)), _) => client_card(config, member, client),
+            _ if config.is_replica(member.id) => {
+                replica_card(config, member.id, &Replica::default(), false)
             }
-            None => client_card(config, member, &Client::default()),
+            _ => client_card(config, member, &Client::default()),
         });
     }
-    if quorums::is_subject(config) {
-        quorums::show(moment, &mut picture);
-        return picture;
+    picture.has_quiet_clients = true;
+    if ["phases", "quorums", "replies"].contains(&moment.focus) {
+        // The view is worth a word only once it has changed.
+        for (card, member) in picture.cards.iter_mut().zip(moment.members) {
+            card.chip.take_if(|_| replica(moment, member.id).is_none_or(|it| it.view == 0));
+        }
     }
-    let mut nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
-    nodes.rotate_left(config.replicas() as usize);
-    let mut lanes = Lanes::new(nodes);
-    let notes = moment.past.notes(&NOTES);
-    let notes = &notes[notes.len().saturating_sub(NOTES_MAX)..];
-    lanes.bands = phases(notes);
-    // Where replicas prepared is marked only for the last number: there is no space for more.
-    let last = notes.iter().rfind(|it| it.2.kind == note::PREPARES).map(|it| it.2.args[2]);
-    let is_shown =
-        |(.., told): &&PastNote| told.kind != note::PREPARES || Some(told.args[2]) == last;
-    lanes.events = notes.iter().filter(is_shown).filter_map(|note| event(config, note)).collect();
-    lanes.arrows = notes.iter().filter_map(arrow).collect();
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Alone;
+    match moment.focus {
+        "phases" => lanes::show_phases(moment, &mut picture),
+        "quorums" if quorums::has_places(config) => quorums::show(moment, &mut picture),
+        "numbers" | "quorums" => numbers::show(moment, &mut picture),
+        "replies" => replies::show(moment, &mut picture),
+        _ => lanes::show(moment, &mut picture),
+    }
     picture
+}
+
+/// What a replica knows; while it is down, what its disk has.
+fn replica<'a>(moment: &Moment<'a>, id: NodeId) -> Option<&'a Replica> {
+    let storage = moment.storages.get(id.index())?;
+    match &storage.node {
+        Some(Node::Replica(replica)) => Some(replica),
+        Some(Node::Client(_)) => None,
+        None => storage.disk.replica.as_deref(),
+    }
+}
+
+/// The replicas that are no traitors.
+fn correct<'a>(moment: &Moment<'a>) -> Vec<(NodeId, &'a Replica)> {
+    let ids = moment.members.iter().map(|it| it.id).filter(|id| !moment.config.is_traitor(*id));
+    ids.filter_map(|id| Some((id, replica(moment, id)?))).collect()
+}
+
+/// An arrow that says which number a request has.
+fn saying(id: &'static str, [from, to]: [NodeId; 2], number: u64, command: Command) -> Trace {
+    let cell = kv_picture::command(command, false);
+    let words = Phrase::new(id).with("number", number).with_phrase("command", cell.text);
+    Trace::arrow(from, to, cell.tint).saying(words)
+}
+
+/// What a primary that is a traitor has last told each correct replica.
+fn stories(moment: &Moment<'_>) -> Vec<Trace> {
+    let story = |(me, replica): (NodeId, &Replica)| {
+        let primary = moment.config.primary(replica.view);
+        let told = replica.log.iter().rev().find_map(|(at, slot)| Some((*at, slot.proposal?)));
+        let (number, command) = told.filter(|_| moment.config.is_traitor(primary))?;
+        (!replica.changing).then(|| saying("told", [primary, me], number, command))
+    };
+    correct(moment).into_iter().filter_map(story).collect()
+}
+
+/// Leaves each card only its heading, with the role of a replica or the request of a client.
+fn shorten_cards(moment: &Moment<'_>, picture: &mut Illustration) {
+    for (card, member) in picture.cards.iter_mut().zip(moment.members) {
+        card.rows.clear();
+        if moment.config.is_replica(member.id) && !moment.config.is_traitor(member.id) {
+            card.status = None;
+        } else if let Some(Node::Client(client)) = &moment.storages[member.id.index()].node
+            && let Some((_, command)) = client.queue.front().filter(|_| moment.focus != "replies")
+        {
+            let command = kv_picture::command(*command, false).text;
+            card.status = Some(Phrase::new("waits").with_phrase("command", command));
+        }
+    }
 }
 
 fn replica_card(config: &Config, me: NodeId, replica: &Replica, is_up: bool) -> Card {
@@ -134,101 +168,4 @@ fn client_card(config: &Config, member: &NodeSpec, client: &Client) -> Card {
         Content::Cells(client.replies.iter().map(reply).collect(), 0),
     ));
     card
-}
-
-/// The phases of the paper, in their order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Phase {
-    Idle,
-    Request,
-    PrePrepare,
-    Prepare,
-    Commit,
-    Reply,
-    ViewChange,
-}
-
-/// A phase begins when the first node enters it. It lasts until the next one, or until a client has
-/// its result; a new view begins the phases again.
-fn phases(notes: &[PastNote]) -> Vec<Band> {
-    let (mut bands, mut present) = (Vec::<Band>::new(), Phase::Idle);
-    for (time, _, told) in notes {
-        let (phase, id) = match told.kind {
-            note::ASKS => (Phase::Request, "request"),
-            note::PROPOSES | note::LIES_ABOUT_NUMBER => (Phase::PrePrepare, "pre-prepare"),
-            note::ACCEPTS => (Phase::Prepare, "prepare"),
-            note::PREPARES => (Phase::Commit, "commit"),
-            note::EXECUTES => (Phase::Reply, "reply-phase"),
-            note::SUSPECTS_PRIMARY => (Phase::ViewChange, "view-change"),
-            note::BEGINS_VIEW => (Phase::PrePrepare, "new-view"),
-            note::BELIEVES | note::BELIEVES_FIRST => (Phase::Idle, ""),
-            _ => continue,
-        };
-        let goes_back = told.kind == note::BEGINS_VIEW || phase == Phase::Idle;
-        // A replica that lags behind a finished request begins nothing.
-        let is_late = present == Phase::Idle && [Phase::Commit, Phase::Reply].contains(&phase);
-        if goes_back || (phase > present && !is_late) {
-            present = phase;
-            if let Some(last) = bands.last_mut() {
-                last.until.get_or_insert(*time);
-            }
-            if phase != Phase::Idle {
-                let tint = if phase == Phase::ViewChange { Tint::Warning } else { Tint::Plain };
-                bands.push(Band::new(*time, Phrase::new(id), tint));
-            }
-        }
-    }
-    bands
-}
-
-/// A note has only the text of a command. A write of one digit gets the colour of its value.
-fn tint_of(command: Value) -> Tint {
-    let Value::Label(text) = command else { return Tint::Plain };
-    let digit = text.as_str().chars().next_back().and_then(|last| last.to_digit(10));
-    digit.map_or(Tint::Plain, |digit| Tint::Hue(digit.into()))
-}
-
-fn numbered(command: Value, number: Value) -> Phrase {
-    Phrase::new("numbered").with("number", number).with("command", command)
-}
-
-/// A number that a primary has given, or a traitor has told a replica, is hollow. What a replica
-/// has executed is filled.
-fn event(config: &Config, (time, node, told): &PastNote) -> Option<LaneEvent> {
-    let [first, second, third, _] = told.args;
-    let is_from_traitor = matches!(first, Value::Node(primary) if config.is_traitor(primary));
-    let (command, words, stamp) = match told.kind {
-        note::ACCEPTS if is_from_traitor => (second, None, Some((third, false))),
-        note::PROPOSES => (first, None, Some((second, false))),
-        note::PREPARES => (second, Some("prepared"), None),
-        note::EXECUTES => (first, Some("executes"), Some((second, true))),
-        _ => return None,
-    };
-    let tint = tint_of(command);
-    let mut event = LaneEvent::new(*node, *time, words.map(Phrase::new), tint);
-    let cell = |(number, filled)| Cell::new(numbered(command, number), tint, filled);
-    event.stamp.extend(stamp.map(cell));
-    Some(event)
-}
-
-/// Messages have the colour of their request. The phase says what they are, so only requests and
-/// what a traitor says have words.
-fn arrow((time, node, told): &PastNote) -> Option<LaneArrow> {
-    let [first, second, third, _] = told.args;
-    let (words, tint) = match told.kind {
-        note::ASKS => (Some(Phrase::of(first)), tint_of(first)),
-        note::PROPOSES | note::EXECUTES => (None, tint_of(first)),
-        note::ASKS_ALL | note::ACCEPTS | note::PREPARES | note::CONFIRMS => (None, tint_of(second)),
-        note::LIES_ABOUT_NUMBER => (Some(numbered(second, third)), tint_of(second)),
-        note::LIES_TO_CLIENT => (Some(Phrase::new("lie").with("value", second)), Tint::Warning),
-        note::SUSPECTS_PRIMARY | note::WAITS_FOR_VIEW | note::JOINS_VIEW_CHANGE => {
-            (None, Tint::Warning)
-        }
-        note::BEGINS_VIEW => (None, Tint::Plain),
-        _ => return None,
-    };
-    let arrow = LaneArrow::sent(*node, *time, words, tint);
-    // A traitor says something else to each node, which its note names first.
-    let Value::Node(peer) = first else { return Some(arrow) };
-    Some(if told.kind == note::ACCEPTS { arrow } else { arrow.with_peer(peer) })
 }
