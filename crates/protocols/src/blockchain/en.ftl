@@ -118,13 +118,8 @@ blockchain-picture-miner = { $number ->
 blockchain-picture-attacker = Attacker
 blockchain-picture-mines = mines block { $height }
 blockchain-picture-mines-in-secret = mines in secret
-blockchain-picture-pending = pending
-blockchain-picture-coin = coin { $coin }
-blockchain-picture-to = to { $receiver ->
-    [shop] shop
-   *[other] self
-    }
-blockchain-picture-blocks = The blocks, with each miner at the end of a chain
+blockchain-picture-client = Customer
+blockchain-picture-blocks = Each block points to the one before it
 blockchain-picture-genesis = Genesis
 blockchain-picture-block = Block { $height }
 blockchain-picture-by = by { $miner }
@@ -137,5 +132,14 @@ blockchain-picture-confirmations = { $count ->
     [one] 1 confirmation
    *[other] { $count } confirmations
     }
+blockchain-picture-confirms = { $count ->
+    [2] 2nd
+    [3] 3rd
+    [21] 21st
+    [22] 22nd
+    [23] 23rd
+   *[other] { $count }th
+    }
+blockchain-picture-confirming = the 1st, 2nd … confirmation for the shop
 blockchain-picture-secret = secret
 blockchain-picture-abandoned = abandoned

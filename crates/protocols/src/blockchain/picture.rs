@@ -1,4 +1,6 @@
-//! The picture: the tree of all blocks, with each miner at the block on which it builds.
+//! The picture: the tree of all blocks, with each miner at the block on which it builds. A chain
+//! has the colour of the last payment in it, and of two branches each has its own. A miner shows
+//! the payment that it would put into its next block.
 
 use super::Blockchain;
 use super::block_tree::BlockTree;
@@ -6,17 +8,19 @@ use super::message::{Block, BlockId, Payment};
 use super::node_state::Node;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Branch, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint, Tree,
+    Branch, Card, Cell, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure,
+    Tint, Tree,
 };
+use faultline_kernel::{NodeId, ShortText};
 
 /// How many heights are shown, and how many blocks of one miner's tree are looked at.
 const HEIGHTS_MAX: u32 = 24;
 const BLOCKS_MAX: usize = 96;
 /// How many payments of a block are listed.
 const PAYMENTS_MAX: usize = 2;
+/// The colour of a branch that leaves the trunk.
+const RIVAL: Tint = Tint::Hue(2);
 
 /// What a miner knows; while it is down, what its disk has.
 struct Miner<'a> {
@@ -27,26 +31,47 @@ struct Miner<'a> {
     secret_tip: Option<BlockId>,
 }
 
+/// What a block that is drawn hands on to those after it.
+#[derive(Clone, Copy)]
+struct Lineage {
+    /// Its place among the branches of the tree.
+    place: usize,
+    tint: Tint,
+    /// The height of the last block with payments up to this one, if it pays the shop.
+    paid_at: Option<u32>,
+    has_child: bool,
+}
+
 pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
-    let (mut picture, mut miners, mut places) = (Illustration::default(), Vec::new(), Vec::new());
-    for (column, (member, node, disk)) in (0..).zip(moment.nodes()) {
+    let mut miners = Vec::new();
+    for (member, node, disk) in moment.nodes() {
         let blocks = node.map_or(&disk.blocks, |node| &node.blocks);
         let tip = node.map_or_else(|| blocks.longest(), |node| node.tip);
         let secret_tip = node.and_then(|node| node.secret.as_ref()).map(|secret| secret.tip);
-        let miner = Miner { id: member.id, blocks, tip, secret_tip };
-        picture.cards.push(card(&miner, node, moment.config.attacker() == Some(member.id)));
-        miners.push(miner);
-        // A zigzag leaves space for messages in a flat area.
-        places.push([column, column % 2]);
+        miners.push(Miner { id: member.id, blocks, tip, secret_tip });
     }
-    picture.structure = Structure::Places(places);
+    let (tree, mut picture) = (tree(&miners, moment.config.confirmations), Illustration::default());
+    for (miner, (_, node, _)) in miners.iter().zip(moment.nodes()) {
+        let mut card = card(miner, &tree, moment.config.attacker() == Some(miner.id));
+        if let Some(payment) = node.and_then(|it| next(miner, it)) {
+            (card.status, card.tint) = (Some(words(&payment)), Some(tint(&payment)));
+            card.is_filled = true;
+        }
+        picture.cards.push(card);
+    }
+    // A zigzag leaves space for messages in a flat area.
+    let places = (0..=u8::MAX).take(miners.len()).map(|column| [column, column % 2]);
+    picture.structure = Structure::Places(places.collect());
     picture.traces = Some(Vec::new());
-    picture.figure = Some(Figure::Tree(tree(&miners)));
-    picture.figure_place = FigurePlace::Below(56);
+    picture.figure = Some(Figure::Tree(tree));
+    picture.figure_place = FigurePlace::Below(62);
+    picture.has_quiet_clients = true;
+    picture.stage_needed = Some([780, 460]);
     picture
 }
 
-fn card(miner: &Miner<'_>, node: Option<&Node>, attacks: bool) -> Card {
+/// A miner has the colour of the block on which it builds.
+fn card(miner: &Miner<'_>, tree: &Tree, attacks: bool) -> Card {
     let mut card = match attacks {
         true => Card::new(Sign::new("VenetianMask"), Some(Phrase::new("attacker"))),
         false => {
@@ -54,26 +79,39 @@ fn card(miner: &Miner<'_>, node: Option<&Node>, attacks: bool) -> Card {
             Card::new(Sign::new("Pickaxe"), Some(name))
         }
     };
-    card.tint = Some(Tint::node(miner.id));
-    card.status = Some(match miner.secret_tip {
-        Some(_) => Phrase::new("mines-in-secret"),
-        None => Phrase::new("mines").with("height", miner.tip.height + 1),
-    });
-    // The first payment that it would put into its next block.
-    let next = node.and_then(|node| {
-        let open = node.mempool.open.iter().take(BLOCKS_MAX).map(|place| node.payments[*place]);
-        let mut payments = node.secret.iter().map(|secret| secret.payment).chain(open);
-        payments.find(|it| !node.blocks.is_spent(miner.secret_tip.unwrap_or(node.tip), it.coin))
-    });
-    card.rows.push(next.map_or(Row::memory("pending", Content::Nothing), |payment| {
-        let to = Phrase::new("to").with("receiver", payment.receiver());
-        let tint = if payment.to_shop { Tint::Good } else { Tint::Warning };
-        Row::new(Phrase::new("coin").with("coin", payment.coin), Content::Words(to, tint))
-    }));
+    let base = tree.branches.iter().find(|branch| branch.nodes.contains(&miner.id));
+    card.is_filled = miner.secret_tip.is_some();
+    (card.status, card.tint) = match miner.secret_tip {
+        Some(_) => (Some(Phrase::new("mines-in-secret")), Some(Tint::Warning)),
+        None => {
+            let status = Phrase::new("mines").with("height", miner.tip.height + 1);
+            (Some(status), Some(base.map_or(Tint::Plain, |branch| branch.cell.tint)))
+        }
+    };
     card
 }
 
-fn tree(miners: &[Miner<'_>]) -> Tree {
+/// The first payment that a miner would put into its next block.
+fn next(miner: &Miner<'_>, node: &Node) -> Option<Payment> {
+    let open = node.mempool.open.iter().take(BLOCKS_MAX).map(|place| node.payments[*place]);
+    let mut payments = node.secret.iter().map(|secret| secret.payment).chain(open);
+    payments.find(|it| !node.blocks.is_spent(miner.secret_tip.unwrap_or(node.tip), it.coin))
+}
+
+fn words(payment: &Payment) -> Phrase {
+    Phrase::new("payment").with("coin", payment.coin).with("receiver", payment.receiver())
+}
+
+/// The colour of a chain without payments.
+fn trunk() -> Tint {
+    Tint::Of(ShortText::new("blue").into())
+}
+
+fn tint(payment: &Payment) -> Tint {
+    if payment.to_shop { Tint::Good } else { Tint::Warning }
+}
+
+fn tree(miners: &[Miner<'_>], confirmations: u32) -> Tree {
     let highest =
         miners.iter().filter_map(|it| it.blocks.iter().next_back()).map(|it| it.id.height);
     let lowest = highest.max().unwrap_or(0).saturating_sub(HEIGHTS_MAX);
@@ -81,42 +119,61 @@ fn tree(miners: &[Miner<'_>]) -> Tree {
     let key = |id: BlockId| (id.height, id.found_at, id.miner);
     let shown = known.filter(|block| block.id.height >= lowest);
     let blocks: BTreeMap<_, &Block> = shown.map(|block| (key(block.id), block)).collect();
-    let (mut tree, mut places) = (Tree::new(Phrase::new("blocks")), BTreeMap::new());
+    let (mut tree, mut lineages) = (Tree::new(Phrase::new("blocks")), BTreeMap::new());
     tree.points_back = true;
+    let root = Lineage { place: 0, tint: trunk(), paid_at: None, has_child: false };
     if lowest == 0 {
-        places.insert(BlockId::default(), 0);
-        tree.branches.push(Branch::new(Cell::new(Phrase::new("genesis"), Tint::Plain, true), None));
+        lineages.insert(BlockId::default(), root);
+        tree.branches.push(Branch::new(Cell::new(Phrase::new("genesis"), trunk(), true), None));
     }
     for block in blocks.values() {
-        let parent = places.get(&block.parent).copied();
-        if parent.is_some() || block.id.height == lowest {
-            let begins_branch = parent.is_none_or(|parent| tree.branches[parent].cell.filled);
-            places.insert(block.id, tree.branches.len());
-            tree.branches.push(branch(miners, block, parent, begins_branch));
+        let parent = lineages.get(&block.parent).copied();
+        if parent.is_none() && block.id.height != lowest {
+            continue;
         }
+        let own = lineage(block, parent.unwrap_or(root), tree.branches.len());
+        lineages.entry(block.parent).and_modify(|parent| parent.has_child = true);
+        lineages.insert(block.id, own);
+        let begins_branch = parent.is_none_or(|parent| tree.branches[parent.place].cell.filled);
+        let mut branch = branch(miners, block, own.tint, begins_branch);
+        branch.parents.extend(parent.map(|parent| parent.place));
+        let count = own.paid_at.map_or(0, |height| block.id.height + 1 - height);
+        if (2..=confirmations).contains(&count) && branch.cell.filled {
+            branch.cell.above = Some(Phrase::new("confirms").with("count", count));
+            tree.key = Vec::from([Cell::new(Phrase::new("confirming"), Tint::Good, true)]);
+        }
+        tree.branches.push(branch);
     }
     for miner in miners {
-        if let Some(place) = places.get(&miner.secret_tip.unwrap_or(miner.tip)) {
-            tree.branches[*place].nodes.push(miner.id);
+        if let Some(lineage) = lineages.get(&miner.secret_tip.unwrap_or(miner.tip)) {
+            tree.branches[lineage.place].nodes.push(miner.id);
         }
     }
     tree
 }
 
+fn lineage(block: &Block, parent: Lineage, place: usize) -> Lineage {
+    let (tint, paid_at) = match block.payments.first() {
+        Some(payment) => (tint(payment), payment.to_shop.then_some(block.id.height)),
+        None if !parent.has_child => (parent.tint, parent.paid_at),
+        None => (if parent.tint == RIVAL { trunk() } else { RIVAL }, parent.paid_at),
+    };
+    Lineage { place, tint, paid_at, has_child: false }
+}
+
 /// A block is filled if a miner follows a public chain that has it.
-fn branch(miners: &[Miner<'_>], block: &Block, parent: Option<usize>, begins: bool) -> Branch {
+fn branch(miners: &[Miner<'_>], block: &Block, tint: Tint, begins: bool) -> Branch {
     let BlockId { height, miner, .. } = block.id;
     let followers = miners.iter().filter(|it| it.blocks.is_on_chain(it.tip, block.id));
     let top = followers.map(|follower| follower.tip.height).max();
-    let is_secret =
+    let hides =
         |it: &Miner<'_>| it.secret_tip.is_some_and(|tip| it.blocks.is_on_chain(tip, block.id));
+    let is_secret = miners.iter().any(hides);
+    let tint = if top.is_some() || is_secret { tint } else { Tint::Quiet };
     let heading = Phrase::new("block").with("height", height);
-    let mut branch = Branch::new(Cell::new(heading, Tint::node(miner), top.is_some()), parent);
+    let mut branch = Branch::new(Cell::new(heading, tint, top.is_some()), None);
     branch.cell.above = Some(Phrase::new("by").with("miner", miner));
-    let line = |payment: &Payment| {
-        Phrase::new("payment").with("coin", payment.coin).with("receiver", payment.receiver())
-    };
-    branch.lines = block.payments.iter().take(PAYMENTS_MAX).map(line).collect();
+    branch.lines = block.payments.iter().take(PAYMENTS_MAX).map(words).collect();
     if let Some(more @ 1..) = block.payments.len().checked_sub(PAYMENTS_MAX) {
         branch.lines.push(Phrase::new("more").with("count", more as u64));
     }
@@ -124,8 +181,7 @@ fn branch(miners: &[Miner<'_>], block: &Block, parent: Option<usize>, begins: bo
         Some(top) if !block.payments.is_empty() => {
             Some(Phrase::new("confirmations").with("count", top + 1 - height))
         }
-        None if begins && miners.iter().any(is_secret) => Some(Phrase::new("secret")),
-        None if begins => Some(Phrase::new("abandoned")),
+        None if begins => Some(Phrase::new(if is_secret { "secret" } else { "abandoned" })),
         Some(_) | None => None,
     };
     branch
