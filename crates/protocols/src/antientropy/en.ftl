@@ -131,6 +131,19 @@ antientropy-picture-trees = The Merkle trees of two sites
 antientropy-picture-being-sent = being sent
 antientropy-picture-root = { $site }: { $digest }
 antientropy-picture-range = { $first }–{ $last }
-antientropy-picture-table = Values and timestamps: { $shown } of { $keys } keys
+antientropy-picture-table = A box for each of { $shown } keys
+antientropy-picture-all = all keys
 antientropy-picture-differs = different
 antientropy-picture-equal = the same at both sites
+antientropy-picture-focus = The sites
+antientropy-picture-focus-history = What each site held
+antientropy-picture-focus-exchanges = Every message
+antientropy-picture-holds = { $key } = { $value }
+antientropy-picture-certificate = death certificate
+antientropy-picture-dormant-certificate = dormant
+antientropy-picture-written = { $time ->
+    [none] written
+   *[other] written, timestamp { $time }
+    }
+antientropy-picture-awakens = awakens
+antientropy-picture-clock = clock

@@ -1,20 +1,30 @@
-//! The two sites of the last exchange side by side: their Merkle trees, or their timestamps.
+//! The two sites of the last exchange side by side: their Merkle trees, or their keys.
 
 use crate::antientropy::item::{Key, Store};
 use crate::antientropy::protocol_info::note;
 use crate::antientropy::{AntiEntropy, Message, merkle_tree};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Column, Grid, Illustrated, Phrase, Tint, Tree};
-use faultline_kernel::{NodeId, ShortText, Time, Value};
+use faultline_kernel::{NodeId, ShortText, Value};
 
-/// How many keys the table has.
-const COLUMNS_MAX: u16 = 20;
+/// The table has so many rows for each site, of so many keys.
+const ROWS: u16 = 4;
+const COLUMNS: u16 = 16;
 
 fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
     match moment.past.notes(&[note::COMPARES]).pop().map(|(_, site, note)| (site, note.args[0])) {
         Some((site, Value::Node(partner))) => [site.min(partner), site.max(partner)],
         Some(_) | None => [NodeId(0), NodeId(1)],
     }
+}
+
+fn legend() -> Vec<Cell> {
+    let looks = [
+        ("equal", Tint::Good, false),
+        ("differs", Tint::Warning, false),
+        ("being-sent", Tint::Plain, true),
+    ];
+    looks.map(|(id, tint, filled)| Cell::new(Phrase::new(id), tint, filled)).into()
 }
 
 /// Both trees, opened along the way to the first key that differs, or else to `latest`. What a site
@@ -27,12 +37,7 @@ pub(super) fn trees(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], la
     let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
     let mut tree = Tree::new(Phrase::new("trees"));
     tree.grows_down = true;
-    let key = [
-        ("equal", Tint::Good, false),
-        ("differs", Tint::Warning, false),
-        ("being-sent", Tint::Warning, true),
-    ];
-    tree.key = key.map(|(id, tint, filled)| Cell::new(Phrase::new(id), tint, filled)).into();
+    tree.key = legend();
     for site in sites {
         let (mut positions, mut parent) = (Vec::from([0]), None);
         for level in 0..=merkle_tree::leaf_level(keys) {
@@ -72,7 +77,7 @@ fn words(
     let digest =
         ShortText::format(format_args!("{:04x}", merkle_tree::digest(store, range) & 0xffff));
     match level {
-        0 => (Phrase::new("root").with("site", site).with("digest", digest), line),
+        0 => (Phrase::new("root").with("site", site).with("digest", digest), Phrase::new("all")),
         _ => (Phrase::of(digest), line),
     }
 }
@@ -94,28 +99,35 @@ fn is_sent(
     })
 }
 
-/// The keys up to the first one that differs, or else to `latest`, with their timestamps.
+/// A box for each key of both sites; of many keys, those around the first one that differs, or else
+/// around `latest`. What a site is sending is filled.
 pub(super) fn table(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], latest: Key) -> Grid {
     let (keys, sites) = (moment.config.keys, pair(moment));
     let items = |key: Key| sites.map(|site| stores[site.index()].get(&key));
     let differs = |key: &Key| items(*key)[0] != items(*key)[1];
     let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
-    let end = (goal.0 + 3).max(COLUMNS_MAX).min(keys);
-    let first = end.saturating_sub(COLUMNS_MAX);
-    let title =
-        Phrase::new("table").with("shown", u32::from(end - first)).with("keys", u32::from(keys));
-    let mut grid = Grid::new(title, &sites);
-    let look = |id, tint, filled| Cell::new(Phrase::new(id), tint, filled);
-    grid.key = [look("differs", Tint::Warning, true), look("equal", Tint::Quiet, false)].into();
-    for key in (first..end).map(Key) {
-        let cells = items(key).map(|item| {
-            let tint = if differs(&key) { Tint::Warning } else { Tint::Quiet };
-            let time = item?.timestamp.time.since(Time::ZERO);
-            let mut cell = Cell::new(Phrase::of(time), tint, differs(&key));
-            cell.above = item.map(super::value);
-            Some(cell)
-        });
-        grid.columns.push(Column::new(Phrase::of(key), cells.into()));
+    let first = goal.0 - goal.0 % (ROWS * COLUMNS);
+    let shown = (keys - first).min(ROWS * COLUMNS);
+    let title = Phrase::new("table").with("shown", u32::from(shown));
+    let rows = sites.into_iter().flat_map(|site| (0..ROWS).map(move |row| (site, row)));
+    let name =
+        |(site, row)| (if row == 0 { Phrase::of(site) } else { Phrase::default() }, Some(site));
+    let mut grid = Grid::with_rows(title, rows.clone().map(name).collect());
+    grid.key = legend();
+    let leaves = merkle_tree::leaf_level(keys);
+    for column in 0..COLUMNS {
+        let cell = |(site, row): (NodeId, u16)| {
+            let key = Key(first + row * COLUMNS + column);
+            let item = stores[site.index()].get(&key)?;
+            let tint = if differs(&key) { Tint::Warning } else { Tint::Good };
+            let text = if key == goal && (differs(&key) || goal != Key(0)) {
+                super::value(item)
+            } else {
+                Phrase::default()
+            };
+            Some(Cell::new(text, tint, is_sent(moment, site, (leaves, key.0.into()))))
+        };
+        grid.columns.push(Column::new(Phrase::default(), rows.clone().map(cell).collect()));
     }
     grid
 }

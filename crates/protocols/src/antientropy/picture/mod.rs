@@ -1,7 +1,9 @@
 //! The picture: each site with its versions of the keys that were written last, and who took them
-//! from whom. Sites that begin with many keys are compared side by side.
+//! from whom. Sites that begin with many keys are compared side by side. The focuses `history` and
+//! `exchanges` show what each site held over time.
 
 mod comparison;
+mod history;
 
 use super::item::{Item, Key, Store};
 use super::node_state::Node;
@@ -27,18 +29,24 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
     let keys = latest_keys(moment);
     let is_compared = moment.config.digests || moment.config.preset > 0;
     let mut picture = Illustration::default();
+    picture.has_quiet_clients = true;
     for ((member, node, _), store) in moment.nodes().zip(&stores) {
         let mut card = Card::new(Sign::new("Database"), None);
         let first = keys.first().and_then(|key| store.get(key));
         card.tint =
             Some(first.or(keys.last().and_then(|key| store.get(key))).map_or(Tint::Quiet, tint));
         card.status = Some(status(node, store, &keys, is_compared));
+        card.is_filled = !is_compared && keys.iter().any(|key| store.contains_key(key));
         card.rows.push(versions(moment, member.id, store, &keys));
         if is_compared {
             let sent = Phrase::new("bytes").with("count", node.map_or(0, |node| node.bytes_sent));
             card.rows.insert(0, Row::memory("sent", Content::plain(sent)));
         }
         picture.cards.push(card);
+    }
+    if ["history", "exchanges"].contains(&moment.focus) {
+        history::show(moment, &stores, &keys, &mut picture);
+        return picture;
     }
     let mut traces = in_flight(moment);
     traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
@@ -47,12 +55,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
     if is_compared {
         let key = keys.last().copied().unwrap_or(Key(0));
         let (figure, percent) = match moment.config.digests {
-            true => (Figure::Tree(comparison::trees(moment, &stores, key)), 62),
-            false => (Figure::Grid(comparison::table(moment, &stores, key)), 50),
+            true => (Figure::Tree(comparison::trees(moment, &stores, key)), 68),
+            false => (Figure::Grid(comparison::table(moment, &stores, key)), 76),
         };
         (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
     } else {
         picture.tally = Some((tally(&stores, &keys), Tint::Plain));
+        picture.stage_needed = (stores.len() <= 8).then_some([780, 460]);
     }
     picture
 }
@@ -88,13 +97,14 @@ fn latest_keys(moment: &Illustrated<'_, AntiEntropy>) -> Vec<Key> {
 }
 
 /// A value that names a colour has that one, and any other that of the site where it was written.
-fn tint(item: &Item) -> Tint {
+fn tint_of(value: Value, writer: NodeId) -> Tint {
     const COLOURS: [&str; 6] = ["blue", "red", "green", "amber", "violet", "teal"];
-    match item.value {
-        Some(value) if COLOURS.contains(&value.label().as_str()) => Tint::Of(value.into()),
-        Some(_) => Tint::node(item.timestamp.by),
-        None => Tint::Plain,
-    }
+    let is_colour = matches!(value, Value::Label(name) if COLOURS.contains(&name.as_str()));
+    if is_colour { Tint::Of(value) } else { Tint::node(writer) }
+}
+
+fn tint(item: &Item) -> Tint {
+    item.value.map_or(Tint::Plain, |value| tint_of(value.into(), item.timestamp.by))
 }
 
 fn value(item: &Item) -> Phrase {
@@ -166,7 +176,7 @@ fn sources(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], key: Key) -
     }
     let arrow = |(site, from): (NodeId, Value)| {
         let Value::Node(from) = from else { return None };
-        Some(Trace::arrow(from, site, tint(stores[site.index()].get(&key)?)).weak())
+        Some(Trace::arrow(from, site, tint(stores[site.index()].get(&key)?)))
     };
     last.into_iter().filter_map(arrow).collect()
 }
