@@ -83,21 +83,6 @@ fn a_detector_suspects_when_phi_reaches_the_threshold() {
 }
 
 #[test]
-fn a_lieutenant_shows_the_lie_that_he_outvotes() {
-    let Some(picture) = picture_at("byzantine", "four-generals", 91_000) else { return };
-    let reports = ["attacks: 2 of 3", "Cmdr", "attack", "Carl", "retreat", "Dan", "attack"];
-    assert!(card(&picture, 2).ends_with(&reports), "{:?}", card(&picture, 2));
-    assert_eq!(link(&picture, 3, 2), ["lie: retreat"]);
-}
-
-#[test]
-fn the_generals_count_the_night_on_which_one_attacked_alone() {
-    let Some(picture) = picture_at("generals", "will-you-come", 601_000) else { return };
-    assert_in_figure(&picture, "Nights: 1 together, 1 alone, 0 no attack");
-    assert!(card(&picture, 1).contains(&"stays in camp") && card(&picture, 2).contains(&"attacks"));
-}
-
-#[test]
 fn bittorrent_shows_the_piece_that_only_the_seed_has() {
     let Some(picture) = picture_at("bittorrent", "random-pieces", 2_450_000) else { return };
     assert!(row(&picture, 1).contains(&"8"));

@@ -21,7 +21,7 @@ fn count_in_figure(picture: &Picture, text: &str) -> usize {
 #[test]
 fn two_small_quorums_are_drawn_with_the_votes_that_make_them() {
     let Some(picture) = picture_at("pbft", "small-quorums", 88_000) else { return };
-    assert!([3, 4].into_iter().all(|number| has(&card(&picture, number), &["prepares", "2 of 4"])));
+    assert!([3, 4].into_iter().all(|number| has(&card(&picture, number), &["agree", "2 of 4"])));
     let names = ["quorum for #1: x=1", "quorum for #1: x=2"];
     assert_eq!(names.map(|text| count_in_figure(&picture, text)), [1, 1]);
     // The second area takes in `n4`.
@@ -40,13 +40,4 @@ fn areas(picture: &Picture) -> Vec<[bool; 3]> {
     let node = |node| boxes(Subject::Node(NodeId(node))).next().expect("it has a card");
     let members = |area: Rect| [0, 1, 2].map(|it| area.encloses(node(it)));
     boxes(Subject::Figure).map(members).filter(|members| members.contains(&true)).collect()
-}
-
-#[test]
-fn the_lanes_show_what_a_traitor_told_each_replica() {
-    let Some(picture) = picture_at("pbft", "two-stories", 77_000) else { return };
-    let told = |node| texts(&picture, |it| it == Subject::InFigure(NodeId(node)));
-    assert_eq!([1, 2, 3].map(told), [["#1: x=2"], ["#1: x=1"], ["#2: x=2"]]);
-    assert!(has(&card(&picture, 2), &["prepares", "2 of 4"]));
-    assert_eq!(["pre-prepare", "prepare"].map(|text| count_in_figure(&picture, text)), [1, 1]);
 }

@@ -1,0 +1,117 @@
+//! The pictures of generals, of replicas that lie, of chains of blocks, and of anti-entropy.
+
+use crate::library::pictures::{picture_at, texts};
+use faultline_kernel::NodeId;
+use faultline_lab::picture::{Picture, Subject};
+
+fn card(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
+}
+
+/// The texts in the row or on the lane of a node.
+fn row(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
+}
+
+fn link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Link(NodeId(from - 1), NodeId(to - 1)))
+}
+
+fn figure(picture: &Picture) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Figure)
+}
+
+#[track_caller]
+fn assert_has(all: &[&str], wanted: &[&str]) {
+    assert!(wanted.iter().all(|text| all.contains(text)), "{all:?}");
+}
+
+#[test]
+fn the_general_whose_confirmation_was_lost_attacks_alone() {
+    let Some(picture) = picture_at("generals", "will-you-come", 601_000) else { return };
+    assert_has(&link(&picture, 2, 1), &["Got the plan", "lost"]);
+    assert!(card(&picture, 1).contains(&"stays in camp") && card(&picture, 2).contains(&"attacks"));
+}
+
+#[test]
+fn the_nights_are_counted_by_who_attacked() {
+    let Some(picture) = picture_at("generals", "a-thousand-nights", 60_000_000) else { return };
+    let mut counts = figure(&picture);
+    counts.retain(|text| text.ends_with(" nights"));
+    assert_eq!(counts, ["646 nights", "205 nights", "0 nights", "149 nights"]);
+}
+
+#[test]
+fn a_lieutenant_shows_the_lie_that_he_outvotes() {
+    let Some(picture) = picture_at("byzantine", "four-generals", 91_000) else { return };
+    let reports = ["from Cmdr", "attack", "from Carl", "retreat", "from Dan", "attack"];
+    assert!(card(&picture, 2).ends_with(&reports), "{:?}", card(&picture, 2));
+    assert_has(&card(&picture, 2), &["attacks: 2 of 3"]);
+    assert_eq!(link(&picture, 3, 2), ["lie: he said “retreat”"]);
+}
+
+#[test]
+fn the_reports_of_two_lieutenants_to_each_other_are_both_drawn() {
+    let Some(picture) = picture_at("byzantine", "commander-lies", 80_000) else { return };
+    assert_eq!(link(&picture, 2, 3), ["he said “attack”"]);
+    assert_eq!(link(&picture, 3, 2), ["he said “retreat”"]);
+}
+
+#[test]
+fn a_forgery_is_believed_only_if_signatures_are_not_checked() {
+    for (story, verdict) in [("signed-order", "ignored"), ("unchecked-signature", "believed")] {
+        let Some(picture) = picture_at("byzantine", story, 91_000) else { return };
+        assert_has(&row(&picture, 2), &["valid", "from Carl", &format!("forged: {verdict}")]);
+    }
+}
+
+#[test]
+fn what_a_traitor_told_each_replica_has_too_few_votes() {
+    let Some(picture) = picture_at("pbft", "two-stories", 130_000) else { return };
+    let told = [2, 3, 4].map(|replica| link(&picture, 1, replica));
+    assert_eq!(told, [["#1 is x=2"], ["#1 is x=1"], ["#2 is x=2"]]);
+    assert_eq!(row(&picture, 3), ["n3", "2 of 3 votes", "x=1"]);
+}
+
+#[test]
+fn a_new_primary_is_told_what_was_prepared() {
+    let Some(picture) = picture_at("pbft", "prepared-survives", 345_000) else { return };
+    assert_has(&link(&picture, 3, 2), &["prepared x=1"]);
+    assert_eq!(row(&picture, 1), ["n1", "executed", "x=1"]);
+}
+
+#[test]
+fn a_request_has_the_five_columns_of_the_paper() {
+    let Some(picture) = picture_at("pbft", "three-phases", 118_000) else { return };
+    assert_has(&figure(&picture), &["request", "pre-prepare", "prepare", "commit", "reply"]);
+}
+
+#[test]
+fn two_equal_replies_stand_against_a_lie() {
+    let Some(picture) = picture_at("pbft", "wrong-answer", 264_000) else { return };
+    let replies = [2, 3, 4].map(|replica| link(&picture, replica, 5));
+    assert_eq!(replies, [["result: 7"], ["result: 7"], ["result: 0"]]);
+    assert_has(&figure(&picture), &["2 equal replies"]);
+}
+
+#[test]
+fn the_blocks_after_a_payment_count_its_confirmations() {
+    let Some(picture) = picture_at("blockchain", "six-confirmations", 1_245_000) else { return };
+    assert_has(&figure(&picture), &["coin 1 to shop", "4 confirmations", "2nd", "3rd", "4th"]);
+}
+
+#[test]
+fn a_deleted_value_stands_on_both_sides_of_its_death_certificate() {
+    let Some(picture) = picture_at("antientropy", "too-late", 5_400_000) else { return };
+    let count = |site, text| row(&picture, site).iter().filter(|it| **it == text).count();
+    assert_eq!([count(2, "a = red"), count(2, "death certificate")], [2, 1]);
+    assert_eq!([count(8, "a = red"), count(8, "death certificate")], [1, 0]);
+}
+
+#[test]
+fn a_write_keeps_its_timestamp_after_it_was_lost() {
+    let Some(picture) = picture_at("antientropy", "fast-clock", 2_200_000) else { return };
+    assert_has(&row(&picture, 2), &["a = second", "a = first"]);
+    let stamps = texts(&picture, |_| true).join("|").replace('\u{a0}', " ");
+    assert!(stamps.contains("timestamp 1.2 s") && stamps.contains("timestamp 1.8 s"), "{stamps}");
+}
