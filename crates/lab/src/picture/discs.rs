@@ -95,7 +95,8 @@ pub(super) fn legend(canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
     }
     for (id, is_weak) in [("trace", false), ("weak-trace", true)] {
         let sample = run.illustration.traces.iter().flatten().find(|it| it.is_weak == is_weak);
-        let word = run.say_if_known(&[run.about.id, "picture", id], &[]);
+        let word = run.say_if_known(&[run.about.id, "picture", id, "in", run.focus], &[]);
+        let word = word.or_else(|| run.say_if_known(&[run.about.id, "picture", id], &[]));
         if let Some((sample, word)) = sample.zip(word)
             && let Some(start) = entry(canvas, &word, 20.0)
         {

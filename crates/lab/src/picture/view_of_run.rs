@@ -21,16 +21,17 @@ pub(crate) struct ViewOfRun<'a> {
     pub(super) violation: Option<u32>,
     /// Whether a step points at the picture.
     pub(super) is_pointed_at: bool,
+    pub(super) focus: &'a str,
     kit: Option<&'static PictureKit>,
 }
 
 impl<'a> ViewOfRun<'a> {
-    pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, focus: &str) -> Self {
+    pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, focus: &'a str) -> Self {
         let (about, past) = (play.protocol.about, PastOfRun { play, events: scene.moment.events });
         let illustration = play.run.view().illustrate(scene.moment.time, &past, focus);
         let bundle = protocol_catalogue::entry(about.id).and_then(LoadableProtocol::bundle);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
-        Self { about, play, scene, illustration, violation: None, is_pointed_at: false, kit }
+        Self { about, play, scene, illustration, violation: None, is_pointed_at: false, focus, kit }
     }
 
     /// Whether the properties were promised for what a node did at a time.
