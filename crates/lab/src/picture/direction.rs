@@ -2,7 +2,7 @@
 //! points at.
 
 use super::MARGIN;
-use super::arrangement::Arrangement;
+use super::arrangement::{Arrangement, Detail};
 use super::geometry::{Point, Rect};
 use super::pointing::band_height;
 use crate::scenario::staging::PLACE_MAX;
@@ -11,6 +11,11 @@ use faultline_kernel::{NodeId, Time};
 
 /// A narrower or lower stage may have no free place for the words of a step.
 const SPACIOUS: Point = Point::new(760.0, 440.0);
+/// The radii that the discs of a pattern may have, each with space for an id, the gap that they
+/// should keep, and how many they are at most.
+const PATTERN_RADII: [f32; 3] = [22.0, 18.0, 15.0];
+const PATTERN_GAP: f32 = 10.0;
+const PATTERN_MAX: usize = 20;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Direction<'a> {
@@ -43,8 +48,30 @@ impl<'a> Direction<'a> {
     }
 
     /// Moves the nodes that have a place of their own on a stage of this size. If all have one, they
-    /// keep their pattern where a figure or a small stage leaves them less space.
+    /// keep their pattern where a figure or a small stage leaves them less space, and discs are as
+    /// large as the pattern allows.
     pub(super) fn move_nodes(self, nodes: &mut Arrangement, size: Point) {
+        let is_pattern = self.place_nodes(nodes, size);
+        let is_few = nodes.outlines.len() <= PATTERN_MAX;
+        if !(is_pattern && is_few && matches!(nodes.detail, Detail::Disc(_))) {
+            return;
+        }
+        for radius in PATTERN_RADII {
+            nodes.detail = Detail::Disc(radius);
+            nodes.outlines.fill(Rect::at(Point::default(), Point::new(radius, radius) * 2.0));
+            self.place_nodes(nodes, size);
+            let is_apart = |(place, one): (usize, &Rect)| {
+                let distance = |other: &Rect| (one.centre() - other.centre()).length();
+                nodes.outlines[..place].iter().all(|it| distance(it) >= 2.0 * radius + PATTERN_GAP)
+            };
+            if nodes.outlines.iter().enumerate().all(is_apart) {
+                break;
+            }
+        }
+    }
+
+    /// Returns whether all nodes have a place.
+    fn place_nodes(self, nodes: &mut Arrangement, size: Point) -> bool {
         let centre = |node: NodeId| {
             let place = self.scenario.staging.place(node)?;
             let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
@@ -61,6 +88,7 @@ impl<'a> Direction<'a> {
                 *outline = rect.moved_into(nodes.area);
             }
         }
+        whole.is_some()
     }
 }
 
