@@ -47,9 +47,9 @@ impl<'a> Direction<'a> {
         self.scenario.staging.focus()
     }
 
-    /// Moves the nodes that have a place of their own on a stage of this size. If all have one, they
-    /// keep their pattern where a figure or a small stage leaves them less space, and discs are as
-    /// large as the pattern allows.
+    /// Moves the nodes that have a place of their own on a stage of this size. If all have one,
+    /// they keep their pattern where a figure or a small stage leaves them less space, and discs
+    /// are as large as the pattern allows.
     pub(super) fn move_nodes(self, nodes: &mut Arrangement, size: Point) {
         let is_pattern = self.place_nodes(nodes, size);
         let is_few = nodes.outlines.len() <= PATTERN_MAX;
