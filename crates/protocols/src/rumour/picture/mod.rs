@@ -1,24 +1,53 @@
-//! The picture: who told whom, the messages that were in vain, and the curves of the epidemic.
+//! The pictures: who told whom and in which round, what that cost, and the curves of the epidemic.
+
+mod curves;
+mod rounds;
+mod states;
 
 use super::protocol_info::note;
-use super::{Disk, Node, Rumour, State};
+use super::{Node, Rumour, State};
 use alloc::vec;
 use alloc::vec::Vec;
+use faultline_kernel::Value;
 use faultline_kernel::illustration::{
-    Branch, Cell, Chart, Figure, Illustrated, Illustration, PastNote, Phrase, Series, Tint, Trace,
+    Branch, Cell, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Tint, Trace,
     Tree,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use states::knows;
 
 /// How many of the latest messages are counted.
 const COUNTED_MAX: usize = 1_000;
 /// Up to so many sites fit into a tree.
 const TREE_MAX: u32 = 20;
+/// Of more sites than these, only the front of the epidemic has arrows.
+const TRACED_MAX: u32 = 32;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
-    let received = moment.past.notes(&[note::LEARNS, note::KNEW]);
     let mut picture = Illustration::default();
     picture.discs = true;
+    let (figure, percent) = match moment.focus {
+        "rounds" | "reach" => (Figure::Chart(curves::epidemic(moment)), 32),
+        "cost" => (Figure::Chart(curves::messages(moment)), 32),
+        "first-two" => (Figure::Lanes(states::of_first_two(moment)), 48),
+        _ => return latest_round(moment, picture),
+    };
+    (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
+    picture.has_much_traffic = true;
+    if moment.config.nodes > TRACED_MAX {
+        picture.traces = Some(front(moment));
+        return picture;
+    }
+    let heard = rounds::heard(moment);
+    picture.traces = Some(rounds::arrows(moment, &heard));
+    if matches!(moment.focus, "rounds" | "cost") {
+        picture.regions = rounds::regions(moment, &heard);
+        picture.tally = Some((rounds::tally(&heard), Tint::Plain));
+    }
+    picture
+}
+
+fn latest_round(moment: &Illustrated<'_, Rumour>, mut picture: Illustration) -> Illustration {
+    let received = moment.past.notes(&[note::LEARNS, note::KNEW]);
     picture.traces = Some([in_vain(moment, &received), front(moment)].concat());
     picture.tally = Some((tally(&received), Tint::Plain));
     // Where sites give up or forget easily, the subject is where the rumour ends, not its speed.
@@ -26,7 +55,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let ends_early = config.k == 1 || config.coin || config.sabotage.forget;
     picture.figure = Some(match ends_early && config.nodes <= TREE_MAX {
         true => Figure::Tree(who_told_whom(moment)),
-        false => Figure::Chart(epidemic(moment)),
+        false => Figure::Chart(curves::epidemic(moment)),
     });
     picture
 }
@@ -89,65 +118,4 @@ fn tally(received: &[PastNote]) -> Phrase {
     let news = counted.iter().filter(|(.., heard)| heard.kind == note::LEARNS).count() as u64;
     let all = counted.len() as u64;
     Phrase::new("received").with("all", all).with("news", news).with("vain", all - news)
-}
-
-/// Whether a site knows the rumour, or will find it on its disk.
-fn knows(node: Option<&Node>, disk: &Disk) -> bool {
-    node.map_or(disk.knows, |node| node.state() != State::Susceptible)
-}
-
-/// When which site has entered which state, the earliest first.
-fn changes(moment: &Illustrated<'_, Rumour>) -> Vec<(Time, NodeId, State)> {
-    let kinds = [
-        note::BEGINS,
-        note::LEARNS,
-        note::LOSES_INTEREST,
-        note::LOSES_INTEREST_BY_COIN,
-        note::ROUNDS_ARE_OVER,
-        note::FINDS_IT_ON_DISK,
-        note::IGNORES_DISK,
-    ];
-    let notes =
-        moment.past.notes(&kinds).into_iter().map(|(time, site, it)| (time, site, Some(it.kind)));
-    let crashes = moment.past.crashes().into_iter().map(|(time, site)| (time, site, None));
-    let mut events: Vec<_> = crashes.chain(notes).collect();
-    events.sort_by_key(|(time, ..)| *time);
-    // Only what comes after a crash shows whether the rumour had reached the disk.
-    let mut kept: Vec<bool> = moment.nodes().map(|(_, node, disk)| knows(node, disk)).collect();
-    let mut changes = Vec::new();
-    for (time, site, kind) in events.into_iter().rev() {
-        let (state, knew_before) = match kind {
-            Some(note::BEGINS | note::LEARNS) => (State::Infective, false),
-            Some(note::IGNORES_DISK) => (State::Susceptible, true),
-            None if !kept[site.index()] => (State::Susceptible, false),
-            _ => (State::Removed, true),
-        };
-        kept[site.index()] = knew_before;
-        changes.push((time, site, state));
-    }
-    changes.reverse();
-    changes
-}
-
-/// How many sites know the rumour, and how many of them spread it.
-fn epidemic(moment: &Illustrated<'_, Rumour>) -> Chart {
-    let changes = changes(moment);
-    let curve = |name, tint, counts: fn(State) -> bool| {
-        let (mut counted, mut count) = (vec![false; moment.members.len()], 0);
-        let mut points = Vec::new();
-        for (time, site, state) in &changes {
-            if core::mem::replace(&mut counted[site.index()], counts(*state)) != counts(*state) {
-                count = if counts(*state) { count + 1 } else { count - 1 };
-                points.push((*time, count));
-            }
-        }
-        Series::steps(Some(Phrase::new(name)), tint, points)
-    };
-    let series = vec![
-        curve("knowing", Tint::Plain, |state| state != State::Susceptible),
-        curve("spreading", Tint::Good, |state| state == State::Infective),
-    ];
-    let mut chart = Chart::new(Phrase::new("epidemic"), series);
-    chart.whole = Some(moment.members.len() as u64);
-    chart
 }
