@@ -145,8 +145,10 @@ broadcast-picture-copies = Message { $number } of { $origin }: { $useful } usefu
    *[other] { $duplicates } duplicates
 }
 broadcast-picture-role-informed = receiver
-broadcast-picture-trace = eager
-broadcast-picture-weak-trace = lazy
+broadcast-picture-trace = eager link
+broadcast-picture-trace-in-views = neighbours
+broadcast-picture-weak-trace = lazy link
+broadcast-picture-weak-trace-in-views = dead link
 broadcast-picture-ways = Shortest ways from { $origin }
 broadcast-picture-tree = The tree from { $origin } (filled: has it)
 broadcast-picture-down = { $node } down
@@ -156,3 +158,31 @@ broadcast-picture-hops = { $count ->
     [one] 1 hop
    *[other] { $count } hops
 }
+broadcast-picture-focus = Overview
+broadcast-picture-focus-tree = Eager and lazy links
+broadcast-picture-focus-copies = Copies of each message
+broadcast-picture-focus-deliveries = Deliveries at each node
+broadcast-picture-focus-views = Neighbours and spares
+broadcast-picture-node = node
+broadcast-picture-has-it = has the message
+broadcast-picture-lacks-it = lacks it
+broadcast-picture-announced = knows that it lacks it
+broadcast-picture-repeated = delivered it again
+broadcast-picture-cost = What each broadcast has cost
+broadcast-picture-message = message { $number } of { $origin }
+broadcast-picture-copy-count = { $count ->
+    [one] 1 copy
+   *[other] { $count } copies
+}
+broadcast-picture-one-each = one for each node
+broadcast-picture-deliveries = How often each has delivered it
+broadcast-picture-times = { $count }×
+broadcast-picture-once = once
+broadcast-picture-alone = alone
+broadcast-picture-too-few = wants more neighbours
+broadcast-picture-enough = has { $count }
+broadcast-picture-views = The nodes that each one knows
+broadcast-picture-active = neighbours
+broadcast-picture-neighbour = neighbour
+broadcast-picture-both = both
+broadcast-picture-has-crashed = has crashed

@@ -1,12 +1,15 @@
-//! The picture: eager and lazy links, the way that the last broadcast took, and what it cost.
+//! The pictures: eager and lazy links, the way that the last broadcast took, and what it cost.
+
+mod copies;
+mod views;
 
 use super::protocol_info::note;
 use super::{Broadcast, BroadcastId, Config, Node};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Branch, Card, Cell, Content, Figure, Illustrated, Illustration, PastNote, Phrase, Row,
-    Structure, Tint, Trace, Tree,
+    Branch, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase,
+    Row, Structure, Tint, Trace, Tree,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -21,12 +24,33 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     let begin = notes.iter().rposition(|(.., it)| it.kind == note::BEGINS_BROADCAST);
     let latest = begin.map_or(&[][..], |begin| &notes[begin..]);
     let mut picture = Illustration::default();
+    let figure = match moment.focus {
+        "views" => return views::illustrate(moment),
+        "tree" => None,
+        "copies" => Some((copies::of_broadcasts(moment, &notes), FigurePlace::Below(27))),
+        "deliveries" => Some((copies::delivered(moment, latest.first()), FigurePlace::Right(36))),
+        _ => return with_cards(moment, latest),
+    };
+    if let Some((bars, place)) = figure {
+        (picture.figure, picture.figure_place) = (Some(Figure::Bars(bars)), place);
+    }
+    picture.cards = moment.nodes().map(|(_, node, _)| disc(node, latest.first())).collect();
+    (picture.discs, picture.traces) = (true, Some(links(moment, latest)));
+    (picture.stage_needed, picture.has_quiet_clients) = (Some([760, 450]), true);
+    picture
+}
+
+fn with_cards(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote]) -> Illustration {
+    let mut picture = Illustration::default();
     let cards = moment.nodes().map(|(_, node, _)| card(moment.config, node, latest.first()));
     picture.cards = cards.collect();
     if moment.members.len() == NINE.len() {
         picture.structure = Structure::Places(NINE.into());
     }
-    let links = links(moment, latest);
+    let mut links = links(moment, latest);
+    if !latest.is_empty() {
+        name_kinds(&mut links);
+    }
     picture.figure = Some(Figure::Tree(tree(moment, latest, &links)));
     picture.traces = Some(links);
     picture.tally = Some((tally(latest), Tint::Plain));
@@ -38,12 +62,32 @@ fn has_begun((_, origin, begins): &PastNote, id: BroadcastId) -> bool {
     id.origin == *origin && begins.args[0] == id.sequence.into()
 }
 
+/// How often a node has delivered the broadcast that began with this note.
+fn times_delivered(node: &Node, begins: Option<&PastNote>) -> u64 {
+    let recent = node.delivered.iter_from(node.delivered.len().saturating_sub(RECENT_MAX));
+    recent.filter(|id| begins.is_some_and(|it| has_begun(it, **id))).count() as u64
+}
+
+/// Whether a node has the latest broadcast.
+fn disc(node: Option<&Node>, latest: Option<&PastNote>) -> Card {
+    let is_announced = node.is_some_and(|node| !node.missing.is_empty());
+    let (status, tint, is_filled) = match node.map_or(0, |node| times_delivered(node, latest)) {
+        0 if is_announced => ("announced", Tint::Warning, false),
+        0 if latest.is_none() => ("node", Tint::Plain, false),
+        0 => ("lacks-it", Tint::Plain, false),
+        1 => ("has-it", Tint::Good, true),
+        _ => ("repeated", Tint::Warning, true),
+    };
+    let mut card = Card::default();
+    (card.status, card.tint, card.is_filled) = (Some(Phrase::new(status)), Some(tint), is_filled);
+    card
+}
+
 fn card(config: &Config, node: Option<&Node>, latest: Option<&PastNote>) -> Card {
     let mut card = Card::default();
     card.rows.push(Row::memory("passive", node.map(passive_view).unwrap_or_default()));
     let Some(node) = node else { return card };
-    let recent = node.delivered.iter_from(node.delivered.len().saturating_sub(RECENT_MAX));
-    let times = recent.filter(|id| latest.is_some_and(|it| has_begun(it, **id))).count() as u64;
+    let times = times_delivered(node, latest);
     let neighbours = node.active_view.len() as u64;
     let status = match (node.missing.first(), latest, times) {
         (Some(missing), ..) => Phrase::new("misses").with("number", missing.id.sequence),
@@ -99,16 +143,19 @@ fn links(moment: &Illustrated<'_, Broadcast>, latest: &[PastNote]) -> Vec<Trace>
         for link in links.iter_mut().filter(|link| !link.is_weak) {
             link.tint = Tint::Good;
         }
-        // One link of each kind says what it is. Those across the ring have most space for that.
-        for (kind, is_weak) in [("eager", false), ("lazy", true)] {
-            let is_long = |link: &Trace| (3..=6).contains(&link.from.0.abs_diff(link.to.0));
-            let alike = links.iter_mut().filter(|link| link.is_weak == is_weak);
-            if let Some(link) = alike.max_by_key(|link| is_long(link)) {
-                link.words = Some(Phrase::new(kind));
-            }
-        }
     }
     links
+}
+
+/// One link of each kind says what it is. Those across the ring have most space for that.
+fn name_kinds(links: &mut [Trace]) {
+    for (kind, is_weak) in [("eager", false), ("lazy", true)] {
+        let is_long = |link: &Trace| (3..=6).contains(&link.from.0.abs_diff(link.to.0));
+        let alike = links.iter_mut().filter(|link| link.is_weak == is_weak);
+        if let Some(link) = alike.max_by_key(|link| is_long(link)) {
+            link.words = Some(Phrase::new(kind));
+        }
+    }
 }
 
 /// The way that the last broadcast took. The nodes that it has not reached are hollow, and hang

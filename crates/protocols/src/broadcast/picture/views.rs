@@ -1,0 +1,85 @@
+//! The partial views: the neighbours of each node, and its spares.
+
+use super::super::{Broadcast, Config, Node};
+use super::links;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{
+    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Tint,
+};
+
+/// How many of the first nodes have a row, and how many places of a view a column.
+const ROWS_MAX: usize = 12;
+const PLACES_MAX: u32 = 5;
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.cards = moment.nodes().map(|(_, node, _)| disc(moment.config, node)).collect();
+    let mut links = links(moment, &[]);
+    for link in &mut links {
+        link.is_weak = is_down(moment, link.from) || is_down(moment, link.to);
+        link.tint = if link.is_weak { Tint::Warning } else { Tint::Good };
+    }
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
+    (picture.discs, picture.traces) = (true, Some(links));
+    picture.figure = Some(Figure::Grid(grid(moment)));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Right(48), Some([840, 490]));
+    picture
+}
+
+fn is_down(moment: &Illustrated<'_, Broadcast>, node: NodeId) -> bool {
+    moment.storages[node.index()].node.is_none()
+}
+
+fn disc(config: &Config, node: Option<&Node>) -> Card {
+    let (status, tint, is_filled) = match node.map_or(0, |node| node.active_view.len()) {
+        0 => ("alone", Tint::Quiet, false),
+        count if count < config.active_view as usize => ("too-few", Tint::Plain, false),
+        _ => ("enough", Tint::Good, true),
+    };
+    let status = Phrase::new(status).with("count", config.active_view);
+    let mut card = Card::default();
+    (card.status, card.tint, card.is_filled) = (Some(status), Some(tint), is_filled);
+    card
+}
+
+/// The neighbours and the spares of a node. One that is both stands out, and is the first spare.
+fn cells(moment: &Illustrated<'_, Broadcast>, node: &Node) -> [Vec<Cell>; 2] {
+    let cell = |id: NodeId, is_neighbour: bool| {
+        let (tint, is_filled) = match is_neighbour {
+            _ if node.has_neighbour(id) && node.passive_view.contains(&id) => (Tint::Warning, true),
+            _ if is_down(moment, id) => (Tint::Warning, false),
+            true => (Tint::Good, true),
+            false => (Tint::Plain, false),
+        };
+        Cell::new(Phrase::of(id), tint, is_filled)
+    };
+    let mut spares: Vec<Cell> = node.passive_view.iter().map(|id| cell(*id, false)).collect();
+    spares.sort_by_key(|cell| !cell.filled);
+    [node.active_view.iter().map(|peer| cell(peer.id, true)).collect(), spares]
+}
+
+fn grid(moment: &Illustrated<'_, Broadcast>) -> Grid {
+    let shown = || moment.nodes().take(ROWS_MAX);
+    let ids: Vec<NodeId> = shown().map(|(member, ..)| member.id).collect();
+    let rows: Vec<_> = shown().map(|(_, node, _)| node.map(|it| cells(moment, it))).collect();
+    let mut grid = Grid::new(Phrase::new("views"), &ids);
+    let others = moment.config.nodes.saturating_sub(moment.config.active_view + 1).max(1);
+    let sizes = [moment.config.active_view, moment.config.passive_view.min(others + 1)];
+    for (view, size) in sizes.map(|it| it.min(PLACES_MAX) as usize).into_iter().enumerate() {
+        for place in 0..size {
+            let cells = rows.iter().map(|row| row.as_ref()?[view].get(place).cloned());
+            let mut column = Column::new(Phrase::default(), cells.collect());
+            column.line_after = (view == 0 && place + 1 == size).then(|| Phrase::new("active"));
+            grid.columns.push(column);
+        }
+    }
+    let look = |id, tint, is_filled| Cell::new(Phrase::new(id), tint, is_filled);
+    grid.key =
+        Vec::from([look("neighbour", Tint::Good, true), look("passive", Tint::Plain, false)]);
+    grid.key.push(match moment.config.sabotage.overlap {
+        true => look("both", Tint::Warning, true),
+        false => look("has-crashed", Tint::Warning, false),
+    });
+    grid
+}
