@@ -1,10 +1,15 @@
-//! The picture: who waits in vain for whom, and what each member believes of the others.
+//! The pictures: who waits in vain for whom, and what each member believes of the others.
+
+mod news;
+mod probes;
+mod timeline;
 
 use super::{Config, Node, Opinion, State, Swim};
 use alloc::vec::Vec;
+use core::ops::Range;
 use faultline_kernel::illustration::{
-    Bars, Card, Cell, Column, Content, Figure, Grid, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint, Trace,
+    Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
+    Phrase, Region, Row, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec};
 
@@ -12,6 +17,8 @@ use faultline_kernel::{NodeId, NodeSpec};
 const COLUMNS_MAX: usize = 6;
 /// Up to this size every member has a row; of a larger group the opinions are counted.
 const ROWS_MAX: usize = 18;
+/// Up to this size every member has a lane.
+const LANES_MAX: usize = 12;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
     let size = moment.members.len();
@@ -26,30 +33,102 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
         Some(arrow.saying(Phrase::new("no-ack")))
     });
     picture.traces = Some(unanswered.collect());
-    picture.figure = Some(match size {
-        ..=ROWS_MAX => Figure::Grid(beliefs(moment)),
-        _ => Figure::Bars(counted_beliefs(moment)),
-    });
+    let rows = match moment.focus {
+        "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, 0..size, 0),
+        "n1-n2" => with_lanes(moment, &mut picture, 0..2, 1),
+        "n3-n4" => with_lanes(moment, &mut picture, size.min(4) - 2..size.min(4), usize::MAX),
+        "probes" => {
+            (picture.discs, picture.stage_needed) = (true, Some([620, 370]));
+            0
+        }
+        "news" => {
+            let (arrows, chart) = news::of(moment);
+            (picture.traces, picture.figure) = (Some(arrows), Some(Figure::Chart(chart)));
+            picture.figure_place = FigurePlace::Below(34);
+            picture.cards = news::discs(moment);
+            picture.discs = true;
+            0
+        }
+        "lists" if size <= ROWS_MAX => {
+            picture.figure = Some(Figure::Grid(beliefs(moment)));
+            (picture.figure_place, picture.stage_needed) =
+                (FigurePlace::Right(46), Some([820, 480]));
+            picture.traces = Some(Vec::new());
+            for card in picture.cards.iter_mut().filter(|card| !card.is_filled) {
+                card.status = None;
+            }
+            surround_group(moment, &mut picture);
+            0
+        }
+        _ => {
+            picture.figure = Some(match size {
+                ..=ROWS_MAX => Figure::Grid(beliefs(moment)),
+                _ => Figure::Bars(counted_beliefs(moment)),
+            });
+            usize::MAX
+        }
+    };
+    picture.has_much_traffic = matches!(moment.focus, "probes" | "news" | "lists");
+    picture.cards.iter_mut().for_each(|card| card.rows.truncate(rows));
     picture
+}
+
+/// The lanes of these members as the whole stage. Returns how many rows their cards keep.
+fn with_lanes(
+    moment: &Illustrated<'_, Swim>,
+    picture: &mut Illustration,
+    members: Range<usize>,
+    rows: usize,
+) -> usize {
+    let needed = if members.len() > 2 { [880, 500] } else { [800, 440] };
+    let members: Vec<NodeId> = moment.members[members].iter().map(|member| member.id).collect();
+    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members)));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(needed));
+    rows
+}
+
+/// The founders stand in two columns. Where some join later, they stand below them, and the members
+/// have an area around them.
+fn surround_group(moment: &Illustrated<'_, Swim>, picture: &mut Illustration) {
+    let founders = moment.config.founders.min(moment.config.members);
+    if picture.discs {
+        return;
+    }
+    let place = |id: u32| match id.checked_sub(founders) {
+        None => [id % 2 * 2, id / 2],
+        Some(later) => [2 - later % 2 * 2, founders.div_ceil(2) + later],
+    };
+    let places = moment.members.iter().map(|member| place(member.id.0).map(|it| it as u8));
+    picture.structure = Structure::Places(places.collect());
+    if founders == moment.config.members {
+        return;
+    }
+    let is_in = |id, node: &Node| node.is_member(id) && !node.is_alone();
+    let members =
+        moment.nodes().filter(|(it, node, _)| node.is_some_and(|node| is_in(it.id, node)));
+    let members = members.map(|(member, ..)| member.id).collect();
+    picture.regions.push(Region::new(Phrase::new("group"), members, Tint::Good).tight());
 }
 
 fn card(config: &Config, me: NodeId, node: Option<&Node>) -> Card {
     let mut card = Card::new(Sign::SERVER, None);
     let own = node.map(|node| node.opinion(me)).filter(|own| own.is_member());
-    let incarnation = own.map(|own| Content::plain(incarnation(own)));
-    card.rows.push(Row::memory("incarnation", incarnation.unwrap_or_default()));
-    card.rows.push(match node.is_some_and(|node| !node.suspicions.is_empty()) {
-        true => Row::memory("time-to-refute", Content::Timer),
-        false => Row::blank(),
-    });
     if config.lifeguard {
         let factor = |node: &Node| Phrase::new("factor").with("factor", node.health_multiplier + 1);
         let factor = node.map(|node| Content::plain(factor(node)));
         card.rows.push(Row::memory("timeouts", factor.unwrap_or_default()));
     }
+    let incarnation = own.map(|own| Content::plain(incarnation(own)));
+    card.rows.push(Row::memory("incarnation", incarnation.unwrap_or_default()));
+    card.is_filled = node.is_some_and(|node| !node.suspicions.is_empty());
+    card.rows.push(match card.is_filled {
+        true => Row::memory("time-to-refute", Content::Timer),
+        false => Row::blank(),
+    });
     let generation = own.map(|own| own.generation).filter(|generation| *generation > 1);
     card.chip = generation.map(|it| (Phrase::new("generation").with("number", it), Tint::Hue(2)));
     card.status = node.and_then(status);
+    card.tint = own.is_none().then_some(Tint::Quiet);
     card
 }
 
