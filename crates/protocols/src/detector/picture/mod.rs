@@ -1,5 +1,7 @@
-//! The picture: how long each node has heard nothing from each other, and the curve of that
+//! The pictures: how long each node has heard nothing from each other, and the curve of that
 //! silence, or of φ, against the threshold.
+
+mod watch;
 
 use super::heartbeats::record_interval;
 use super::protocol_info::note;
@@ -25,6 +27,17 @@ const INTERVALS_SHOWN: u64 = 8;
 const POINTS_PER_INTERVAL: u64 = 12;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
+    let watched = |id: u32| NodeId(id.min(moment.config.nodes - 1));
+    match moment.focus {
+        "beats-n2" => watch::with_lanes(moment, watched(1)),
+        "beats-n3" => watch::with_lanes(moment, watched(2)),
+        "silences-n2" => watch::with_chart(moment, watched(1)),
+        "silences-n3" => watch::with_chart(moment, watched(2)),
+        _ => overview(moment),
+    }
+}
+
+fn overview(moment: &Illustrated<'_, Detector>) -> Illustration {
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
     let mut suspicions = Vec::new();
@@ -116,8 +129,7 @@ fn chart(moment: &Illustrated<'_, Detector>) -> Chart {
     chart
 }
 
-/// The saw teeth of the silence in milliseconds, or of its φ in tenths. The observer remembers only
-/// the last tooth, so the earlier ones are replayed from the heartbeats that it has counted.
+/// The saw teeth of the silence in milliseconds, or of its φ in tenths.
 fn curve(moment: &Illustrated<'_, Detector>, peer: &Peer, beats: &[Beat]) -> Vec<(Time, u64)> {
     let config = moment.config;
     let step = (config.heartbeat_interval.0 / POINTS_PER_INTERVAL).max(1);
@@ -132,9 +144,23 @@ fn curve(moment: &Illustrated<'_, Detector>, peer: &Peer, beats: &[Beat]) -> Vec
             (Time(time), if config.accrual { phi() } else { millis(silence) })
         }));
     };
+    replay(moment, peer, beats, &mut tooth);
+    points
+}
+
+/// Visits each silence with its beginning, its end, and the sampling window that applied to it. The
+/// last one lasts until now. The observer remembers only that one, so the earlier ones are replayed
+/// from the heartbeats that it has counted.
+fn replay(
+    moment: &Illustrated<'_, Detector>,
+    peer: &Peer,
+    beats: &[Beat],
+    visit: &mut dyn FnMut(Time, Time, &SamplingWindow),
+) {
+    let config = moment.config;
     let mut earlier = Peer { window: SamplingWindow::new(config), was_late: false, ..peer.clone() };
     for (&(from, _), &(to, has_restarted)) in beats.iter().zip(beats.iter().skip(1)) {
-        tooth(from, to, &earlier.window);
+        visit(from, to, &earlier.window);
         earlier.suspicion_timeout = earlier.window.suspicion_timeout(config);
         record_interval(&mut earlier, to.since(from), config);
         if has_restarted {
@@ -143,8 +169,7 @@ fn curve(moment: &Illustrated<'_, Detector>, peer: &Peer, beats: &[Beat]) -> Vec
     }
     let silence = moment.clocks[OBSERVER.index()].since(peer.received_at);
     let last = beats.last().map_or(Time(moment.now.0.saturating_sub(silence.0)), |beat| beat.0);
-    tooth(last, moment.now, &peer.window);
-    points
+    visit(last, moment.now, &peer.window);
 }
 
 /// When a heartbeat has counted, and whether it was the first after a restart.
