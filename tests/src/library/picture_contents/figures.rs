@@ -63,7 +63,7 @@ fn curves_are_named_at_their_ends_and_a_comparison_is_dashed() {
 #[test]
 fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
     let marks = [
-        ("detector", "crash", 1_400_000, "n3 crashes"),
+        ("detector", "slow-network", 4_400_000, "n3 crashes"),
         ("balancer", "one-large", 1_000_000, "Server crashes"),
         ("partitioning", "hot-key", 400_000, "an equal share"),
     ];

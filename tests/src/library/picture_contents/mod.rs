@@ -1,6 +1,7 @@
 //! The picture of each protocol shows its subject.
 
 mod copies;
+mod epidemics;
 mod figures;
 mod gossip;
 mod lanes;

@@ -1,0 +1,172 @@
+//! The pictures of rumours, broadcast trees and failure detectors.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Subject};
+
+/// A moment of a story in the usual picture of its protocol.
+fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
+    picture_at(protocol, story, 0)?;
+    let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    scenario.steps.clear();
+    let mut session = open(&scenario);
+    session.set_focus("");
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(Point::new(900.0, 520.0)))
+}
+
+fn card(picture: &Picture, number: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
+}
+
+/// The texts in the row or on the lane of the node with this number.
+fn row(picture: &Picture, number: u32) -> Vec<&str> {
+    let mut cells = texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)));
+    cells.retain(|text| !text.is_empty());
+    cells
+}
+
+fn link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Link(NodeId(from - 1), NodeId(to - 1)))
+}
+
+fn has_link(picture: &Picture, from: u32, to: u32) -> bool {
+    picture.marks.iter().any(|it| it.subject == Subject::Link(NodeId(from - 1), NodeId(to - 1)))
+}
+
+fn count(picture: &Picture, text: &str) -> usize {
+    texts(picture, |it| it == Subject::Figure).iter().filter(|it| **it == text).count()
+}
+
+#[track_caller]
+fn assert_in_figure(picture: &Picture, text: &str) {
+    assert!(count(picture, text) > 0, "{:?}", texts(picture, |it| it == Subject::Figure));
+}
+
+#[test]
+fn a_rumour_counts_the_messages_in_vain_and_not_a_site_that_lost_it_in_a_crash() {
+    let Some(picture) = overview_at("rumour", "crash", 1_303_000) else { return };
+    assert_in_figure(&picture, "Messages: 13 brought news, 25 in vain");
+    assert_in_figure(&picture, "know it: 13");
+    assert_in_figure(&picture, "spread it: 0");
+}
+
+#[test]
+fn a_rumour_keeps_who_told_whom_and_counts_by_round() {
+    let Some(picture) = picture_at("rumour", "spreads", 660_000) else { return };
+    assert_in_figure(&picture, "Sites that know it: 1 → 2 → 4 → 7 → 11");
+    assert_eq!([count(&picture, "round 4"), count(&picture, "round 5")], [1, 0]);
+    assert!(has_link(&picture, 1, 12) && has_link(&picture, 9, 14));
+}
+
+#[test]
+fn sites_are_missed_only_when_none_spreads_the_rumour() {
+    let missed = |time_us| Some(count(&picture_at("rumour", "dies-early", time_us)?, "missed"));
+    let Some(before) = missed(907_200) else { return };
+    assert_eq!((before, missed(1_100_000)), (0, Some(1)));
+}
+
+#[test]
+fn a_rumour_that_dies_early_is_a_tree_whose_sites_have_stopped() {
+    let Some(picture) = overview_at("rumour", "dies-early", 1_100_000) else { return };
+    assert_in_figure(&picture, "Who told whom: 12 of 16 sites reached");
+    assert_eq!(count(&picture, "stopped"), 12);
+}
+
+#[test]
+fn a_push_is_told_from_a_pull() {
+    let Some(picture) = picture_at("rumour", "push-and-pull", 665_000) else { return };
+    assert_eq!(link(&picture, 1, 5), ["push"]);
+    assert!(has_link(&picture, 1, 3) && link(&picture, 1, 3).is_empty());
+}
+
+#[test]
+fn a_crash_takes_the_rumour_only_from_a_site_that_has_not_written_it() {
+    let Some(picture) = picture_at("rumour", "crash", 1_303_000) else { return };
+    assert!(row(&picture, 12).contains(&"only in memory"));
+    assert!(row(&picture, 1).contains(&"on disk, stopped"));
+}
+
+#[test]
+fn only_the_first_broadcast_has_duplicates() {
+    let Some(bars) = picture_at("broadcast", "tree", 2_600_000) else { return };
+    assert_eq!([count(&bars, "28 copies"), count(&bars, "8 copies")], [1, 2]);
+    let Some(first) = overview_at("broadcast", "tree", 1_560_000) else { return };
+    assert_in_figure(&first, "Message 1 of n1: 8 useful, 20 duplicates");
+    let Some(second) = overview_at("broadcast", "tree", 2_100_000) else { return };
+    assert_in_figure(&second, "Message 2 of n1: 8 useful, 0 duplicates");
+    assert!(card(&second, 3).contains(&"has message 2"));
+}
+
+#[test]
+fn a_broadcast_tree_shows_the_branch_that_a_crash_has_broken() {
+    let Some(picture) = overview_at("broadcast", "failure", 2_506_500) else { return };
+    assert_in_figure(&picture, "n3 down");
+    assert_in_figure(&picture, "2 hops");
+}
+
+#[test]
+fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
+    for (story, time_us, words) in [
+        ("failure", 2_560_000, ["knows that it lacks it", "lazy link"]),
+        ("many-fail", 2_860_700, ["wants more neighbours", "dead link"]),
+    ] {
+        let Some(picture) = picture_at("broadcast", story, time_us) else { return };
+        let legend = texts(&picture, |it| it == Subject::Legend);
+        assert!(words.iter().all(|word| legend.contains(word)), "{legend:?}");
+    }
+}
+
+#[test]
+fn a_node_that_is_a_neighbour_and_a_spare_stands_twice_in_its_row() {
+    let Some(picture) = picture_at("broadcast", "overlap", 484_400) else { return };
+    assert_eq!(row(&picture, 1).iter().filter(|it| **it == "n3").count(), 2);
+}
+
+#[test]
+fn swim_draws_the_probe_that_fails_and_not_those_of_other_members() {
+    let Some(picture) = picture_at("swim", "crash", 790_000) else { return };
+    assert!(
+        [(4, 3), (4, 1), (4, 2), (1, 3), (2, 3)].iter().all(|it| has_link(&picture, it.0, it.1))
+    );
+    assert!(!has_link(&picture, 2, 5) && row(&picture, 4).contains(&"no ack"));
+}
+
+#[test]
+fn swim_shows_a_suspicion_until_the_refutation_arrives() {
+    let Some(picture) = picture_at("swim", "refuted", 880_000) else { return };
+    assert!(row(&picture, 1).contains(&"suspects n3") && row(&picture, 3).contains(&"refutes: #1"));
+    assert!(link(&picture, 3, 4).contains(&"n3 alive #1"));
+}
+
+#[test]
+fn swim_shows_who_has_heard_of_a_higher_incarnation() {
+    let Some(picture) = overview_at("swim", "refuted", 806_500) else { return };
+    let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member)[1..] == ["#1"]);
+    assert_eq!(knows, [false, false, true, true, false]);
+    assert!(card(&picture, 1).contains(&"suspects n3"));
+}
+
+#[test]
+fn a_detector_suspects_when_phi_reaches_the_threshold() {
+    let Some(picture) = overview_at("detector", "pause", 1_312_455) else { return };
+    assert_in_figure(&picture, "n2: 8");
+    assert!(card(&picture, 1).contains(&"suspects n2"));
+    let Some(later) = overview_at("detector", "pause", 1_900_000) else { return };
+    assert_in_figure(&later, "3 suspicions so far, 3 taken back");
+}
+
+#[test]
+fn a_timeout_runs_out_after_the_last_heartbeat() {
+    let Some(picture) = picture_at("detector", "crash", 1_550_000) else { return };
+    assert!(link(&picture, 3, 1).contains(&"♥ 12") && link(&picture, 1, 3).is_empty());
+    assert!(["156 ms", "suspects n3"].iter().all(|words| row(&picture, 1).contains(words)));
+}
+
+#[test]
+fn a_learned_timeout_has_fewer_false_alarms_than_a_fixed_one() {
+    let alarms = |story| Some(count(&picture_at("detector", story, 4_100_000)?, "false alarm"));
+    let Some(fixed) = alarms("slow-network") else { return };
+    assert_eq!((fixed, alarms("phi-adapts")), (4, Some(2)));
+}
