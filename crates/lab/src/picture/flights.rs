@@ -119,6 +119,9 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) 
     }
     if flights.len() <= WORDED_MAX {
         share_attention(&mut flights, step.is_pointing());
+        flights.retain(|it| {
+            it.has_arrow || it.fate == Fate::Held || !step.is_pointing() || it.words.is_some()
+        });
     }
     flights
 }
@@ -169,7 +172,7 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
     let (log, end) = (run.play.run.log(), run.scene.moment.events);
     let since = |first: u32| (first..end).zip(log.iter_from(first));
     // Each message with the first sending of its target.
-    let (mut firsts, mut flights) = (Vec::new(), Vec::new());
+    let (mut firsts, mut flights) = (Vec::new(), Vec::<(u32, Flight)>::new());
     for (is_on_way, text) in step.worded_ways() {
         let mut sendings = Vec::new();
         for (event, record) in since(end.saturating_sub(LOOKBACK)) {
@@ -217,7 +220,14 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
                 },
             ));
         }
-        firsts.extend(flights[before..].iter().any(|it| it.1.fate != Fate::Lost).then_some(first));
+        // Targets with the same words, such as the votes for a candidate, are one stage.
+        let (earlier, own) = flights.split_at_mut(before);
+        let same =
+            earlier.iter().find(|it| own.first().is_some_and(|own| own.1.words == it.1.words));
+        match same {
+            Some(same) => own.iter_mut().for_each(|it| it.0 = same.0),
+            None => firsts.extend(own.iter().any(|it| it.1.fate != Fate::Lost).then_some(first)),
+        }
     }
     let numbered = |(first, mut flight): (u32, Flight)| {
         if flight.fate != Fate::Lost && firsts.len() > 1 {
