@@ -104,7 +104,7 @@ test("the details open without touching the clock, and show the latest events", 
 });
 
 test("clients, their requests and the written values are in sight", async (t) => {
-  const { user } = await open(t, { fragment: "p=raft&scene=stale-leader-answers" });
+  const { user } = await open(t, { fragment: "p=raft&scene=leader-cut-off" });
   const clients = user.page.getByRole("list", { name: "Clients" });
   const written = user.page.locator(".picture .in-figure text").filter({ hasText: /^x=\d$/ });
   await user.seekUntil(async () => (await clients.getByText(/^c1 asks .* done$/).count()) > 0);
