@@ -73,8 +73,8 @@ raft-message-install-snapshot = InstallSnapshot
     .meaning = The leader sends a snapshot of the data in place of entries that it has deleted.
     .short = { $offset ->
         [none] Snapshot up to { $snapshot-index }
-        [0] Snapshot, first part
-       *[other] Snapshot, next part
+        [0] first part
+       *[other] next part
     }
 raft-message-timeout-now = TimeoutNow
     .meaning = The leader tells the follower to start an election at once and take over.
@@ -373,6 +373,13 @@ raft-picture-both-lists = old + new
 raft-picture-last-entry = last entry
 raft-picture-log-end = log ends at
 raft-picture-value = value
+raft-picture-stored = stored
+raft-picture-added = added, but behind
+raft-picture-its-client = its client
+raft-picture-unanswered = waiting
+raft-picture-refused = refused
+raft-picture-got = got { $it }
+raft-picture-done = done
 raft-picture-in-touch = replies
 raft-picture-lease = lease
 raft-picture-no-lease = none
@@ -391,6 +398,7 @@ raft-picture-unsaved = not on disk
 raft-picture-values = values
 raft-picture-in-snapshot = snapshot
 raft-picture-deleted = deleted
+raft-picture-replaced = replaced by
 raft-picture-no-op = empty
 raft-picture-reads = read { $it }
 raft-picture-list = { $kind } { $it }
@@ -398,6 +406,7 @@ raft-picture-learner = learner
 raft-picture-round = end of round { $it }
 raft-picture-numbered = session { $it }, no. { $number }
 raft-picture-on-its-way = sent
+raft-picture-held-back = waits
 raft-picture-skipped = skipped
 raft-picture-applied-again = applied again
 raft-picture-copies = copies
@@ -408,6 +417,7 @@ raft-picture-too-few = too few
 raft-picture-ballots = Elections: { $it } of { $whole } votes win
 raft-picture-candidacy = { $it }, term { $term }
 raft-picture-pre-vote = { $it } only asks
+raft-picture-ran-out = { $it } waited
 raft-picture-own-vote = own vote
 raft-picture-for = for { $it }
 raft-picture-no = no:
@@ -428,6 +438,7 @@ raft-picture-leads = leader, term { $it }
 raft-picture-stands = candidate
 raft-picture-asks = asks first
 raft-picture-no-leader = no leader for { $it }
+raft-picture-no-commit = no commit for { $it }
 raft-picture-steps-down = steps down
 raft-picture-hears-leader = hears the leader
 raft-picture-says-no = no

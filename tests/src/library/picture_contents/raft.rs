@@ -47,6 +47,35 @@ fn the_commit_line_outlasts_the_leader_that_drew_it() {
 }
 
 #[test]
+fn a_deleted_entry_leaves_a_trace() {
+    let Some(picture) = picture_at("raft", "figure-8-lost", 342_600) else { return };
+    assert!(has(&in_row(&picture, 1), &["replaced by", "x=3"]));
+    assert!(has(&in_row(&picture, 3), &["term 3", "x=3"]), "n4 had no entry there");
+    let Some(picture) = picture_at("raft", "taken-back", 255_900) else { return };
+    assert!(has(&in_row(&picture, 1), &["x=1", "deleted"]));
+}
+
+#[test]
+fn entries_wait_behind_a_full_window() {
+    let Some(picture) = picture_at("raft", "flow-control", 340_500) else { return };
+    let count = |words| in_row(&picture, 1).iter().filter(|it| **it == words).count();
+    assert_eq!([count("sent"), count("waits")], [2, 6]);
+}
+
+#[test]
+fn a_candidacy_says_how_long_its_timeout_was() {
+    let Some(picture) = picture_at("raft", "split-vote", 370_000) else { return };
+    assert!(has(&in_figure(&picture), &["n1 waited", "207 ms"]), "{:?}", in_figure(&picture));
+}
+
+#[test]
+fn a_card_says_what_its_client_was_told() {
+    let Some(picture) = picture_at("raft", "stale-leader", 847_300) else { return };
+    let card = |node| texts(&picture, |it| it == Subject::Node(NodeId(node)));
+    assert!(card(0).contains(&"waiting") && card(3).contains(&"got 2"));
+}
+
+#[test]
 fn a_repeated_write_is_marked_as_skipped_or_as_applied_again() {
     for (story, mark) in [("duplicate-request", "skipped"), ("duplicate-applied", "applied again")]
     {

@@ -13,6 +13,8 @@ use faultline_kernel::{NodeId, Note, Value};
 const COLUMNS_MAX: usize = 6;
 /// By how many columns the space for them grows.
 const SLOTS: usize = 3;
+/// Only below so many servers do the timeouts have space; with fewer, the figure is narrow.
+const TIMED_SERVERS: usize = 5;
 /// The answers in an election, and to a server that only asks. Each begins with the candidate.
 const VOTES: [u8; 4] =
     [note::GRANTS_VOTE, note::HAS_VOTED, note::CANDIDATE_IS_BEHIND, note::IGNORES_CANDIDATE];
@@ -24,13 +26,16 @@ type Candidacy = (Value, Option<u64>);
 pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     let others = [note::STARTS_PRE_VOTE, note::BECOMES_LEADER];
     let kinds = [&CANDIDACIES[..], &VOTES, &PRE_VOTES, &others].concat();
+    let has_timeouts = !moment.config.pre_vote && moment.members.len() == TIMED_SERVERS;
     let mut all: Vec<(Candidacy, Column)> = Vec::new();
     for (_, node, note) in latest_notes(moment, &kinds) {
         let own = (node.into(), (note.kind != note::STARTS_PRE_VOTE).then(|| term_of(&note)));
         if CANDIDACIES.contains(&note.kind) || note.kind == note::STARTS_PRE_VOTE {
             // Of a server's questions, only the last one matters, and that until it stands.
             all.retain(|it| it.0 != (own.0, None));
-            all.push((own, column(moment, node, own.1)));
+            let mut column = column(moment, node, own.1);
+            column.cells.extend(has_timeouts.then(|| timeout(node, &note)));
+            all.push((own, column));
             continue;
         }
         let candidacy = match note.kind {
@@ -48,6 +53,7 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     let title = saying("ballots", majority(voters)).with("whole", voters);
     let mut grid = Grid::new(title, &all_servers(moment));
     grid.slots = SLOTS;
+    grid.rows.extend(has_timeouts.then(|| (Phrase::new("timeout"), None)));
     for (_, mut column) in all.drain(all.len().saturating_sub(COLUMNS_MAX)..) {
         if let Some((rows, _)) = &mut column.quorum {
             let is_yes = |cell: &Cell| cell.filled;
@@ -67,6 +73,13 @@ fn column(moment: &Moment<'_>, candidate: NodeId, term: Option<u64>) -> Column {
     cells[candidate.index()] = Some(own);
     let heading = saying(if term.is_some() { "candidacy" } else { "pre-vote" }, candidate);
     Column::new(heading.with("term", term.unwrap_or(0)), cells)
+}
+
+/// For how long a candidate had waited when its election timer ran out.
+fn timeout(candidate: NodeId, note: &Note) -> Option<Cell> {
+    let mut cell = Cell::new(Phrase::of(note.args[0]), Tint::node(candidate), false);
+    cell.above = Some(saying("ran-out", candidate));
+    matches!(note.kind, note::STARTS_ELECTION | note::STARTS_ANOTHER_ELECTION).then_some(cell)
 }
 
 /// A vote is filled, and the promise of one hollow.

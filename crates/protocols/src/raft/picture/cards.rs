@@ -1,13 +1,16 @@
 //! The card of a server, with the rows that a focus needs.
 
+use super::super::protocol_info::INFO;
 use super::super::quorum::majority;
 use super::super::server_set_names::{server_numbers, server_ranges};
-use super::super::{Configuration, Disk, FollowerProgress, Leader, Node, ReadMode, show};
-use super::{Focus, Moment, logs, recently, saying};
+use super::super::{
+    Configuration, Disk, Entry, FollowerProgress, Leader, Node, Raft, ReadMode, show,
+};
+use super::{Focus, Moment, logs, recently, saying, voters};
 use alloc::format;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
-use faultline_kernel::{NodeId, NodeStorage, Time, VoteCount};
+use faultline_kernel::{NodeId, NodeStorage, Time, Value, VoteCount};
 
 pub(super) fn card(moment: &Moment<'_>, focus: Focus, me: NodeId) -> Card {
     let storage @ NodeStorage { node, disk } = &moment.storages[me.index()];
@@ -19,7 +22,7 @@ pub(super) fn card(moment: &Moment<'_>, focus: Focus, me: NodeId) -> Card {
     let parts = node.and_then(|node| node.partial_snapshot.as_ref());
     let parts = parts.map(|it| saying("parts", it.stored()));
     let task = view.marks.iter().find_map(|it| Some(saying(it.id, it.about?)));
-    card.status = parts.or(task);
+    card.status = parts.or(task).or_else(|| is_behind(moment, me, node?));
     card.chip = Some((saying("term", term), Tint::Hue(term.into())));
     let votes = view.vote_count.map(|votes| Row::memory("votes", Content::Votes(votes)));
     // A vote counts once it is on disk, and only while the server knows of it.
@@ -46,11 +49,14 @@ pub(super) fn card(moment: &Moment<'_>, focus: Focus, me: NodeId) -> Card {
             [matches!(count, 4 | 5).then(|| last_entry(logs::log_of(storage).0.last_term())), None]
         }
         Focus::Members | Focus::Joining => [Some(own_list(moment, node, disk)), None],
-        Focus::Clients | Focus::Latency => {
+        Focus::Latency => [Some(last_write(storage)), None],
+        Focus::Clients => {
             let is_reading = leader.is_some_and(|it| !it.1.reads.waiting.is_empty());
-            [Some(if is_reading || moment.config.check_quorum { duty } else { values(node) }), None]
+            let first = if is_reading || moment.config.check_quorum { duty } else { values(node) };
+            [Some(first), Some(last_client(moment, me))]
         }
         Focus::Terms if has_leases => [Some(values(node)), Some(duty)],
+        Focus::Terms if moment.config.sabotage.stale_reads => [Some(values(node)), None],
         Focus::Terms => [votes.or(Some(duty)), None],
         Focus::Snapshots => {
             let index = saying("index", logs::log_of(storage).0.last_index());
@@ -59,6 +65,36 @@ pub(super) fn card(moment: &Moment<'_>, focus: Focus, me: NodeId) -> Card {
     };
     card.rows = rows.into_iter().flatten().collect();
     card
+}
+
+/// The status of a server that has been added, and has not received that entry yet.
+fn is_behind(moment: &Moment<'_>, me: NodeId, node: &Node) -> Option<Phrase> {
+    let (index, present) = voters::in_force(moment);
+    let is_added = present.members().contains(me) && !node.configuration().members().contains(me);
+    (is_added && node.log.last_index() < index).then(|| Phrase::new("added"))
+}
+
+/// What has become of the latest request to a server.
+fn last_client(moment: &Moment<'_>, me: NodeId) -> Row {
+    let request = moment.past.requests().into_iter().rfind(|it| it.node == me);
+    let is_done = |kind: u8| INFO.answers.get(usize::from(kind)).is_some_and(|it| it.done);
+    let (words, tint) = match request.map(|it| it.answer) {
+        None => return Row::memory("its-client", Content::Nothing),
+        Some(None) => (Phrase::new("unanswered"), Tint::Warning),
+        Some(Some((_, kind, _))) if !is_done(kind) => (Phrase::new("refused"), Tint::Warning),
+        Some(Some((.., Value::Number(value)))) => (saying("got", value), Tint::Hue(value)),
+        Some(Some(_)) => (Phrase::new("done"), Tint::Good),
+    };
+    Row::memory("its-client", Content::Words(words, tint))
+}
+
+/// The last entry on a server's disk, if it is a write.
+fn last_write(storage: &NodeStorage<Raft>) -> Row {
+    let log = &storage.disk.log;
+    let write = log.entry(log.last_index()).filter(|it| it.command.written_key().is_some());
+    let words =
+        |it: Entry| Content::Words(Phrase::of(it.command.label()), Tint::Hue(log.last_index() - 1));
+    Row::disk("stored", write.map(words).unwrap_or_default())
 }
 
 /// The servers that vote, unless all do.

@@ -83,15 +83,18 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     if moment.members.len() > ARROWS_SERVERS_MAX {
         // An overview to scale, in which a dot for each commit shows the progress.
         (lanes.messages, lanes.clients_above) = (LaneMessages::None, 0);
-        lanes.bands = without_leader(&lanes.bars, moment.now);
         lanes.bars.retain(|bar| bar.cell.filled);
         let commits = latest_notes(moment, &[note::COMMITS]).into_iter();
         lanes.events =
             commits.map(|(time, node, _)| LaneEvent::new(node, time, None, Tint::Good)).collect();
+        lanes.bands = without_commit(moment, &lanes.events);
     } else if moment.config.read_mode == ReadMode::Lease {
         lanes.messages = LaneMessages::Only(&["heartbeat", "request-vote"]);
         lanes.window = Some(Span(LEASE_TIMEOUTS * moment.config.election_timeout.min.0));
         leases::add(moment, &mut lanes.bars);
+    } else if moment.config.sabotage.stale_reads {
+        // What matters is which of two leaders a client asks.
+        lanes.messages = LaneMessages::None;
     } else {
         lanes.messages = LaneMessages::Only(&["request-vote", "pre-vote", "timeout-now"]);
         lanes.bands = without_leader(&lanes.bars, moment.now);
@@ -148,6 +151,21 @@ fn roles(moment: &Moment<'_>) -> Vec<Bar> {
         }
     }
     bars
+}
+
+/// The times after a commit in which there was no other for longer than any election timeout.
+fn without_commit(moment: &Moment<'_>, commits: &[LaneEvent]) -> Vec<Band> {
+    let mut bands = Vec::new();
+    for (place, commit) in commits.iter().enumerate() {
+        let until = commits.get(place + 1).map_or(moment.now, |it| it.time);
+        let length = until.since(commit.time);
+        if length > moment.config.election_timeout.max {
+            let mut band = Band::new(commit.time, saying("no-commit", length), Tint::Plain);
+            band.until = Some(until);
+            bands.push(band);
+        }
+    }
+    bands
 }
 
 /// The times after the first leader in which there was none.

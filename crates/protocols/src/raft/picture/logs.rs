@@ -31,6 +31,8 @@ pub(super) fn log_of(storage: &NodeStorage<Raft>) -> (&Log, u64) {
 struct Logs<'a> {
     moment: &'a Moment<'a>,
     notes: Vec<PastNote>,
+    /// When servers deleted entries: the leader, how many, and from which index on.
+    deletions: Vec<PastNote>,
     focus: Focus,
     only_terms: bool,
 }
@@ -42,8 +44,11 @@ pub(super) fn grid(moment: &Moment<'_>, focus: Focus) -> Grid {
     let is_empty = |entry: Entry| entry.command == Command::NoOp;
     let only_terms = last >= ONLY_TERMS_MIN
         && all().all(|(log, _)| log.before().index == 0 && log.iter_from(first).all(is_empty));
-    let notes = if focus == Focus::Usual { Vec::new() } else { latest_notes(moment, &NOTES) };
-    let (logs, servers) = (Logs { moment, notes, focus, only_terms }, all_servers(moment));
+    let noted =
+        |kinds| if focus == Focus::Usual { Vec::new() } else { latest_notes(moment, kinds) };
+    let (notes, deletions) = (noted(&NOTES), noted(&[note::REPLACES_ENTRIES]));
+    let logs = Logs { moment, notes, deletions, focus, only_terms };
+    let servers = all_servers(moment);
     let title = Phrase::new(if only_terms { "terms" } else { "logs" });
     let mut grid = Grid::new(title, &servers).with_key("is-committed", "not-committed");
     grid.slots = if only_terms { 0 } else { SLOTS };
@@ -57,6 +62,8 @@ pub(super) fn grid(moment: &Moment<'_>, focus: Focus) -> Grid {
         let mut cells: Vec<_> = servers.iter().map(|server| logs.cell(*server, index)).collect();
         // What was committed by earlier voters is not counted by the present ones.
         let is_counted = index > committed || (index == committed && index >= since);
+        // Of a pipeline, only the next entry is counted.
+        let is_counted = is_counted && (moment.config.window == 1 || index <= committed + 1);
         for (_, list) in &lists {
             cells.push((is_counted && !list.is_empty()).then(|| logs.copies(*list, index)));
         }
@@ -105,14 +112,19 @@ impl Logs<'_> {
         if index <= log.before().index {
             return Some(snapshot_cell(storage, index));
         }
-        let Some(entry) = log.entry(index) else { return self.on_its_way(server, index) };
+        let was_deleted = self.was_deleted(server, index);
+        let Some(entry) = log.entry(index) else {
+            let gap = || Cell::new(Phrase::new("deleted"), Tint::Warning, false);
+            return was_deleted.then(gap).or_else(|| self.on_its_way(server, index));
+        };
         let mut notes = self.notes.iter().filter(|it| it.1 == server).map(|it| &it.2);
         // What a server had committed stays so when it crashes.
         let is_committed = index <= committed
             || (storage.node.is_none() && notes.clone().any(|it| number(it.args[0]) >= index));
         let (above, text) = words(entry);
         let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), is_committed);
-        cell.above = Some(above);
+        let is_write = entry.command != Command::NoOp;
+        cell.above = Some(if was_deleted && is_write { Phrase::new("replaced") } else { above });
         // These rows are too low for two lines.
         if self.focus == Focus::Joining && entry.command.configuration().is_some() {
             let above = cell.above.take().unwrap_or_default();
@@ -133,19 +145,33 @@ impl Logs<'_> {
         Some(cell)
     }
 
-    /// An entry that is being sent to a server. It is shown where a leader may send ahead.
+    /// Whether a server had an entry at this index, and deleted it on a leader's message.
+    fn was_deleted(&self, server: NodeId, index: u64) -> bool {
+        let mut own = self.deletions.iter().filter(|it| it.1 == server).map(|it| &it.2.args);
+        !self.only_terms
+            && own.any(|it| index.checked_sub(number(it[2])).is_some_and(|at| at < number(it[1])))
+    }
+
+    /// An entry that is being sent to a server, or that waits behind those that are. It is shown
+    /// where a leader may send ahead.
     fn on_its_way(&self, server: NodeId, index: u64) -> Option<Cell> {
         let is_shown = self.focus == Focus::Logs && self.moment.config.window > 1;
-        let mut flying = self.moment.in_flight.iter().filter(|it| is_shown && it.1 == server);
-        let entry = flying.find_map(|(.., message)| {
-            let Message::AppendEntries { prev_log_index, entries, .. } = message else {
-                return None;
+        let mut sender = None;
+        for (from, _, message) in
+            self.moment.in_flight.iter().filter(|it| is_shown && it.1 == server)
+        {
+            let Message::AppendEntries { prev_log_index, entries, .. } = message else { continue };
+            let Some(place) = index.checked_sub(prev_log_index + 1) else { continue };
+            let Some(entry) = entries.as_slice().get(usize::try_from(place).ok()?) else {
+                sender = sender.or(Some(*from).filter(|_| entries.count() > 0));
+                continue;
             };
-            entries.as_slice().get(usize::try_from(index.checked_sub(prev_log_index + 1)?).ok()?)
-        })?;
-        let mut cell = Cell::new(words(*entry).1, Tint::Quiet, false);
-        cell.above = Some(Phrase::new("on-its-way"));
-        Some(cell)
+            let mut cell = Cell::new(words(*entry).1, Tint::Quiet, false);
+            cell.above = Some(Phrase::new("on-its-way"));
+            return Some(cell);
+        }
+        log_of(self.moment.storages.get(sender?.index())?).0.entry(index)?;
+        Some(Cell::new(Phrase::new("held-back"), Tint::Warning, false))
     }
 
     /// How many of these voters have the same entry at an index on their disks, at most.

@@ -55,6 +55,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.cards.push(cards::card(moment, focus, member.id));
     }
     picture.hue_field = Some("term");
+    picture.has_much_traffic = focus != Focus::Usual;
+    picture.has_quiet_clients = focus == Focus::Snapshots || (focus == Focus::Terms && count > 5);
     // The links stay where it matters who can reach whom.
     picture.traces = (!matches!(focus, Focus::Usual | Focus::Votes)).then(Vec::new);
     picture.figure = (count <= SERVERS_MAX).then(|| match focus {
