@@ -13,7 +13,7 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many timeouts a linear axis shows at most.
-const WINDOW_TIMEOUTS: u64 = 15;
+const WINDOW_TIMEOUTS: u64 = 12;
 const ONLY_CALLER: NodeId = NodeId(0);
 
 /// The notes that are dots on the lanes, each with its words and colour.
@@ -40,8 +40,8 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     };
     lanes.events = notes.iter().enumerate().filter_map(event).collect();
     let calls = latest(past.notes(&[note::CALLS, note::CALLS_AGAIN]));
-    // Only a linear axis shows the waves of many callers, or a wait without an end.
-    if are_many || config.sabotage.call_once {
+    // Only a linear axis shows the waves of many callers, growing pauses, or a wait without an end.
+    if are_many || config.back_off || config.sabotage.call_once {
         let whole = calls.first().map_or(Span::ZERO, |it| moment.now.since(it.0));
         let window = whole.0.clamp(config.timeout.0 / 2, WINDOW_TIMEOUTS * config.timeout.0);
         lanes.window = Some(Span(window));
@@ -92,9 +92,16 @@ fn waits(moment: &Moment<'_>, calls: &[PastNote]) -> Vec<Bar> {
     let changes = calls.iter().map(|it| (it.0, ONLY_CALLER, waiting()));
     let mut bars =
         state_bars(changes.chain(ends.map(|time| (time, ONLY_CALLER, None))), moment.past);
+    let mut pauses = Vec::new();
     for bar in &mut bars {
         let is_retry = |it: &&PastNote| Some(it.0) == bar.until && it.2.kind == note::CALLS_AGAIN;
-        if let Some((until, ..)) = calls.iter().find(is_retry) {
+        let (retry, timeout) = (calls.iter().find(is_retry), bar.from + moment.config.timeout);
+        let is_late = timeout < retry.map_or(bar.until.map_or(moment.now, |_| timeout), |it| it.0);
+        if is_late && moment.config.back_off && !moment.config.sabotage.call_once {
+            pauses.push(pause_bar(timeout, bar.until));
+            bar.until = Some(timeout);
+            bar.cell = Cell::new(Phrase::default(), Tint::Hue(1), false);
+        } else if let Some((until, ..)) = retry {
             let words = Phrase::new("times-out").with("waited", until.since(bar.from));
             bar.cell = Cell::new(words, Tint::Warning, false);
         } else if let Some(until) = bar.until {
@@ -104,7 +111,17 @@ fn waits(moment: &Moment<'_>, calls: &[PastNote]) -> Vec<Bar> {
             bar.cell = Cell::new(words, Tint::Warning, true);
         }
     }
+    bars.extend(pauses);
     bars
+}
+
+/// The back-off of the only caller, from its timeout to its next call.
+fn pause_bar(from: Time, until: Option<Time>) -> Bar {
+    let words = match until {
+        Some(until) => Phrase::new("backed-off").with("pause", until.since(from)),
+        None => Phrase::new("backs-off"),
+    };
+    bar(ONLY_CALLER, from, until, Cell::new(words, Tint::Warning, true))
 }
 
 /// For each of many callers a bar from a refusal to its next call, and one once it has its reply.

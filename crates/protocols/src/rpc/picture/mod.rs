@@ -61,7 +61,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.cards.push(card);
     }
     (picture.figure, picture.figure_place) = (Some(figure), place);
-    picture.has_quiet_clients = true;
+    (picture.has_quiet_clients, picture.has_much_traffic) = (true, as_dots);
     picture.stage_needed = Some(if are_few { TIMELINE_STAGE } else { [830, 500] });
     picture
 }
