@@ -174,6 +174,7 @@ pubsub-picture-new-order = { $event }: order
 pubsub-picture-paid-order = { $event }: paid
 pubsub-picture-price = { $event }: price
 pubsub-picture-keeps = keeps event { $event }
+pubsub-picture-does-not-retain = event { $event } is not retained
 pubsub-picture-retains = retains event { $event }, the price
 pubsub-picture-knows = number { $event } on disk
 pubsub-picture-knows-in-memory = number { $event } in memory

@@ -184,3 +184,22 @@ fn a_renewed_copy_has_time_left_when_it_should_have_expired() {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
     }
 }
+
+#[test]
+fn the_pauses_of_a_caller_that_backs_off_are_bars_that_double() {
+    assert_shows(("rpc", "doubling", 1_180_000), &["pause 100 ms", "pause 200 ms", "pause 400 ms"]);
+}
+
+#[test]
+fn a_broker_is_seen_to_retain_a_price_and_no_order() {
+    let both = ["retains event 1, the price", "event 2 is not retained"];
+    assert_shows(("pubsub", "newcomer", 200_000), &both);
+}
+
+#[test]
+fn only_the_order_that_is_half_done_has_arrows() {
+    let Some(picture) = picture_at("shop", "forgotten-order", 3_900_000) else { return };
+    let all = texts(&picture, |_| true);
+    assert!(all.contains(&"Charge") && all.contains(&"order 2 complete"), "{all:?}");
+    assert!(!all.contains(&"Complete"), "{all:?}");
+}

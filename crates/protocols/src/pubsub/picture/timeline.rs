@@ -57,6 +57,10 @@ pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
         LaneEvent::new(node, time, Some(Phrase::new(id)), tint)
     };
     lanes.events = notes.iter().enumerate().map(event).collect();
+    if focus == Focus::Last {
+        lanes.events.extend(not_retained(moment));
+        lanes.events.sort_by_key(|event| event.time);
+    }
     lanes
 }
 
@@ -91,6 +95,16 @@ fn retained(moment: &Moment<'_>) -> Vec<Bar> {
         }
     }
     bars
+}
+
+/// The events of which the broker keeps nothing for newcomers.
+fn not_retained(moment: &Moment<'_>) -> Vec<LaneEvent> {
+    let passed = latest(moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL]));
+    let event = |&(time, _, told): &PastNote| {
+        let words = event_phrase("does-not-retain", told.args[0]);
+        LaneEvent::new(BROKER, time, Some(words), Tint::Warning)
+    };
+    passed.iter().filter(|it| it.2.args[1] != Topic::Price.into()).map(event).collect()
 }
 
 /// The number by which a subscriber would recognise its last event.

@@ -55,6 +55,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
     } else {
         picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
         picture.figure_place = FigurePlace::Below(50);
+        picture.has_much_traffic = true;
     }
     picture
 }

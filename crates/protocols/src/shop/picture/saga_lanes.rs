@@ -8,10 +8,11 @@ use crate::shop::OrderState;
 use crate::shop::config::{DATABASE, ORDERS, PAYMENT};
 use crate::shop::protocol_info::note;
 use alloc::vec;
-use faultline_kernel::illustration::{Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint};
 use faultline_kernel::{Time, Value};
 
 /// The bars are those of the first order that is half done, or else of the latest one.
+/// While one is half done, the calls for other orders leave no arrows.
 pub(super) fn lanes(moment: &Moment<'_>, steps: &[PastNote]) -> Lanes {
     let calls = &["reserve", "charge", "finish", "cancel", "refund", "yes", "no"];
     let mut lanes = timeline(vec![DATABASE, ORDERS, PAYMENT], calls);
@@ -21,6 +22,11 @@ pub(super) fn lanes(moment: &Moment<'_>, steps: &[PastNote]) -> Lanes {
     for (time, node, told) in latest(steps.to_vec()) {
         let Some(&(_, id, tint)) = STEPS.iter().find(|it| it.0 == told.kind) else { continue };
         let (number, words) = (told.args[0], Phrase::new(id));
+        if half_done.is_some() && number != shown {
+            let call = LaneArrow::received(node, time, None, tint);
+            let reply = LaneArrow::sent(node, time, None, tint);
+            lanes.arrows.extend([call.hidden(), reply.hidden()]);
+        }
         if number == shown {
             switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint, true)));
         } else if matches!(told.kind, note::COMPLETES | note::CANCELS) {
