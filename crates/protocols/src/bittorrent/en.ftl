@@ -136,6 +136,7 @@ bittorrent-picture-held = at all leechers
 bittorrent-picture-trace = sends a piece
 bittorrent-picture-weak-trace = shuns
 bittorrent-picture-damaged-piece = damaged piece { $piece }
+bittorrent-picture-late = piece { $piece }: late
 bittorrent-picture-shuns = { $node } shuns { $peer }
 bittorrent-picture-discarded = bad
 bittorrent-picture-wrong-hash = wrong hash: discarded

@@ -15,6 +15,8 @@ use faultline_kernel::{NodeId, Time, Value};
 const GRID_MAX: u32 = 10;
 /// Up to so many peers, each has a bar; the pieces of more are added up.
 const BARS_MAX: u32 = 20;
+/// A piece is overdue after the time for so many, and one for each slot of its sender.
+const OVERDUE_PIECES: u64 = 1;
 /// The colours of what the first seed has sent, and of all other pieces.
 const FROM_SEED: Tint = Tint::Hue(2);
 const FROM_OTHERS: Tint = Tint::Good;
@@ -25,7 +27,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let config = moment.config;
     let mut picture = Illustration::default();
     (picture.discs, picture.structure) = (true, Structure::Ring);
-    picture.traces = Some([bans(moment), uploads(moment)].concat());
+    picture.traces = Some([bans(moment), uploads(moment), waits(moment)].concat());
     for (peer, name) in [(config.free_rider, "free-rider"), (config.damages, "damages")] {
         let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
         picture.regions.extend(peer.map(region));
@@ -86,7 +88,41 @@ fn uploads(moment: &Moment<'_>) -> Vec<Trace> {
         arrow.words = (moment.config.leechers < GRID_MAX).then_some(words);
         arrow
     };
-    under_way(moment).map(arrow).collect()
+    let mut arrows: Vec<Trace> = under_way(moment).map(arrow).collect();
+    // The legend shows the first one.
+    if let Some(usual) = arrows.iter().position(|it| it.tint == FROM_OTHERS) {
+        arrows.swap(0, usual);
+    }
+    arrows
+}
+
+/// The pieces that were asked for long ago of a running peer that is not sending them: sender,
+/// receiver and piece.
+fn overdue(moment: &Moment<'_>) -> Vec<(NodeId, NodeId, u32)> {
+    let patience = (OVERDUE_PIECES + u64::from(moment.config.slots)) * moment.config.piece_time.0;
+    let mut all = Vec::new();
+    for (member, node, _) in moment.nodes() {
+        let Some(node) = node else { continue };
+        for (from, peer) in &node.peers {
+            let Some((piece, since)) = peer.asked else { continue };
+            let waited = moment.clocks[member.id.index()].since(since);
+            let sender = moment.storages[from.index()].node.as_ref();
+            let is_missing = sender.is_some_and(|it| !it.uploads.contains(&(member.id, piece)));
+            if waited.0 > patience && is_missing && !node.file.pieces.contains(&piece) {
+                all.push((*from, member.id, piece));
+            }
+        }
+    }
+    all
+}
+
+fn waits(moment: &Moment<'_>) -> Vec<Trace> {
+    let arrow = |(from, to, piece): (NodeId, NodeId, u32)| {
+        let words = Phrase::new("late").with("piece", piece);
+        Trace::arrow(from, to, Tint::Warning).saying(words)
+    };
+    let all = overdue(moment).into_iter().filter(|_| moment.config.leechers < GRID_MAX);
+    all.map(arrow).collect()
 }
 
 /// A line from each peer to those that it asks for nothing more. Only one has words.
@@ -134,6 +170,7 @@ fn pieces(moment: &Moment<'_>) -> Grid {
         Some((to, piece))
     });
     let from_seed: BTreeSet<(NodeId, u64)> = sends.collect();
+    let late = overdue(moment);
     let (mut grid, counts_copies) = (Grid::new(sent(moment), &peers), moment.focus == "copies");
     grid.rows.extend(counts_copies.then(|| (Phrase::new("copies"), None)));
     for piece in 1..=moment.config.pieces {
@@ -142,8 +179,12 @@ fn pieces(moment: &Moment<'_>) -> Grid {
                 true if file.damaged.contains(&piece) => {
                     return Some(Cell::new(Phrase::new("cross"), Tint::Warning, true));
                 }
+                true if moment.storages[peer.index()].node.is_none() => (Tint::Quiet, true),
                 true if from_seed.contains(&(peer, piece.into())) => (FROM_SEED, true),
                 true => (FROM_OTHERS, true),
+                false if late.iter().any(|it| (it.1, it.2) == (peer, piece)) => {
+                    (Tint::Warning, false)
+                }
                 false if coming.contains(&(peer, piece)) => (Tint::Quiet, false),
                 false => return None,
             };

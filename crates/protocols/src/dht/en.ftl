@@ -114,7 +114,7 @@ dht-picture-rings = { $count ->
    *[other] { $count } separate rings
     }
 dht-picture-asks = Who has “{ $text }”?
-dht-picture-found = Answer: { $owner } has “{ $text }”
+dht-picture-found = Answer: { $owner } owns “{ $text }”
 dht-picture-hops = { $origin } has asked { $hops ->
     [0] no other node
     [one] 1 node
@@ -122,21 +122,27 @@ dht-picture-hops = { $origin } has asked { $hops ->
     }
 dht-picture-says = { $owner ->
     [none] { $origin } looks for “{ $text }”
-   *[other] { $origin } says that { $owner } has “{ $text }”
+   *[other] { $origin } says that { $owner } owns “{ $text }”
     }
 dht-picture-finger = finger
 dht-picture-arc = the positions that a node owns
 dht-picture-knows-successor = to its successor
 dht-picture-hop = a hop of the search
-dht-picture-no-hop = a finger, or no answer
+dht-picture-no-hop = a hop without an answer
+dht-picture-a-finger = a finger: a shortcut
+dht-picture-a-spare = to a spare successor
+dht-picture-successor = successor
+dht-picture-list = list of { $node }: { $list }
+dht-picture-in-list = no. { $place } in its list
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching
-dht-picture-predecessor = follows { $before }, it believes
+dht-picture-predecessor = predecessor: { $before }
 dht-picture-belongs = but it belongs to { $owner }
 dht-picture-skips = The ring skips { $count ->
     [one] one node
    *[other] { $count } nodes
     }
 dht-picture-focus = The ring
+dht-picture-focus-lists = The ring, with lists of successors
 dht-picture-focus-positions = The ring, with positions

@@ -1,10 +1,10 @@
 //! The picture: the circle, what each node takes for its part of it and for its successor, and the
 //! route of the last lookup.
 
+use super::Dht;
 use super::lookup::Purpose;
 use super::node_state::{Node, Stage, key_of};
 use super::protocol_info::note;
-use super::{Config, Dht};
 use crate::shared::consensus::ballot::Decree;
 use crate::shared::ring_position::BITS;
 use alloc::vec::Vec;
@@ -20,6 +20,11 @@ const ROUTE_STAYS: Span = Span(300_000);
 const LOOKUPS_MAX: usize = 2;
 /// Among more nodes than these, none says that its predecessor is down.
 const DETAILED_MAX: usize = 8;
+/// How many lists of successors are shown, and how many nodes of each.
+const LISTS_MAX: usize = 4;
+/// The colour of a member, and of one that takes the item of the last lookup for its own.
+const MEMBER: Tint = Tint::Hue(1);
+const OWNER: Tint = Tint::Hue(2);
 
 /// The lookup of a client.
 struct Search {
@@ -38,12 +43,19 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     let mut rings: Vec<NodeId> = cycles.iter().flatten().copied().collect();
     rings.sort_unstable();
     rings.dedup();
+    let mut searches = searches(moment);
+    let item = searches.first().map(|it| key_of(it.text));
+    let owns_item = |id: NodeId| {
+        let before = nodes[id.index()].and_then(|it| it.predecessor);
+        item.zip(before)
+            .is_some_and(|(key, it)| key.is_in(config.position(it), config.position(id)))
+    };
     // Where there are several rings, each has one colour.
     let tint = |node: NodeId| match cycles[node.index()].filter(|_| rings.len() > 1) {
         Some(first) => Tint::Hue(1 + rings.partition_point(|it| *it < first) as u64),
-        None => own_tint(config, node),
+        None if owns_item(node) => OWNER,
+        None => MEMBER,
     };
-    let mut searches = searches(moment);
     if let Some(search) = searches.first() {
         let text = Phrase::new("key").with("text", search.text);
         ring.keys
@@ -77,28 +89,53 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     }
     add_successors(&nodes, &mut ring, &|node| (rings.len() > 1).then(|| tint(node)));
     ring.shows_positions = moment.focus == "positions";
-    let legend = [
-        (RingPart::Arc, "arc"),
-        (RingPart::Rim, "knows-successor"),
-        (RingPart::Chord, "hop"),
-        (RingPart::WeakChord, "no-hop"),
-    ];
-    ring.legend = legend.map(|(part, id)| (part, Phrase::new(id))).into();
+    if moment.focus == "lists" {
+        add_lists(&nodes, !searches.is_empty(), &mut ring);
+    }
+    ring.legend = legend(&ring);
     picture.figure = Some(Figure::KeyRing(ring));
     picture.figure_place = FigurePlace::Alone;
     picture.stage_needed = Some(if config.nodes <= 8 { [720, 440] } else { [820, 490] });
-    picture.has_much_traffic = true;
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     picture.traces = Some(Vec::new());
     picture
 }
 
-/// Colours repeat after six nodes. The last round is shifted, so that it differs from the first
-/// where the circle closes.
-fn own_tint(config: &Config, node: NodeId) -> Tint {
-    const HUES: u32 = 6;
-    let rest = config.nodes % HUES;
-    let is_last_round = node.0 >= HUES.max(config.nodes - rest);
-    Tint::node(NodeId(node.0 + if is_last_round { (HUES + 1 - rest) / 2 } else { 0 }))
+/// What the nodes before a gap in the ring have in their lists of successors. If the first one is
+/// down, an arrow leads to the first that is not.
+fn add_lists(nodes: &[Option<&Node>], is_searching: bool, ring: &mut KeyRing) {
+    let all = (0..).map(NodeId).zip(nodes).filter_map(|(id, node)| Some((id, (*node)?)));
+    let is_down = |id: &NodeId| nodes[id.index()].is_none();
+    let before_gaps = all.filter(|(id, node)| {
+        nodes[(id.index() + 1) % nodes.len()].is_none() && !node.successors.is_empty()
+    });
+    for (id, node) in before_gaps.take(LISTS_MAX) {
+        let list = Phrase::list(node.successors.iter().take(LISTS_MAX).map(|it| Phrase::of(*it)));
+        ring.centre.push(Phrase::new("list").with("node", id).with_phrase("list", list));
+        let place = node.successors.iter().position(|it| !is_down(it)).filter(|it| *it > 0);
+        if let Some(place) = place.filter(|_| !is_searching || nodes.len() <= DETAILED_MAX) {
+            let words = Phrase::new("in-list").with("place", place as u64 + 1);
+            ring.chords
+                .push(Trace::arrow(id, node.successors[place], Tint::Quiet).weak().saying(words));
+        }
+    }
+}
+
+/// A dashed arrow is explained as what the first one is.
+fn legend(ring: &KeyRing) -> Vec<(RingPart, Phrase)> {
+    let weak = ring.chords.iter().find(|it| it.is_weak).and_then(|it| it.words.as_ref()?.id);
+    let weak = match weak {
+        Some("finger") => "a-finger",
+        Some(_) => "a-spare",
+        None => "no-hop",
+    };
+    let legend = [
+        (RingPart::Arc, "arc"),
+        (RingPart::Rim, "knows-successor"),
+        (RingPart::Chord, "hop"),
+        (RingPart::WeakChord, weak),
+    ];
+    legend.map(|(part, id)| (part, Phrase::new(id))).into()
 }
 
 /// For each node the lowest node of the cycle to which its successors lead, if they lead to one.
@@ -229,9 +266,17 @@ fn add_successors(
         let tint =
             if nodes[to.index()].is_none() { Some(Tint::Warning) } else { tint_of_ring(from) };
         let is_drawn = ring.chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
-        (!is_drawn).then(|| Trace::arrow(from, to, tint.unwrap_or(Tint::Quiet)))
+        let mut arrow = Trace::arrow(from, to, tint.unwrap_or(Tint::Quiet));
+        let skips = to.index() != (from.index() + 1) % nodes.len();
+        let is_named = skips && nodes.len() <= DETAILED_MAX && tint_of_ring(from).is_none();
+        arrow.words = is_named.then(|| Phrase::new("successor"));
+        (!is_drawn).then_some(arrow)
     };
     ring.rim = (0..).map(NodeId).zip(nodes).filter_map(arrow).collect();
+    // The legend shows the first one.
+    if let Some(usual) = ring.rim.iter().position(|it| it.tint != Tint::Warning) {
+        ring.rim.swap(0, usual);
+    }
 }
 
 /// What sets a node apart from the other members.

@@ -198,5 +198,15 @@ partitioning-picture-lower = lower bid
 partitioning-picture-after = after
 partitioning-picture-has-keys = has keys { $keys }
 partitioning-picture-has-hot-key = has the hot key 1
+partitioning-picture-deletes = deletes them
+partitioning-picture-changed-arcs = shown: arcs that change hands
+partitioning-picture-list = The list of servers
+partitioning-picture-place = place { $number }
+partitioning-picture-gets = gets
+partitioning-picture-keys-from = { $count ->
+    [one] 1 key
+   *[other] { $count } keys
+    } from { $from }
 partitioning-picture-focus = The keys and their servers
+partitioning-picture-focus-list = The list of servers
 partitioning-picture-focus-handover = A new server, along the time

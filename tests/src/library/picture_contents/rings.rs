@@ -39,7 +39,7 @@ fn the_hops_of_a_lookup_are_numbered_and_those_without_an_answer_lead_nowhere() 
     let hops = [(1, 9), (1, 6), (6, 14), (6, 10), (6, 8), (8, 12), (8, 11), (11, 15)];
     let numbers = hops.map(|(from, to)| on_link(&picture, from, to).concat());
     assert_eq!(numbers, ["1", "2", "3", "4", "5", "6", "7", "8"]);
-    assert!(in_figure(&picture).contains(&"Answer: n16 has “puzzle”"));
+    assert!(in_figure(&picture).contains(&"Answer: n16 owns “puzzle”"));
 }
 
 #[test]

@@ -78,3 +78,44 @@ fn the_usual_picture_of_a_balancer_has_the_waiting_times() {
     assert!(!has("no such focus", "median"), "an unknown focus changes nothing");
     assert_eq!(session.scenario().staging.focus(), "queues");
 }
+
+fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Link(NodeId(from - 1), NodeId(to - 1)))
+}
+
+#[test]
+fn only_the_server_that_missed_its_checks_is_out_of_use() {
+    let Some(picture) = picture_at("balancer", "never-back", 740_000) else { return };
+    let is_unused = |server| of_node(&picture, server).contains(&"not used");
+    assert_eq!([2, 3, 4, 5].map(is_unused), [false, true, false, false]);
+    assert!(on_link(&picture, 1, 3).contains(&"alive?"));
+}
+
+#[test]
+fn the_list_shows_whose_keys_a_server_gets_with_its_new_place() {
+    let Some(picture) = picture_at("partitioning", "places-not-names", 200_000) else { return };
+    let mut moves = texts(&picture, |it| it == Subject::Figure);
+    moves.retain(|it| it.contains(" keys from "));
+    assert_eq!(moves, ["4 keys from B", "4 keys from C", "3 keys from D"]);
+}
+
+#[test]
+fn the_node_before_a_crashed_one_shows_its_list_and_its_spare_successor() {
+    let Some(picture) = picture_at("dht", "next-one-crashes", 61_000) else { return };
+    assert!(texts(&picture, |_| true).contains(&"list of n7: n8, n1, n2, n3"));
+    assert_eq!(on_link(&picture, 7, 1), ["no. 2 in its list"]);
+}
+
+#[test]
+fn a_lost_report_is_an_arrow_and_its_counts_stay_unused() {
+    let Some(picture) = picture_at("mapreduce", "cut-off", 125_000) else { return };
+    assert!(on_link(&picture, 4, 1).contains(&"“done”") && on_link(&picture, 2, 1).is_empty());
+    let Some(later) = picture_at("mapreduce", "cut-off", 407_000) else { return };
+    assert!(of_node(&later, 4).contains(&"map 3: unused"));
+}
+
+#[test]
+fn a_piece_that_does_not_come_is_an_arrow_from_the_peer_that_was_asked() {
+    let Some(picture) = picture_at("bittorrent", "last-piece", 1_600_000) else { return };
+    assert_eq!(on_link(&picture, 9, 7), ["piece 2: late"]);
+}

@@ -1,5 +1,6 @@
 //! The picture: each server with its queue, what the balancer believes of them, and a figure.
 
+mod checks;
 mod figures;
 
 use super::config::BALANCER;
@@ -45,10 +46,20 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     }
     picture.traces = Some(traces(config, balancer, draw));
     let is_listed = config.servers <= ROWS_MAX;
+    picture.has_much_traffic = true;
+    if moment.focus == "checks" && config.servers <= COLUMN_MAX {
+        picture.cards.iter_mut().for_each(|card| card.rows.clear());
+        picture.figure = Some(Figure::Lanes(checks::lanes(moment)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([780, 460]));
+        picture.has_quiet_clients = true;
+        return picture;
+    }
     let is_dense = config.servers > 4 || config.database.is_some();
     let (figure, percent) = match moment.focus {
         "queues" if is_listed => {
-            picture.cards.iter_mut().skip(1).for_each(|card| card.rows.clear());
+            // The balancer keeps its counts only if it picks by them.
+            let has_counts = !matches!(config.policy, Policy::Random | Policy::RoundRobin);
+            picture.cards.iter_mut().skip(has_counts.into()).for_each(|card| card.rows.clear());
             (Figure::Grid(figures::queues(moment, draw)), if is_dense { 42 } else { 50 })
         }
         "passes" if is_listed => (Figure::Grid(figures::passes(moment, balancer)), 52),
@@ -57,7 +68,6 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Right(percent));
     picture.stage_needed = (!is_dense).then_some([if percent > 44 { 880 } else { 780 }, 460]);
-    picture.has_much_traffic = true;
     picture
 }
 
@@ -98,9 +108,7 @@ fn balancer_card(config: &Config, balancer: Option<&Balancer>, draw: Option<Draw
             (true, false) if server.passed == 0 => {
                 Content::Words(Phrase::new("is-unused"), Tint::Warning)
             }
-            (true, _) => {
-                Content::Words(counted("is-silent", server.passed as usize), Tint::Warning)
-            }
+            (true, _) => Content::Words(Phrase::new("is-silent"), Tint::Warning),
             _ if config.reported_loads => Content::plain(counted("reported", load)),
             _ => Content::plain(counted("open", load)),
         }

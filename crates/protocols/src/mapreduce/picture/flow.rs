@@ -1,12 +1,13 @@
 //! The data of the last job: each piece of the text, its counts, and their sums.
 
 use super::{coordinator, task_name};
+use crate::mapreduce::protocol_info::note;
 use crate::mapreduce::{Config, Counts, MapReduce, Node, Task, TaskPhase, Worker, WorkerTask};
 use crate::mapreduce::{Job, reduce_task, word_count};
 use alloc::string::String;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Illustrated, Phrase, Tint, Tree};
-use faultline_kernel::{NodeId, ShortText};
+use faultline_kernel::{NodeId, ShortText, Value};
 
 /// How many sums stand in one line.
 const WORDS_PER_LINE: usize = 2;
@@ -16,6 +17,8 @@ struct Progress<'a> {
     config: &'a Config,
     job: Option<&'a Job>,
     workers: Vec<(NodeId, &'a Worker)>,
+    /// The numbers of the map tasks whose counts were added once more.
+    doubled: Vec<Value>,
 }
 
 pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
@@ -28,7 +31,10 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
     let last =
         workers.iter().map(|(_, worker)| worker.job).chain(job.map(|job| job.began_at)).max();
     workers.retain(|(_, worker)| Some(worker.job) == last);
-    let progress = Progress { config, job, workers };
+    let notes = moment.past.notes(&[note::BEGINS, note::COUNTS_COPY]);
+    let copies = notes.iter().rev().take_while(|it| it.2.kind == note::COUNTS_COPY);
+    let progress =
+        Progress { config, job, workers, doubled: copies.map(|it| it.2.args[0]).collect() };
     let mut tree = Tree::new(Phrase::new("flow"));
     tree.levels = ["input", "map-phase", "reduce-phase"].map(Phrase::new).into();
     let mut maps = Vec::new();
@@ -79,8 +85,20 @@ impl Progress<'_> {
             (.., Some(id)) => (Tint::Warning, [Phrase::new("lost").with("worker", id)].into()),
             (None, None, None) => (Tint::Quiet, [Phrase::new("waiting")].into()),
         };
-        let mut branch =
-            Branch::new(Cell::new(task_name(task), tint, output.is_some()), Some(input));
+        let partition_of = |piece| word_count::partition("a", piece, self.config);
+        let flaws = [
+            (self.doubled.contains(&task.named()[1]), "added-twice"),
+            (partition_of(piece) != partition_of(0), "other-rule"),
+        ];
+        let (name, tint) = match flaws.iter().find(|it| it.0) {
+            Some((_, id)) => (Phrase::new(id).with_phrase("task", task_name(task)), Tint::Warning),
+            // Amber is left to the flaw.
+            None if self.config.sabotage.scatter_words || self.config.sabotage.count_copies => {
+                (task_name(task), if output.is_some() { Tint::Plain } else { tint })
+            }
+            None => (task_name(task), tint),
+        };
+        let mut branch = Branch::new(Cell::new(name, tint, output.is_some()), Some(input));
         (branch.lines, branch.nodes) = (lines, nodes);
         branch
     }

@@ -40,7 +40,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     }
     picture.structure = Structure::Places(places);
     picture.traces = Some(given_up(moment));
-    picture.has_much_traffic = true;
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.figure, picture.figure_place) = match is_schedule {
         true => (Some(Figure::Lanes(schedule::lanes(moment))), FigurePlace::Alone),
         false => (Some(Figure::Tree(flow::tree(moment))), FigurePlace::Below(64)),

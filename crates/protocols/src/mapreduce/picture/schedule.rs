@@ -1,12 +1,14 @@
 //! Which worker had which task when, from the assignment until it had finished, and what the
 //! coordinator made of it.
 
-use crate::mapreduce::MapReduce;
+use super::{coordinator, task_name};
 use crate::mapreduce::config::COORDINATOR;
-use crate::mapreduce::protocol_info::note;
+use crate::mapreduce::protocol_info::{INFO, note};
+use crate::mapreduce::{Content, MapReduce, Task};
+use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
@@ -14,10 +16,13 @@ pub(super) const MAP: Tint = Tint::Hue(1);
 const REDUCE: Tint = Tint::Good;
 /// A task that another worker has had before.
 const REPEATED: Tint = Tint::Hue(2);
+/// How many arrivals at a node the past has at most.
+const ARRIVALS_KNOWN: usize = 512;
 
 pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|it| it.id).collect());
     (lanes.title, lanes.messages) = (Some(Phrase::new("schedule")), LaneMessages::None);
+    lanes.has_quiet_steps = true;
     let of_tasks = [note::ASSIGNS, note::BACKS_UP, note::FINISHES];
     let of_job = [note::BEGINS, note::IS_DONE, note::TAKES_FOR_FAILED];
     let notes = moment.past.notes(&[of_tasks, of_job].concat());
@@ -58,6 +63,50 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
         let words = Phrase::new(id).with("kind", kind).with("number", number);
         lanes.bars.push(Bar::new(worker, *time, Cell::new(words, tint, false)));
     }
+    mark_reports(moment, &mut lanes);
+    mark_crashes(moment, &mut lanes);
+    lanes
+}
+
+/// A finished job says how long it took. Of the last job: a report that did not arrive is an arrow,
+/// and counts that the coordinator takes from another worker are grey.
+fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
+    let mut begin = Time::ZERO;
+    for bar in lanes.bars.iter_mut().filter(|bar| bar.node == COORDINATOR) {
+        begin = bar.from;
+        if let Some(until) = bar.until.filter(|_| bar.cell.filled) {
+            bar.cell.text = Phrase::new("job-took").with("time", until.since(bar.from));
+        }
+    }
+    // Of a long run only the latest arrivals are known.
+    let known = moment.past.arrivals(COORDINATOR);
+    let known = known.first().filter(|_| known.len() >= ARRIVALS_KNOWN).map_or(begin, |it| it.time);
+    let reports = arrived(moment.past, &INFO, COORDINATOR, "map-done");
+    let holders = coordinator(moment).map_or(&[][..], |it| &it.job.map_output);
+    for (time, worker, said) in moment.past.notes(&[note::FINISHES]) {
+        let [kind, Value::Number(number @ 1..), ..] = said.args else { continue };
+        let Ok(piece) = u32::try_from(number - 1) else { continue };
+        if !is_map(kind) || time < begin.max(known) {
+            continue;
+        }
+        let is_under_way = moment.in_flight.iter().any(|(from, _, message)| {
+            *from == worker && matches!(message.content, Content::Done { .. })
+        });
+        if !is_under_way && !reports.iter().any(|it| it.from == worker && it.time >= time) {
+            let arrow = LaneArrow::sent(worker, time, Some(Phrase::new("report")), Tint::Warning);
+            lanes.arrows.push(arrow.with_peer(COORDINATOR).stressed());
+        }
+        let holder = holders.get(piece as usize).copied().flatten();
+        let has_it = moment.storages[worker.index()].node.is_some();
+        let bar = lanes.bars.iter_mut().find(|it| (it.node, it.until) == (worker, Some(time)));
+        if let Some(bar) = bar.filter(|_| has_it && holder.is_some_and(|it| it != worker)) {
+            let words = Phrase::new("is-unused").with_phrase("task", task_name(Task::Map(piece)));
+            bar.cell = Cell::new(words, Tint::Quiet, false);
+        }
+    }
+}
+
+fn mark_crashes(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
     for (time, node) in moment.past.crashes() {
         // What a node has finished is in its memory alone.
         for bar in lanes.bars.iter_mut().filter(|bar| bar.node == node && bar.from <= time) {
@@ -72,11 +121,10 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
             }
         }
     }
-    lanes
 }
 
 fn is_map(kind: Value) -> bool {
-    crate::mapreduce::Task::Map(0).named()[0] == kind
+    Task::Map(0).named()[0] == kind
 }
 
 /// The last task of a node ends. It is filled if the node has finished it.

@@ -5,7 +5,9 @@ use crate::partitioning::config::ROUTER;
 use crate::partitioning::node_state::{Disk, ServerList};
 use crate::partitioning::protocol_info::{INFO, note};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, Illustrated, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Bar, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
 use faultline_kernel::{NodeId, Time};
 
 /// So many keys are listed in a bar.
@@ -18,6 +20,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Partitioning>, disks: &[&Disk], key
     let mut lanes = Lanes::new([ROUTER].into_iter().chain(config.all_servers()).collect());
     (lanes.clients_above, lanes.sets_others_aside) = (2, true);
     lanes.messages = LaneMessages::Only(&["change", "keys", "read", "reply"]);
+    lanes.has_quiet_steps = true;
     let Some(newcomer) = newcomer else { return lanes };
     let next = first.with_change(newcomer);
     let moving: Vec<u32> = (1..=keys).filter(|it| config.owner(&next, *it) == newcomer).collect();
@@ -30,6 +33,14 @@ pub(super) fn lanes(moment: &Illustrated<'_, Partitioning>, disks: &[&Disk], key
         moment.past.arrivals(node).iter().find(|it| is_it(it.kind)).map(|it| it.time)
     };
     let deletions = moment.past.notes(&[note::DELETES_EARLY]);
+    for (time, server, _) in &deletions {
+        lanes.events.push(LaneEvent::new(
+            *server,
+            *time,
+            Some(Phrase::new("deletes")),
+            Tint::Warning,
+        ));
+    }
     // The clients begin before the change does.
     let begin = moment.past.requests().first().map_or(Time::ZERO, |it| it.asked);
     for &server in &lanes.nodes[1..] {

@@ -2,17 +2,17 @@
 //! consistent hashing that is the ring; with the other rules the servers are buckets above a table.
 
 mod handover;
+mod ring;
 
 use super::config::{Config, ROUTER, Rule};
 use super::node_state::{Disk, Node, Router, ServerList};
 use super::protocol_info::note;
 use super::{Partitioning, owner};
-use crate::shared::ring_position::{BITS, Position};
-use alloc::collections::BTreeMap;
+use crate::shared::ring_position::BITS;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
-    KeyRing, Phrase, RingArc, RingKey, RingPart, Row, Sign, Tint, Trace,
+    Phrase, Row, Sign, Tint, Trace,
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
@@ -54,6 +54,8 @@ struct Cluster<'a> {
     disks: Vec<&'a Disk>,
     /// The newest list.
     list: ServerList,
+    /// The list before the last change.
+    before: ServerList,
     keys: Vec<Key>,
 }
 
@@ -65,12 +67,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
         picture.cards.push(cluster.server_card(member.id, node));
     }
     let (summary, tint) = cluster.summary();
+    let is_list = moment.focus == "list" && config.servers <= ROWS_MAX;
+    picture.has_quiet_clients = is_list;
     if moment.focus == "handover" {
         let keys = config.keys.min(KEYS_SHOWN_MAX);
         picture.figure = Some(Figure::Lanes(handover::lanes(moment, &cluster.disks, keys)));
         (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([820, 490]));
         return picture;
-    } else if config.rule == Rule::Ring && config.work.is_none() {
+    } else if config.rule == Rule::Ring && config.work.is_none() && !is_list {
         picture.stage_needed =
             Some(if config.servers <= ROWS_MAX { [780, 470] } else { [860, 510] });
         picture.has_much_traffic = true;
@@ -91,6 +95,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     }
     let is_small = config.keys <= KEYS_SHOWN_MAX;
     let (figure, percent) = match config.rule {
+        _ if is_list => (Some(Figure::Grid(cluster.places())), 48),
         _ if config.work.is_some() => {
             ((config.servers <= ROWS_MAX).then(|| Figure::Bars(load(moment))), 42)
         }
@@ -145,11 +150,11 @@ impl<'a> Cluster<'a> {
             Some(_) | None => list.clone(),
         };
         let is_cheap = config.rule != Rule::Rendezvous || config.keys * config.servers <= BIDS_MAX;
-        let before = Some(&before).filter(|list| is_cheap && !list.servers.is_empty());
+        let known = Some(&before).filter(|list| is_cheap && !list.servers.is_empty());
         let key = |number| Key {
             number,
             holders: Vec::new(),
-            before: before.map(|it| config.owner(it, number)),
+            before: known.map(|it| config.owner(it, number)),
         };
         let mut keys: Vec<Key> = (1..=config.keys).map(key).collect();
         for server in config.all_servers() {
@@ -157,7 +162,7 @@ impl<'a> Cluster<'a> {
                 keys[*key as usize - 1].holders.push(server);
             }
         }
-        Self { config, router, disks, list, keys }
+        Self { config, router, disks, list, before, keys }
     }
 
     fn is_changing(&self) -> bool {
@@ -244,58 +249,29 @@ impl<'a> Cluster<'a> {
         Content::Dots(dots.collect(), more as u64)
     }
 
-    fn ring(&self, summary: Phrase) -> KeyRing {
-        let config = self.config;
-        let mut ring = KeyRing::new(1 << BITS);
-        // A server stands at the position that it has even without virtual nodes.
-        let numbers = 0..u16::try_from(config.servers).unwrap_or(0);
-        let mut firsts: Vec<_> = numbers.map(|it| u64::from(Position::of_number(it).0)).collect();
-        firsts.sort_unstable();
-        ring.seats = config.all_servers().zip(firsts).collect();
-        let seat = |(position, number): &(Position, u32)| {
-            Some((config.server_named(&self.list, *number)?, u64::from(position.0)))
-        };
-        let seats: Vec<(NodeId, u64)> = config.ring.iter().filter_map(seat).collect();
-        for (before, (server, last)) in seats.last().into_iter().chain(&seats).zip(&seats) {
-            ring.arcs.push(RingArc::new(before.1, *last, Tint::node(*server)));
+    /// The server at each place of the list before the last change and after it, and the keys that
+    /// the later one has got from others.
+    fn places(&self) -> Grid {
+        let rows = ["before", "after", "gets"].map(|id| (Phrase::new(id), None));
+        let mut grid = Grid::with_rows(Phrase::new("list"), rows.into());
+        let has_changed = self.before.servers != self.list.servers;
+        let cell = |it: &NodeId| Cell::new(Phrase::of(*it), Tint::node(*it), true);
+        for place in 0..self.config.servers as usize {
+            let after = self.list.servers.get(place).filter(|_| has_changed);
+            let moves = self.keys.iter().filter_map(Key::moved);
+            let givers: Vec<NodeId> =
+                moves.filter(|it| Some(&it.1) == after).map(|it| it.0).collect();
+            let gets = givers.first().map(|first| {
+                let is_one = givers.iter().all(|it| it == first);
+                let words = Phrase::new(if is_one { "keys-from" } else { "keys" });
+                let words = words.with("count", givers.len() as u64).with("from", letter(*first));
+                Cell::new(words, if is_one { Tint::node(*first) } else { Tint::Plain }, false)
+            });
+            let cells = [self.before.servers.get(place).map(cell), after.map(cell), gets];
+            let heading = Phrase::new("place").with("number", place as u64 + 1);
+            grid.columns.push(Column::new(heading, cells.into()));
         }
-        ring.seats.extend(seats);
-        ring.keys = self.keys.iter().filter_map(|key| self.ring_key(key)).collect();
-        let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
-        self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
-        ring.centre.push(summary);
-        ring.legend.push((RingPart::Arc, Phrase::new("arc")));
-        if config.keys <= KEYS_SHOWN_MAX {
-            ring.legend.push((RingPart::Key, Phrase::new("a-key")));
-        }
-        ring.legend.push((RingPart::HollowKey, Phrase::new("a-moved-key")));
-        if config.ring.len() > config.servers as usize {
-            let each = config.ring.len() as u32 / config.servers;
-            ring.centre.push(Phrase::new("virtual-nodes").with("count", each));
-        } else if moves.is_empty() && !self.keys.iter().any(|key| self.is_misplaced(key)) {
-            ring.centre.push(Phrase::new("clockwise"));
-        }
-        for ((from, to), count) in moves {
-            let words = Phrase::new("keys").with("count", count);
-            ring.chords.push(Trace::arrow(from, to, Tint::node(to)).saying(words));
-        }
-        ring
-    }
-
-    /// A key in the colour of its server, and hollow if it has moved there.
-    fn ring_key(&self, key: &Key) -> Option<RingKey> {
-        let mut open = self.router.iter().flat_map(|router| router.open.values());
-        let is_few = self.config.keys <= KEYS_SHOWN_MAX;
-        let text = match is_few && open.any(|request| request.key == key.number) {
-            true => Phrase::new("key").with("key", key.number),
-            false => Phrase::of(key.number),
-        };
-        let cell = match key.holder().filter(|_| !self.is_misplaced(key)) {
-            Some(server) => Cell::new(text, Tint::node(server), key.moved().is_none()),
-            None => Cell::new(text, Tint::Warning, !key.holders.is_empty()),
-        };
-        let position = self.config.positions[key.number as usize - 1].0.into();
-        (is_few || !cell.filled || self.is_misplaced(key)).then(|| RingKey::new(position, cell))
+        grid
     }
 
     /// The server of each key before the last change, and its server after it.
