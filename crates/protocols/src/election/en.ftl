@@ -88,6 +88,7 @@ election-knob-skip_question = in the bully algorithm, servers lead without askin
 ## The picture
 
 election-picture-focus = The servers
+election-picture-focus-ring = The servers, without a table
 election-picture-focus-messages = Messages along the time
 election-picture-focus-leaders = Leaders along the time
 election-picture-server = Server { $number }
@@ -96,7 +97,7 @@ election-picture-no-leader = no leader
 election-picture-sends-own = sends its { $number }
 election-picture-passes = passes { $number } on
 election-picture-stops = stops { $number }
-election-picture-number = the { $number }
+election-picture-number = Elect { $number }
 election-picture-hops = Messages with a number: { $count }
 election-picture-hop = hop { $count }
 election-picture-key-passes = this server passed it on

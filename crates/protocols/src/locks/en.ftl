@@ -122,6 +122,8 @@ locks-knob-ignore_changes = without a lock, the store accepts a number even if t
 ## The picture
 
 locks-picture-focus = Leases, reads and writes
+locks-picture-focus-requests = Requests for the lock, and writes
+locks-picture-focus-tokens = The way of the tokens
 locks-picture-focus-writes = Leases and writes only
 locks-picture-service = Lock service
 locks-picture-store = Store
@@ -155,6 +157,7 @@ locks-picture-write = write { $value }
 locks-picture-write-with = write { $value }, token { $token }
 locks-picture-write-if = write { $value } if { $old }
 locks-picture-old-token = refuses: { $token } < { $highest }
+locks-picture-not-noted = ignores token { $token }
 locks-picture-changed = refuses: it is { $value }
 locks-picture-expires = expired
 locks-picture-expires-after = expires after { $span }

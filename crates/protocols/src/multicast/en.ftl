@@ -117,6 +117,7 @@ multicast-picture-after = { $text } (after { $cause })
 multicast-picture-delivers = delivers
 multicast-picture-early = arrives early
 multicast-picture-needs-number = needs a number
+multicast-picture-no-number = no number
 multicast-picture-numbers = gives number { $number }
 multicast-picture-number = number { $number }
 multicast-picture-outage = no numbers

@@ -82,3 +82,33 @@ fn a_client_that_asks_one_server_after_the_other_makes_a_cut_too() {
         assert_eq!([count(&picture, &sum), count(&picture, "cut")], [1, 1]);
     }
 }
+
+#[test]
+fn only_the_copy_of_a_lost_token_says_its_number() {
+    let Some(picture) = picture_at("mutex", "token-lost", 290_000) else { return };
+    let counts = ["Token 5 again", "Token 4 again", "old copy"].map(|it| count(&picture, it));
+    assert_eq!(counts, [1, 0, 3]);
+}
+
+#[test]
+fn a_store_that_ignores_the_token_of_a_read_says_so() {
+    for (story, times) in [("token-only-to-write", 1), ("fast-clock", 0)] {
+        let Some(picture) = picture_at("locks", story, 307_000) else { return };
+        assert_eq!(count(&picture, "ignores token 2"), times, "{story}");
+    }
+}
+
+#[test]
+fn the_receiver_of_a_change_waits_for_its_number_as_the_sender_does() {
+    let Some(picture) = picture_at("multicast", "sequencer-down", 395_000) else { return };
+    for node in [1, 2] {
+        let lane = of_node(&picture, node);
+        assert!(lane.contains(&"no number"), "{lane:?}");
+    }
+}
+
+#[test]
+fn there_is_no_cut_until_all_servers_are_counted() {
+    let Some(picture) = picture_at("globalsnapshot", "counting", 326_000) else { return };
+    assert_eq!([count(&picture, "says $100"), count(&picture, "cut")], [2, 0]);
+}

@@ -23,6 +23,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Election>) -> Illustration {
             picture.figure = Some(Figure::Lanes(terms::lanes(moment)));
             picture.figure_place = FigurePlace::Alone;
         }
+        ("ring", Algorithm::Ring) => {
+            ring::add(&mut picture, moment);
+            (picture.figure, picture.figure_place) = (None, FigurePlace::Beside);
+            picture.stage_needed = (moment.config.servers <= 6).then_some([680, 410]);
+        }
         (_, Algorithm::Ring) => ring::add(&mut picture, moment),
         (_, Algorithm::Bully) => {
             picture.traces = Some(followers(moment));

@@ -95,7 +95,7 @@ fn ways(config: &Config, title: Phrase, deeds: &[Deed]) -> Grid {
     let look = |text, tint, kind| {
         let mut cell = Cell::new(text, tint, !matches!(kind, note::STOPS | note::REPLACES));
         cell.sign = match kind {
-            note::STOPS | note::REPLACES => Some(Sign::new("X")),
+            note::STOPS | note::REPLACES => Some(Sign::new("Hand")),
             note::COMES_BACK => Some(Sign::CROWN),
             _ => None,
         };

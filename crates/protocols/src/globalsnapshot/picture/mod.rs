@@ -38,8 +38,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     picture.has_quiet_clients = true;
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
     (lanes.has_wide_cards, lanes.has_quiet_steps) = (true, true);
-    lanes.cut =
-        count.cut.iter().filter(|_| count.cut.len() > 1).map(|it| (it.node, it.time)).collect();
+    // A part of a cut would look like one more message.
+    if count.cut.len() == moment.members.len() {
+        lanes.cut = count.cut.iter().map(|it| (it.node, it.time)).collect();
+    }
     let began = count.cut.iter().map(|it| it.time).min();
     lanes.events.extend(notes.iter().filter(|told| Some(told.0) >= began).map(event));
     for PastRequest { node, asked, args, .. } in &payments {
@@ -112,8 +114,8 @@ fn event(&(time, node, told): &PastNote) -> LaneEvent {
     event
 }
 
-/// What a server sends when it records is quiet once its receiver has recorded, too. What begins a
-/// snapshot is drawn in every picture.
+/// What a server sends when it records is quiet once its receiver has recorded, too. Until then it
+/// is drawn in every picture, and so is what begins a snapshot.
 fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, count: &Count<'_>) {
     for from in &count.cut {
         let Some(part) = from.part else { continue };
@@ -123,7 +125,7 @@ fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, c
             let tint = if count.cut.iter().any(|it| it.node == to) { Tint::Quiet } else { MARKER };
             let arrow =
                 LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), tint).with_peer(to);
-            lanes.arrows.push(if is_first { arrow.stressed() } else { arrow });
+            lanes.arrows.push(if is_first || tint == MARKER { arrow.stressed() } else { arrow });
         }
     }
 }

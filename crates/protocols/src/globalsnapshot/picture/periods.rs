@@ -46,7 +46,7 @@ pub(super) fn add_balances(
     disks: &[&Disk],
     payments: &[PastRequest],
 ) {
-    let times = payments.iter().map(|it| it.asked).chain(lanes.cut.iter().map(|it| it.1));
+    let times = payments.iter().map(|it| it.asked).chain(lanes.events.iter().map(|it| it.time));
     let Some(first) = times.min().filter(|_| payments.len() <= PAYMENTS_MAX) else { return };
     for (member, disk) in moment.members.iter().zip(disks) {
         let node = member.id;

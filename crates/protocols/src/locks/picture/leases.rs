@@ -16,26 +16,57 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 /// How many reads and how many writes get their tokens as words: the latest.
 const WORDED_MAX: usize = 8;
 
-/// Without `has_reads`, only leases and writes are arrows.
-pub(super) fn lanes(moment: &Illustrated<'_, Locks>, has_reads: bool) -> Lanes {
-    let config = moment.config;
-    let workers = moment.members.iter().map(|member| member.id).filter(|node| *node > STORE);
-    let service = (!config.compare_and_set).then_some(LOCK_SERVICE);
-    let mut lanes = Lanes::new(service.into_iter().chain(workers).chain([STORE]).collect());
+/// Which messages are arrows, beside the grants and the writes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum View {
+    All,
+    Requests,
+    Tokens,
+    Writes,
+}
+
+impl View {
+    pub(super) fn of(focus: &str) -> Self {
+        match focus {
+            "requests" => Self::Requests,
+            "tokens" => Self::Tokens,
+            "writes" => Self::Writes,
+            _ => Self::All,
+        }
+    }
+
+    fn messages(self) -> &'static [&'static str] {
+        match self {
+            Self::All => &["grant", "release", "read", "value", "write", "refused"],
+            Self::Tokens => &["grant", "read", "write"],
+            Self::Requests | Self::Writes => &["grant", "release", "write", "refused"],
+        }
+    }
+}
+
+/// Without a lock service the store stands between two workers, so that their arrows do not cross.
+fn nodes(moment: &Illustrated<'_, Locks>) -> Vec<NodeId> {
+    let mut workers = moment.members.iter().map(|member| member.id).filter(|node| *node > STORE);
+    match moment.config.compare_and_set {
+        true => workers.next().into_iter().chain([STORE]).chain(workers).collect(),
+        false => [LOCK_SERVICE].into_iter().chain(workers).chain([STORE]).collect(),
+    }
+}
+
+pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
+    let (config, has_asks) = (moment.config, matches!(view, View::All | View::Requests));
+    let mut lanes = Lanes::new(nodes(moment));
     (lanes.sets_others_aside, lanes.has_quiet_steps, lanes.filled_width) = (true, true, 30);
     // A worker that waits asks again and again, which would hide who holds the lock.
-    lanes.messages = LaneMessages::Only(match has_reads {
-        true => &["grant", "release", "read", "value", "write", "refused"],
-        false => &["grant", "release", "write", "refused"],
-    });
+    lanes.messages = LaneMessages::Only(view.messages());
     let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
     let notes = latest(moment.past.notes(&kinds));
     for (place, told) in notes.iter().enumerate() {
         match told.1 {
-            LOCK_SERVICE => add_of_service(&mut lanes, *told, has_reads),
+            LOCK_SERVICE => add_of_service(&mut lanes, *told, has_asks),
             STORE => add_of_store(&mut lanes, *told, &notes[..place]),
             _ if is_in_time(told, &notes[place..]) => {}
-            _ => add_of_worker(&mut lanes, config, *told, has_reads),
+            _ => add_of_worker(&mut lanes, config, *told, has_asks),
         }
     }
     // A worker's bar ends without a note when it answers its client, or crashes.
@@ -54,8 +85,8 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, has_reads: bool) -> Lanes {
     let both = if config.compare_and_set { "both-work" } else { "two-holders" };
     lanes.bands = overlaps(&lanes.bars, both);
     lanes.bands.extend(blocked);
-    add_words(&mut lanes, moment);
-    if !has_reads {
+    add_words(&mut lanes, moment, view);
+    if view == View::Writes {
         // How long leases and pauses last is the subject, so equal times get equal widths.
         let whole = notes.first().map_or(Span(0), |first| moment.now.since(first.0));
         lanes.window = Some(Span(whole.0.clamp(config.lease.0 / 4, 3 * config.lease.0)));
@@ -196,7 +227,7 @@ fn said(config: &Config, from: NodeId, value: Option<u64>, token: u64) -> (Optio
 }
 
 /// Reads and writes say on which condition they hold: their token, or the old number.
-fn add_words(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>) {
+fn add_words(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, view: View) {
     for id in ["read", "write"] {
         let all = arrived(moment.past, &INFO, STORE, id);
         for arrival in &all[all.len().saturating_sub(WORDED_MAX)..] {
@@ -206,6 +237,14 @@ fn add_words(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>) {
                 let (words, tint) = said(moment.config, arrival.from, value, token.unwrap_or(0));
                 let arrow = LaneArrow::received(STORE, arrival.time, words, tint);
                 lanes.arrows.push(arrow.with_peer(arrival.from));
+                let is_ignored =
+                    moment.config.sabotage.read_without_token && value.is_none() && token > Some(0);
+                if is_ignored && view == View::Tokens {
+                    let words = Some(Phrase::new("not-noted").with("token", token));
+                    let place = lanes.events.partition_point(|it| it.time <= arrival.time);
+                    let event = LaneEvent::new(STORE, arrival.time, words, Tint::Warning);
+                    lanes.events.insert(place, event);
+                }
             }
         }
     }

@@ -16,7 +16,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
         .cards
         .extend(moment.nodes().map(|(it, node, disk)| card(moment.config, it, node, disk)));
     picture.hue_field = Some("token");
-    picture.figure = Some(Figure::Lanes(leases::lanes(moment, moment.focus != "writes")));
+    picture.figure = Some(Figure::Lanes(leases::lanes(moment, leases::View::of(moment.focus))));
     picture.stage_needed = match (moment.config.workers, moment.config.compare_and_set) {
         (..=2, true) => Some([740, 440]),
         (..=2, false) => Some([780, 460]),

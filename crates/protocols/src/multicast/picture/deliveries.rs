@@ -91,6 +91,7 @@ impl Drawing {
         notes.for_each(|told| drawing.add_note(*told));
         if drawing.order == Order::Sequencer {
             drawing.add_numbers(moment, &all);
+            drawing.add_receivers(moment);
             drawing.add_outages(&latest(moment.past.crashes()), &all);
         }
         drawing
@@ -190,12 +191,47 @@ impl Drawing {
         }
     }
 
-    /// The times from a crash of the sequencer to its next number.
+    /// A server that has received a message waits for its number, as its sender does.
+    fn add_receivers(&mut self, moment: &Illustrated<'_, Multicast>) {
+        for node in moment.members.iter().map(|member| member.id).filter(|it| *it != SEQUENCER) {
+            let all = arrived(moment.past, &INFO, node, "multicast");
+            for arrival in &all[all.len().saturating_sub(FEW)..] {
+                let mut waiting = self.lanes.bars.iter().filter(|bar| {
+                    (bar.node, bar.cell.text.id) == (arrival.from, Some("needs-number"))
+                        && bar.from < arrival.time
+                        && bar.until.is_none_or(|until| until > arrival.time)
+                });
+                // Of several messages of one sender, it could be any.
+                let (Some(sent), None) = (waiting.next(), waiting.next()) else { continue };
+                let mut bar = Bar::new(node, arrival.time, sent.cell.clone());
+                let delivers = |it: &Cell| it.filled && it.tint == bar.cell.tint;
+                let own = self.lanes.events.iter().filter(|it| it.node == node);
+                let mut since = own.filter(|it| it.time >= sent.from);
+                bar.until = since.find(|it| it.stamp.iter().any(delivers)).map(|it| it.time);
+                let is_known =
+                    |it: &Bar| (it.node, &it.cell, it.until) == (node, &bar.cell, bar.until);
+                if bar.until.is_none_or(|it| it > bar.from) && !self.lanes.bars.iter().any(is_known)
+                {
+                    self.lanes.bars.push(bar);
+                }
+            }
+        }
+    }
+
+    /// The times from a crash of the sequencer to its next number. Who waits then stands out.
     fn add_outages(&mut self, crashes: &[(Time, NodeId)], notes: &[PastNote]) {
         for &(time, _) in crashes.iter().filter(|crash| crash.1 == SEQUENCER) {
             let mut band = Band::new(time, Phrase::new("outage"), Tint::Warning);
             let next = notes.iter().find(|it| it.2.kind == note::NUMBERS && it.0 > time);
             band.until = next.map(|it| it.0);
+            let is_stuck = |bar: &&mut Bar| {
+                bar.until.is_none_or(|until| until > time)
+                    && band.until.is_none_or(|until| until > bar.from)
+            };
+            for bar in self.lanes.bars.iter_mut().filter(is_stuck) {
+                bar.cell = Cell::new(Phrase::new("no-number"), Tint::Warning, true);
+            }
+            self.lanes.filled_width = 70;
             if self.lanes.bands.last().is_none_or(|last| last.until != band.until) {
                 self.lanes.bands.push(band);
             }

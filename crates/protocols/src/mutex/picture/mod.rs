@@ -35,7 +35,7 @@ enum View {
 impl View {
     fn of(config: &Config, focus: &str) -> Self {
         match focus {
-            "timeline" => Self::Timeline,
+            "timeline" | "pair" | "neighbours" => Self::Timeline,
             _ if config.algorithm == Algorithm::TokenRing => Self::Ring,
             "permissions" => Self::Permissions,
             "queues" => Self::Queues,
@@ -50,6 +50,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
     let (config, view) = (moment.config, View::of(moment.config, moment.focus));
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
+    picture.has_much_traffic = matches!(view, View::Permissions | View::Queues);
     picture.cards.extend(moment.nodes().map(|it| card(config, view, it.0.id, it.1, it.2)));
     picture.traces = Some(traces(moment));
     (picture.figure, picture.figure_place) = match view {
@@ -97,6 +98,9 @@ fn card(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Dis
     if view == View::Timeline && config.has_clocks() && config.sabotage.forget_clock {
         let clock = node.map_or(disk, |node| &node.durable).clock;
         card.chip = Some((Phrase::new("clock").with("clock", clock), Tint::Plain));
+    }
+    if view == View::Ring && disk.has_token {
+        card.chip = Some((Phrase::new("token").with("number", disk.token), Tint::Good));
     }
     card.status = own.map(|own| status(config, own));
     card.is_filled = own.is_some_and(|own| own.inside);

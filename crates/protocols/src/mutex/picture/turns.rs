@@ -5,6 +5,7 @@ use super::super::protocol_info::{INFO, note};
 use super::super::{Config, Mutex};
 use super::tint;
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
+use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
@@ -13,6 +14,8 @@ use faultline_kernel::{Time, Value};
 
 /// How many passes of the token to each node may be in sight.
 const PASSES_MAX: usize = 20;
+/// How many copies of the token are described: the latest.
+const COPIES_MAX: usize = 8;
 
 pub(super) fn lanes(moment: &Illustrated<'_, Mutex>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
@@ -22,13 +25,42 @@ pub(super) fn lanes(moment: &Illustrated<'_, Mutex>) -> Lanes {
     }
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
     lanes.bands = overlaps(&lanes.bars, "two-inside");
+    describe_copies(&mut lanes, moment);
     if moment.config.algorithm == Algorithm::Coordinator {
         lanes.filled_width = 52;
         lanes.bands.extend(turns(&lanes.bars, &lanes.bands));
     } else {
         lanes.filled_width = 44;
     }
+    if matches!(moment.focus, "pair" | "neighbours") {
+        let middle = moment.members.len() / 2;
+        let pair = [if moment.focus == "pair" { 0 } else { middle.saturating_sub(1) }, middle];
+        lanes.nodes.retain(|node| pair.contains(&node.index()));
+        lanes.events.retain(|event| pair.contains(&event.node.index()));
+        lanes.bars.retain(|bar| pair.contains(&bar.node.index()));
+        lanes.sets_others_aside = true;
+    }
     lanes
+}
+
+/// A copy of the token that has arrived says its number, or is quiet if it was ignored.
+fn describe_copies(lanes: &mut Lanes, moment: &Illustrated<'_, Mutex>) {
+    let copies = lanes.arrows.iter_mut().filter(|arrow| arrow.tint == Tint::Warning);
+    for copy in copies.rev().take(COPIES_MAX) {
+        let to = moment.config.successor(copy.node);
+        let arrivals = arrived(moment.past, &INFO, to, "token");
+        let in_time = copy.time..Time(copy.time.0.saturating_add(moment.config.retry.0));
+        let Some(arrival) = arrivals.iter().find(|it| in_time.contains(&it.time)) else { continue };
+        let is_there = |it: &&LaneEvent| (it.node, it.time) == (to, arrival.time);
+        let (words, tint) = match lanes.events.iter().find(is_there) {
+            Some(event) if event.tint == Tint::Plain => (None, Tint::Quiet),
+            _ => {
+                let token = number(&moment.past.carried(to, arrival.time), "token");
+                (Some(Phrase::new("token-again").with("number", token)), Tint::Warning)
+            }
+        };
+        (copy.words, copy.tint) = (words, tint);
+    }
 }
 
 /// The ring has the words of the token, and so its past arrows have none unless they are copies.
@@ -72,7 +104,10 @@ fn add_note(lanes: &mut Lanes, config: &Config, (time, node, told): PastNote) {
             switch(bars, node, time, Some(Cell::new(Phrase::new("waits"), Tint::Quiet, false)));
             arrows.push(sent("sent-request", node));
             if told.kind == note::REQUESTS {
-                event("timestamp", tint(node));
+                let mut asks = LaneEvent::new(node, time, None, tint(node));
+                let words = Phrase::new("timestamp").with("of", first);
+                asks.stamp.push(Cell::new(words, tint(node), true));
+                events.push(asks);
             }
         }
         note::ENTERS => {
