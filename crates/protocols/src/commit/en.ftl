@@ -160,6 +160,7 @@ commit-knob-give_up = participants that do not learn the outcome abort
 ## The picture
 
 commit-picture-focus = Who holds what
+commit-picture-focus-asking = Who asks whom
 commit-picture-focus-timeline = Timeline of the phases
 commit-picture-focus-bookings = Timeline of the bookings
 commit-picture-client = Traveller { $client }

@@ -12,7 +12,7 @@ use crate::shared::consensus::quorum::majority;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region, Row,
-    Sign, Tint, Trace,
+    Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec, Value, VoteCount};
 
@@ -49,6 +49,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
         _ if config.acceptors > 0 => (None, FigurePlace::Beside, [800, 440]),
         _ => (Some(timeline::states(moment)), FigurePlace::Below(34), [800, 460]),
     };
+    if moment.focus == "asking" {
+        // In a column, the messages between companies would have no space.
+        (picture.structure, picture.traces) = (Structure::Ring, Some(Vec::new()));
+        picture.has_quiet_clients = true;
+    }
+    picture.has_much_traffic = place != FigurePlace::Alone;
     if place == FigurePlace::Alone {
         // The lanes show the votes.
         picture.cards.iter_mut().for_each(|card| card.rows.truncate(1));
@@ -96,7 +102,9 @@ fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Dis
     let all = config.participants;
     if config.acceptors > 0 {
         card.rows.push(acceptances(config, node));
-    } else if all > LISTED_VOTES_MAX {
+    } else if moment.focus == "asking" && (node.is_none() || disk.state.outcome() == Some(false)) {
+        card.rows.push(Row::memory("votes", Content::Nothing));
+    } else if moment.focus == "asking" || all > LISTED_VOTES_MAX {
         let yes = config.participants().filter(|it| node.is_some_and(|node| has_yes(node, *it)));
         let votes = VoteCount { yes: yes.collect(), no: Vec::new(), of: all, enough: all };
         card.rows.push(Row::memory("yes-votes", Content::Votes(votes)));

@@ -35,6 +35,10 @@ const EVENTS: [(u8, &str, Tint); 7] = [
     (note::VOTES_TOO_EARLY, "votes-too-early", Tint::Warning),
 ];
 
+/// The messages of the three phases.
+const ROUNDS: &[&str] =
+    &["prepare", "vote-yes", "vote-no", "precommit", "precommitted", "commit", "abort"];
+
 /// The states alone, each as long as it lasts.
 pub(super) fn states(moment: &Moment<'_>) -> Lanes {
     let participants = moment.config.participants();
@@ -65,11 +69,24 @@ fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
 pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
     let mut lanes = states(moment);
     (lanes.messages, lanes.clients_above) = (LaneMessages::News, 1);
-    lanes.events = events(moment);
+    (lanes.events, lanes.filled_width) = (events(moment), 16);
+    if moment.config.three_phases {
+        // A takeover repeats the rounds, which leaves no space for its inquiries.
+        (lanes.messages, lanes.has_quiet_steps) = (LaneMessages::Only(ROUNDS), true);
+    }
     // Each of them ends the phase before it.
     let (mut number, mut changes) = (0_u32, Vec::new());
     let kinds = [note::BEGINS, note::PRE_COMMITS, note::COMMITS, note::ABORTS];
-    for (time, node, note) in moment.past.notes(&kinds).iter().filter(|it| it.1 == COORDINATOR) {
+    let takeovers = moment.past.notes(&[note::TAKES_OVER_TO_COMMIT, note::TAKES_OVER_TO_ABORT]);
+    let notes = moment.past.notes(&kinds);
+    // The first outcome after a takeover is the decision of the one who took over.
+    let decision = takeovers.last().and_then(|(since, node, _)| {
+        notes.iter().find(|it| it.0 >= *since && it.1 == *node && kinds[2..].contains(&it.2.kind))
+    });
+    let is_phase = |it: &&PastNote| {
+        it.1 == COORDINATOR || decision.is_some_and(|own| (own.0, own.1) == (it.0, it.1))
+    };
+    for (time, _, note) in notes.iter().filter(is_phase) {
         number = if note.kind == note::BEGINS { 1 } else { number.max(1) + 1 };
         let (id, tint) = match note.kind {
             note::BEGINS => ("phase-prepare", Tint::Plain),
@@ -81,7 +98,7 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         let phase = if moment.config.three_phases { "short-phase" } else { "phase" };
         let words = Phrase::new(phase).with("number", number).with_phrase("name", Phrase::new(id));
         let cell = Cell::new(words, tint, false);
-        changes.push((*time, *node, Some(cell)));
+        changes.push((*time, COORDINATOR, Some(cell)));
     }
     let band = |bar: Bar| {
         let mut band = Band::new(bar.from, bar.cell.text, bar.cell.tint);
@@ -97,6 +114,7 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
 pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     let mut lanes = states(moment);
     (lanes.messages, lanes.clients_above) = (LaneMessages::Only(&["commit"]), 2);
+    (lanes.has_quiet_steps, lanes.filled_width) = (true, 16);
     let mut commits = moment.past.notes(&[note::COMMITS]);
     commits.retain(|it| it.1 != COORDINATOR);
     let band = |trip: &[PastNote]| {
