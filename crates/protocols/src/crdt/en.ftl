@@ -144,3 +144,5 @@ crdt-picture-last-merge-of-counts = { $replica } merges: the higher of each coun
 crdt-picture-had = { $replica } had
 crdt-picture-sent = { $replica } sent
 crdt-picture-has = { $replica } has now
+crdt-picture-added = +{ $what }
+crdt-picture-parts = counts

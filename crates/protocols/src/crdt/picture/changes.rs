@@ -57,6 +57,7 @@ pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<C
         causes.insert(place, (request.asked, request.node, Cause::Request(request)));
     }
     let mut states = vec![Rc::new(Replica::default()); present.len()];
+    let arrivals: Vec<_> = moment.members.iter().map(|it| moment.past.arrivals(it.id)).collect();
     let (mut changes, mut updates) = (Vec::new(), Vec::new());
     for (time, node, cause) in causes {
         let before = states.get(node.index())?.clone();
@@ -74,7 +75,9 @@ pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<C
                 after.apply(applied(&note, &before, &updates)?);
             }
             Cause::Note(note) => {
-                let (from, copy) = merged(&note, &before, &changes)?;
+                let arrival = arrivals[node.index()].iter().find(|it| it.time == time);
+                let asked = arrival.and_then(|it| it.asked);
+                let (from, copy) = merged(&note, &before, &changes, asked)?;
                 after.merge(&copy, moment.config);
                 received = Some((from, copy));
             }
@@ -124,14 +127,20 @@ fn applied<'a>(note: &Note, replica: &Replica, updates: &'a [Update]) -> Option<
     }
 }
 
-/// The copy of which a note tells: the first state of its sender with so much news. A later one
-/// with as much differs only in what the receiver has, too.
-fn merged(note: &Note, own: &Replica, changes: &[Change]) -> Option<(NodeId, Rc<Replica>)> {
+/// The copy of which a note tells: a state of its sender with so much news. Such states differ only
+/// in what the receiver has, too. It is the one at the time when it was `asked` for, or the first.
+fn merged(
+    note: &Note,
+    own: &Replica,
+    changes: &[Change],
+    asked: Option<Time>,
+) -> Option<(NodeId, Rc<Replica>)> {
     let [Value::Node(from), Value::Number(news), ..] = note.args else { return None };
     let has_news = |change: &&Change| {
         let mut seen = own.seen.clone();
         seen.merge(&change.after.seen);
         change.node == from && u64::from(seen.total() - own.seen.total()) == news
     };
-    Some((from, changes.iter().find(has_news)?.after.clone()))
+    let then = changes.iter().filter(has_news).rfind(|it| Some(it.time) <= asked);
+    Some((from, then.or_else(|| changes.iter().find(has_news))?.after.clone()))
 }

@@ -46,7 +46,7 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
     let early = moment.past.notes(&[note::COMES_EARLY]);
     let held = |(time, node, early): &PastNote| {
         let words = Phrase::new("held-back");
-        let mut bar = Bar::new(*node, *time, Cell::new(words, Tint::Warning, false));
+        let mut bar = Bar::new(*node, *time, Cell::new(words, Tint::Warning, true));
         let is_applied = |it: &&PastNote| it.0 >= *time && it.1 == *node && it.2.args == early.args;
         let crash = moment.past.crashes().into_iter().find(|it| it.0 >= *time && it.1 == *node);
         let ends = [notes.iter().find(is_applied).map(|it| it.0), crash.map(|it| it.0)];
@@ -54,6 +54,7 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         bar
     };
     lanes.bars = early[early.len().saturating_sub(EARLY_MAX)..].iter().map(held).collect();
+    lanes.filled_width = 70;
     lanes
 }
 
@@ -111,10 +112,22 @@ pub(super) fn last_change(moment: &Moment<'_>, nodes: &[NodeId], change: Option<
         (false, _) => named("last-change", node),
     };
     if received.is_none() {
-        // The middle row has what is new. A count is no difference, so it is left out.
+        // The middle row has what is new; of a count, that is what was added.
+        let added = match cause {
+            Cause::Request(request) if before.data.counter != after.data.counter => {
+                Some(Phrase::new("added").with("what", request.args[0]))
+            }
+            Cause::Request(_) | Cause::Note(_) => None,
+        };
         let has_counts = grid.results.is_some();
         for Column { cells, .. } in &mut grid.columns {
-            cells[1] = cells[2].clone().filter(|_| cells[0] != cells[2] && !has_counts);
+            cells[1] =
+                cells[2].clone().filter(|_| cells[0] != cells[2]).and_then(
+                    |new| match has_counts {
+                        true => Some(Cell::new(added.clone()?, new.tint, false)),
+                        false => Some(new),
+                    },
+                );
         }
         grid.results.iter_mut().for_each(|(_, sums)| sums[1].clear());
     }

@@ -38,8 +38,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
-    // The lanes tell of each request in its place.
-    picture.has_quiet_clients = moment.focus == "history";
+    // The lanes and the last change tell of the requests.
+    picture.has_quiet_clients = ["history", "merge"].contains(&moment.focus);
+    picture.has_much_traffic = moment.focus == "merge";
     for ((_, node, _), replica) in moment.nodes().zip(&replicas) {
         picture.cards.push(card(moment, node, replica, all.total()));
     }
@@ -100,9 +101,15 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
     let lacks = updates.saturating_sub(replica.seen.total());
     card.status = Some(Phrase::new("updates").with("lacks", lacks));
     card.tint = (lacks > 0).then_some(Tint::Warning);
-    let (label, cells, more) = visible(&replica.data);
+    let (mut label, cells, more) = visible(&replica.data);
     let content = match label {
         "set" if cells.is_empty() => Content::plain(Phrase::new("empty")),
+        "counter" if moment.focus == "merge" && replica.data.counter.down.is_empty() => {
+            let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
+            let counts = parts::counts(&nodes, &[&replica.data]).into_iter();
+            label = "parts";
+            Content::Cells(counts.flat_map(|column| column.cells).flatten().collect(), 0)
+        }
         // Beside a table that has the authors, more of a text fits without their colours.
         "text"
             if moment.focus != "history" && replica.data.text.visible().nth(TEXT_MAX).is_none() =>

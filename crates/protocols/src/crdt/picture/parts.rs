@@ -27,7 +27,7 @@ pub(super) fn grid(config: &Config, nodes: &[NodeId], data: &[&Data]) -> Grid {
 }
 
 /// What each replica has added to the counter, and what it has subtracted.
-fn counts(nodes: &[NodeId], data: &[&Data]) -> Vec<Column> {
+pub(super) fn counts(nodes: &[NodeId], data: &[&Data]) -> Vec<Column> {
     let ups: Vec<_> = data.iter().map(|data| &data.counter.up).collect();
     let downs: Vec<_> = data.iter().map(|data| &data.counter.down).collect();
     let mut columns = Vec::new();
