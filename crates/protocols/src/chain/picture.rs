@@ -10,8 +10,8 @@ use crate::shared::replication::group_picture::{
 };
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row, Sign, Structure,
-    Tint, Trace,
+    Card, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Lanes, Phrase, Row, Sign,
+    Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec};
 
@@ -39,6 +39,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Chain>) -> Illustration {
     let row = group.servers().map(|server| [column(2 * server.0), 1]);
     picture.structure = Structure::Places(row.chain([[column(group.servers - 1), 0]]).collect());
     picture.traces = Some(traces);
+    picture.has_much_traffic = !is_history;
     picture.hue_field = Some("update");
     let (lanes, place, stage) = match (is_history, group.servers) {
         (true, _) => (history(moment), FigurePlace::Alone, [860, 500]),
@@ -73,6 +74,10 @@ fn card(
 fn history(moment: &Illustrated<'_, Chain>) -> Lanes {
     const MESSAGES: &[&str] = &["update", "acknowledge", "ask-tail", "version", "new-view", "copy"];
     let mut lanes = kv_picture::history(moment.config.group.servers().collect(), MESSAGES);
+    if moment.config.sabotage.answer_early {
+        // No client waits for the acknowledgements.
+        (lanes.messages, lanes.has_quiet_steps) = (LaneMessages::Only(&["update", "copy"]), true);
+    }
     // Any server may be asked, so both clients stand on the same side.
     (lanes.clients_above, lanes.clients_below) = (2, 0);
     lanes.sets_others_aside = moment.config.read_anywhere || moment.config.sabotage.answer_early;

@@ -190,6 +190,13 @@ leaderless-picture-copies = { $count ->
     [one] 1 copy
    *[other] { $count } copies
     }
+leaderless-picture-copies-may-be-old = { $count } copy: may be old
+leaderless-picture-copies-are-fresh = { $count } copies: up to date
+leaderless-picture-copies-need-all = { $count } copies: none may fail
+leaderless-picture-round-trip = fastest reply
+leaderless-picture-is-awaited = has not replied yet
+leaderless-picture-is-slow = replied late
+leaderless-picture-waited = after { $millis } ms
 leaderless-picture-copies-missing = { $count }, still waiting
 leaderless-picture-waits = How long the last three requests have waited
 leaderless-picture-request = { $kind ->

@@ -185,3 +185,4 @@ primarybackup-picture-drops = deletes { $count ->
    *[other] { $count } updates
     }
 primarybackup-picture-sent-new-view = New view
+primarybackup-picture-waited = after { $millis } ms

@@ -35,6 +35,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, PrimaryBackup>) -> Illustratio
     }
     picture.structure = Structure::Ring;
     picture.traces = Some(traces);
+    picture.has_quiet_clients = true;
     picture.hue_field = Some("update");
     let (lanes, place, stage) = match is_history {
         true => (history(moment), FigurePlace::Alone, [860, 500]),
@@ -75,12 +76,14 @@ fn waits_for(Server { replica, primary }: &Server) -> Option<Phrase> {
 /// What became of each update, and when another server took over.
 fn history(moment: &Illustrated<'_, PrimaryBackup>) -> Lanes {
     let relaxations = moment.config.relaxations;
-    // Confirmations matter only where a client waits for them.
+    // Confirmations matter only where the wait for them is the subject.
     let messages: &[&str] = match relaxations.asynchronous {
         true => &["update", "copy"],
+        false if relaxations.local_reads => &["update", "copy"],
         false => &["update", "confirm", "new-view", "refuse"],
     };
     let mut lanes = kv_picture::history(moment.config.group.servers().collect(), messages);
+    lanes.has_quiet_steps = true;
     // With these, the view service is not what goes wrong.
     lanes.sets_others_aside = relaxations.local_reads || relaxations.asynchronous;
     // Where no client waits for it, an update that is sent again adds nothing to the first attempt.
@@ -102,5 +105,6 @@ fn history(moment: &Illustrated<'_, PrimaryBackup>) -> Lanes {
             _ => event(Phrase::new("takes-over"), Tint::Plain),
         });
     }
+    kv_picture::add_events(&mut lanes, kv_picture::long_waits(&moment.past.requests()));
     lanes
 }

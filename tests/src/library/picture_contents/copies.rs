@@ -162,6 +162,8 @@ fn a_lost_removal_is_not_shown_as_agreement() {
     assert_has(&lane(&picture, 1), &["empty", "removes milk"]);
     assert_has(&lane(&picture, 1), &["bread", "milk", "removal lost"]);
     assert_eq!(count(&picture, "The copies agree, but a removal was lost"), 1);
+    // Ann's list is no longer empty when she sends it to Bob.
+    assert_eq!(["copy: empty", "copy: bread, milk"].map(|text| count(&picture, text)), [1, 3]);
 }
 
 #[test]
@@ -170,6 +172,7 @@ fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
     let rows = ["Lima had", "Oslo sent", "Lima has now", "2"];
     assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
     assert_eq!(count(&counter, "0"), 5);
+    assert_has(&card(&counter, 3), &["counts", "1", "0", "1"]);
     let Some(set) = picture_at("crdt", "remembered-removal", 324_500) else { return };
     assert_eq!(["milk", "bread"].map(|text| count(&set, text)), [3, 2]);
     assert_has(&card(&set, 1), &["set", "bread"]);
@@ -188,4 +191,26 @@ fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
     let restart = json!({ "at_us": 60_000, "do": "restart", "node": "n2" });
     let picture = picture_of("crdt", "history", &json!([add, crash, loss, restart]));
     assert_eq!([count(&picture, "tea"), count(&picture, "merges")], [0, 3]);
+}
+
+#[test]
+fn each_size_of_quorum_has_its_promise_and_a_far_replica_its_round_trip() {
+    let Some(picture) = picture_at("leaderless", "one-workload", 1_050_000) else { return };
+    let texts = ["1 copy: may be old", "2 copies: up to date", "3 copies: none may fail"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
+    let Some(picture) = picture_at("leaderless", "how-long-to-wait", 221_000) else { return };
+    assert_has(&card(&picture, 3), &["fastest reply", "164 ms"]);
+}
+
+#[test]
+fn only_a_long_wait_is_written_on_a_lane() {
+    let Some(picture) = picture_at("primarybackup", "backup-crashes", 630_000) else { return };
+    assert_eq!(["after 240 ms", "after 23 ms"].map(|text| count(&picture, text)), [1, 0]);
+}
+
+#[test]
+fn the_third_phase_may_be_that_of_a_company_that_has_taken_over() {
+    let third = |time| picture_at("commit", "three-phases", time).map(|it| count(&it, "3: commit"));
+    let Some(before) = third(398_900) else { return };
+    assert_eq!((before, third(470_000)), (0, Some(1)));
 }

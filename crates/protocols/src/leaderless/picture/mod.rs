@@ -39,6 +39,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.structure = if is_row { Structure::Tiers(row.into()) } else { Structure::Ring };
     picture.hue_field = Some("copy value");
     picture.unpromised = quorums::weak_reads(config, &requests);
+    picture.has_much_traffic = !["history", "choices"].contains(&moment.focus);
+    if ["waits", "copies"].contains(&moment.focus) {
+        picture.has_quiet_clients = true;
+        copies::mark_round_trips(moment, &requests, &mut picture);
+    }
     let (figure, place, stage) = match moment.focus {
         "history" | "choices" => {
             let lanes = history::lanes(moment, &requests, &picture.unpromised);

@@ -5,12 +5,14 @@ use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::{Command, Key, KvStore, Operation};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Cell, Illustrated, LaneMessages, Lanes, PastRequest, Phrase, Tint,
+    Bars, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, PastRequest, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Protocol, ShortText, Value};
+use faultline_kernel::{NodeId, Protocol, ShortText, Span, Value};
 
 /// How many of the latest requests are listed.
 const REQUESTS_MAX: usize = 3;
+/// From how long on a wait is written on a lane.
+const LONG_WAIT: Span = Span(100_000);
 
 /// A variable with its value.
 pub(crate) fn variable(key: Key, value: u32) -> Cell {
@@ -71,6 +73,24 @@ pub(crate) fn history(nodes: Vec<NodeId>, messages: &'static [&'static str]) -> 
     (lanes.clients_above, lanes.clients_below) = (1, 1);
     lanes.messages = LaneMessages::Only(messages);
     lanes
+}
+
+/// How long the slow ones of the latest requests took, since lanes shorten the time of a wait.
+pub(crate) fn long_waits(requests: &[PastRequest]) -> impl Iterator<Item = LaneEvent> {
+    requests[requests.len().saturating_sub(2 * REQUESTS_MAX)..].iter().filter_map(|request| {
+        let (time, ..) = request.answer?;
+        let wait = Some(time.since(request.asked)).filter(|wait| *wait >= LONG_WAIT)?;
+        let words = Phrase::new("waited").with("millis", (wait.0 + 500) / 1_000);
+        Some(LaneEvent::new(request.node, time, Some(words), Tint::Warning))
+    })
+}
+
+/// Adds events to those of lanes, each at its place in time.
+pub(crate) fn add_events(lanes: &mut Lanes, events: impl Iterator<Item = LaneEvent>) {
+    for event in events {
+        let place = lanes.events.partition_point(|it| it.time <= event.time);
+        lanes.events.insert(place, event);
+    }
 }
 
 fn is_done<P: Protocol>(request: &PastRequest) -> bool {
