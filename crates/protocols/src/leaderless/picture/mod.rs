@@ -41,7 +41,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.unpromised = quorums::weak_reads(config, &requests);
     picture.has_much_traffic = !["history", "choices"].contains(&moment.focus);
     if ["waits", "copies"].contains(&moment.focus) {
-        picture.has_quiet_clients = true;
+        // There are no areas, and on a phone a column has no space for the rows.
+        (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
         copies::mark_round_trips(moment, &requests, &mut picture);
     }
     let (figure, place, stage) = match moment.focus {
