@@ -121,6 +121,13 @@ byzantine-picture-signed = signed: “{ $order }”
 byzantine-picture-forgery = forged: “{ $order }”
 byzantine-picture-signed-orders = The signatures on each order
 byzantine-picture-valid = valid
+byzantine-picture-unchecked = not checked
 byzantine-picture-forged = forged: ignored
 byzantine-picture-believed = forged: believed
 byzantine-picture-reports = What each loyal lieutenant has from whom
+byzantine-picture-majorities = What most reports say that each one said
+byzantine-picture-himself = self
+byzantine-picture-received = { $count ->
+    [one] 1 message has arrived
+   *[other] { $count } messages have arrived
+}

@@ -30,13 +30,17 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     picture.traces = Some(orders_and_reports(moment));
     (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
+    picture.has_much_traffic = true;
     picture.stage_needed = Some(if config.generals == 3 { [660, 400] } else { [780, 460] });
     if config.signed {
         picture.figure = Some(Figure::Grid(signatures(moment)));
         picture.figure_place = if are_few { FigurePlace::Below(42) } else { FigurePlace::Beside };
     } else if !are_few {
         picture.figure = Some(Figure::Grid(table(moment)));
-        picture.figure_place = FigurePlace::Right(46);
+        picture.figure_place = FigurePlace::Right(50);
+        let known = config.not_on(&[COMMANDER]).filter_map(|general| known(moment, general));
+        let count = known.map(|known| known.heard.len() as u64).sum::<u64>();
+        picture.tally = Some((Phrase::new("received").with("count", count), Tint::Plain));
         picture.stage_needed = None;
     } else if config.generals == ON_CARDS_MAX {
         picture.structure = Structure::Places(PLACES_OF_FOUR.into());
@@ -121,6 +125,9 @@ fn signatures(moment: &Moment<'_>) -> Grid {
             let (id, tint, seal) = match (sender, forger) {
                 (Some(_), Some(_)) => ("believed", Tint::Warning, Sign::new("BadgeX")),
                 (None, _) => ("forged", Tint::Warning, Sign::new("BadgeX")),
+                (Some(_), None) if moment.config.skip_signature_check => {
+                    ("unchecked", tint(order), Sign::new("Badge"))
+                }
                 (Some(_), None) => ("valid", tint(order), Sign::new("BadgeCheck")),
             };
             let mut cell = Cell::new(Phrase::new(id), tint, sender.is_some());
@@ -189,14 +196,20 @@ fn table(moment: &Moment<'_>) -> Grid {
     let lieutenants = loyal_lieutenants(config);
     let votes = |me: &NodeId| known(moment, *me).map(|known| show::votes(config, known, *me));
     let votes: Vec<_> = lieutenants.iter().map(|me| votes(me).unwrap_or_default()).collect();
-    let mut grid = Grid::new(Phrase::new("reports"), &lieutenants);
+    let has_decided = |me: &NodeId| known(moment, *me).is_some_and(|it| it.decided.is_some());
+    let is_counted = config.m > 1 && lieutenants.iter().any(has_decided);
+    let title = Phrase::new(if is_counted { "majorities" } else { "reports" });
+    let mut grid = Grid::new(title, &lieutenants);
     for general in config.not_on(&[]) {
-        let cell = |votes: &Vec<(NodeId, Order)>| {
+        let cell = |(me, votes): (&NodeId, &Vec<(NodeId, Order)>)| {
+            if *me == general {
+                return Some(Cell::new(Phrase::new("himself"), Tint::Quiet, false));
+            }
             let (_, order) = votes.iter().find(|(from, _)| *from == general)?;
             Some(look(*order, Phrase::default()))
         };
-        let heading = short_name(general);
-        grid.columns.push(Column::new(heading, votes.iter().map(cell).collect()));
+        let cells = lieutenants.iter().zip(&votes).map(cell).collect();
+        grid.columns.push(Column::new(short_name(general), cells));
     }
     grid.key = [Order::Attack, Order::Retreat].map(|it| look(it, Phrase::of(it.word()))).into();
     grid
