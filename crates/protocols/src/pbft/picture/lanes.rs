@@ -5,8 +5,8 @@ use crate::pbft::Config;
 use crate::pbft::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, Lanes, PastNote, Phrase,
-    Tint,
+    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes,
+    PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Value};
 
@@ -40,7 +40,7 @@ fn empty_lanes(moment: &Moment<'_>) -> (Lanes, Vec<PastNote>) {
     (Lanes::new(nodes), notes.split_off(notes.len().saturating_sub(NOTES_MAX)))
 }
 
-/// Every message, in the colour of its request.
+/// The messages of requests and view changes, in the colour of their request. Repeats are dots.
 pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     let (mut lanes, notes) = empty_lanes(moment);
     lanes.bands =
@@ -51,6 +51,7 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
         |(.., told): &&PastNote| told.kind != note::PREPARES || Some(told.args[2]) == last;
     let shown = notes.iter().filter(is_shown);
     lanes.events = shown.filter_map(|note| event(moment.config, note)).collect();
+    lanes.messages = LaneMessages::Described;
     lanes.arrows = notes.iter().filter_map(arrow).collect();
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
 }
@@ -66,7 +67,10 @@ pub(super) fn show_phases(moment: &Moment<'_>, picture: &mut Illustration) {
         let Some((phase, id)) = phase_of(told.kind).filter(|it| it.0 != Phase::Idle) else {
             continue;
         };
-        lanes.arrows.push(LaneArrow::sent(*node, *time, Some(Phrase::new(id)), phase.tint()));
+        // Where all send at once, the column names the arrows.
+        let is_from_all = [Phase::Prepare, Phase::Commit, Phase::Reply].contains(&phase);
+        let words = (!is_from_all).then(|| Phrase::new(id));
+        lanes.arrows.push(LaneArrow::sent(*node, *time, words, phase.tint()));
         if told.kind == note::EXECUTES {
             lanes.events.push(LaneEvent::new(
                 *node,
@@ -161,7 +165,7 @@ fn event(config: &Config, (time, node, told): &PastNote) -> Option<LaneEvent> {
         note::ACCEPTS if is_from_traitor => (second, None, Some((third, false))),
         note::PROPOSES => (first, None, Some((second, false))),
         note::PREPARES => (second, Some("prepared"), None),
-        note::EXECUTES => (first, Some("executes"), Some((second, true))),
+        note::EXECUTES => (first, None, Some((second, true))),
         _ => return None,
     };
     let tint = tint_of(command);
@@ -171,15 +175,16 @@ fn event(config: &Config, (time, node, told): &PastNote) -> Option<LaneEvent> {
     Some(event)
 }
 
-/// Messages have the colour of their request, and say their phase, or what a traitor claims.
+/// Messages have the colour of their request, and say what begins, or what a traitor claims.
 fn arrow((time, node, told): &PastNote) -> Option<LaneArrow> {
     let [first, second, third, _] = told.args;
     let phase = phase_of(told.kind).map(|(_, id)| Phrase::new(id));
     let (words, tint) = match told.kind {
         note::ASKS => (Some(Phrase::of(first)), tint_of(first)),
         note::ASKS_ALL => (Some(Phrase::of(second)), tint_of(second)),
-        note::PROPOSES | note::EXECUTES => (phase, tint_of(first)),
-        note::ACCEPTS | note::PREPARES => (phase, tint_of(second)),
+        note::PROPOSES => (phase, tint_of(first)),
+        note::EXECUTES => (None, tint_of(first)),
+        note::ACCEPTS | note::PREPARES => (None, tint_of(second)),
         note::LIES_ABOUT_NUMBER | note::CONFIRMS => {
             (Some(numbered(second, third)), tint_of(second))
         }

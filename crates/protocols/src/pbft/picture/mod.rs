@@ -1,4 +1,4 @@
-//! The usual picture has a lane for each client and replica, with every message. Each replica shows
+//! The usual picture has a lane for each client and replica, with the messages. Each replica shows
 //! the certificate that it is filling, or else what it has executed.
 //!
 //! | focus | shows |

@@ -26,6 +26,7 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     picture.traces = Some([stories(moment), reports(moment)].concat());
     picture.figure = Some(Figure::Grid(table(moment)));
     picture.figure_place = FigurePlace::Right(42);
+    picture.has_much_traffic = true;
     picture.stage_needed = Some([820, 460]);
 }
 

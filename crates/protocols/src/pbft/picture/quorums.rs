@@ -25,6 +25,7 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     let places = REPLICA_PLACES.into_iter().chain(CLIENT_PLACES).take(moment.members.len());
     picture.structure = Structure::Places(places.collect());
     picture.traces = Some(stories(moment));
+    picture.has_much_traffic = true;
     picture.stage_needed = Some([780, 440]);
     let size = Phrase::new("quorum-size").with("count", config.quorum() as u64);
     picture.tally = Some((size.with("all", config.replicas()), Tint::Plain));
