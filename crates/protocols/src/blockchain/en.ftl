@@ -122,6 +122,9 @@ blockchain-picture-client = Customer
 blockchain-picture-blocks = Each block points to the one before it
 blockchain-picture-genesis = Genesis
 blockchain-picture-block = Block { $height }
+blockchain-picture-next-block = Next block?
+blockchain-picture-mined = being mined
+blockchain-picture-in-secret = mined in secret
 blockchain-picture-by = by { $miner }
 blockchain-picture-payment = coin { $coin } to { $receiver ->
     [shop] shop

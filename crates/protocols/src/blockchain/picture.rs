@@ -1,6 +1,6 @@
 //! The picture: the tree of all blocks, with each miner at the block on which it builds. A chain
-//! has the colour of the last payment in it, and of two branches each has its own. A miner shows
-//! the payment that it would put into its next block.
+//! has the colour of the last payment in it, and of two branches each has its own. A miner with a
+//! payment for its next block stands at that block, which is hollow until it is found.
 
 use super::Blockchain;
 use super::block_tree::BlockTree;
@@ -50,12 +50,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
         let secret_tip = node.and_then(|node| node.secret.as_ref()).map(|secret| secret.tip);
         miners.push(Miner { id: member.id, blocks, tip, secret_tip });
     }
-    let (tree, mut picture) = (tree(&miners, moment.config.confirmations), Illustration::default());
+    let (mut tree, mut picture) =
+        (tree(&miners, moment.config.confirmations), Illustration::default());
     for (miner, (_, node, _)) in miners.iter().zip(moment.nodes()) {
         let mut card = card(miner, &tree, moment.config.attacker() == Some(miner.id));
         if let Some(payment) = node.and_then(|it| next(miner, it)) {
             (card.status, card.tint) = (Some(words(&payment)), Some(tint(&payment)));
             card.is_filled = true;
+            move_to_next_block(&mut tree, miner, &payment);
         }
         picture.cards.push(card);
     }
@@ -65,7 +67,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
     picture.traces = Some(Vec::new());
     picture.figure = Some(Figure::Tree(tree));
     picture.figure_place = FigurePlace::Below(62);
-    picture.has_quiet_clients = true;
+    (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
     picture.stage_needed = Some([780, 460]);
     picture
 }
@@ -96,6 +98,27 @@ fn next(miner: &Miner<'_>, node: &Node) -> Option<Payment> {
     let open = node.mempool.open.iter().take(BLOCKS_MAX).map(|place| node.payments[*place]);
     let mut payments = node.secret.iter().map(|secret| secret.payment).chain(open);
     payments.find(|it| !node.blocks.is_spent(miner.secret_tip.unwrap_or(node.tip), it.coin))
+}
+
+/// Miners that would begin the next block of the same chain with the same payment share it.
+fn move_to_next_block(tree: &mut Tree, miner: &Miner<'_>, payment: &Payment) {
+    let Some(base) = tree.branches.iter().position(|it| it.nodes.contains(&miner.id)) else {
+        return;
+    };
+    tree.branches[base].nodes.retain(|node| *node != miner.id);
+    let mut cell = Cell::new(Phrase::new("next-block"), tint(payment), false);
+    cell.above = Some(Phrase::new(if miner.secret_tip.is_some() { "in-secret" } else { "mined" }));
+    let mut next = Branch::new(cell, Some(base));
+    next.lines.push(words(payment));
+    let is_same = |it: &&mut Branch| {
+        (&it.cell, &it.parents, &it.lines) == (&next.cell, &next.parents, &next.lines)
+    };
+    if let Some(shared) = tree.branches.iter_mut().find(is_same) {
+        shared.nodes.push(miner.id);
+    } else {
+        next.nodes.push(miner.id);
+        tree.branches.push(next);
+    }
 }
 
 fn words(payment: &Payment) -> Phrase {

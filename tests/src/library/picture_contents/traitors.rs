@@ -59,9 +59,11 @@ fn the_reports_of_two_lieutenants_to_each_other_are_both_drawn() {
 
 #[test]
 fn a_forgery_is_believed_only_if_signatures_are_not_checked() {
-    for (story, verdict) in [("signed-order", "ignored"), ("unchecked-signature", "believed")] {
+    let stories =
+        [("signed-order", "valid", "ignored"), ("unchecked-signature", "not checked", "believed")];
+    for (story, seal, verdict) in stories {
         let Some(picture) = picture_at("byzantine", story, 91_000) else { return };
-        assert_has(&row(&picture, 2), &["valid", "from Carl", &format!("forged: {verdict}")]);
+        assert_has(&row(&picture, 2), &[seal, "from Carl", &format!("forged: {verdict}")]);
     }
 }
 
@@ -98,6 +100,13 @@ fn two_equal_replies_stand_against_a_lie() {
 fn the_blocks_after_a_payment_count_its_confirmations() {
     let Some(picture) = picture_at("blockchain", "six-confirmations", 1_245_000) else { return };
     assert_has(&figure(&picture), &["coin 1 to shop", "4 confirmations", "2nd", "3rd", "4th"]);
+}
+
+#[test]
+fn two_payments_of_one_coin_stand_in_two_blocks_that_are_being_mined() {
+    let Some(picture) = picture_at("blockchain", "spent-twice", 471_000) else { return };
+    assert_has(&figure(&picture), &["coin 1 to shop", "coin 1 to self"]);
+    assert_eq!(figure(&picture).iter().filter(|it| **it == "being mined").count(), 2);
 }
 
 #[test]
