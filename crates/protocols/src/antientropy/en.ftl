@@ -23,13 +23,13 @@ antientropy-message-stamps = timestamps
     .meaning = They show the receiver which of the two sites has the later version of a key.
     .short = { $entries ->
     [0] I have nothing
-    [one] 1 timestamp
+    [one] My list: 1 key
    *[other] { $entries } timestamps
     }
 antientropy-message-items = versions
     .meaning = The sender passes on values and deletions that the receiver lacked when they compared.
     .short = { $entries ->
-    [one] 1 version
+    [one] Here is mine
    *[other] { $entries } versions
     }
 antientropy-message-wanted = request for versions
@@ -122,9 +122,9 @@ antientropy-picture-dormant = { $key }: dormant
 antientropy-picture-absent = none
 antientropy-picture-sent = sent
 antientropy-picture-bytes = { $count } bytes
-antientropy-picture-all-empty = No site has a value or a death certificate
+antientropy-picture-all-empty = No site holds anything
 antientropy-picture-spread = { $value ->
-    [none] { $key } is deleted
+    [none] death certificate
    *[other] { $key } = { $value }
     } at { $count } of { $sites } sites
 antientropy-picture-trees = The Merkle trees of two sites
@@ -145,5 +145,6 @@ antientropy-picture-written = { $time ->
     [none] written
    *[other] written, timestamp { $time }
     }
+antientropy-picture-offers = timestamp of { $key }
 antientropy-picture-awakens = awakens
 antientropy-picture-clock = clock

@@ -1,9 +1,9 @@
 //! A lane for each site, with a bar for what it held, and an arrow for each version that was sent.
 
 use super::{tally, tint_of};
-use crate::antientropy::AntiEntropy;
 use crate::antientropy::item::{Key, Store};
 use crate::antientropy::protocol_info::note;
+use crate::antientropy::{AntiEntropy, Message};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bar, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
@@ -66,6 +66,14 @@ pub(super) fn show(
         .arrows
         .extend(kept.map(|(time, site, _)| LaneArrow::received(site, time, None, Tint::Quiet)));
     let histories = histories(moment, stores, keys, &mut lanes);
+    // Once a key is deleted, the way in which its value once spread only distracts.
+    if let Some((deleted, ..)) = moment.past.notes(&[note::DELETES]).pop().filter(|_| !shows_all) {
+        for arrow in &mut lanes.arrows {
+            arrow.is_hidden = arrow.time < deleted;
+        }
+    }
+    lanes.arrows.extend(in_flight(moment, keys));
+    lanes.has_quiet_steps = true;
     let crashes = moment.past.crashes();
     for (member, history) in moment.members.iter().zip(&histories) {
         let mut present = EMPTY;
@@ -85,6 +93,28 @@ pub(super) fn show(
     picture.tally = Some((tally(stores, keys), Tint::Plain));
     picture.stage_needed = (stores.len() <= CLOCKS_MAX).then_some([790, 440]);
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+}
+
+/// The versions on their way, and the timestamps that are about to meet a dormant certificate.
+fn in_flight(moment: &Moment<'_>, keys: &[Key]) -> Vec<LaneArrow> {
+    let arrow = |(from, to, message): &(NodeId, NodeId, &Message)| {
+        let (words, tint) = match message {
+            Message::Items { items, .. } => {
+                let (key, item) = items.iter().find(|(key, _)| keys.contains(key))?;
+                let words = item.value.map(|value| Phrase::new("holds").with("value", value));
+                let words = words.unwrap_or_else(|| Phrase::new("certificate"));
+                (words.with("key", *key), super::tint(item))
+            }
+            Message::Timestamps { timestamps, .. } => {
+                let dormant = &moment.storages[to.index()].node.as_ref()?.dormant;
+                let (key, _) = timestamps.iter().find(|(key, _)| dormant.contains_key(key))?;
+                (Phrase::new("offers").with("key", *key), Tint::Plain)
+            }
+            Message::Digests { .. } => return None,
+        };
+        Some(LaneArrow::in_flight(*from, *to, Some(words), tint))
+    };
+    moment.in_flight.iter().filter_map(arrow).take(super::ARROWS_MAX).collect()
 }
 
 fn rounded(time: Time) -> Span {

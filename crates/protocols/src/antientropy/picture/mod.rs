@@ -50,7 +50,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
     }
     let mut traces = in_flight(moment);
     traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
-    picture.traces = Some(traces);
+    (picture.traces, picture.has_much_traffic) = (Some(traces), true);
     picture.structure = structure(stores.len());
     if is_compared {
         let key = keys.last().copied().unwrap_or(Key(0));
