@@ -118,7 +118,7 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
         labels = regions::draw(&mut canvas, run, &nodes);
         flights = flights::of(run, &nodes, &pointing);
-        walls = network::draw(&mut canvas, run, &nodes, &flights);
+        walls = network::draw(&mut canvas, run, &nodes, &flights, &pointing);
         messages::draw_ways(&mut canvas, &flights);
         if let Some(front) = front {
             canvas.picture.marks.extend(front);

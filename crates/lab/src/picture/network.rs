@@ -4,6 +4,7 @@ use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
 use super::flights::{APART, Fate, Flight};
 use super::geometry::{Point, Rect};
+use super::pointing::Pointing;
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
@@ -16,6 +17,8 @@ use faultline_kernel::illustration::{Tint, Trace};
 const PLAIN_LINKS_MAX: usize = 15;
 /// With more messages times nodes than this, none is followed to its wall: it is lost halfway.
 const WALL_SEARCHES_MAX: usize = 1_000;
+/// Amid much traffic, a step shows more cut links than these only where it points at them.
+const CUTS_ASIDE_MAX: usize = 3;
 /// How many nodes are looked at for links.
 const LINKED_NODES_MAX: usize = 200;
 
@@ -25,6 +28,7 @@ pub(super) fn draw(
     run: &ViewOfRun<'_>,
     nodes: &Arrangement,
     flights: &[Flight],
+    step: &Pointing<'_>,
 ) -> Vec<[Point; 2]> {
     let scene = run.scene;
     let walls = partition(canvas, scene, nodes);
@@ -36,8 +40,13 @@ pub(super) fn draw(
             }
         }
     }
+    let is_web = run.illustration.has_much_traffic && scene.cut_links.len() > CUTS_ASIDE_MAX;
     for link in &scene.cut_links {
         let (from, to) = working_direction(link);
+        let is_pointed = |way| step.is_at_message(way, Some(""));
+        if is_web && step.is_pointing() && !is_pointed((from, to)) && !is_pointed((to, from)) {
+            continue;
+        }
         let route = Route::between(nodes, from.index(), to.index());
         draw_cut(canvas, link, &route.0, route.at(0.5));
     }
