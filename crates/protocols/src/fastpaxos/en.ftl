@@ -158,6 +158,7 @@ fastpaxos-badge = round { $number }
 ## The picture
 
 fastpaxos-picture-focus = Table of rounds
+fastpaxos-picture-focus-reports = Votes and reports
 fastpaxos-picture-focus-delays = Message delays
 fastpaxos-picture-focus-timeline = Timeline
 fastpaxos-picture-coordinator = { $count ->
@@ -188,6 +189,8 @@ fastpaxos-picture-two-values = { $first }, { $last }
 fastpaxos-picture-reports = reports
 fastpaxos-picture-is-chosen = chosen
 fastpaxos-picture-prepare = Prepare { $ballot }
+fastpaxos-picture-accept = Accept { $ballot }: { $value }
+fastpaxos-picture-accept-any = Accept { $ballot }: any
 fastpaxos-picture-has-promised = promised { $ballot }
 fastpaxos-picture-gives-promise = promises { $ballot }
 fastpaxos-picture-forgets = forgets promise { $ballot }

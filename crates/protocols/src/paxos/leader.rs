@@ -38,7 +38,11 @@ pub(super) fn send_heartbeats(cx: &mut impl Cx<Paxos>) {
     for other in nodes(me.0 + 1..proposers.end) {
         cx.send(other, Message::Heartbeat);
     }
-    cx.set_timer(Timer::Heartbeat, Span((leader_timeout.0 / HEARTBEATS_PER_TIMEOUT).max(1)));
+    cx.set_timer(Timer::Heartbeat, heartbeat_period(leader_timeout));
+}
+
+pub(super) fn heartbeat_period(leader_timeout: Span) -> Span {
+    Span((leader_timeout.0 / HEARTBEATS_PER_TIMEOUT).max(1))
 }
 
 /// The leader as far as this proposer knows: the one with the lowest number whose heartbeat arrived

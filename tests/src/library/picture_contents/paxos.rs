@@ -107,6 +107,33 @@ fn a_duel_has_promises_and_refusals_and_no_vote() {
 }
 
 #[test]
+fn a_duel_of_leaders_lasts_while_one_does_not_hear_the_other() {
+    let words = ["B hears no leader, and leads", "B hears the leader"];
+    for (time_us, count) in [(49_000, [0, 0]), (166_000, [1, 0]), (258_000, [1, 1])] {
+        let Some(picture) = picture_at("paxos", "duel-led", time_us) else { return };
+        assert_eq!(counts(&picture, words), count, "at {time_us}");
+    }
+}
+
+#[test]
+fn of_many_cut_links_a_step_shows_those_that_it_points_at() {
+    if words::id(&["fastpaxos", "title"]).is_none() {
+        return;
+    }
+    let scenario = library_scenario("fastpaxos", "bare-majority").expect("it is there");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, Time(110_000));
+    for (time_us, count) in [(124_000, 9), (125_000, 2)] {
+        go_to(&mut session, Time(time_us));
+        let picture = session.picture(LAPTOP);
+        let links = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Link(..)));
+        let crosses = links.flat_map(|it| &it.shapes).filter(|it| matches!(it, Shape::Sign(..)));
+        assert_eq!(crosses.count(), count, "at {time_us}");
+    }
+}
+
+#[test]
 fn quorums_overlap_unless_they_are_too_small() {
     let cases: [(_, _, _, [&[u32]; 2]); 5] = [
         ("paxos", "acceptor-crash", 390_000, [&[3, 4], &[3, 5]]),

@@ -21,14 +21,15 @@ type Moment<'a> = Illustrated<'a, FastPaxos>;
 
 /// The least and the most time in which message delays are shown.
 const WINDOW_US: [u64; 2] = [12_000, 400_000];
-/// Of how many of the latest deeds the messages may be made quiet.
-const QUIET_MAX: usize = 64;
+/// Of how many of the latest deeds the messages are drawn.
+const SENDERS_MAX: usize = 64;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (mut picture, roles) = (Illustration::default(), moment.config.roles);
     let (deeds, acceptors) = (deeds(moment), nodes(roles.acceptors()).collect::<Vec<_>>());
     let choices = deeds.choices(&|round| moment.config.quorum(round).enough);
     picture.cards = cards::all(moment);
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     picture.structure = Structure::Tiers(Vec::from([
         nodes(roles.proposers()).collect(),
         acceptors.clone(),
@@ -96,8 +97,9 @@ fn timeline(moment: &Moment<'_>, deeds: &Deeds, acceptors: &[NodeId], choices: &
     let roles = moment.config.roles;
     let order = [roles.proposers(), roles.acceptors(), roles.coordinators(), roles.learners()];
     let mut lanes = Lanes::new(order.into_iter().flat_map(nodes).collect());
+    lanes.has_quiet_steps = true;
     if moment.focus == "delays" {
-        lanes.messages = LaneMessages::Only(&["any", "propose", "accept", "accepted"]);
+        lanes.messages = LaneMessages::Described;
         lanes.bands = delays(deeds, moment.config.classic_quorum.enough);
         lanes.arrows = arrows(moment, deeds);
         let first = lanes.bands.first().map_or(moment.now, |band| band.from);
@@ -114,21 +116,27 @@ fn timeline(moment: &Moment<'_>, deeds: &Deeds, acceptors: &[NodeId], choices: &
     BallotLanes::new(lanes, acceptors, &|_, _| Tint::Plain).with(&shown, &moment.past.crashes())
 }
 
-/// Votes need no words beside their bars. The messages that nobody waits for are quiet: those to
-/// the learners about a collision, and all others to the coordinators.
+/// The messages that a node waits for: proposals to the acceptors, the votes of a collision to
+/// the coordinators, and other votes to the learners. Votes need no words beside their bars.
 fn arrows(moment: &Moment<'_>, deeds: &Deeds) -> Vec<LaneArrow> {
     let (roles, mut arrows) = (moment.config.roles, Vec::new());
-    for deed in &deeds.0[deeds.0.len().saturating_sub(QUIET_MAX)..] {
+    for deed in &deeds.0[deeds.0.len().saturating_sub(SENDERS_MAX)..] {
         let is_rival = |it: &Deed| matches!(it.act, Act::Accepts(_)) && it.act != deed.act;
-        let is_vote = matches!(deed.act, Act::Accepts(_));
-        let collides = is_vote && deeds.in_ballot(deed.ballot).any(is_rival);
-        let peers = if collides { roles.learners() } else { roles.coordinators() };
-        let peers = nodes(peers).filter(|_| is_vote || matches!(deed.act, Act::Sends(_)));
-        if let Act::Accepts(value) = deed.act {
-            arrows.push(LaneArrow::sent(deed.node, deed.time, None, Tint::Of(value)));
-        }
-        let quiet = LaneArrow::sent(deed.node, deed.time, None, Tint::Quiet);
-        arrows.extend(peers.map(|peer| quiet.clone().with_peer(peer)));
+        let (peers, words, value) = if let Act::Accepts(value) = deed.act {
+            let collides = deeds.in_ballot(deed.ballot).any(is_rival);
+            (if collides { roles.coordinators() } else { roles.learners() }, None, value)
+        } else if let Act::Sends(value) = deed.act {
+            (roles.acceptors(), Some(Phrase::of(value)), value)
+        } else if let Act::Proposes(value) = deed.act {
+            let id = if value == Value::Nothing { "accept-any" } else { "accept" };
+            let words = Phrase::new(id).with("ballot", deed.ballot).with("value", value);
+            (roles.acceptors(), Some(words), value)
+        } else {
+            continue;
+        };
+        let tint = if value == Value::Nothing { Tint::Plain } else { Tint::Of(value) };
+        let arrow = LaneArrow::sent(deed.node, deed.time, words, tint);
+        arrows.extend(nodes(peers).map(|peer| arrow.clone().with_peer(peer)));
     }
     arrows
 }

@@ -41,7 +41,7 @@ pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
 }
 
 /// The reports on which the coordinator of a round decides. Once it has decided, the count for each
-/// value takes their place if they come from a fast round.
+/// value takes their place if they come from a fast round, except in the picture of the reports.
 fn heard(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Vec<Column> {
     if table.deeds.in_ballot(round).all(|deed| deed.act != Act::Starts) {
         return Vec::new();
@@ -60,7 +60,7 @@ fn heard(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Vec<Col
         return Vec::new();
     }
     let is_one_round = votes().all(|vote| vote.0 == last);
-    if has_decided && is_fast(last) && is_one_round {
+    if has_decided && is_fast(last) && is_one_round && moment.focus != "reports" {
         let mut values = Vec::new();
         for (_, value) in votes() {
             values.extend((!values.contains(value)).then_some(*value));

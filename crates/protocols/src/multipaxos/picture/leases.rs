@@ -9,7 +9,9 @@ use super::super::protocol_info::note;
 use super::{Moment, arrivals, notes, servers, timeline, tint_of};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The least time that is shown, and the most in leases.
@@ -19,6 +21,8 @@ const LEASES_SHOWN: u64 = 4;
 const LEADERSHIPS_MAX: usize = 8;
 /// Among more servers, the heartbeats would hide the bars.
 const ARROWS_SERVERS_MAX: u32 = 3;
+/// Up to so many servers, those that have arrived are still drawn.
+const ARRIVED_SERVERS_MAX: u32 = 5;
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(servers(moment));
@@ -29,6 +33,19 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     lanes.messages = if is_few { LaneMessages::Only(&["heartbeat"]) } else { LaneMessages::None };
     lanes.bars = timeline::leaderships(moment, false);
     lanes.events = events(moment);
+    if !is_few && moment.config.servers <= ARRIVED_SERVERS_MAX {
+        for node in servers(moment) {
+            let heard = |time| LaneArrow::received(node, time, None, Tint::Plain).stressed();
+            let heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
+            lanes.arrows.extend(heartbeats.iter().map(|it| heard(it.0)));
+        }
+    }
+    // The latest ballot after the first is the one that a lease has to hold back.
+    let challenge = notes(moment, &[note::PREPARES]).pop();
+    if let Some((time, node, told)) = challenge.filter(|it| it.2.args[0] != Value::Number(1)) {
+        let words = Phrase::new("prepare").with("ballot", told.args[0]);
+        lanes.arrows.push(LaneArrow::sent(node, time, Some(words), Tint::node(node)).stressed());
+    }
     let Some(length) = moment.config.lease else { return lanes };
     let leaderships = &lanes.bars[lanes.bars.len().saturating_sub(LEADERSHIPS_MAX)..];
     let mut bars: Vec<Bar> = leaderships.iter().flat_map(|it| held(moment, it, length)).collect();

@@ -39,9 +39,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     };
     let (mut picture, config) = (Illustration::default(), moment.config);
     picture.cards = cards::all(moment, focus);
+    picture.has_much_traffic = true;
     let servers = u16::try_from(config.servers).unwrap_or(u16::MAX);
     picture.stage_needed = Some([820, servers.saturating_mul(50).saturating_add(230)]);
-    let lanes = match focus {
+    let mut lanes = match focus {
         Focus::Logs | Focus::Requests => {
             picture.figure = Some(Figure::Grid(logs::grid(moment, focus == Focus::Requests)));
             let (share, stage) = if servers <= 3 { (55, [750, 450]) } else { (48, [900, 500]) };
@@ -65,6 +66,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         Focus::Leases => leases::lanes(moment),
         Focus::Clients => timeline::clients(moment),
     };
+    lanes.has_quiet_steps = true;
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     picture
 }

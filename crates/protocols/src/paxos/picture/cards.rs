@@ -33,7 +33,8 @@ fn card(member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
         }
     };
     card.status = node.map(|node| proposer_status(node).unwrap_or_else(|| status(node)));
-    card.tint = Some(wish.map_or(Tint::Plain, |wish| Tint::Of(wish.into())));
+    let concern = node.and_then(Node::proposal).map(|it| it.value).or(wish);
+    card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
     fill(&mut card, node.and_then(|node| node.chosen).or(disk.accepted));
     card
 }

@@ -27,12 +27,14 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (deeds, acceptors) = (deeds(moment), nodes(roles.acceptors()).collect::<Vec<_>>());
     let choices = deeds.choices(&|_| moment.config.phase2_quorum.enough);
     picture.cards = cards::all(moment);
+    picture.has_much_traffic = true;
     let times = |count: usize, each: u16| u16::try_from(count).unwrap_or(0).saturating_mul(each);
     if let Some(timeline) = Timeline::of(moment.focus) {
         // The bars have the values.
         for card in &mut picture.cards {
             (card.rows, card.is_filled) = (Vec::new(), false);
         }
+        picture.has_quiet_clients = timeline == Timeline::Duel;
         let lanes = timeline.lanes(moment, &deeds, &first_choices(choices));
         picture.stage_needed = Some([900, times(moment.members.len(), 62).saturating_add(60)]);
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);

@@ -1,9 +1,11 @@
 //! Ballots along the time, with the acceptors between the proposers.
 
+use super::super::leader::heartbeat_period;
 use super::super::protocol_info::note;
 use super::Moment;
 use crate::shared::consensus::ballot_deeds::{Act, Choice, Deed, Deeds};
 use crate::shared::consensus::ballot_lanes::{BallotLanes, chosen_bands, stages};
+use crate::shared::consensus::ballot_picture::name;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
@@ -11,6 +13,9 @@ use faultline_kernel::illustration::{
     Band, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
+
+/// How many heartbeats from before the first ballot have arrows.
+const EARLY_HEARTBEATS_MAX: usize = 8;
 
 /// How much a timeline shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +42,7 @@ impl Timeline {
         let roles = moment.config.roles;
         let acceptors: Vec<NodeId> = nodes(roles.acceptors()).collect();
         let mut lanes = Lanes::new(self.order(moment));
-        lanes.sets_others_aside = true;
+        (lanes.sets_others_aside, lanes.has_quiet_steps) = (true, true);
         lanes.messages = LaneMessages::Only(match self {
             Self::Phases => &[
                 "prepare",
@@ -50,7 +55,7 @@ impl Timeline {
                 "chosen",
             ],
             Self::Requests => &["prepare", "report", "accept"],
-            Self::Duel => &["prepare", "accept", "alive", "forward"],
+            Self::Duel => &["prepare", "accept"],
         });
         if self == Self::Phases {
             lanes.bands = phases(deeds, choices.first().map(|choice| choice.time));
@@ -71,6 +76,7 @@ impl Timeline {
             let first = shown.first().map_or(moment.now, |deed| deed.time);
             let retry = moment.config.retry.0;
             lanes.window = Some(Span(moment.now.since(first).0.clamp(retry, retry * 9 / 4)));
+            add_heartbeats(moment, &mut lanes, &shown, choices.first().map(|choice| choice.time));
         }
         for deed in shown.iter().filter(|deed| matches!(deed.act, Act::Accepts(_))) {
             let quiet = LaneArrow::sent(deed.node, deed.time, None, Tint::Quiet);
@@ -109,6 +115,34 @@ fn phases(deeds: &Deeds, chosen: Option<Time>) -> Vec<Band> {
         first.or(second).map(|(id, tint)| (deed.time, Phrase::new(id), tint))
     };
     stages(deeds.0.iter().filter_map(beginning).collect(), chosen)
+}
+
+/// Bands that say whether a proposer hears the leader. Of the heartbeats only those have arrows
+/// that are sent before the first ballot, are on their way to a rival, or make one give way.
+fn add_heartbeats(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], chosen: Option<Time>) {
+    let Some(timeout) = moment.config.leader_timeout else { return };
+    let (leader, words) = (NodeId(0), Some(Phrase::new("heartbeat")));
+    let first = deeds.first().map_or(moment.now, |deed| deed.time);
+    let period = heartbeat_period(timeout).0;
+    let early = (0..=first.0.saturating_sub(1) / period).rev().take(EARLY_HEARTBEATS_MAX);
+    let sent = |count| LaneArrow::sent(leader, Time(count * period), words.clone(), Tint::Plain);
+    lanes.arrows.extend(early.map(|count| sent(count).stressed()));
+    let (mut beginnings, mut rival) = (Vec::new(), None);
+    for deed in deeds.iter().filter(|deed| deed.node != leader) {
+        let member = &moment.members[deed.node.index()];
+        if deed.act == Act::Starts && rival.is_none() {
+            rival = Some(deed.node);
+            beginnings.push((deed.time, name("hears-no-leader", member), Tint::Warning));
+        } else if deed.act == Act::Defers && rival == Some(deed.node) {
+            rival = None;
+            beginnings.push((deed.time, name("hears-leader", member), Tint::Quiet));
+            let heard = LaneArrow::received(deed.node, deed.time, words.clone(), Tint::Plain);
+            lanes.arrows.push(heard.with_peer(leader).stressed());
+        }
+    }
+    let on_its_way = |rival| LaneArrow::in_flight(leader, rival, words, Tint::Plain);
+    lanes.arrows.extend(rival.map(on_its_way));
+    lanes.bands.extend(stages(beginnings, chosen));
 }
 
 /// How long each proposer has waited before it gave a ballot up, if that is a random time.
