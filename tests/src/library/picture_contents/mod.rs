@@ -3,7 +3,6 @@
 mod copies;
 mod epidemics;
 mod figures;
-mod gossip;
 mod lanes;
 mod order;
 mod paxos;
