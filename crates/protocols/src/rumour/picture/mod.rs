@@ -32,7 +32,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
         _ => return latest_round(moment, picture),
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
-    picture.has_much_traffic = true;
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     if moment.config.nodes > TRACED_MAX {
         picture.traces = Some(front(moment));
         return picture;
