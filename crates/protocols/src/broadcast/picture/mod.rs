@@ -37,6 +37,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     picture.cards = moment.nodes().map(|(_, node, _)| disc(node, latest.first())).collect();
     (picture.discs, picture.traces) = (true, Some(links(moment, latest)));
     (picture.stage_needed, picture.has_quiet_clients) = (Some([760, 450]), true);
+    picture.has_much_traffic = moment.focus != "copies";
     picture
 }
 
