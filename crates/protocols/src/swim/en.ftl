@@ -202,6 +202,7 @@ swim-picture-focus = Overview
 swim-picture-focus-probes = Pings and acks
 swim-picture-focus-timeline = Suspicions along the time
 swim-picture-focus-n1-n2 = n1 and n2 along the time
+swim-picture-focus-n1-n3 = n1 and n3 along the time
 swim-picture-focus-n3-n4 = n3 and n4 along the time
 swim-picture-focus-lists = The lists of members
 swim-picture-focus-news = How news of a crash spreads

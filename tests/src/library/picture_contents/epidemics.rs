@@ -141,6 +141,13 @@ fn swim_shows_a_suspicion_until_the_refutation_arrives() {
 }
 
 #[test]
+fn swim_shows_only_the_accuser_and_the_member_that_does_not_refute() {
+    let Some(picture) = picture_at("swim", "silent", 900_000) else { return };
+    assert!(row(&picture, 1).contains(&"suspects n3") && link(&picture, 3, 1).contains(&"Ack"));
+    assert!(row(&picture, 3).contains(&"does not refute") && !has_link(&picture, 1, 4));
+}
+
+#[test]
 fn swim_shows_who_has_heard_of_a_higher_incarnation() {
     let Some(picture) = overview_at("swim", "refuted", 806_500) else { return };
     let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member)[1..] == ["#1"]);

@@ -6,7 +6,6 @@ mod timeline;
 
 use super::{Config, Node, Opinion, State, Swim};
 use alloc::vec::Vec;
-use core::ops::Range;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
     Phrase, Region, Row, Sign, Structure, Tint, Trace,
@@ -36,6 +35,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
     let rows = match moment.focus {
         "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, 0..size, 0),
         "n1-n2" => with_lanes(moment, &mut picture, 0..2, 1),
+        "n1-n3" => with_lanes(moment, &mut picture, [0, size.min(3) - 1].into_iter(), usize::MAX),
         "n3-n4" => with_lanes(moment, &mut picture, size.min(4) - 2..size.min(4), usize::MAX),
         "probes" => {
             (picture.discs, picture.stage_needed) = (true, Some([620, 370]));
@@ -77,11 +77,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
 fn with_lanes(
     moment: &Illustrated<'_, Swim>,
     picture: &mut Illustration,
-    members: Range<usize>,
+    members: impl Iterator<Item = usize>,
     rows: usize,
 ) -> usize {
+    let members: Vec<NodeId> = members.filter_map(|it| Some(moment.members.get(it)?.id)).collect();
     let needed = if members.len() > 2 { [880, 500] } else { [800, 440] };
-    let members: Vec<NodeId> = moment.members[members].iter().map(|member| member.id).collect();
     picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members)));
     (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(needed));
     rows
