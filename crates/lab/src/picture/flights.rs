@@ -180,7 +180,7 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
             let is_sent = record.kind() == EventKind::Send && way.0 != way.1 && is_on_way(way);
             sendings.extend(is_sent.then_some((event, way, record.subkind())));
         }
-        let mut found: Vec<(u32, (NodeId, NodeId), u8, String, Colour)> = Vec::new();
+        let mut found: Vec<(_, (NodeId, NodeId), _, _, _)> = Vec::new();
         for &(event, way, kind) in &sendings[sendings.len().saturating_sub(READ_MAX)..] {
             if let Some((words, colour)) = of_sending(run, event).filter(|it| it.0.contains(text)) {
                 found.retain(|it| it.1 != way);

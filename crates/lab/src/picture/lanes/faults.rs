@@ -73,7 +73,7 @@ fn hatching(rect: Rect) -> Vec<Point> {
     let stroke = |place: usize| {
         let x = rect.left + float(place) * HATCH_PITCH;
         let ends = [Point::new(x, rect.bottom), Point::new(x + slant, rect.top)];
-        if place % 2 == 0 { ends } else { [ends[1], ends[0]] }
+        if place.is_multiple_of(2) { ends } else { [ends[1], ends[0]] }
     };
     (0..)
         .take_while(|it| float(*it) * HATCH_PITCH + slant <= rect.size().x)

@@ -7,7 +7,6 @@ use crate::crdt::protocol_info::{INFO, note};
 use crate::crdt::{Replica, Request, Stamp, Update};
 use crate::shared::consensus::ballot::Decree;
 use alloc::rc::Rc;
-use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::PastRequest;
 use faultline_kernel::{NodeId, Note, Time, Value};
@@ -56,7 +55,7 @@ pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<C
         let place = causes.partition_point(|cause| cause.0 <= request.asked);
         causes.insert(place, (request.asked, request.node, Cause::Request(request)));
     }
-    let mut states = vec![Rc::new(Replica::default()); present.len()];
+    let mut states = present.iter().map(|_| Rc::new(Replica::default())).collect::<Vec<_>>();
     let arrivals: Vec<_> = moment.members.iter().map(|it| moment.past.arrivals(it.id)).collect();
     let (mut changes, mut updates) = (Vec::new(), Vec::new());
     for (time, node, cause) in causes {

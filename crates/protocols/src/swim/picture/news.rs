@@ -39,8 +39,8 @@ pub(super) fn of(moment: &Illustrated<'_, Swim>) -> (Vec<Trace>, Chart) {
             }
             points.push((time, points.len() as u64));
             if series.is_empty() && moment.members.len() <= TRACED_MAX {
-                arrows.push(match told.args[2] {
-                    Value::Node(from) => Trace::arrow(from, member, Tint::Warning),
+                arrows.push(match told.args {
+                    [_, _, Value::Node(from), _] => Trace::arrow(from, member, Tint::Warning),
                     _ => Trace::arrow(member, about, Tint::Quiet).weak(),
                 });
             }
