@@ -4,6 +4,7 @@ use super::arrangement::{Arrangement, Detail};
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
+use super::messages::POINTED_WIDTH;
 use super::shapes::{Colour, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::base::scene::Condition;
@@ -26,7 +27,7 @@ const DIRECTIONS: u8 = 24;
 const LINGER_LATENCIES: u64 = 6;
 /// How many nodes have their clients shown.
 const CLIENTS_MAX: usize = 6;
-/// Among so many discs a callout keeps off the lines, of which so many pieces are looked at.
+/// Among so many nodes a callout keeps off the lines, of which so many pieces are looked at.
 const ROUTED_NODES_MAX: usize = 20;
 const PIECES_MAX: usize = 300;
 /// The width and height of each of several clients that wait.
@@ -245,14 +246,16 @@ fn connector(callout: Rect, node: Rect) -> [Point; 2] {
     [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
 }
 
-/// The pieces of the strong lines between a few discs, such as the route of a lookup.
-fn routes_between_discs<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
+/// The pieces of the lines that a callout keeps off: strong ones between a few discs, such as the
+/// route of a lookup, and between cards those of the messages that a step points at.
+fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
     let mut pieces = Vec::new();
-    if matches!(nodes.detail, Detail::Disc(_)) && nodes.outlines.len() <= ROUTED_NODES_MAX {
+    let width_min = if let Detail::Disc(_) = nodes.detail { 0.0 } else { POINTED_WIDTH };
+    if nodes.outlines.len() <= ROUTED_NODES_MAX {
         for mark in &canvas.picture.marks {
             if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
                 (mark.subject, mark.shapes.first())
-                && paint.stroke.is_some_and(|(colour, _)| colour != Colour::Rule)
+                && paint.stroke.is_some_and(|it| it.0 != Colour::Rule && it.1 >= width_min)
             {
                 pieces.extend(points.windows(2));
             }
@@ -266,7 +269,7 @@ fn routes_between_discs<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a 
 fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Option<(f32, Rect)> {
     let outwards = (node.centre() - nodes.area.centre()).unit();
     let others = || nodes.outlines.iter().filter(|other| **other != node).take(16);
-    let routes = routes_between_discs(canvas, nodes);
+    let routes = routes(canvas, nodes);
     let candidate = |distance: f32, turn: u8| {
         let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
         let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);

@@ -333,7 +333,7 @@ impl<'a> Table<'a> {
                 Align::Middle,
                 &self.run.say(meaning),
                 Font::SMALL_BOLD,
-                Colour::Good,
+                if rows.is_empty() { Colour::Ink } else { Colour::Good },
             );
         }
         for (row, cell) in column.cells.iter().enumerate() {

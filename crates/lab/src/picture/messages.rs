@@ -22,12 +22,15 @@ const WORDED_ON_WAY_MAX: usize = 3;
 /// By how much a message that has arrived is wider, for its tick or its number.
 const BADGE_WIDTH: f32 = 14.0;
 
+/// The width of the arrow of a message that a step points at.
+pub(super) const POINTED_WIDTH: f32 = 2.4;
+
 /// The arrows and dots, which pass behind the nodes.
 pub(super) fn draw_ways(canvas: &mut Canvas, flights: &[Flight]) {
     for flight in flights.iter().filter(|it| it.has_arrow) {
         let Flight { way, route, progress, end, colour, .. } = flight;
         canvas.begin(Subject::Link(way.0, way.1));
-        let width = if flight.is_pointed { 2.4 } else { 1.8 };
+        let width = if flight.is_pointed { POINTED_WIDTH } else { 1.8 };
         match (flight.fate, flight.kind.routine && !flight.is_pointed) {
             (Fate::Lost, _) => {
                 canvas.path(route.until(*progress), Paint::line(*colour, width).dashed_if(true));

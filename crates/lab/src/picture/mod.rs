@@ -212,7 +212,10 @@ fn draw_node(
             cards::CORNER_RADIUS
         }
     };
-    draw_halo(canvas, node, contents.is_witness, outline, radius);
+    // At a step, a second kind of ring would compete with that of the pointer.
+    if contents.is_witness || !run.is_pointed_at {
+        draw_halo(canvas, node, contents.is_witness, outline, radius);
+    }
 }
 
 /// The line around a node that shows a violation, is suspected, or has settled.

@@ -204,6 +204,16 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
 }
 
+/// Whether the line of a violation is what this outline would lie around.
+fn has_red_ring(mark: &Mark, outline: Rect) -> bool {
+    mark.shapes.iter().any(|shape| match shape {
+        Shape::Box(ring, _, Paint { stroke: Some((Colour::Violation, _)), .. }) => {
+            outline.encloses(*ring)
+        }
+        _ => false,
+    })
+}
+
 /// Outlines lie over everything, and the halo of a line or a message lies under it.
 fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
     let stage = Rect::at(Point::default(), canvas.picture.size).grown(-1.5);
@@ -215,7 +225,8 @@ fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
         if let Some(radius) = spot.radius {
             let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
             let rect = Rect::at(first, last - first);
-            if rect.size().y > FIGURE_HEIGHT_MIN && subject == Subject::Figure {
+            let is_figure = rect.size().y > FIGURE_HEIGHT_MIN && subject == Subject::Figure;
+            if is_figure || has_red_ring(&canvas.picture.marks[spot.mark], spot.rect) {
                 halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, OUTLINE_WIDTH)));
                 first_halo = first_halo.min(spot.mark);
             } else if let Subject::Message(_) | Subject::Link(..) = subject {

@@ -146,3 +146,4 @@ blockchain-picture-confirms = { $count ->
 blockchain-picture-confirming = the 1st, 2nd … confirmation for the shop
 blockchain-picture-secret = secret
 blockchain-picture-abandoned = abandoned
+blockchain-picture-ignores = ignores block { $height }

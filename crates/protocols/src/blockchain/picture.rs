@@ -6,13 +6,14 @@ use super::Blockchain;
 use super::block_tree::BlockTree;
 use super::message::{Block, BlockId, Payment};
 use super::node_state::Node;
+use super::protocol_info::note;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Branch, Card, Cell, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure,
     Tint, Tree,
 };
-use faultline_kernel::{NodeId, ShortText};
+use faultline_kernel::{NodeId, ShortText, Value};
 
 /// How many heights are shown, and how many blocks of one miner's tree are looked at.
 const HEIGHTS_MAX: u32 = 24;
@@ -52,8 +53,16 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
     }
     let (mut tree, mut picture) =
         (tree(&miners, moment.config.confirmations), Illustration::default());
+    let ignored = moment.past.notes(&[note::IGNORES_BLOCK]);
     for (miner, (_, node, _)) in miners.iter().zip(moment.nodes()) {
         let mut card = card(miner, &tree, moment.config.attacker() == Some(miner.id));
+        let ignored = ignored.iter().rfind(|it| it.1 == miner.id).map(|it| it.2.args[0]);
+        if let Some(Value::Number(height)) = ignored
+            && height > miner.tip.height.into()
+        {
+            card.status = Some(Phrase::new("ignores").with("height", height));
+            card.tint = Some(Tint::Warning);
+        }
         if let Some(payment) = node.and_then(|it| next(miner, it)) {
             (card.status, card.tint) = (Some(words(&payment)), Some(tint(&payment)));
             card.is_filled = true;

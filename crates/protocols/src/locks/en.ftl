@@ -172,3 +172,4 @@ locks-picture-sent-read = read
 locks-picture-sent-write = write
 locks-picture-sent-written = OK
 locks-picture-sent-refused = refused
+locks-picture-checks-nothing = ignores tokens

@@ -186,3 +186,4 @@ primarybackup-picture-drops = deletes { $count ->
     }
 primarybackup-picture-sent-new-view = New view
 primarybackup-picture-waited = after { $millis } ms
+primarybackup-picture-all-answer = Every server answers reads from its own copy

@@ -1,7 +1,7 @@
 //! Paints a picture as SVG, in the colours of the page's themes.
 
 use super::svg::escape;
-use crate::picture::{Colour, FONT_FAMILY, Font, Paint, Picture, Point, Rect, Shape};
+use crate::picture::{Colour, FONT_FAMILY, Font, Paint, Picture, Point, Rect, Shape, Subject};
 use std::fmt::Write;
 
 /// The colours of a picture.
@@ -70,7 +70,13 @@ pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
     escape(title, &mut svg);
     let _ = writeln!(svg, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
     for mark in &picture.marks {
-        svg.push_str(if mark.is_dimmed { "<g opacity=\"0.68\">\n" } else { "" });
+        let is_line = matches!(mark.subject, Subject::Link(..))
+            && !mark.shapes.iter().any(|it| matches!(it, Shape::Text(..)));
+        svg.push_str(match (mark.is_dimmed, is_line) {
+            (false, _) => "",
+            (true, false) => "<g opacity=\"0.68\">\n",
+            (true, true) => "<g opacity=\"0.5\">\n",
+        });
         for shape in &mark.shapes {
             // Writing to a string cannot fail.
             let _ = write_shape(&mut svg, shape, theme);

@@ -153,7 +153,7 @@ pub(super) fn draw_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let line = cut_line(diagram);
     if !line.is_empty() {
         canvas.begin(Subject::Figure);
-        canvas.path(line, Paint::line(Colour::Good, 3.0));
+        canvas.path(line, Paint::line(Colour::Good, 3.0).dashed_if(true));
     }
 }
 

@@ -58,6 +58,7 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
             let record = if let Some(Node::Store(record)) = node { record } else { &disk.store };
             let mut card = named(Sign::new("Database"), "store");
             card.status = Some(match record.additions.saturating_sub(record.value) {
+                0 if config.sabotage.ignore_tokens => Phrase::new("checks-nothing"),
                 0 => Phrase::new("keeps"),
                 lost => Phrase::new("has-lost").with("count", lost),
             });
