@@ -191,8 +191,16 @@ test("in lanes a line between two partitions the network, and no node can be mov
   assert.match((await user.events()).at(-1), /The network splits: Lock service on one side/);
   await user.press("Crash");
   const lane = await user.page.locator(".picture .in-figure[data-of=n3]").first().boundingBox();
-  await user.page.mouse.click(lane.x + lane.width - 20, n3.y);
+  await user.page.mouse.click(lane.x + 15, n3.y);
   await user.waitForRedraw();
   assert.deepEqual(await user.nodesInRole("crashed"), ["n3"]);
   assert.deepEqual(user.pageErrors, []);
+});
+
+test("a line between two lanes partitions the network although others are set aside", async (t) => {
+  const user = await open(t, { fragment: "p=partitioning&scene=copies-kept&t=160000" });
+  const { n1, n2 } = await user.nodePositions();
+  const middle = { x: n1.x + 300, y: (n1.y + n2.y) / 2 };
+  await user.stroke(middle, shifted(middle, 120, 0));
+  assert.match((await user.events()).at(-1), /The network splits: Router on one side/);
 });
