@@ -146,7 +146,7 @@ test("a run is compared with the same run under another protocol", async (t) => 
   // The leader has crashed in both, and both have another one.
   for (const picture of [comparison, user.page.locator(".stage")]) {
     await picture.locator(".node", { hasText: "crashed" }).first().waitFor();
-    await picture.locator(".node > rect[stroke='var(--focus-text)']").first().waitFor();
+    await picture.locator(".node > rect[stroke='var(--leader)']").first().waitFor();
   }
   await user.waitUntilStill();
   const cost = comparison.getByRole("row", { name: /Longest time without an answer/ });

@@ -37,7 +37,7 @@ function readDiagram(user) {
         role: texts.find((text) => /^(follower|candidate|leader|crashed)$/.test(text)),
         term: texts.find((text) => text.startsWith("term")),
         votes: texts.find((text) => text.includes(" of ")),
-        isCrowned: node.firstChild.getAttribute("stroke") === "var(--focus-text)",
+        isCrowned: node.firstChild.getAttribute("stroke") === "var(--leader)",
         isDashed: node.firstChild.hasAttribute("stroke-dasharray"),
         entries: cells.length,
         committed: cells.filter((cell) => !cell.hasAttribute("stroke")).length,

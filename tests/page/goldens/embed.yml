@@ -17,6 +17,16 @@
     - button "Lose disk"
   - group "View":
     - button "Zoom in on the diagram"
+    - combobox "Picture":
+      - option "Servers and logs" [selected]
+      - option "What clients see"
+      - option "A new server catches up"
+      - option "How long requests take"
+      - option "The logs, large"
+      - option "The lists of voters"
+      - option "Snapshots over time"
+      - option "Leaders and leases over time"
+      - option "Who voted for whom"
   - list "What the diagram says":
     - listitem: n1, term 1, follower, voted for, n4, timeout
     - listitem: n2, term 1, follower, voted for, n4, timeout
