@@ -179,7 +179,7 @@ fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
     let Some(mut session) = usual("fastpaxos", "collision", |_| {}) else { return };
     for (time_us, count) in [(92_600, [3, 2, 0]), (118_900, [6, 2, 1])] {
         go_to(&mut session, Time(time_us));
-        assert_eq!(counts(&session.picture(LAPTOP), ["red", "blue", "chosen"]), count);
+        assert_eq!(counts(&session.picture(LAPTOP), ["red", "blue", "red chosen"]), count);
     }
 }
 
@@ -206,5 +206,5 @@ fn eleven_nodes_keep_their_names_above_the_table_on_a_phone() {
     go_to(&mut session, Time(950_000));
     let picture = session.picture(Point::new(390.0, 440.0));
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(2))).contains(&"Coordinator 3"));
-    assert_eq!(counts(&picture, ["chosen"]), [1]);
+    assert_eq!(counts(&picture, ["blue chosen"]), [1]);
 }
