@@ -51,8 +51,9 @@ function readDiagram(user) {
       const kind = isCut ? ["cut", "one-way"][Number(hasHead)] : "open";
       return { ends: [link.dataset.of, link.dataset.to], kind, hasHead };
     });
-    const messages = all(".message").map((message) =>
-      ({ text: message.textContent, at: centre(message.querySelector("rect")) }));
+    const messages = all(".message").map((message) => ({
+      text: message.textContent, to: message.dataset.to, at: centre(message.querySelector("rect")),
+    }));
     const { x, y } = document.querySelector(".picture").getBoundingClientRect();
     const walls = all(".partition path[stroke]").map((wall) =>
       wall.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number))
@@ -90,11 +91,14 @@ test("an election is drawn with timers, votes, a crown, terms and logs", async (
   assert.equal(election.messages.length, 4);
 
   await user.stepUntil(EVENTS.receivedVoteRequest());
-  // The other requests are in flight: they are further away from the candidate than before.
+  // The other requests are in flight: each is further away from the candidate than it was.
   const distance = ({ at: [x, y] }, { at: [u, v] }) => Math.hypot(x - u, y - v);
-  const before = election.messages.map((message) => distance(message, candidate));
-  const after = (await readDiagram(user)).messages.map((message) => distance(message, candidate));
-  assert.ok(Math.min(...after.slice(0, 3)) > Math.max(...before) + 20, `${before} and ${after}`);
+  const requests = (await readDiagram(user)).messages.filter(({ to }) => to !== candidate.name);
+  assert.equal(requests.length, 3);
+  for (const request of requests) {
+    const before = distance(election.messages.find(({ to }) => to === request.to), candidate);
+    assert.ok(distance(request, candidate) > before + 20, `the request to ${request.to}`);
+  }
 
   await user.stepUntil(EVENTS.becameLeader);
   const elected = await readDiagram(user);

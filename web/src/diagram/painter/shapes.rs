@@ -54,7 +54,8 @@ pub(super) fn describe(shape: &Shape, origin: Point) -> Description {
                 // Another font than the one that the layout assumes is fitted to its widths.
                 ("textLength", number(rect.size().x)),
                 ("lengthAdjust", "spacingAndGlyphs".to_owned()),
-                ("font-size", number(font.size)),
+                // A magnified font needs more than one decimal.
+                ("font-size", fill_in("#e-2", &[font.size * 100.0])),
                 ("font-weight", only_if(font.is_bold, "bold")),
                 ("fill", variable(*colour)),
             ];
