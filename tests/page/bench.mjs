@@ -6,16 +6,15 @@ import { launch, servePage, openMonitoredPage } from "./harness.mjs";
 const RUNS = 11;
 const FRAMES = 300;
 const JUMPS = 60;
-/** For each figure the story with the most shapes in its picture, and that moment in ms. */
+/** For each figure a story with the most shapes in its picture, and that moment in ms. */
 const CROWDED = [
   ["graph", "p=supervision&scene=comes-back", 610],
-  ["key ring", "p=partitioning&scene=unequal-shares", 200],
-  ["tree", "p=broadcast&scene=twice", 1_540],
-  ["lanes", "p=pbft&scene=executed-early", 400],
-  ["grid", "p=bittorrent&scene=last-piece", 2_110],
-  ["chart", "p=queue&scene=burst", 1_610],
-  ["bars", "p=cache&scene=coalescing", 1_300],
-  ["histogram", "p=balancer&scene=two-choices", 516],
+  ["key ring", "p=dht&scene=one-after-another", 395],
+  ["tree", "p=mapreduce&scene=eight-machines", 212],
+  ["lanes", "p=paxos&scene=duelling-proposers", 250],
+  ["grid", "p=partitioning&scene=highest-bid", 200],
+  ["chart", "p=bittorrent&scene=forty-leechers", 1_570],
+  ["bars", "p=partitioning&scene=hot-key", 1_190],
 ];
 
 const print = (measure) => console.log(JSON.stringify(measure));
