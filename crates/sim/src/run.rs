@@ -198,6 +198,12 @@ impl Run {
         is_there.then(|| look(self.scratch.borrow().as_ref().expect("the replay has reached it")))
     }
 
+    /// How many events lie between the moment after `events` events and the snapshot before it.
+    #[must_use]
+    pub fn events_since_snapshot(&self, events: u32) -> u32 {
+        events - self.snapshots.before(events).events
+    }
+
     /// Replays the run towards the moment just after `events` events, for about `budget` events.
     /// Once this returns `true`, [`Run::rewind`] and [`Run::branch`] at that moment have nothing to
     /// replay.

@@ -84,8 +84,9 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) 
         };
         let is_pointed = may_be_pointed && step.is_at_message(way, words.as_deref());
         let is_background = message.kind.routine || run.illustration.has_much_traffic;
-        if step.is_pointing() && is_background && !is_pointed && message.fate != MessageState::Held
-        {
+        // Too many to have words, they are still what the step is about.
+        let is_wanted = is_pointed || (!few_are_pointed && step.is_at_message(way, None));
+        if step.is_pointing() && is_background && !is_wanted && message.fate != MessageState::Held {
             continue;
         }
         let route = route(nodes, way);

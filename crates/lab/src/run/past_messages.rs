@@ -29,7 +29,10 @@ impl ScenarioRun {
             let read = |world: &World| {
                 Some(world.message(&world.flights().find(|flight| flight.sent_by == event)?))
             };
-            let fields = self.run.with_world_at(self.run.log().step_end(event), REPLAYED_MAX, read);
+            // Where the last replay has ended must not decide what a picture says.
+            let end = self.run.log().step_end(event);
+            let is_near = self.run.events_since_snapshot(end) <= REPLAYED_MAX;
+            let fields = is_near.then(|| self.run.with_world_at(end, REPLAYED_MAX, read)?);
             known.insert(place, (event, fields.flatten()));
         }
         known[place].1.clone()

@@ -156,6 +156,7 @@ impl From<WrittenScenario> for Scenario {
         let mut staging = Staging::default();
         (staging.names, staging.places) = (written.names, written.places);
         staging.focus = written.focus;
+        staging.focus.make_ascii_lowercase();
         let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
         let mut scenario = converted!(written, steps, staging);
         scenario.stage_steps(stagings);

@@ -190,7 +190,10 @@ leaderless-picture-copies = { $count ->
     [one] 1 copy
    *[other] { $count } copies
     }
-leaderless-picture-copies-may-be-old = { $count } copy: may be old
+leaderless-picture-copies-may-be-old = { $count ->
+    [one] 1 copy
+   *[other] { $count } copies
+    }: may be old
 leaderless-picture-copies-are-fresh = { $count } copies: up to date
 leaderless-picture-copies-need-all = { $count } copies: none may fail
 leaderless-picture-round-trip = fastest reply

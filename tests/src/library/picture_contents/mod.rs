@@ -5,6 +5,7 @@ mod epidemics;
 mod figures;
 mod lanes;
 mod order;
+mod other_runs;
 mod paxos;
 mod raft;
 mod replicas;

@@ -59,10 +59,13 @@ pub(super) fn mark_round_trips(
     }
 }
 
-/// What a quorum of this size means, for reads and writes alike.
-fn promise(count: u32, all: u32) -> (&'static str, Tint) {
+/// What a read of so many copies is promised.
+fn promise(moment: &Moment<'_>, count: u32) -> (&'static str, Tint) {
+    let (config, all) = (moment.config, moment.config.replica_count());
     match count {
-        _ if 2 * count <= all => ("copies-may-be-old", Tint::Warning),
+        _ if count + config.write_quorum.enough <= all || config.relaxations.sloppy => {
+            ("copies-may-be-old", Tint::Warning)
+        }
         _ if count < all => ("copies-are-fresh", Tint::Good),
         _ => ("copies-need-all", Tint::Warning),
     }
@@ -90,7 +93,7 @@ pub(super) fn waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
     let bar = |(count, (sum, number)): (u32, (u64, u64))| {
         let (id, micros, tint) = match sum.checked_div(number) {
             // Beside many nodes, the bars have no space for more words.
-            Some(mean) if all == 3 => (promise(count, all).0, mean, promise(count, all).1),
+            Some(mean) if all == 3 => (promise(moment, count).0, mean, promise(moment, count).1),
             Some(mean) => ("copies", mean, Tint::Hue(1)),
             None => ("copies-missing", so_far, Tint::Quiet),
         };

@@ -1,7 +1,7 @@
 //! A leader's lease, and the time for which each follower has promised to elect no other, as bars
 //! in true time (diss. Figure 6.3). A lease is safe if it ends before the promises of a majority.
 
-use super::super::protocol_info::INFO;
+use super::super::protocol_info::{INFO, note};
 use super::super::quorum::ServerSet;
 use super::super::{Leader, Node};
 use super::Moment;
@@ -44,9 +44,20 @@ fn truly(moment: &Moment<'_>, me: NodeId, [then, shown]: [Time; 2], length: Span
     passed.0.saturating_mul(length.0).checked_div(counted.0).map_or(length, Span)
 }
 
+/// The arrivals from leaders, without those that the server has rejected for their old term.
+fn of_leaders(moment: &Moment<'_>, me: NodeId, arrivals: &[Arrival]) -> Vec<Arrival> {
+    let rejections = moment.past.notes(&[note::REJECTS_OLD_TERM]);
+    let is_rejected = |arrival: &Arrival| {
+        let since = &rejections[rejections.partition_point(|it| it.0 < arrival.time)..];
+        let mut then = since.iter().take_while(|it| it.0 == arrival.time);
+        then.any(|it| it.1 == me && it.2.args[0] == arrival.from.into())
+    };
+    arrivals.iter().filter(|it| is_of(it, &OF_LEADERS) && !is_rejected(it)).copied().collect()
+}
+
 /// Each message of a leader renews a promise for the shortest election timeout.
 fn promises(moment: &Moment<'_>, me: NodeId, node: &Node, arrivals: &[Arrival]) -> Vec<Bar> {
-    let last = arrivals.iter().rfind(|it| is_of(it, &OF_LEADERS));
+    let last = of_leaders(moment, me, arrivals).pop();
     let Some((last, heard)) = last.zip(node.last_heard_leader) else { return Vec::new() };
     let length = truly(moment, me, [last.time, heard], moment.config.election_timeout.min);
     renewed(moment, me, length, &Cell::new(Phrase::new("promise"), Tint::Good, false))
@@ -55,7 +66,7 @@ fn promises(moment: &Moment<'_>, me: NodeId, node: &Node, arrivals: &[Arrival]) 
 /// The times in which a leader's last message to a server was at most `length` ago.
 pub(super) fn renewed(moment: &Moment<'_>, me: NodeId, length: Span, look: &Cell) -> Vec<Bar> {
     let mut bars: Vec<Bar> = Vec::new();
-    for arrival in moment.past.arrivals(me).iter().filter(|it| is_of(it, &OF_LEADERS)) {
+    for arrival in of_leaders(moment, me, &moment.past.arrivals(me)) {
         let kept = bars.pop_if(|bar| bar.until.is_none_or(|until| arrival.time <= until));
         let mut bar = kept.unwrap_or_else(|| Bar::new(me, arrival.time, look.clone()));
         bar.until = Some(arrival.time + length).filter(|until| *until <= moment.now);

@@ -56,9 +56,8 @@ impl BallotTable<'_> {
         };
         let mut column = Column::new(heading, self.acceptors.iter().map(cell).collect());
         let choice = self.choices.iter().find(|choice| choice.ballot == ballot);
-        column.quorum = choice.map(|it| {
-            (self.rows(&it.acceptors), Phrase::new("is-chosen").with("value", it.value))
-        });
+        column.quorum = choice
+            .map(|it| (self.rows(&it.acceptors), Phrase::new("is-chosen").with("value", it.value)));
         column
     }
 }

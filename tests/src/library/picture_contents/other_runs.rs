@@ -1,0 +1,79 @@
+//! Pictures of runs that no story has.
+
+use crate::library::pictures::{go_to, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Subject};
+use faultline_lab::{Scenario, ScenarioFile, library_scenario, words};
+use serde_json::{Value, json};
+
+/// A story of the library with other values for some of its keys, at a time; `None` in a build
+/// without its protocol.
+fn changed(protocol: &str, story: &str, keys: &Value, time_us: u64) -> Option<Picture> {
+    words::id(&[protocol, "title"])?;
+    let scenario = library_scenario(protocol, story).expect("it is there");
+    let mut written = serde_json::to_value(scenario).expect("it can be written");
+    (written["steps"], written["expect"], written["scene"]) = (json!([]), json!([]), json!(""));
+    for (key, value) in keys.as_object().expect("they are a table") {
+        written[key] = value.clone();
+    }
+    let scenario: Scenario = serde_json::from_value(written).expect("it can be read");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(Point::new(1_000.0, 620.0)))
+}
+
+fn elect_n1() -> Value {
+    json!({ "at_us": 10_000, "do": "fire", "node": "n1", "timer": "election" })
+}
+
+#[test]
+fn many_routine_messages_stay_if_a_step_points_at_them() {
+    let heartbeat = json!({ "at_us": 70_000, "do": "fire", "node": "n1", "timer": "heartbeat" });
+    let keys = json!({
+        "config": { "servers": 50 },
+        "inputs": [elect_n1(), heartbeat],
+        "steps": [{ "at_us": 71_000, "text": "Look.", "point": { "on": ["n1>*"] } }],
+    });
+    let Some(picture) = changed("raft", "first-leader", &keys, 71_000) else { return };
+    let is_of_n1 = |it| matches!(it, Subject::Message(name) if name.from == NodeId(0));
+    assert!(picture.marks.iter().filter(|it| is_of_n1(it.subject)).count() >= 49);
+}
+
+#[test]
+fn a_heartbeat_of_an_old_term_renews_no_promise() {
+    // n3 begins a later term alone, and then hears n1 again.
+    let keys = json!({
+        "focus": "terms",
+        "config": { "servers": 3, "check_quorum": 1 },
+        "inputs": [
+            elect_n1(),
+            { "at_us": 100_000, "do": "cut", "groups": [["n1", "n2"], ["n3"]] },
+            { "at_us": 700_000, "do": "heal" },
+            { "at_us": 700_001, "do": "fire", "node": "n1", "timer": "heartbeat" },
+        ],
+    });
+    let Some(picture) = changed("raft", "first-leader", &keys, 718_000) else { return };
+    let of_n3 = texts(&picture, |it| it == Subject::InFigure(NodeId(2)));
+    let heard = words::plain("raft-picture-hears-leader");
+    assert_eq!(of_n3.iter().filter(|it| **it == heard).count(), 1, "only before the partition");
+}
+
+#[test]
+fn two_of_three_copies_are_not_up_to_date_if_a_write_needs_one() {
+    for (write_quorum, is_fresh) in [(1, false), (2, true)] {
+        let keys = json!({ "config": { "write_quorum": write_quorum, "read_quorum": 3 } });
+        let Some(picture) = changed("leaderless", "one-workload", &keys, 900_000) else { return };
+        assert_eq!(texts(&picture, |_| true).contains(&"2 copies: up to date"), is_fresh);
+    }
+}
+
+#[test]
+fn a_focus_may_be_written_with_capitals() {
+    if words::id(&["raft", "title"]).is_some() {
+        let text = "format = 1\nprotocol = \"raft\"\nversion = 3\nseed = 1\nfocus = \"Votes\"";
+        let scenario = ScenarioFile::from_toml(text).and_then(|file| file.scenario());
+        assert_eq!(scenario.expect("it is sound").staging.focus(), "votes");
+    }
+}
