@@ -173,7 +173,8 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
     let (log, end) = (run.play.run.log(), run.scene.moment.events);
     let since = |first: u32| (first..end).zip(log.iter_from(first));
     // Each message with the first sending of its target.
-    let (mut firsts, mut flights) = (Vec::new(), Vec::<(u32, Flight)>::new());
+    let mut firsts: Vec<(u32, Option<String>)> = Vec::new();
+    let mut flights: Vec<(u32, Flight)> = Vec::new();
     for (is_on_way, text) in step.worded_ways() {
         let mut sendings = Vec::new();
         for (event, record) in since(end.saturating_sub(LOOKBACK)) {
@@ -221,18 +222,17 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
                 },
             ));
         }
-        // Targets with the same words, such as the votes for a candidate, are one stage.
-        let (earlier, own) = flights.split_at_mut(before);
-        let same =
-            earlier.iter().find(|it| own.first().is_some_and(|own| own.1.words == it.1.words));
-        match same {
-            Some(same) => own.iter_mut().for_each(|it| it.0 = same.0),
-            None => firsts.extend(own.iter().any(|it| it.1.fate != Fate::Lost).then_some(first)),
+        let arrived = flights[before..].iter().find(|it| it.1.fate != Fate::Lost);
+        if let Some((_, flight)) = arrived {
+            let place = firsts.partition_point(|it| it.0 < first);
+            firsts.insert(place, (first, flight.words.clone()));
         }
     }
+    // Targets that say the same one after the other, such as votes for a candidate, are one stage.
+    firsts.dedup_by(|later, earlier| later.1 == earlier.1);
     let numbered = |(first, mut flight): (u32, Flight)| {
         if flight.fate != Fate::Lost && firsts.len() > 1 {
-            flight.fate = Fate::Arrived(Some(firsts.iter().filter(|it| **it <= first).count()));
+            flight.fate = Fate::Arrived(Some(firsts.iter().filter(|it| it.0 <= first).count()));
         }
         flight
     };

@@ -34,6 +34,14 @@ fn past_messages_are_drawn_again_and_numbered_in_the_order_of_their_sending() {
 }
 
 #[test]
+fn a_question_that_is_asked_again_after_an_answer_has_a_number_of_its_own() {
+    let on = ["n1>n2:www", "n2>n1:Ask", "n1>n3:www"];
+    let Some(picture) = pointed("dns", "where-is-it", 140_000, &on) else { return };
+    let numbers = on_links(&picture).into_iter().filter(|it| it.len() == 1);
+    assert_eq!(numbers.collect::<Vec<_>>(), ["1", "2", "3"]);
+}
+
+#[test]
 fn a_lost_message_says_what_it_carried_and_one_that_was_never_sent_is_not_drawn() {
     let on = ["n1>n4:Accept", "n2>n3:Prepare"];
     let Some(picture) = pointed("paxos", "adopted-value", 91_000, &on) else { return };
