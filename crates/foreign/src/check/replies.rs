@@ -1,0 +1,76 @@
+//! What single replies show: their form, echoes, and ids.
+
+use super::{Check, seconds};
+use crate::message::{excerpt, kind_of};
+use crate::verdict::Fault;
+use crate::workload::Workload;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The field that a reply must have, what it must be, and the test for that.
+type Form = (&'static str, &'static str, fn(&Value) -> bool);
+
+fn form(workload: Workload, kind: &str) -> Option<Form> {
+    match (workload, kind) {
+        (Workload::Echo, _) => Some(("echo", "field", |_| true)),
+        (Workload::UniqueIds, _) => Some(("id", "field", |_| true)),
+        (Workload::Broadcast, "read") => Some(("messages", "list", Value::is_array)),
+        (Workload::GCounter, "read") => Some(("value", "number", Value::is_number)),
+        (Workload::LinKv, "read") => Some(("value", "field", |_| true)),
+        _ => None,
+    }
+}
+
+pub(super) fn check_forms(check: &mut Check<'_>, workload: Workload) {
+    for (place, operation) in check.history.iter().enumerate() {
+        let (Some(reply), kind) = (&operation.reply, operation.kind()) else { continue };
+        let lack = match (operation.result(), form(workload, kind)) {
+            (Some(_), Some((field, what, fits))) if !reply.get(field).is_some_and(fits) => {
+                format!("it has no {what} “{field}”")
+            }
+            (Some(_), _) => continue,
+            (None, _) if operation.error_code().is_some() => continue,
+            (None, _) if kind_of(reply) == "error" => "an error needs a number “code”".to_owned(),
+            (None, _) => format!("its type must be “{kind}_ok” or “error”"),
+        };
+        let (node, reply) = (&operation.node, excerpt(&reply.to_string()));
+        let text = format!("{node} answers {kind} with {reply}, but {lack}.");
+        check.blame(Fault::Malformed, place, None, text);
+    }
+}
+
+pub(super) fn check_echoes(check: &mut Check<'_>) -> Value {
+    let mut wrong = 0;
+    for (place, operation, echo) in check.results("echo", "echo") {
+        let sent = &operation.request["echo"];
+        if echo != sent {
+            let (node, echo) = (&operation.node, excerpt(&echo.to_string()));
+            let text = format!("{node} was sent {sent}, and echoes {echo}.");
+            check.blame(Fault::WrongEcho, place, None, text);
+            wrong += 1;
+        }
+    }
+    json!({ "error-count": wrong })
+}
+
+pub(super) fn check_ids(check: &mut Check<'_>) -> Value {
+    let mut given: BTreeMap<String, usize> = BTreeMap::new();
+    let mut acknowledged = 0;
+    for (place, _, id) in check.results("generate", "id") {
+        acknowledged += 1;
+        let other = *given.entry(id.to_string()).or_insert(place);
+        if other != place {
+            let is_later = check.history[place].last_us() >= check.history[other].last_us();
+            let (first, second) = if is_later { (other, place) } else { (place, other) };
+            let (before, node) = (&check.history[first], &check.history[second].node);
+            let (id, time) = (excerpt(&id.to_string()), seconds(before.last_us()));
+            let text = format!("{node} gives the id {id}, which {} gave at {time}.", before.node);
+            check.blame(Fault::DuplicateId, second, Some(first), text);
+        }
+    }
+    json!({
+        "attempted-count": check.of_kind("generate").count(),
+        "acknowledged-count": acknowledged,
+        "duplicated-count": acknowledged - given.len(),
+    })
+}

@@ -1,0 +1,85 @@
+//! What holds for every workload: how many requests succeed, and at the cost of how many messages.
+
+use super::{Check, Demands};
+use crate::message::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use crate::message::excerpt;
+use crate::operation::{Operation, Outcome};
+use crate::verdict::Fault;
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+
+pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u64) {
+    let history = check.history;
+    let mut by_kind: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
+    for operation in history {
+        by_kind.entry(operation.kind()).or_default().push(operation);
+    }
+    let mut works = !history.is_empty();
+    if !works {
+        check.report(Fault::Undecided, "No client has asked for anything.".to_owned());
+    }
+    for (kind, operations) in &by_kind {
+        if !operations.iter().any(|it| is_served(it)) {
+            works = false;
+            let first = history.iter().position(|it| it.kind() == *kind).unwrap_or(0);
+            let text = format!("No {kind} has succeeded. {}", why_not(&history[first]));
+            check.blame(Fault::Undecided, first, None, text);
+        }
+    }
+    let mut stats = counts(&history.iter().collect::<Vec<_>>());
+    let each = by_kind.iter().map(|(kind, operations)| ((*kind).to_owned(), counts(operations)));
+    stats["by-f"] = each.collect::<Map<_, _>>().into();
+    stats["valid?"] = works.into();
+    check.verdict.figures.insert("stats".to_owned(), stats);
+    check_availability(check, demands.availability_ppm);
+    let count = history.len() as u64;
+    if let Some(allowed) = demands.messages_per_operation_max
+        && server_messages > allowed.saturating_mul(count)
+    {
+        let text = format!(
+            "The nodes have sent {server_messages} messages for {count} operations; \
+             {allowed} for each are allowed."
+        );
+        check.report(Fault::TooCostly, text);
+    }
+}
+
+/// Whether the node has done what was asked. To find no key, or another value, is a result too.
+fn is_served(operation: &Operation) -> bool {
+    let is_result =
+        matches!(operation.error_code(), Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED));
+    operation.result().is_some() || (is_result && operation.request.get("key").is_some())
+}
+
+fn why_not(operation: &Operation) -> String {
+    let Operation { node, client, reply, .. } = operation;
+    match reply {
+        Some(reply) => format!("{node} answers {client} with {}.", excerpt(&reply.to_string())),
+        None => format!("{client} has had no reply from {node}."),
+    }
+}
+
+fn counts(operations: &[&Operation]) -> Value {
+    let count = |outcome| operations.iter().filter(|it| it.outcome() == outcome).count();
+    json!({
+        "count": operations.len(),
+        "ok-count": count(Outcome::Ok),
+        "fail-count": count(Outcome::Failed),
+        "info-count": count(Outcome::Unknown),
+    })
+}
+
+fn check_availability(check: &mut Check<'_>, demanded_ppm: u32) {
+    let history = check.history;
+    let (count, served) = (history.len(), history.iter().filter(|it| is_served(it)).count());
+    let is_enough = served as u64 * 1_000_000 >= count as u64 * u64::from(demanded_ppm);
+    if let Some(first) = history.iter().position(|it| !is_served(it)).filter(|_| !is_enough) {
+        let needed = (count as u64 * u64::from(demanded_ppm)).div_ceil(1_000_000);
+        let why = why_not(&history[first]);
+        let text = format!("Of {count} requests {served} have succeeded, and {needed} must. {why}");
+        check.blame(Fault::Unavailable, first, None, text);
+    }
+    let fraction = if count == 0 { 1.0 } else { served as f64 / count as f64 };
+    let figures = json!({ "valid?": is_enough, "ok-fraction": fraction });
+    check.verdict.figures.insert("availability".to_owned(), figures);
+}

@@ -1,0 +1,25 @@
+//! What page and terminal share when they run code that is not ours: Maelstrom's node protocol,
+//! the requests of its workloads, its services, the checkers, and recordings.
+//!
+//! It **never** knows the simulator, a process or a clock. Time and random draws are arguments, so
+//! the same code serves a run in virtual time and a test in real time.
+
+#![forbid(unsafe_code)]
+
+pub mod host;
+mod message;
+mod operation;
+mod topology;
+mod workload;
+mod service;
+mod verdict;
+mod check;
+pub mod recording;
+
+pub use check::{Demands, check};
+pub use message::{LINE_BYTES_MAX, Message, error_body, error_code, excerpt};
+pub use operation::{Operation, Outcome};
+pub use service::{Service, ServiceKind};
+pub use topology::Topology;
+pub use verdict::{FINDINGS_MAX, Fault, Finding, Validity, Verdict};
+pub use workload::{Requests, Workload};
