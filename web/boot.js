@@ -22,6 +22,7 @@ const loader = globalThis.faultlineLoader = {
     return response.arrayBuffer();
   },
   text: async (name) => new TextDecoder().decode(await loader.read(name)),
+  editor: () => import(new URL("editor.js", location.href)),
   query: () => location.search,
   fragment: () => location.hash,
   singleFile: () => loader.text("faultline.html"),

@@ -11,6 +11,8 @@ interface Loader {
   /** A file of the page, unpacked. */
   read(name: string): Promise<ArrayBuffer>;
   text(name: string): Promise<string>;
+  /** Runs the script of the editor, which defines `FaultlineEditor`. */
+  editor(): Promise<unknown>;
   /** The options and the link, with or without `?` and `#`. */
   query(): string;
   fragment(): string;
@@ -43,6 +45,7 @@ interface Site {
 /** What `offline.js` gives. */
 interface OfflineCopy {
   keepArrived(): Promise<void>;
+  keep(name: string): Promise<void>;
   status(wantsEverything: boolean): Promise<OfflineStatus>;
 }
 

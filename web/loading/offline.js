@@ -123,7 +123,8 @@ class Copy {
 
   /** @param {string} name */
   async keep(name) {
-    const isPacked = name in MANIFEST.bytes;
+    // The browser loads a script itself, and would not unpack it.
+    const isPacked = name in MANIFEST.bytes && !name.endsWith(".js");
     const response = await (isPacked ? this.site.request(name) : fetch(name));
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
     await this.cache.put(name, response);

@@ -55,6 +55,11 @@ globalThis.faultlineLoader = {
     faultlineLoader.stop?.("This file is damaged", "Ask for a new copy, or save it again.");
     return new Promise(() => {});
   },
+  async editor() {
+    // The policy allows this text by its hash.
+    const text = new TextDecoder().decode(await read("editor.js"));
+    document.head.append(Object.assign(document.createElement("script"), { text }));
+  },
   // The first of two options with one name counts.
   query: () => [location.search, options].filter(Boolean).join("&"),
   fragment: () => location.hash || fragment,

@@ -225,6 +225,10 @@ globalThis.faultlineLoader = {
   },
   read: (name) => load(name.replace(/^concepts\//, conceptsFolder), (content) =>
     new Response(content).arrayBuffer()),
+  async editor() {
+    await importFile(setting("editor"));
+    keepOffline()?.then((it) => it?.keep(setting("editor"))).catch(() => {});
+  },
   singleFile: () => fetch("faultline.html").then((response) => response.text()),
   reloadIfUpdated,
   offline: async (wantsEverything) => (await keepOffline())?.status(wantsEverything),

@@ -1,7 +1,8 @@
-// The whole page as one HTML file. Its only script is classic and inline, and it requests nothing,
+// The whole page as one HTML file. Its scripts are classic and inline, and it requests nothing,
 // so it runs from a disk and in any frame.
 
-import { allowing, asClassic, joined, replaced, source } from "./tools.mjs";
+import { EDITOR } from "./editor.mjs";
+import { allowing, asClassic, gzip, joined, replaced, source } from "./tools.mjs";
 
 /** What the file opens. `crates/lab/src/export/single_file.rs` fills it. */
 const SLOT = '<script id="faultline-opens" type="application/json">{}</script>';
@@ -17,13 +18,14 @@ export async function singleFile({ html, names, styles, read, packed }) {
     asClassic(String(read(names.script))),
     source("web/boot.js"),
   ]);
-  const files = [...packed].map(([name, content]) => {
+  const files = [...packed, [EDITOR, await gzip(read(EDITOR))]].map(([name, content]) => {
     const file = name === names.program ? "page.wasm" : name;
     const base64 = content.toString("base64");
     return `<script type="application/gzip" data-file="${file}">${base64}</script>\n`;
   });
   const icon = `data:image/svg+xml;base64,${read(names.icon).toString("base64")}`;
   let page = allowing(allowing(html, "script", script), "style", styles);
+  page = allowing(page, "script", String(read(EDITOR)));
   page = replaced(page, " connect-src 'self';", "").replaceAll(" 'self'", "");
   page = replaced(page, `./${names.icon}`, icon);
   page = replaced(page, /<p class="slow-start">.*?<\/p>/, CUT_OFF);

@@ -3,9 +3,10 @@
 
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { EDITOR } from "./editor.mjs";
 import { stillPicture } from "./still-picture.mjs";
 import {
-  allowing, brotli, joined, minified, nameHash, replaced, requirePackage, source,
+  allowing, brotli, gzip, joined, minified, nameHash, replaced, requirePackage, source,
 } from "./tools.mjs";
 
 /** @typedef {import("./plain-page.mjs").PlainPage} PlainPage */
@@ -32,7 +33,9 @@ export async function writeSite(folder, page, chunks) {
     await Promise.all([brotli(program), stillPicture(page.html, plainScript, program)]);
   write(`${names.program}.br`, inBrotli);
   const { concepts, bytes } = writePacked(folder, page);
-  for (const name of [names.boot, names.script, names.styles]) rmSync(join(folder, name));
+  const editor = add("editor", "js", String(page.read(EDITOR)));
+  bytes[editor] = (await gzip(page.read(EDITOR))).length;
+  for (const name of [names.boot, names.script, names.styles, EDITOR]) rmSync(join(folder, name));
 
   const boot = await joined([source("web/loading/site.js"), source("web/boot.js")]);
   // A server's own policy may forbid what is inline. Then the same comes from files.
@@ -50,7 +53,8 @@ export async function writeSite(folder, page, chunks) {
   const offline = add("offline", "js", release + await minified(keeper, true));
   write("service-worker.js", await joined([source("web/loading/service-worker.js")]));
 
-  const settings = { script, program: names.program, bytes: program.length, concepts, offline };
+  const settings =
+    { script, program: names.program, bytes: program.length, concepts, offline, editor };
   const head = [
     ...Object.entries(settings).map(([key, it]) => `<meta name="page-${key}" content="${it}"/>`),
     `<script>${boot}</script><style>${styles}</style>`,
@@ -87,13 +91,13 @@ function writePacked(folder, { packed }) {
 
 /**
  * What is kept after a visit without being asked for: all that belongs to the first protocol's
- * page. Other protocols, swarms and the pages of concepts are kept when they are opened.
+ * page. Other protocols, swarms, the editor and the pages of concepts are kept when they are opened.
  * @type {(bytes: Record<string, number>, chunks: string) => string[]}
  */
 function basicFiles(bytes, chunks) {
   const catalogue = requirePackage("smol-toml").parse(source("crates/protocols/catalogue.toml"));
   const protocols = catalogue.protocol.map((/** @type {{ id: string }} */ { id }) => id);
-  const later = [...protocols.slice(1), "swarms", "concepts"];
+  const later = [...protocols.slice(1), "swarms", "concepts", "code_panel"];
   const lines = chunks.trim().split("\n").map((line) => line.split(" "));
   const stems = lines.filter(([chunk]) => !later.includes(chunk))
     .flatMap((line) => line.slice(1).map((file) => file.replace(/^split_/, "")));
