@@ -12,7 +12,6 @@ mod check;
 mod course;
 mod draw;
 mod grade;
-pub mod history_file;
 mod linearize;
 mod link;
 mod list;
@@ -30,6 +29,7 @@ mod run_swarm;
 mod sweep;
 
 use faultline_lab::nearest_first;
+pub use faultline_traces::history_file;
 #[doc(hidden)]
 pub use former_names::*;
 use lexopt::{Arg, Parser};

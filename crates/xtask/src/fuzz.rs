@@ -5,8 +5,18 @@ use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The parsers, as `tests/fuzz/targets` has them.
-const TARGETS: [&str; 9] =
-    ["link", "scenario", "toml", "history", "message", "query", "arguments", "course", "receipt"];
+const TARGETS: [&str; 10] = [
+    "link",
+    "scenario",
+    "toml",
+    "history",
+    "message",
+    "query",
+    "arguments",
+    "course",
+    "receipt",
+    "trace",
+];
 const DEFAULT_SECONDS: u64 = 60;
 /// The limits for one input: seconds, and megabytes.
 const TIMEOUT_FLAG: &str = "-timeout=10";

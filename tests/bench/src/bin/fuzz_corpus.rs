@@ -53,6 +53,16 @@ fn main() -> io::Result<()> {
         include_str!("../../../histories/list.json"),
     ];
     write(&folder.join("history"), histories.map(str::to_owned).iter())?;
+    let traces = [
+        "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nhears\n",
+        "(?<host>\\w+) (?<clock>{.*}) (?<event>.*)\n^=(?<trace>.*)\n=x\na {\"a\":1} asks\n",
+        r#"[{"traceId":"1","id":"2","timestamp":9,"duration":9,"kind":"CLIENT"},
+            {"traceId":"1","id":"3","parentId":"2","localEndpoint":{"serviceName":"a"}}]"#,
+        r#"{"spans":[{"traceID":"1","spanID":"2","startTime":1,"references":[{"spanID":"2"}]}]}"#,
+        r#"{"resourceSpans":[{"scopeSpans":[{"spans":[{"startTimeUnixNano":"1000"}]}]}]}"#,
+    ];
+    let traces: Vec<String> = traces.iter().chain(&histories).map(|it| (*it).to_owned()).collect();
+    write(&folder.join("trace"), traces.iter())?;
     let courses = [
         include_str!("../../../../examples/course.toml"),
         include_str!("../../../courses/course.toml"),

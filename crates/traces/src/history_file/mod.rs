@@ -8,7 +8,7 @@ mod pairs;
 
 pub use pairs::PairEvidence;
 
-use faultline_lab::check::{History, HistoryError, HistoryLine, LineKind, Model, OpFunction};
+use faultline_check::{History, HistoryError, HistoryLine, LineKind, Model, OpFunction};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -64,7 +64,23 @@ struct Entry {
     number: u32,
     /// The line in which it ends.
     line: u32,
+    /// Its time, if it is EDN that has one.
+    time_ns: Option<u64>,
     content: HistoryLine,
+}
+
+/// An entry of a client with its meaning.
+pub(crate) struct TimedLine {
+    /// Its place among all entries, from 1.
+    pub(crate) number: u32,
+    line: u32,
+    pub(crate) time_ns: Option<u64>,
+    pub(crate) content: HistoryLine,
+}
+
+/// Whether a text begins as a history in one of the formats does.
+pub(crate) fn is_history(text: &str) -> bool {
+    HistoryFormat::of(text).is_some()
 }
 
 impl HistoryFormat {
@@ -189,20 +205,28 @@ impl HistoryFile {
             Some(value) => History::with_initial(meaning.model, value.clone())?,
             None => History::new(meaning.model),
         };
-        let mut entries = self.entries.clone();
-        if meaning.pairs_have_keys {
-            pairs::split(&mut entries)?;
-        }
-        for Entry { number, line, mut content } in entries {
-            if meaning.failed_cas == FailedCas::Nothing {
-                // A failure with an error says nothing about the value.
-                content.error.get_or_insert(Value::Null);
-            }
+        for TimedLine { number, line, content, .. } in self.lines(meaning)? {
             history.skip_to(number - 1);
             history.push_from_line(line, content)?;
         }
         history.skip_to(self.count);
         Ok(history)
+    }
+
+    /// The entries of its clients under an interpretation.
+    pub(crate) fn lines(&self, meaning: &Interpretation) -> Result<Vec<TimedLine>, HistoryError> {
+        let mut entries = self.entries.clone();
+        if meaning.pairs_have_keys {
+            pairs::split(&mut entries)?;
+        }
+        let line = |Entry { number, line, time_ns, mut content }| {
+            if meaning.failed_cas == FailedCas::Nothing && content.kind == LineKind::Fail {
+                // A failure with an error says nothing about the value.
+                content.error.get_or_insert(Value::Bool(true));
+            }
+            TimedLine { number, line, time_ns, content }
+        };
+        Ok(entries.into_iter().map(line).collect())
     }
 
     /// How many lines the first so many entries take, and whether the next begins in the last.
@@ -224,7 +248,7 @@ impl HistoryFile {
         if self.count > History::LINES_MAX {
             return Err(error(line, format!("a history has at most {} lines", History::LINES_MAX)));
         }
-        self.entries.push(Entry { number: self.count, line, content });
+        self.entries.push(Entry { number: self.count, line, time_ns: None, content });
         Ok(())
     }
 }

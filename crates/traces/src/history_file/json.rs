@@ -1,7 +1,7 @@
 //! Histories in JSON.
 
 use super::{HistoryFile, LineCounter, error};
-use faultline_lab::check::{HistoryError, HistoryLine};
+use faultline_check::{HistoryError, HistoryLine};
 use serde_json::Deserializer;
 use serde_json::value::RawValue;
 

@@ -2,7 +2,7 @@
 //! at once. A list of two is a value as well, so the history has to show which is meant.
 
 use super::{Entry, completions, error};
-use faultline_lab::check::{HistoryError, HistoryLine, LineKind, OpFunction};
+use faultline_check::{HistoryError, HistoryLine, LineKind, OpFunction};
 use serde_json::Value;
 
 /// What speaks for values that are pairs `[key value]`.

@@ -2,7 +2,7 @@
 
 use super::edn_forms::Forms;
 use super::{Entry, HistoryFile, LineCounter, completions, edn_value, error};
-use faultline_lab::check::{HistoryError, HistoryLine, LineKind, OpFunction};
+use faultline_check::{HistoryError, HistoryLine, LineKind, OpFunction};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -18,6 +18,7 @@ struct Fields<'t> {
     key: Option<&'t str>,
     value: Option<&'t str>,
     error: Option<&'t str>,
+    time: Option<&'t str>,
 }
 
 /// Reads maps or records: one after the other, or in one list or vector.
@@ -27,9 +28,12 @@ pub(super) fn read_edn(text: &str, file: &mut HistoryFile) -> Result<(), History
     let list = list.map_err(|what| error(lines.line_of(forms.rest), what))?;
     while forms.has_form().map_err(|what| error(lines.line_of(forms.rest), what))? {
         let first_line = lines.line_of(forms.rest);
-        let content = read_map(&mut forms).and_then(|fields| fields.content());
-        let content = content.map_err(|what| error(first_line, what))?;
+        let fields = read_map(&mut forms).map_err(|what| error(first_line, what))?;
+        let content = fields.content().map_err(|what| error(first_line, what))?;
         file.push(lines.line_of(forms.rest), content)?;
+        if let Some(entry) = file.entries.last_mut().filter(|entry| entry.number == file.count) {
+            entry.time_ns = fields.time.and_then(|time| time.parse().ok());
+        }
     }
     let closed = list.map_or(Ok(()), |closing| forms.leave(closing));
     closed
@@ -58,6 +62,10 @@ fn read_map<'t>(forms: &mut Forms<'t>) -> Result<Fields<'t>, String> {
             ":key" => &mut fields.key,
             ":value" => &mut fields.value,
             ":error" => &mut fields.error,
+            ":time" => {
+                fields.time = Some(value);
+                continue;
+            }
             _ => continue,
         };
         if field.replace(value).is_some() {

@@ -1,0 +1,58 @@
+//! The regular expressions of ShiViz, which are JavaScript's and come from strangers. They run in
+//! an engine that never backtracks.
+
+use faultline_foreign::excerpt;
+use regex_lite::{Regex, RegexBuilder};
+
+/// How many bytes an expression may have.
+const BYTES_MAX: usize = 1_000;
+/// How many bytes it may take when it is compiled. The time of a search grows with that.
+const COMPILED_BYTES_MAX: usize = 50_000;
+
+/// An expression that finds the entries of a log.
+pub(super) fn for_entries(source: &str) -> Result<Regex, String> {
+    let expression = compile(source)?;
+    let has = |group: &&str| expression.capture_names().any(|name| name == Some(group));
+    match ["host", "clock", "event"].into_iter().find(|group| !has(group)) {
+        Some(group) => Err(format!("the expression lacks the group (?<{group}>…)")),
+        None => Ok(expression),
+    }
+}
+
+pub(super) fn compile(source: &str) -> Result<Regex, String> {
+    if source.len() > BYTES_MAX {
+        return Err(format!("an expression has at most {BYTES_MAX} bytes"));
+    }
+    let mut builder = RegexBuilder::new(&translate(source));
+    let built = builder.multi_line(true).size_limit(COMPILED_BYTES_MAX).build();
+    built.map_err(|error| format!("the expression {} cannot be used: {error}", excerpt(source)))
+}
+
+/// Escapes what JavaScript takes literally: a brace that counts nothing, and some signs in a class.
+fn translate(source: &str) -> String {
+    let source = source.replace("[^]", r"[\s\S]");
+    let (mut translated, mut is_in_class) = (String::new(), false);
+    let mut letters = source.char_indices();
+    while let Some((at, letter)) = letters.next() {
+        match letter {
+            '\\' => match letters.next() {
+                Some((_, sign @ ('<' | '>'))) => translated.push(sign),
+                escaped => translated.extend([letter].into_iter().chain(escaped.map(|it| it.1))),
+            },
+            '[' | '&' | '~' if is_in_class => translated.extend(['\\', letter]),
+            '{' if !is_in_class && !is_count(&source[at + 1..]) => translated.push_str(r"\{"),
+            _ => {
+                is_in_class = letter == '[' || (is_in_class && letter != ']');
+                translated.push(letter);
+            }
+        }
+    }
+    translated
+}
+
+/// Whether this follows the brace of `{2}`, `{2,}` or `{2,5}`.
+fn is_count(rest: &str) -> bool {
+    let inside = rest.split_once('}').map_or("", |(inside, _)| inside);
+    inside.starts_with(|first: char| first.is_ascii_digit())
+        && inside.chars().all(|letter| letter.is_ascii_digit() || letter == ',')
+}

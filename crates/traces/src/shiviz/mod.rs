@@ -1,0 +1,113 @@
+//! Logs with vector clocks, as ShiViz reads and GoVector writes them.
+
+mod entries;
+mod expression;
+mod messages;
+
+use crate::{Imported, NEEDS_EXPRESSION, Options, chosen_run};
+use entries::Entries;
+use faultline_foreign::excerpt;
+use faultline_foreign::recording::Recording;
+use regex_lite::Regex;
+
+/// The expressions of GoVector and of ShiViz. Their logs are read line by line, which is quicker.
+const USUAL: [&str; 3] = [
+    r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)",
+    r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)",
+    r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})",
+];
+
+/// A part of a log.
+#[derive(Clone, Copy)]
+struct Part<'t> {
+    text: &'t str,
+    /// The number of its first line in the file.
+    line: usize,
+    /// The line before it, which names it.
+    heading: &'t str,
+}
+
+/// Whether the beginning of a text has an expression, or a vector clock.
+pub(crate) fn is_log(head: &str) -> bool {
+    let is_clock = |rest: &str| {
+        let clock = rest.split_once('}').map_or("", |(inside, _)| inside);
+        let is_entry = |entry: &str| {
+            let count = entry.trim().strip_prefix(['"', '\\']).and_then(|it| it.rsplit_once(':'));
+            count.is_some_and(|(_, count)| count.trim().parse::<u64>().is_ok())
+        };
+        clock.split(',').all(is_entry)
+    };
+    head.contains("(?<clock>")
+        || head.lines().any(|line| entries::clock_line(line).is_some())
+        || head.split('{').skip(1).any(is_clock)
+}
+
+pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let (own_expression, own_delimiter, log) = split_header(&text);
+    let source = options.expression.as_deref().or(own_expression);
+    let expression = source.filter(|it| !USUAL.contains(it)).map(expression::for_entries);
+    let expression = expression.transpose()?;
+    let delimiter = options.delimiter.as_deref().or(own_delimiter).map(expression::compile);
+    let runs = split_runs(log, delimiter.transpose()?.as_ref());
+    let run = runs[chosen_run(options.run, runs.len())?];
+    let entries = match &expression {
+        Some(expression) => Entries::matched(run, expression)?,
+        None => Entries::in_lines(run, source.map(|source| source == USUAL[2]))?,
+    };
+    if entries.list.is_empty() {
+        return Err(match source {
+            Some(source) => format!("the expression {} matches no entry", excerpt(source)),
+            None => format!("{NEEDS_EXPRESSION}, with the groups host, clock and event"),
+        });
+    }
+    let mut recording = Recording::new(title, "shiviz");
+    recording.is_timed = false;
+    if runs.len() > 1 {
+        let (number, count) = (options.run.unwrap_or(1), runs.len());
+        let heading = excerpt(run.heading.trim_matches(['=', ' ']));
+        let heading = if heading.is_empty() { heading } else { format!(": {heading}") };
+        recording.remarks.push(format!("This is run {number} of {count} in the log{heading}."));
+    }
+    let events = entries.list.len();
+    messages::record(entries, &mut recording)?;
+    Ok(Imported { recording, events, runs: runs.len() })
+}
+
+/// The expression in the first line, the delimiter in the second, and the log after them.
+fn split_header(text: &str) -> (Option<&str>, Option<&str>, Part<'_>) {
+    let start = text.trim_start();
+    let (first, rest) = start.split_once('\n').unwrap_or((start, ""));
+    let from = |at: usize| Part {
+        text: &text[at..],
+        line: text[..at].matches('\n').count() + 1,
+        heading: "",
+    };
+    if !first.contains("(?<clock>") {
+        return (None, None, from(0));
+    }
+    let (second, after) = rest.split_once('\n').unwrap_or((rest, ""));
+    let is_delimiter = second.contains("(?<trace>") || second.starts_with('^');
+    let log = if is_delimiter { after } else { rest };
+    (Some(first.trim()), is_delimiter.then(|| second.trim()), from(text.len() - log.len()))
+}
+
+/// The parts between delimiters that have a brace, as a clock does; at least one part.
+fn split_runs<'t>(log: Part<'t>, delimiter: Option<&Regex>) -> Vec<Part<'t>> {
+    let is_delimiter = |line: &str| match delimiter {
+        Some(delimiter) => delimiter.is_match(line),
+        None => line.starts_with("=== ") && line.ends_with(" ==="),
+    };
+    let (mut runs, mut open, mut start, mut at) = (Vec::new(), log, 0, 0);
+    for (number, line) in (log.line..).zip(log.text.split_inclusive('\n')) {
+        if is_delimiter(line.trim_end()) {
+            runs.push(Part { text: &log.text[start..at], ..open });
+            open = Part { line: number + 1, heading: line.trim(), ..log };
+            start = at + line.len();
+        }
+        at += line.len();
+    }
+    runs.push(Part { text: &log.text[start..], ..open });
+    runs.retain(|run| run.text.contains('{'));
+    if runs.is_empty() { vec![log] } else { runs }
+}
