@@ -159,3 +159,5 @@ balancer-picture-capacity = { $count ->
    *[other] { $count } servers can do { $rate } requests a second
 }
 balancer-picture-done = done
+balancer-picture-is-up-and-unused = not used, although up again
+balancer-picture-travels = in transit

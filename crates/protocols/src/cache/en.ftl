@@ -72,7 +72,7 @@ cache-request-write = { $client } changes page { $page } at { $node }.
     .short = write page { $page }
 
 cache-answer-page = the page
-    .short = has the page
+    .short = got it
 cache-answer-written = stored
 
 cache-property-never-too-old = Never older than its time to live
@@ -167,3 +167,21 @@ cache-picture-smaller = If { $count } places
 cache-picture-if-unused = If LRU
 cache-picture-if-oldest = If FIFO
 cache-picture-misses = misses
+cache-picture-focus-fetches = Hits, misses and fetches over time
+cache-picture-has-copy = has a copy
+cache-picture-own-copy = copy
+cache-picture-fetch = fetch { $number }
+cache-picture-from-origin = from { $origin }
+cache-picture-from-copy = from its copy
+cache-picture-some-hit = { $count ->
+    [one] hit: no wait
+   *[other] { $count } hits: no wait
+    }
+cache-picture-some-miss = { $count ->
+    [one] miss: { $millis } ms
+   *[other] { $count } misses: up to { $millis } ms
+    }
+cache-picture-some-join = { $count ->
+    [one] 1 more waits for it
+   *[other] { $count } more wait for it
+    }

@@ -230,3 +230,5 @@ leaderless-picture-answer = { $kind ->
     }
 leaderless-picture-no-answer = waiting
 leaderless-picture-timeout = timeout
+leaderless-picture-is-behind = out of date
+leaderless-picture-was-behind = was out of date

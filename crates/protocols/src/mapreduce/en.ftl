@@ -169,3 +169,6 @@ mapreduce-picture-one-word = One word: “{ $word }” is in the text { $count }
 mapreduce-picture-times = { $count } × “{ $word }”
 mapreduce-picture-should-be = should be { $count }
 mapreduce-picture-focus-word = One word
+mapreduce-picture-focus-pieces = The pieces over time
+mapreduce-picture-pieces = Who counts which piece of the text
+mapreduce-picture-piece = “{ $text }”

@@ -218,3 +218,15 @@ shop-picture-breaker-is-closed = breaker closed
 shop-picture-breaker-is-open = breaker open
 shop-picture-times-out = timeout
 shop-picture-is-blocked = blocked
+shop-picture-focus-workers = The workers of the gateway
+shop-picture-at-gateway = Requests at Gateway
+shop-picture-in-work = worker
+shop-picture-in-queue = waits
+shop-picture-more = +{ $count }
+shop-picture-needs-payment = needs Payment
+shop-picture-needs-no-payment = does not
+shop-picture-calls-wait = { $count ->
+    [one] 1 waits
+   *[other] { $count } wait
+    }
+shop-picture-the-workers = being served

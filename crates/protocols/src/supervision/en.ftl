@@ -173,3 +173,5 @@ supervision-picture-restarts = restart { $count }
 supervision-picture-gives-up = gives up
 supervision-picture-over-limit = over the limit of { $limit }
 supervision-picture-works-on-faulty = on faulty order { $order }
+supervision-picture-focus-restarts = The restarts over time
+supervision-picture-runs-afresh = runs afresh

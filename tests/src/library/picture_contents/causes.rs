@@ -25,11 +25,40 @@ fn the_cause_stands_beside_its_effect() {
         ("rpc", "back-off", 3_050_000, "payments stop", 1),
         ("balancer", "four-small", 850_000, "4 servers can do 100 requests a second", 1),
         ("balancer", "four-small", 1_350_000, "3 servers can do 75 requests a second", 1),
+        ("cache", "miss-and-hit", 380_000, "miss: 160 ms", 1),
+        ("cache", "miss-and-hit", 380_000, "2 hits: no wait", 1),
+        ("cache", "near-and-far", 800_000, "London: from its copy", 1),
+        ("cache", "all-at-once", 1_500_000, "fetch 8", 1),
+        ("cache", "coalescing", 1_160_000, "fetch 1", 1),
+        ("cache", "coalescing", 1_160_000, "fetch 2", 0),
+        ("queue", "burst", 730_000, "+15", 1),
+        ("queue", "burst", 1_660_000, "+9", 2),
+        ("shop", "slow-payment", 3_150_000, "look", 3),
+        ("shop", "slow-payment", 3_150_000, "4 wait", 2),
+        ("leaderless", "fast-or-fresh", 399_000, "out of date", 1),
+        ("leaderless", "two-of-three", 185_000, "was out of date", 1),
+        ("mapreduce", "eight-machines", 90_000, "“a woodchuck chuck”", 1),
+        ("supervision", "one-for-all", 390_000, "runs afresh", 3),
+        ("supervision", "one-for-all", 390_000, "I have failed", 1),
         ("supervision", "comes-back", 305_000, "on faulty order 2", 1),
     ];
     for (protocol, story, time_us, text, times) in cases {
         let Some(picture) = picture_at(protocol, story, time_us) else { continue };
         assert_eq!(count(&picture, text), times, "{protocol}/{story}: {text}");
+    }
+}
+
+#[test]
+fn the_estimate_of_calls_without_back_off_is_near_the_run_without_it() {
+    let rate = |story, name: &str, time_us| {
+        let picture = picture_at("rpc", story, time_us)?;
+        let mut all = texts(&picture, |_| true).into_iter();
+        Some(all.find_map(|it| it.strip_prefix(name)?.parse::<u32>().ok()).expect("it is named"))
+    };
+    for time_us in [1_710_000, 2_400_000, 3_050_000] {
+        let Some(real) = rate("retry-storm", "calls with retries: ", time_us) else { return };
+        let estimate = rate("back-off", "without (estimate): ", time_us).expect("it has rpc");
+        assert!(real.abs_diff(estimate) <= 2, "{time_us}: {real}, {estimate}");
     }
 }
 
@@ -54,7 +83,8 @@ fn the_caches_to_compare_with_remember_as_long_as_the_real_one() {
 
 #[test]
 fn a_shop_counts_requests_that_have_been_open_for_long() {
-    let keys = json!({ "load": { "every_us": 5_000, "node": "n1", "timeout_us": 60_000_000 } });
+    let load = json!({ "every_us": 5_000, "node": "n1", "timeout_us": 60_000_000 });
+    let keys = json!({ "load": load, "focus": "waiting" });
     let Some(picture) = changed("shop", "slow-payment", &keys, 3_000_000) else { return };
     let all = texts(&picture, |it| it == Subject::Figure);
     let open = all.iter().filter_map(|it| it.split_once(": ")?.1.parse::<u64>().ok());

@@ -1,5 +1,6 @@
 //! The pictures of keys, trees and batches.
 
+use super::other_runs::changed;
 use crate::library::pictures::{picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
@@ -67,7 +68,8 @@ fn two_merkle_trees_differ_only_on_the_way_to_the_key_that_was_written() {
 
 #[test]
 fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
-    let Some(picture) = picture_at("mapreduce", "lost-output", 250_000) else { return };
+    let keys = serde_json::json!({ "focus": "" });
+    let Some(picture) = changed("mapreduce", "lost-output", &keys, 250_000) else { return };
     let count = |text| places(&picture, text).len();
     assert_eq!(["lost with Worker C", "has read 6 of 8 maps"].map(count), [2, 2]);
     assert_eq!(count("wood 3, woodchuck 2"), 1);

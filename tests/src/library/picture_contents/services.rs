@@ -1,8 +1,10 @@
 //! The pictures of services.
 
+use super::other_runs::changed;
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
 use faultline_lab::picture::{Picture, Subject};
+use serde_json::json;
 
 /// The texts on the card of `n1`, `n2` and so on, with bars between them.
 fn card(picture: &Picture, number: u32) -> String {
@@ -61,7 +63,8 @@ fn a_cache_shows_its_places_and_how_often_other_caches_would_miss() {
 #[test]
 fn a_stampede_is_eight_waits_which_coalescing_makes_short() {
     for (story, longest) in [("all-at-once", 410), ("coalescing", 75)] {
-        let Some(picture) = picture_at("cache", story, 1_500_000) else { return };
+        let keys = json!({ "focus": "waits" });
+        let Some(picture) = changed("cache", story, &keys, 1_500_000) else { return };
         let millis = |text: &&str| text.strip_suffix(" ms")?.parse::<u32>().ok();
         let waits: Vec<u32> = figure(&picture).iter().filter_map(millis).collect();
         assert_eq!((waits.len(), waits.iter().max()), (8, Some(&longest)));
@@ -118,9 +121,9 @@ fn a_broker_shows_what_it_keeps_and_a_subscriber_what_it_got() {
 fn mail_is_shown_at_the_server_that_is_responsible_for_it() {
     let Some(picture) = picture_at("mail", "until-morning", 501_000) else { return };
     assert_eq!([1, 2, 3].map(|it| card(&picture, it).contains("keeps")), [false, true, false]);
-    assert_eq!(figure(&picture).iter().filter(|it| **it == "on disk").count(), 2);
+    assert_eq!(figure(&picture).iter().filter(|it| **it == "keeps it on disk").count(), 2);
     let Some(picture) = picture_at("mail", "deleted-too-soon", 600_000) else { return };
-    assert!(!figure(&picture).contains(&"on disk"));
+    assert!(!figure(&picture).contains(&"keeps it on disk"));
 }
 
 #[test]

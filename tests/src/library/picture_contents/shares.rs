@@ -111,7 +111,7 @@ fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
 #[test]
 fn only_the_server_that_missed_its_checks_is_out_of_use() {
     let Some(picture) = picture_at("balancer", "never-back", 740_000) else { return };
-    let is_unused = |server| of_node(&picture, server).contains(&"not used");
+    let is_unused = |server| of_node(&picture, server).contains(&"not used, although up again");
     assert_eq!([2, 3, 4, 5].map(is_unused), [false, true, false, false]);
     assert!(on_link(&picture, 1, 3).contains(&"alive?"));
 }

@@ -55,5 +55,12 @@ pub(super) fn lanes(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
         let crash = crashes.iter().find(|it| it.1 == BALANCER && it.0 >= bar.from);
         bar.until = bar.until.into_iter().chain(crash.map(|it| it.0)).min();
     }
+    // A server that has restarted could be used again.
+    for bar in lanes.bars.iter_mut().filter(|bar| bar.until.is_none()) {
+        let has_crashed = crashes.iter().any(|it| it.1 == bar.node);
+        if has_crashed && moment.storages[bar.node.index()].node.is_some() {
+            bar.cell = Cell::new(Phrase::new("is-up-and-unused"), Tint::Warning, true);
+        }
+    }
     lanes
 }

@@ -1,10 +1,10 @@
 //! The figures: the queues, where each request went, how many were answered, and how soon.
 
-use super::Draw;
+use super::{Draw, OVERLOADED_MIN};
 use crate::balancer::config::BALANCER;
 use crate::balancer::forwarding::number;
 use crate::balancer::protocol_info::note;
-use crate::balancer::{Balancer, LoadBalancing, Node};
+use crate::balancer::{Balancer, Config, LoadBalancing, Node, Policy};
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::declare::service_cards::counted;
 use alloc::vec::Vec;
@@ -32,14 +32,21 @@ fn queue_of(moment: &Moment<'_>, node: NodeId) -> Vec<u32> {
     }
 }
 
+/// Whether the balancer picks by its own counts, and the servers have the only queues.
+pub(super) fn stay_short(config: &Config) -> bool {
+    config.policy == Policy::LeastRequests && !config.reported_loads && config.database.is_none()
+}
+
 /// A row for each queue, as long as it is.
-pub(super) fn queues(moment: &Moment<'_>, draw: Option<Draw>) -> Grid {
+pub(super) fn queues(moment: &Moment<'_>, balancer: Option<&Balancer>, draw: Option<Draw>) -> Grid {
     let workers: Vec<NodeId> = moment.members.iter().skip(1).map(|it| it.id).collect();
     let queues: Vec<Vec<u32>> = workers.iter().map(|it| queue_of(moment, *it)).collect();
     let mut grid = Grid::new(Phrase::new("queues"), &workers);
     let look = |id, tint| Cell::new(Phrase::new(id), tint, true);
     grid.key = Vec::from([look("in-work", Tint::Good), look("waits-in-queue", Tint::Hue(1))]);
-    grid.slots = if draw.is_some() || workers.len() > 8 { PLACES / 2 + 1 } else { PLACES };
+    let stay_short = stay_short(moment.config);
+    let is_narrow = draw.is_some() || workers.len() > 8 || stay_short;
+    grid.slots = if is_narrow { PLACES / 2 + 1 } else { PLACES };
     if workers.iter().any(|it| moment.config.work_of(*it) > moment.config.work) {
         let done = |node: &NodeId| match &moment.storages[node.index()].node {
             Some(Node::Worker(worker)) => Vec::from([Phrase::of(worker.done)]),
@@ -56,13 +63,34 @@ pub(super) fn queues(moment: &Moment<'_>, draw: Option<Draw>) -> Grid {
                     Cell::new(counted("more", rest), Tint::Warning, true)
                 }
                 _ if place == 0 => Cell::new(Phrase::of(*request), Tint::Good, true),
+                _ if queue.len() >= OVERLOADED_MIN => {
+                    Cell::new(Phrase::of(*request), Tint::Warning, true)
+                }
                 _ => Cell::new(Phrase::of(*request), Tint::Hue(1), true),
             })
         };
         let cells = queues.iter().map(cell).collect();
         grid.columns.push(Column::new(Phrase::default(), cells));
     }
+    if stay_short {
+        add_travelling(&mut grid, moment, balancer);
+    }
     grid
+}
+
+/// The balancer also counts the requests that are on their way to a server, or back.
+fn add_travelling(grid: &mut Grid, moment: &Moment<'_>, balancer: Option<&Balancer>) {
+    let look = |words| Cell::new(words, Tint::Hue(1), false);
+    let rows = grid.rows.len();
+    for (row, server) in balancer.iter().flat_map(|it| &it.servers).enumerate().take(rows) {
+        for place in 0..(server.load(moment.config) as usize).min(grid.slots) {
+            if place == grid.columns.len() {
+                grid.columns.push(Column::new(Phrase::default(), alloc::vec![None; rows]));
+            }
+            grid.columns[place].cells[row].get_or_insert_with(|| look(Phrase::default()));
+        }
+    }
+    grid.key.push(look(Phrase::new("travels")));
 }
 
 /// The balancer has passed a request to a server.

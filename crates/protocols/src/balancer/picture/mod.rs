@@ -57,10 +57,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     let is_dense = config.servers > 4 || config.database.is_some();
     let (figure, percent) = match moment.focus {
         "queues" if is_listed => {
-            // The balancer keeps its counts only if it picks by them.
-            let has_counts = !matches!(config.policy, Policy::Random | Policy::RoundRobin);
+            // The balancer keeps its counts only if it picks by them, and they are the subject.
+            let has_counts = !matches!(config.policy, Policy::Random | Policy::RoundRobin)
+                && config.database.is_none();
             picture.cards.iter_mut().skip(has_counts.into()).for_each(|card| card.rows.clear());
-            (Figure::Grid(figures::queues(moment, draw)), if is_dense { 42 } else { 50 })
+            (Figure::Grid(figures::queues(moment, balancer, draw)), if is_dense { 42 } else { 50 })
         }
         "passes" if is_listed => (Figure::Grid(figures::passes(moment, balancer)), 52),
         "answers" => {
@@ -71,7 +72,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
         _ => (Figure::Histogram(figures::waits(moment)), 30),
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Right(percent));
-    picture.stage_needed = (!is_dense).then_some([if percent > 44 { 880 } else { 780 }, 460]);
+    let is_wide = percent > 44 && moment.focus != "answers" && !figures::stay_short(config);
+    picture.stage_needed = (!is_dense).then_some([if is_wide { 880 } else { 780 }, 460]);
     picture
 }
 
@@ -151,8 +153,8 @@ fn worker_card(config: &Config, member: &NodeSpec, worker: &Worker) -> Card {
         false => Phrase::new("is-busy"),
     };
     card.status = Some(status.with("done", worker.done));
-    card.tint = Some(if is_slow { Tint::Warning } else { Tint::Hue(1) });
     card.is_filled = worker.queue.len() >= OVERLOADED_MIN;
+    card.tint = Some(if is_slow || card.is_filled { Tint::Warning } else { Tint::Hue(1) });
     // The first request is being worked on.
     let tints = once(Tint::Good).chain(repeat(Tint::Hue(1)));
     // The smallest card has no space for a label beside the queue.
@@ -181,8 +183,10 @@ fn traces(config: &Config, balancer: Option<&Balancer>, draw: Option<Draw>) -> V
             _ if known.is_some_and(|it| !it.is_used(config)) => {
                 Trace::line(BALANCER, server).weak()
             }
+            None if draw.is_some() => Trace::line(BALANCER, server),
             Some(0) => Trace::arrow(BALANCER, server, Tint::Good),
             Some(_) => Trace::arrow(BALANCER, server, Tint::Hue(2)).weak(),
+            None if config.servers <= COLUMN_MAX => Trace::arrow(BALANCER, server, Tint::Hue(1)),
             None => Trace::line(BALANCER, server),
         }
     };

@@ -6,11 +6,11 @@ use crate::cache::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_lanes::{Original, arrivals, bar, next_crash, timeline};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
+use faultline_kernel::illustration::{Bar, Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the latest copies are drawn.
-const COPIES_MAX: usize = 8;
+const COPIES_MAX: usize = 10;
 const FETCHING: [u8; 2] = [note::MISSES, note::WRITES_THROUGH];
 const REMOVING: [u8; 4] = [note::EXPIRES, note::PURGES, note::REMOVES_OLDEST, note::REMOVES_UNUSED];
 
@@ -49,6 +49,24 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
     }
     lanes
+}
+
+/// When the edges had a copy of the page that was asked for last. Copies that overlap are one bar.
+pub(super) fn held(moment: &Moment<'_>) -> Vec<Bar> {
+    let mut copies = lanes(moment).bars;
+    copies.retain(|it| it.node != ORIGIN && matches!(it.cell.text.id, Some("is" | "was")));
+    copies.sort_by_key(|it| (it.node, it.from));
+    copies.dedup_by(|later, bar| {
+        let overlaps = later.node == bar.node && bar.until.is_none_or(|end| end >= later.from);
+        if overlaps {
+            bar.until = bar.until.zip(later.until).map(|(one, other)| one.max(other));
+        }
+        overlaps
+    });
+    for copy in &mut copies {
+        copy.cell = Cell::new(Phrase::new("has-copy"), Tint::Hue(2), true);
+    }
+    copies
 }
 
 /// A copy begins when a fetch is answered, and has the version of that answer.

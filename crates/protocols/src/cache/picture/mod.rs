@@ -1,8 +1,9 @@
 //! The picture: the copies at each edge with their time to live, the versions at the origin, and a
 //! table of the latest hits and misses, or the curve of a time to live that hits renew. The focuses
-//! show the waits of readers, the places of a cache, or the copies of one page over time.
+//! show the waits of readers, the places of a cache, or copies or fetches over time.
 
 mod copies;
+mod fetches;
 mod lifetime;
 mod places;
 mod requests;
@@ -38,6 +39,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Below(78), 0),
         "copies" => (Figure::Lanes(copies::lanes(moment)), FigurePlace::Alone, 0),
+        "fetches" if config.work.is_some() => {
+            (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Below(58), 1)
+        }
+        "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
         _ if config.sabotage.renew_on_use => {
             (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(58), 1)
         }
@@ -53,6 +58,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             None => edge(&Edge::default()),
         };
         card.rows.truncate(rows);
+        if moment.focus == "waits" && config.edges > 1 {
+            show_page(&mut card, node, pages);
+        }
         if place == FigurePlace::Alone {
             card.status = Some(Phrase::new(if member.id == ORIGIN { "original" } else { "copy" }));
         }
@@ -65,6 +73,27 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
     picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
+}
+
+/// Among several edges it matters where the page is: the original and its copies look the same.
+fn show_page(card: &mut Card, node: Option<&Node>, pages: &Disk) {
+    let (label, cell) = match node {
+        Some(Node::Edge(edge)) => {
+            let cell = edge.cache.entries().last().map(|copy| {
+                let is_stale = copy.value != pages.version(copy.key);
+                let tint = if is_stale { Tint::Warning } else { Tint::Hue(2) };
+                Cell::new(page_phrase(copy.key), tint, true)
+            });
+            card.is_filled = cell.is_some();
+            ("own-copy", cell)
+        }
+        Some(Node::Origin(_)) => {
+            ("original", Some(Cell::new(Phrase::new("all-pages"), Tint::Hue(2), true)))
+        }
+        None => return,
+    };
+    let empty = Content::Words(Phrase::new("is-empty"), Tint::Quiet);
+    card.rows = vec![Row::memory(label, cell.map_or(empty, |it| Content::Cells(vec![it], 0)))];
 }
 
 fn page_phrase(page: impl Into<Value>) -> Phrase {

@@ -1,6 +1,7 @@
 //! The latest requests at the edges: what became of each, and how long it took.
 
 use super::{Moment, page_phrase};
+use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::note;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -29,6 +30,8 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
         let request = requests.remove(requests.iter().rposition(is_it)?);
         let (outcome, tint) = match (told.kind, request.answer) {
             (note::MISSES | note::JOINS, None) => ("still-waits", Tint::Quiet),
+            (note::MISSES, _) if config.edges > 1 => ("from-origin", Tint::Warning),
+            (note::HITS, _) if config.edges > 1 => ("from-copy", Tint::Good),
             (note::MISSES, _) => ("miss", Tint::Warning),
             (note::JOINS, _) => ("joins", Tint::Hue(1)),
             _ => ("hit", Tint::Good),
@@ -37,7 +40,11 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
         let name = Phrase::new("reader").with_phrase("what", what);
         let waited = request.answer.map_or(moment.now, |it| it.0).since(time);
         let millis = (waited.0 + MICROS_PER_MILLI / 2) / MICROS_PER_MILLI;
-        Some((name.with_phrase("outcome", Phrase::new(outcome)), millis, tint))
+        Some((
+            name.with_phrase("outcome", Phrase::new(outcome).with("origin", ORIGIN)),
+            millis,
+            tint,
+        ))
     };
     let mut all: Vec<_> = notes.iter().rev().take(count).filter_map(bar).collect();
     all.reverse();

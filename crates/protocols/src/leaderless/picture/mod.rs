@@ -13,8 +13,8 @@ use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_requests::name;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastRequest, Phrase, Row,
+    Sign, Structure, Tint,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -44,11 +44,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         // There are no areas, and on a phone a column has no space for the rows.
         (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
         copies::mark_round_trips(moment, &requests, &mut picture);
+        if !picture.discs {
+            mark_behind(&mut picture, moment, &requests);
+        }
     }
     let (figure, place, stage) = match moment.focus {
         "history" | "choices" => {
             let lanes = history::lanes(moment, &requests, &picture.unpromised);
-            (Figure::Lanes(lanes), FigurePlace::Alone, [860, 500])
+            let stage = if moment.focus == "history" { [780, 480] } else { [860, 500] };
+            (Figure::Lanes(lanes), FigurePlace::Alone, stage)
         }
         "waits" => {
             let mut bars = kv_picture::waits(moment, &requests);
@@ -66,6 +70,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));
             picture.regions = quorums::regions(moment, &requests);
             mark_overlap(&mut picture);
+            mark_behind(&mut picture, moment, &requests);
             (Figure::Lanes(kv_picture::told()), FigurePlace::Below(26), [750, 430])
         }
     };
@@ -82,6 +87,22 @@ fn mark_overlap(picture: &mut Illustration) {
         if card.status.is_none() {
             card.status = Some(Phrase::new("is-in-both"));
             (card.tint, card.is_filled) = (Some(Tint::Good), true);
+        }
+    }
+}
+
+/// A replica that has missed the last write says so, also if the last read has repaired it.
+fn mark_behind(picture: &mut Illustration, moment: &Moment<'_>, requests: &[PastRequest]) {
+    let read = requests.iter().rfind(|it| quorums::is_read(it));
+    for (node, from, until) in history::out_of_date(moment, requests) {
+        let id = match until {
+            None => "is-behind",
+            Some(end) if read.is_some_and(|it| (from..end).contains(&it.asked)) => "was-behind",
+            Some(_) => continue,
+        };
+        let card = &mut picture.cards[node.index()];
+        if card.status.is_none() {
+            (card.status, card.tint) = (Some(Phrase::new(id)), Some(Tint::Warning));
         }
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
     tree.levels = ["input", "map-phase", "reduce-phase"].map(Phrase::new).into();
     let mut maps = Vec::new();
     for piece in (0..config.map_tasks).filter(|piece| word.is_none_or(|it| has(*piece, it))) {
-        let text = Phrase::text(word_count::words(piece).collect::<Vec<_>>().join(" "));
+        let text = piece_text(piece);
         let place = tree.branches.len();
         tree.branches.push(Branch::new(Cell::new(text, Tint::Quiet, false), None));
         tree.branches.push(progress.map(piece, place));
@@ -59,6 +59,10 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
         tree.branches.extend((!parents.is_empty()).then(|| progress.reduce(partition, &parents)));
     }
     tree
+}
+
+pub(super) fn piece_text(piece: u32) -> Phrase {
+    Phrase::text(word_count::words(piece).collect::<Vec<_>>().join(" "))
 }
 
 fn has(piece: u32, word: &str) -> bool {
@@ -91,7 +95,7 @@ impl Progress<'_> {
         tasks.filter(move |(_, own)| own.task == task)
     }
 
-    /// A map task is filled while a worker has its output.
+    /// A map task is filled while a worker has its output, and if something is wrong with it.
     fn map(&self, piece: u32, input: usize) -> Branch {
         let task = Task::Map(piece);
         let known = self.job.and_then(|job| *job.map_output.get(piece as usize)?);
@@ -122,7 +126,8 @@ impl Progress<'_> {
             }
             None => (task_name(task), tint),
         };
-        let mut branch = Branch::new(Cell::new(name, tint, output.is_some()), Some(input));
+        let is_filled = output.is_some() || tint == Tint::Warning;
+        let mut branch = Branch::new(Cell::new(name, tint, is_filled), Some(input));
         (branch.lines, branch.nodes) = (lines, nodes);
         branch
     }

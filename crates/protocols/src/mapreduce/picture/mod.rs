@@ -16,7 +16,7 @@ use faultline_kernel::{NodeId, ShortText};
 
 pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     let (mut picture, mut places) = (Illustration::default(), Vec::new());
-    let is_schedule = moment.focus == "schedule";
+    let is_schedule = matches!(moment.focus, "schedule" | "pieces");
     let is_word = moment.focus == "word";
     // The workers stand in one row, below the coordinator.
     let workers = u8::try_from(moment.config.workers).unwrap_or(1);
@@ -33,14 +33,15 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
             let is_slow = moment.config.slow_worker == Some(member.id);
             let mut card = worker_card(member.id, worker, is_slow);
             if !is_schedule {
-                (card.tint, card.rows) = (Some(Tint::node(member.id)), Vec::new());
+                card.tint = Some(Tint::node(member.id));
             }
+            card.rows.retain(|_| moment.focus == "schedule");
             picture.cards.push(card);
             places.push([2 * u8::try_from(member.rank).unwrap_or(0), 1]);
         }
     }
     picture.structure = Structure::Places(places);
-    picture.traces = Some(given_up(moment));
+    picture.traces = Some(links(moment));
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.figure, picture.figure_place) = match is_schedule {
         true => (Some(Figure::Lanes(schedule::lanes(moment))), FigurePlace::Alone),
@@ -49,7 +50,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
             FigurePlace::Below(if is_word { 60 } else { 64 }),
         ),
     };
-    picture.stage_needed = (workers <= 4 && (is_schedule || is_word)).then_some([820, 480]);
+    let is_sparse = is_schedule || is_word || moment.config.map_tasks <= 4;
+    picture.stage_needed = (workers <= 4 && is_sparse).then_some([820, 480]);
     picture
 }
 
@@ -60,12 +62,18 @@ fn coordinator<'a>(moment: &Illustrated<'a, MapReduce>) -> Option<&'a Coordinato
     }
 }
 
-/// A line to each worker that the coordinator takes to have failed.
-fn given_up(moment: &Illustrated<'_, MapReduce>) -> Vec<Trace> {
-    let workers = coordinator(moment).into_iter().flat_map(|it| &it.workers);
-    let line = |id: NodeId| Trace::arrow(COORDINATOR, id, Tint::Warning).weak();
-    let failed = workers.filter(|(_, record)| record.failed);
-    failed.map(|(id, _)| line(*id).saying(Phrase::new("taken-for-failed"))).collect()
+/// A line to each worker. It warns if the coordinator takes the worker to have failed.
+fn links(moment: &Illustrated<'_, MapReduce>) -> Vec<Trace> {
+    let link = |id: NodeId| {
+        let mut records = coordinator(moment).into_iter().flat_map(|it| &it.workers);
+        match records.any(|(worker, record)| *worker == id && record.failed) {
+            true => Trace::arrow(COORDINATOR, id, Tint::Warning)
+                .weak()
+                .saying(Phrase::new("taken-for-failed")),
+            false => Trace::line(COORDINATOR, id),
+        }
+    };
+    moment.members.iter().map(|it| it.id).filter(|id| *id != COORDINATOR).map(link).collect()
 }
 
 fn task_name(task: Task) -> Phrase {

@@ -5,10 +5,11 @@ use super::{coordinator, task_name};
 use crate::mapreduce::config::COORDINATOR;
 use crate::mapreduce::protocol_info::{INFO, note};
 use crate::mapreduce::{Content, MapReduce, Task};
+use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Arrival, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
@@ -59,12 +60,30 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
             _ => (id, if is_map { MAP } else { REDUCE }),
         };
         given.push((kind, number));
-        let words = Phrase::new(id).with("kind", kind).with("number", number);
+        let mut words = Phrase::new(id).with("kind", kind).with("number", number);
+        if let (("pieces", "task", true), Value::Number(number)) =
+            ((moment.focus, id, is_map), number)
+        {
+            let piece = u32::try_from(number.saturating_sub(1)).unwrap_or(0);
+            words = Phrase::new("piece").with_phrase("text", super::flow::piece_text(piece));
+        }
         lanes.bars.push(Bar::new(worker, *time, Cell::new(words, tint, false)));
+    }
+    if moment.focus == "pieces" {
+        lanes.title = Some(Phrase::new("pieces"));
+        lanes.arrows = shuffle(moment);
     }
     mark_reports(moment, &mut lanes);
     mark_crashes(moment, &mut lanes);
     lanes
+}
+
+/// The counts that have reached the first worker from the others.
+fn shuffle(moment: &Illustrated<'_, MapReduce>) -> Vec<LaneArrow> {
+    let first = NodeId(COORDINATOR.0 + 1);
+    let counts = latest(arrived(moment.past, &INFO, first, "output")).into_iter();
+    let arrow = |it: Arrival| LaneArrow::received(first, it.time, None, REDUCE).with_peer(it.from);
+    counts.map(|it| arrow(it).stressed()).collect()
 }
 
 /// A finished job says how long it took. Of the last job: a report that did not arrive is an arrow,

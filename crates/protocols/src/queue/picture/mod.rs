@@ -1,6 +1,8 @@
 //! The picture: where each payment is on its way from the producer to the ledger, and the length of
-//! the queue over time. The other focuses follow each payment on lanes.
+//! the queue over time. The focus `contents` has the queue as a row, and the others follow each
+//! payment on lanes.
 
+mod contents;
 mod payment_lanes;
 
 use super::config::{BROKER, PRODUCER};
@@ -53,6 +55,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
             // All deliveries of a payment should be in sight, or all partitions.
             picture.stage_needed = picture.stage_needed.map(|_| [800, 480]);
         }
+    } else if moment.focus == "contents" {
+        picture.figure = Some(Figure::Grid(contents::grid(moment, record, broker)));
+        (picture.figure_place, picture.has_much_traffic) = (FigurePlace::Below(46), true);
     } else {
         picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
         picture.figure_place = FigurePlace::Below(50);
@@ -91,6 +96,10 @@ fn broker_card(
         len @ ..=NAMED_MAX => Row::disk("queue", cells(queue, len)),
         len => Row::new(Phrase::default(), dots(queue.map(|cell| cell.tint), len)).on_disk(),
     }];
+    if moment.focus == "contents" {
+        let all = dots(core::iter::repeat(contents::WAITING), record.queue.len());
+        card.rows = vec![Row::new(Phrase::default(), all).on_disk()];
+    }
     if moment.focus == "partitions" && config.partitions <= PARTITIONS_MAX {
         let row = |number: u32| {
             let own =

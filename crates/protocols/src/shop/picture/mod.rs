@@ -60,6 +60,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let has_rows = match moment.focus {
             "saga" => member.id == ORDERS,
             "waiting" => member.id == GATEWAY,
+            "workers" => false,
             "breaker" => member.id != PAYMENT,
             _ => true,
         };
@@ -80,20 +81,43 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let links = calls.into_iter().map(|(from, to)| Trace::line(from, to));
     picture.traces = Some(links.chain([payment_link]).collect());
     picture.stage_needed = Some(TIMELINE_STAGE);
-    picture.has_quiet_clients = matches!(moment.focus, "saga" | "waiting" | "breaker");
-    (picture.figure, picture.figure_place) = match moment.focus {
-        "saga" => (Some(Figure::Lanes(saga_lanes::lanes(moment, &steps))), FigurePlace::Alone),
-        "breaker" => (Some(Figure::Lanes(breaker_lanes::lanes(moment))), FigurePlace::Alone),
-        "waiting" => {
-            // Two rows leave space for the chart. An order goes along the lower one.
-            picture.structure =
-                Structure::Places(Vec::from([[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]));
-            picture.stage_needed = Some([800, 480]);
-            (Some(Figure::Chart(waiting::chart(moment))), FigurePlace::Below(40))
-        }
-        _ => (None, FigurePlace::Beside),
-    };
+    add_figure(&mut picture, moment, &steps);
     picture
+}
+
+fn add_figure(picture: &mut Illustration, moment: &Moment<'_>, steps: &[PastNote]) {
+    let (figure, place) = match moment.focus {
+        "saga" => (Figure::Lanes(saga_lanes::lanes(moment, steps)), FigurePlace::Alone),
+        "breaker" => (Figure::Lanes(breaker_lanes::lanes(moment)), FigurePlace::Alone),
+        "waiting" => (Figure::Chart(waiting::chart(moment)), FigurePlace::Below(40)),
+        "workers" => (Figure::Grid(waiting::workers(moment)), FigurePlace::Below(34)),
+        _ => return,
+    };
+    if place != FigurePlace::Alone {
+        // Two rows leave space for the figure. An order goes along the lower one.
+        picture.structure =
+            Structure::Places(Vec::from([[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]));
+    }
+    match moment.focus {
+        "waiting" => picture.stage_needed = Some([800, 480]),
+        "workers" => mark_waits(picture, moment),
+        _ => {}
+    }
+    (picture.figure, picture.figure_place) = (Some(figure), place);
+    picture.has_quiet_clients = true;
+}
+
+/// The orders that wait for Payment also wait on the way there, and so hold the gateway's workers.
+fn mark_waits(picture: &mut Illustration, moment: &Moment<'_>) {
+    picture.has_much_traffic = true;
+    let Some(Node::Orders(orders)) = &moment.storages[ORDERS.index()].node else { return };
+    let charging = orders.open.values().filter(|it| it.step == Step::Charge).count();
+    for trace in picture.traces.iter_mut().flatten().filter(|_| charging > 0) {
+        if [(GATEWAY, ORDERS), (ORDERS, PAYMENT)].contains(&(trace.from, trace.to)) {
+            let arrow = Trace::arrow(trace.from, trace.to, Tint::Hue(2));
+            *trace = arrow.saying(counted("calls-wait", charging));
+        }
+    }
 }
 
 fn step_word(kind: u8) -> Option<&'static str> {
@@ -106,23 +130,35 @@ fn service_card(sign: Sign, name: &'static str, status: &'static str) -> Card {
     card
 }
 
-fn gateway_card(config: &Config, gateway: &Gateway) -> Card {
-    let cell = |request: Request| match request {
+fn request_cell(request: Request) -> Cell {
+    match request {
         Request::Look => Cell::new(Phrase::new("look"), Tint::Hue(1), true),
         Request::Order | Request::OrderWithoutMoney => {
             Cell::new(Phrase::new("buy"), Tint::Hue(2), true)
         }
-    };
+    }
+}
+
+/// What each worker of the gateway does.
+fn worker_cells(config: &Config, gateway: &Gateway) -> Vec<Cell> {
+    let free = |_| Cell::new(Phrase::new("free"), Tint::Quiet, false);
+    let busy = gateway.visits.values().map(|visit| request_cell(visit.request));
+    busy.chain((gateway.visits.len()..config.workers).map(free)).collect()
+}
+
+fn gateway_card(config: &Config, gateway: &Gateway) -> Card {
     let (busy, waiting) = (gateway.visits.len(), &gateway.waiting);
     let mut card = Card::new(Sign::new("DoorOpen"), Some(Phrase::new("gateway")));
     card.status = Some(counted("workers", busy).with("workers", config.workers as u64));
     card.is_filled = busy >= config.workers;
     card.tint = card.is_filled.then_some(Tint::Warning);
-    let free = (busy..config.workers).map(|_| Cell::new(Phrase::new("free"), Tint::Quiet, false));
-    let workers = gateway.visits.values().map(|visit| cell(visit.request)).chain(free);
+    let workers = worker_cells(config, gateway).into_iter();
     card.rows = Vec::from([
         Row::new(Phrase::default(), cells(workers, config.workers)),
-        Row::memory("waiting", dots(waiting.iter().map(|it| cell(it.1).tint), waiting.len())),
+        Row::memory(
+            "waiting",
+            dots(waiting.iter().map(|it| request_cell(it.1).tint), waiting.len()),
+        ),
     ]);
     card
 }

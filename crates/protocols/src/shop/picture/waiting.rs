@@ -1,17 +1,23 @@
-//! The customers who have no answer yet, over time.
+//! The customers who have no answer yet: over time, or each at its place in the gateway.
 
-use super::Moment;
+use super::{Moment, request_cell, worker_cells};
 use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::service_cards::counted;
 use crate::shop::config::GATEWAY;
 use crate::shop::protocol_info::INFO;
+use crate::shop::{Gateway, Node};
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::Time;
-use faultline_kernel::illustration::{Bar, Cell, Chart, PastRequest, Phrase, Series, Tint};
+use faultline_kernel::illustration::{
+    Bar, Cell, Chart, Column, Grid, PastRequest, Phrase, Series, Tint,
+};
 
 /// How many points a curve has at most.
 const POINTS_MAX: usize = 400;
+/// How many workers, and how many places of the queue, are shown.
+const PLACES: usize = 7;
 
 /// How many requests of some kinds were open, at the latest times at which that changed.
 fn open(moment: &Moment<'_>, is_wanted: &dyn Fn(&PastRequest) -> bool) -> Vec<(Time, u64)> {
@@ -42,6 +48,34 @@ pub(super) fn chart(moment: &Moment<'_>) -> Chart {
     };
     let series = vec![curve("buyers", Tint::Hue(2), false), curve("lookers", Tint::Hue(1), true)];
     Chart::new(Phrase::new("unanswered"), series)
+}
+
+/// The requests that the workers of the gateway have, and those that wait for a worker.
+pub(super) fn workers(moment: &Moment<'_>) -> Grid {
+    let empty = Gateway::default();
+    let memory = &moment.storages[GATEWAY.index()].node;
+    let gateway = if let Some(Node::Gateway(it)) = memory { it } else { &empty };
+    let row = vec![(Phrase::of(GATEWAY), Some(GATEWAY))];
+    let mut grid = Grid::with_rows(Phrase::new("at-gateway"), row);
+    let served = worker_cells(moment.config, gateway);
+    let waiting = gateway.waiting.iter().take(PLACES).map(|it| request_cell(it.1)).collect();
+    let parts =
+        [("in-work", served, moment.config.workers), ("in-queue", waiting, gateway.waiting.len())];
+    for (id, mut cells, count) in parts {
+        if count > PLACES {
+            cells.truncate(PLACES - 1);
+            cells.push(Cell::new(counted("more", count + 1 - PLACES), Tint::Plain, false));
+        }
+        if let Some(last) = grid.columns.last_mut() {
+            last.line_after = Some(Phrase::new("the-workers"));
+        }
+        let column = |cell| Column::new(Phrase::new(id), vec![Some(cell)]);
+        grid.columns.extend(cells.into_iter().map(column));
+    }
+    let look = |id, tint| Cell::new(Phrase::new(id), tint, true);
+    grid.key = vec![look("needs-payment", Tint::Hue(2)), look("needs-no-payment", Tint::Hue(1))];
+    grid.slots = moment.config.workers.min(PLACES) + PLACES;
+    grid
 }
 
 /// A bar on the lane of the gateway from when it has more requests than workers until one is free.

@@ -45,6 +45,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "addresses" => (Focus::Addresses, None),
         "failures" => (Focus::Failures, None),
         "mailbox" => (Focus::Mailbox, Some(timeline::mailbox(moment))),
+        "restarts" => (Focus::Tree, Some(timeline::restarts(moment))),
         "lives" => (Focus::Lives, Some(timeline::lives(moment))),
         _ => (Focus::Usual, None),
     };

@@ -1,4 +1,5 @@
-//! Timelines: the orders that the first worker takes one by one, and the lives of the last worker.
+//! Timelines: the orders that the first worker takes one by one, the restarts of all workers, and
+//! the lives of the last one.
 
 use super::{Moment, STRATEGIES};
 use crate::shared::declare::lane_bars::latest;
@@ -8,7 +9,8 @@ use crate::supervision::config::{SUPERVISOR, TOP};
 use crate::supervision::node_state::Node;
 use crate::supervision::protocol_info::{INFO, note};
 use alloc::vec;
-use faultline_kernel::illustration::{Cell, LaneEvent, Lanes, Phrase, Tint};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 const FIRST_WORKER: NodeId = NodeId(SUPERVISOR.0 + 1);
@@ -30,7 +32,7 @@ pub(super) fn mailbox(moment: &Moment<'_>) -> Lanes {
     for (count, (until, ..)) in (1..=worker.done).rev().zip(completions.iter().rev()) {
         let from = Time(until.0.saturating_sub(moment.config.work.0));
         let words = Phrase::new("counts").with("before", count - 1).with("after", count);
-        let cell = Cell::new(words, Tint::Hue(count.into()), true);
+        let cell = Cell::new(words, Tint::Hue(u64::from(2 - count % 2)), true);
         lanes.bars.insert(0, bar(FIRST_WORKER, from, Some(*until), cell));
     }
     if let Some(order) = worker.mailbox.front() {
@@ -45,6 +47,46 @@ pub(super) fn mailbox(moment: &Moment<'_>) -> Lanes {
         let cell =
             Cell::new(Phrase::new("works").with("order", order.number()), Tint::Hue(1), false);
         lanes.bars.push(bar(FIRST_WORKER, from, None, cell));
+    }
+    lanes
+}
+
+/// When each worker ran, and who failed, was stopped and was started, in that order.
+pub(super) fn restarts(moment: &Moment<'_>) -> Lanes {
+    let past = moment.past;
+    let workers = || (0..moment.config.workers).map(|rank| NodeId(FIRST_WORKER.0 + rank));
+    let nodes = [SUPERVISOR].into_iter().chain(workers().rev()).collect();
+    let mut lanes = timeline(nodes, &["exited", "stop", "kill", "start"]);
+    let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
+    let (notes, mut changes) = (latest(past.notes(&[note::BEGINS, note::FAILS])), Vec::new());
+    for worker in workers() {
+        for (place, (time, _, told)) in notes.iter().filter(|it| it.1 == worker).enumerate() {
+            let state = match told.kind {
+                note::FAILS => cell("has-failed", Tint::Warning, true),
+                _ if place == 0 => cell("runs", Tint::Hue(1), true),
+                _ => cell("runs-afresh", Tint::Good, true),
+            };
+            changes.push((*time, worker, state));
+        }
+        let stops = arrivals(past, &INFO, worker, &["stop", "kill"]).into_iter();
+        changes.extend(stops.map(|it| (it.time, worker, cell("is-stopped", Tint::Quiet, false))));
+    }
+    lanes.bars = state_bars(changes, past);
+    // How the tree was started at first is not the subject.
+    let first_failure = notes.iter().find(|it| it.2.kind == note::FAILS).map(|it| it.0);
+    let starts = latest(past.notes(&[note::STARTS])).into_iter();
+    let first = starts.filter(|it| first_failure.is_some_and(|failure| it.0 < failure));
+    lanes.arrows =
+        first.map(|it| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden()).collect();
+    // A worker repeats its signal until it is started.
+    let signals = arrivals(past, &INFO, SUPERVISOR, &["exited"]);
+    for pair in signals.windows(2).filter(|it| it[0].from == it[1].from) {
+        let (worker, between) = (pair[1].from, pair[0].time..pair[1].time);
+        let is_news = |it: &PastNote| it.1 == worker && it.2.kind == note::FAILS;
+        if !notes.iter().any(|it| is_news(it) && between.contains(&it.0)) {
+            let repeat = LaneArrow::received(SUPERVISOR, between.end, None, Tint::Quiet);
+            lanes.arrows.push(repeat.with_peer(worker).hidden());
+        }
     }
     lanes
 }

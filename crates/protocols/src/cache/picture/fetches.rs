@@ -1,0 +1,71 @@
+//! Hits and misses over time: which requests reach the origin, and the work that they cause there.
+
+use super::Moment;
+use crate::cache::config::ORIGIN;
+use crate::cache::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Bar, Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
+use faultline_kernel::{Span, Time};
+
+/// How many readers of a single edge have a lane, unless the subject is the queue at the origin.
+const READERS: u8 = 3;
+/// The axis is linear, so that waits are true. It shows so much time.
+const WINDOW_MIN: Span = Span::millis(40);
+const WINDOW_MAX: Span = Span::seconds(1);
+const MICROS_PER_MILLI: u64 = 1_000;
+
+pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
+    let config = moment.config;
+    let mut lanes = timeline(config.edge_nodes().chain([ORIGIN]).collect(), &["fetch", "page"]);
+    if config.edges == 1 && config.work.is_none() {
+        lanes.clients_above = READERS;
+    }
+    lanes.bars = super::copies::held(moment);
+    lanes.bars.extend(config.work.map(|work| work_bars(moment, work)).unwrap_or_default());
+    let notes = latest(moment.past.notes(&[note::HITS, note::MISSES, note::JOINS, note::EXPIRES]));
+    // It begins shortly before the last expiry.
+    let begin = notes.iter().rfind(|it| it.2.kind == note::EXPIRES).or(notes.first());
+    let since = begin.map_or(0, |it| moment.now.since(it.0).0);
+    lanes.window = Some(Span((since + since / 6).clamp(WINDOW_MIN.0, WINDOW_MAX.0)));
+    let requests = latest(moment.past.requests());
+    let wait = |(time, edge, _): &PastNote| {
+        let request = requests.iter().rfind(|it| (it.asked, it.node) == (*time, *edge));
+        request.and_then(|it| it.answer).map_or(moment.now, |it| it.0).since(*time).0
+    };
+    // Like events in a row are named once, with their number and the longest wait.
+    for row in notes.chunk_by(|a, b| (a.1, a.2.kind) == (b.1, b.2.kind)) {
+        let longest =
+            (row.iter().map(wait).max().unwrap_or(0) + MICROS_PER_MILLI / 2) / MICROS_PER_MILLI;
+        for (count, (time, edge, told)) in (1..).zip(row) {
+            let (id, tint) = match told.kind {
+                note::HITS => ("some-hit", Tint::Good),
+                note::MISSES => ("some-miss", Tint::Warning),
+                note::JOINS => ("some-join", Tint::Hue(1)),
+                _ => ("expires", Tint::Plain),
+            };
+            let words = (count == row.len()).then(|| counted(id, count).with("millis", longest));
+            lanes.events.push(LaneEvent::new(*edge, *time, words, tint));
+        }
+    }
+    lanes
+}
+
+/// The origin does one fetch after the other. Those of one queue are numbered.
+fn work_bars(moment: &Moment<'_>, work: Span) -> Vec<Bar> {
+    let (crashes, mut bars) = (moment.past.crashes(), Vec::new());
+    let (mut free, mut number) = (Time::ZERO, 0_u64);
+    for fetch in arrivals(moment.past, &INFO, ORIGIN, &["fetch"]) {
+        number = if fetch.time < free { number + 1 } else { 1 };
+        let from = free.max(fetch.time);
+        let crash = next_crash(&crashes, ORIGIN, fetch.time);
+        free = crash.map_or(from + work, |crash| crash.min(from + work));
+        if from < free && from <= moment.now {
+            let cell = Cell::new(Phrase::new("fetch").with("number", number), Tint::Warning, true);
+            bars.push(bar(ORIGIN, from, Some(free).filter(|end| *end <= moment.now), cell));
+        }
+    }
+    bars
+}
