@@ -10,6 +10,10 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 use words::rerun_if_changed;
 
+/// The protocols outside the catalogue, whose runs need more than knobs: the id of each, and its
+/// folder with `en.ftl`, `picture.rs` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
+const GUESTS: [(&str, &str); 1] = [("code", "../code/src")];
+
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets it"));
@@ -26,6 +30,11 @@ fn main() {
     let of_lab =
         ["catalogue/words", "picture", "swarm"].map(|it| here.join("src").join(it).join("en.ftl"));
     messages.extend(words::read(&of_lab, |_| true));
+    for (id, folder) in GUESTS {
+        let file = [here.join(folder).join("en.ftl")];
+        messages.extend(words::read(&file, is_title));
+        write(&format!("{id}.txt"), words::write(&words::read(&file, |_| true)));
+    }
     write("words.txt", words::write(&messages));
     // The texts of premises are loaded with the code that draws them.
     let mut premises = words::read(&[here.join("src/picture/premise.ftl")], |_| true);
@@ -39,7 +48,7 @@ fn main() {
     write("premise.txt", words::write(&premises));
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
-    write("catalogue.rs", catalogue(&ids, &protocols, in_chunks));
+    write("catalogue.rs", catalogue(&ids, &here, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, *id == ids[0], &protocols)).collect());
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     // A course is read without its protocols, also in a build that lacks them.
@@ -72,30 +81,36 @@ fn list<'a>(
 /// entry that refers to them. In chunks, only the first protocol is referred to, with the text of
 /// its first scenario and the figure of its usual picture, the grid. Everything else is returned by
 /// functions that load the chunk in which it is.
-fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
+fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
     let (mut statics, mut entries, mut arms) = (String::new(), String::new(), String::new());
-    for id in ids {
-        let mut scenarios = scenarios(&protocols.join(id).join("scenarios"));
+    let listed = ids.iter().map(|id| (id.as_str(), here.join("../protocols/src").join(id)));
+    for (id, folder) in listed.chain(GUESTS.map(|(id, folder)| (id, here.join(folder)))) {
+        let is_guest = GUESTS.iter().any(|guest| guest.0 == id);
+        let mut scenarios = scenarios(&folder.join("scenarios"));
         if in_chunks {
             // The page has no use for expectations.
             scenarios.iter_mut().for_each(|scenario| drop(scenario.text.remove("expect")));
         }
         let name = id.to_uppercase();
+        let this = format!("faultline_protocols::{id}::ThisProtocol");
+        statics += &match is_guest {
+            true => format!("use crate::{id}::entry::PROTOCOL as {name}_PROTOCOL;\n"),
+            false => format!(
+                "static {name}_PROTOCOL: ProtocolEntry = \
+                 ProtocolEntry::of::<{this}>(faultline_worlds::{id});\n"
+            ),
+        };
         statics += &format!(
-            "static {name}_PROTOCOL: ProtocolEntry = \
-             ProtocolEntry::of::<faultline_protocols::{id}::ThisProtocol>(\
-             faultline_worlds::{id});\n\
-             static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
+            "static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
              table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"))));\n"
         );
-        statics += &picture_kit::source(&name, &protocols.join(id), false);
-        let illustrator = format!("Illustrator::of::<faultline_protocols::{id}::ThisProtocol>()");
-        let illustrator = Some(illustrator).filter(|_| in_chunks);
+        statics += &picture_kit::source(&name, &folder, false);
+        let illustrator = (in_chunks && !is_guest).then(|| format!("Illustrator::of::<{this}>()"));
         statics += &bundle(&name, &name, &scenario_texts(&scenarios, usize::MAX), illustrator);
         let included = match in_chunks {
             false => format!("Some(&{name})"),
-            true if *id == ids[0] => {
-                statics += &picture_kit::source("FIRST", &protocols.join(id), true);
+            true if id == ids[0] => {
+                statics += &picture_kit::source("FIRST", &folder, true);
                 statics += &bundle("FIRST", &name, &scenario_texts(&scenarios, 1), None);
                 "Some(&FIRST)".to_owned()
             }
@@ -115,9 +130,10 @@ fn catalogue(ids: &[String], protocols: &Path, in_chunks: bool) -> String {
             arms += &format!("{id:?} => Some(&{name}),\n");
         }
     }
-    let count = ids.len();
+    let (listed, count) = (ids.len(), ids.len() + GUESTS.len());
     format!(
         "{statics}static CATALOGUE: [LoadableProtocol; {count}] = [\n{entries}];\n\
+         const LISTED: usize = {listed};\n\
          async fn fetch(protocol: &str) -> Option<&'static ProtocolBundle> {{\n\
          match protocol {{\n{arms}_ => None,\n}}\n}}\n"
     )

@@ -17,6 +17,11 @@ pub trait Instance {
     /// Runs the program until it has nothing more to do, or its fuel ends. After an
     /// [`Effect::Fail`], which is the last effect, the instance must not be called again.
     fn call(&mut self, call: &Call) -> Vec<Effect>;
+
+    /// The fuel that the last call has used. It only decides where a slice of work ends.
+    fn fuel_used(&self) -> u64 {
+        0
+    }
 }
 
 /// What happens to a node, and all that it can learn of the world meanwhile.

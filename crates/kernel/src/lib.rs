@@ -23,6 +23,7 @@ mod view;
 #[doc(hidden)]
 pub mod derive_support;
 mod derives;
+mod detail;
 mod digest;
 mod exponential;
 mod rng;
@@ -48,6 +49,7 @@ pub use cluster_state::{ClusterState, Connectivity, StablePeriod};
 pub use content_bytes::content_bytes;
 pub use cow_vec::CowVec;
 pub use derives::{Choice, KnobSet, ProtocolAnswer, ProtocolMessage, ProtocolRequest, TimerName};
+pub use detail::Detail;
 pub use digest::Digest;
 pub use exponential::{EXPONENTIAL_DRAWS, exponential};
 #[doc(hidden)]
@@ -65,7 +67,7 @@ pub use protocol_info::{
     ProtocolInfo, RequestKind, RoleKind, RoleShape, TimerKind,
 };
 pub use protocol_types::{
-    PropertyChecker, ProtocolAnswer, ProtocolMessage, ProtocolRequest, TimerName,
+    GivenFate, PropertyChecker, ProtocolAnswer, ProtocolMessage, ProtocolRequest, TimerName,
 };
 pub use rng::{KeyedRng, Probability, RngKeyPrefix, RngPurpose, RngVersion};
 pub use short_text::ShortText;

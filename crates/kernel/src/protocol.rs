@@ -2,11 +2,12 @@
 
 use crate::illustration::{Illustrated, Illustration};
 use crate::{
-    EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView, Note,
-    Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
+    Detail, EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView,
+    Note, Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
     ProtocolMessage, ProtocolRequest, RequestId, Span, SpanRange, StripCell, SwarmMetric, Time,
     TimerName,
 };
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::Hash;
 use serde::Serialize;
@@ -174,6 +175,16 @@ pub trait Cx<P: Protocol> {
     }
     /// Adds a note to the log. The closure may not be called if there is no log.
     fn note(&mut self, note: impl FnOnce() -> Note);
+    /// Adds a note whose sentence has the whole of this detail as its argument `text`.
+    fn note_with(&mut self, note: Note, _detail: Rc<dyn Detail>) {
+        self.note(|| note);
+    }
+    /// The node crashes when this handler ends, and the note says why. The write is durable at
+    /// once. An engine in which nodes cannot crash themselves only adds the note and writes.
+    fn halt(&mut self, note: Note, detail: Rc<dyn Detail>, write: P::Write) {
+        self.note_with(note, detail);
+        self.save(write);
+    }
     /// A random number below `n`.
     fn choose(&mut self, n: u32) -> u32;
     /// A random duration in this range, both ends included.

@@ -2,9 +2,10 @@
 //! checker is called.
 
 use crate::{
-    AnswerKind, ClusterState, MessageKind, MessageView, NodeId, Operation, Outcome, Protocol,
-    RequestKind, RequestView, TimerKind, Violations,
+    AnswerKind, ClusterState, Detail, MessageKind, MessageView, NodeId, Operation, Outcome,
+    Protocol, RequestKind, RequestView, Span, TimerKind, Violations,
 };
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::Hash;
 use serde::Serialize;
@@ -18,6 +19,24 @@ pub trait ProtocolMessage: Clone + Eq + Ord {
     fn kind(&self) -> u8;
     /// Its fields.
     fn view(&self) -> MessageView;
+    /// What it says, if its kind and its fields cannot tell that.
+    fn detail(&self) -> Option<Rc<dyn Detail>> {
+        None
+    }
+    /// What becomes of it, if the network does not decide that.
+    fn given_fate(&self) -> Option<GivenFate> {
+        None
+    }
+}
+
+/// What becomes of a message whatever the network is like: nothing is drawn, and no cut stops it.
+/// It takes its time even to its own sender. A receiver that is down still misses it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct GivenFate {
+    /// How long it takes; at least a microsecond.
+    pub latency: Span,
+    /// Whether it is lost halfway.
+    pub is_lost: bool,
 }
 
 /// The name of a timer.
@@ -97,4 +116,9 @@ pub trait PropertyChecker<P: Protocol>: Clone + Default + Hash {
         cluster: &ClusterState<'_, P>,
         violations: &mut Violations,
     );
+
+    /// What is wrong, for a property that it has just reported.
+    fn explain(&self, _property: u8) -> Option<Rc<dyn Detail>> {
+        None
+    }
 }

@@ -19,6 +19,7 @@ mod analysis;
 pub mod course;
 mod search;
 mod export;
+pub mod code;
 mod former_names;
 
 pub use analysis::many_runs;

@@ -40,6 +40,8 @@ impl World {
         let condition = |node: &NodeId| self.state.runtimes[node.index()].condition;
         let network = &self.state.network;
         match input {
+            _ if input.node().is_some_and(|node| network.is_bystander(node)) => false,
+            Input::CutLink { from, to, .. } if network.is_bystander(*from.max(to)) => false,
             Input::Crash { node } => condition(node) != Condition::Down,
             Input::Restart { node } | Input::LoseDisk { node } => {
                 condition(node) == Condition::Down
@@ -152,7 +154,7 @@ impl World {
     }
 
     /// A node loses its memory, its timers and its unfinished writes.
-    fn crash(&mut self, node: NodeId, event: u32, recorder: &mut Recorder<'_>) {
+    pub(crate) fn crash(&mut self, node: NodeId, event: u32, recorder: &mut Recorder<'_>) {
         self.protocol.crash(node);
         let backlog = self.state.runtimes[node.index()].crash();
         for entry in backlog {
@@ -166,7 +168,10 @@ impl World {
         for place in 0..self.state.runtimes.len() {
             let node = self.state.members[place].id;
             let runs = self.state.runtimes[place].condition != Condition::Down;
-            if runs && is_in_crash_share(seed, now, node, ppm) {
+            if runs
+                && !self.state.network.is_bystander(node)
+                && is_in_crash_share(seed, now, node, ppm)
+            {
                 self.crash(node, event, recorder);
             }
         }
@@ -224,6 +229,8 @@ impl World {
         let Flight { from, to, kind, .. } = flight;
         let record = Record::new(EventKind::Duplicate, now, event, from, to.0).with_subkind(kind);
         let sent_by = recorder.record(&mut self.state, record);
+        let detail = recorder.log.as_ref().and_then(|log| log.detail(flight.sent_by).cloned());
+        recorder.attach(sent_by, detail);
         let copy = Flight { copy: true, arrives, transit: FlightStatus::OnTime, sent_by, ..flight };
         let copy = self.state.schedule_delivery(copy);
         self.protocol.copy_message(slot, copy);

@@ -8,8 +8,8 @@ use crate::messages_in_flight::FlightView;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustration, Surroundings};
 use faultline_kernel::{
-    MessageView, NodeId, NodeSpec, NodeView, Operation, ProtocolInfo, RequestId, RequestView,
-    StripCell, Violations,
+    Detail, MessageView, NodeId, NodeSpec, NodeView, Operation, ProtocolInfo, RequestId,
+    RequestView, StripCell, Violations,
 };
 use std::any::Any;
 use std::rc::Rc;
@@ -49,6 +49,8 @@ pub(crate) trait DynProtocol: Any {
         state: &Environment,
         violations: &mut Violations,
     );
+    /// What is wrong, for a property that was just violated.
+    fn explain(&self, property: u8) -> Option<Rc<dyn Detail>>;
 
     /// Removes the contents of a lost message.
     fn forget_message(&mut self, slot: u32);

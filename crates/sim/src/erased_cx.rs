@@ -12,9 +12,10 @@ use crate::queue::QueueEntry;
 use crate::recipe::SimConfig;
 use crate::world::Environment;
 use faultline_kernel::{
-    Importance, KeyedRng, NodeId, NodeSpec, Note, RequestId, RngKeyPrefix, RngPurpose, Span, Time,
-    Value,
+    Detail, GivenFate, Importance, KeyedRng, NodeId, NodeSpec, Note, RequestId, RngKeyPrefix,
+    RngPurpose, Span, Time, Value,
 };
+use std::rc::Rc;
 
 /// The destination of events: a log, or only a counter when a part of a run is simulated again.
 pub(crate) struct Recorder<'l> {
@@ -30,6 +31,13 @@ impl Recorder<'_> {
         world.steps += u32::from(record.begins_step());
         world.events += 1;
         world.events - 1
+    }
+
+    /// Keeps the detail of the last event that has one, if there is a log.
+    pub(crate) fn attach(&mut self, event: u32, detail: Option<Rc<dyn Detail>>) {
+        if let (Some(log), Some(detail)) = (&mut self.log, detail) {
+            log.details.push((event, detail));
+        }
     }
 
     /// Writes down whose request this is.
@@ -108,8 +116,9 @@ impl ErasedCx<'_, '_> {
         let record = Record::new(EventKind::Send, now, cause, from, to.0).with_subkind(kind);
         let sent_by = self.recorder.record(self.world, record);
         let arrives = now + fate.latency;
-        let (sent, copy) = (now, false);
-        let flight = Flight { from, to, sent, arrives, ordinal, copy, kind, transit, sent_by };
+        let (sent, copy, is_given) = (now, false, false);
+        let flight =
+            Flight { from, to, sent, arrives, ordinal, copy, is_given, kind, transit, sent_by };
         let copy = fate.copy.map(|after| {
             let record = Record::new(EventKind::Duplicate, now, sent_by, from, to.0);
             let sent_by = self.recorder.record(self.world, record.with_subkind(kind));
@@ -121,6 +130,22 @@ impl ErasedCx<'_, '_> {
             })
         });
         (self.world.schedule_delivery(flight), copy)
+    }
+
+    /// Sends a message whose fate is given, and returns the slot for its contents.
+    pub(crate) fn post_given(&mut self, cause: u32, to: NodeId, kind: u8, fate: GivenFate) -> u32 {
+        let (from, sent) = (self.me, self.world.now);
+        let ordinal = self.world.runtimes[from.index()].ordinal(sent, to);
+        let record = Record::new(EventKind::Send, sent, cause, from, to.0).with_subkind(kind);
+        let sent_by = self.recorder.record(self.world, record);
+        let transit = match fate.is_lost {
+            true => FlightStatus::WillDrop(LossReason::Random),
+            false => FlightStatus::OnTime,
+        };
+        let (arrives, copy, is_given) = (sent + fate.latency.max(Span(1)), false, true);
+        let flight =
+            Flight { from, to, sent, arrives, ordinal, copy, is_given, kind, transit, sent_by };
+        self.world.schedule_delivery(flight)
     }
 
     /// A message of a node to itself does not cross the network, which can neither delay nor lose
@@ -137,6 +162,7 @@ impl ErasedCx<'_, '_> {
             arrives: now,
             ordinal,
             copy,
+            is_given: false,
             kind,
             transit,
             sent_by,
@@ -207,7 +233,10 @@ impl ErasedCx<'_, '_> {
         }
         let index = self.recorder.note(|| note);
         let record = Record::new(EventKind::Note, self.world.now, self.cause, self.me, index);
-        self.recorder.record(self.world, record.with_subkind(kind).with_mark(mark));
+        self.recorder.record(
+            self.world,
+            record.with_subkind(kind).with_mark(mark).halting(self.world.is_halting),
+        );
     }
 
     /// The generator for the next random value of the node.

@@ -5,7 +5,8 @@ use crate::position::{PositionIndex, partition_point};
 pub use crate::record::{
     AnswerFate, EventKind, LossReason, MarkLevel, NO_EVENT, Record, RequestFate,
 };
-use faultline_kernel::{CowVec, Digest, Note, Time, Value};
+use faultline_kernel::{CowVec, Detail, Digest, Note, Time, Value};
+use std::rc::Rc;
 
 /// The events of a run, and the notes that they refer to.
 #[derive(Clone, Debug, Default)]
@@ -17,6 +18,8 @@ pub struct Log {
     pub(crate) positions: PositionIndex,
     /// Whose requests these are, and what clients were told; no part of the bytes.
     pub(crate) client_history: ClientHistory,
+    /// The details of the events that have one, in the order of these; no part of the bytes.
+    pub(crate) details: CowVec<(u32, Rc<dyn Detail>)>,
 }
 
 /// The number of events between two stored checksums.
@@ -55,6 +58,23 @@ impl Log {
             }
             _ => None,
         }
+    }
+
+    /// The detail of an event, if it has one. The delivery and the loss of a message have that of
+    /// its sending.
+    #[must_use]
+    pub fn detail(&self, event: u32) -> Option<&Rc<dyn Detail>> {
+        let record = self.get(event)?;
+        let is_arrival = matches!(record.kind, EventKind::Deliver | EventKind::Lost);
+        let event = if is_arrival { record.cause } else { event };
+        let (found, detail) = self.details.get(self.details_before(event))?;
+        (*found == event).then_some(detail)
+    }
+
+    fn details_before(&self, event: u32) -> usize {
+        let count = u32::try_from(self.details.len()).expect("an event has at most one");
+        let is_before = |place| self.details.get(place as usize).is_some_and(|it| it.0 < event);
+        partition_point(count, is_before) as usize
     }
 
     /// The number of events up to and at `time`.
@@ -103,6 +123,7 @@ impl Log {
     pub(crate) fn truncate(&mut self, length: u32) {
         self.client_history.truncate(length);
         self.truncate_index(length);
+        self.details.truncate(self.details_before(length));
         let first_note = self
             .iter_from(length)
             .find(|record| self.note(record).is_some())

@@ -18,7 +18,7 @@ impl World {
             flight.transit = FlightStatus::Held;
             return;
         }
-        let cut = self.state.network.is_cut(flight.from, flight.to);
+        let cut = flight.is_cut(&self.state.network);
         let runtime = &mut self.state.runtimes[flight.to.index()];
         match runtime.condition {
             _ if cut => self.drop_message(entry.slot, LossReason::LinkCutInFlight, true, recorder),

@@ -2,6 +2,7 @@
 
 use crate::input::MessageId;
 use crate::log::LossReason;
+use crate::network::Network;
 use faultline_kernel::{NodeId, Time};
 
 /// What will become of a message in flight.
@@ -25,6 +26,8 @@ pub(crate) struct Flight {
     pub(crate) arrives: Time,
     pub(crate) ordinal: u16,
     pub(crate) copy: bool,
+    /// Whether its fate was given, so that no cut stops it.
+    pub(crate) is_given: bool,
     pub(crate) kind: u8,
     pub(crate) transit: FlightStatus,
     /// The event in which it was sent.
@@ -49,6 +52,11 @@ pub struct FlightView {
 }
 
 impl Flight {
+    /// Whether a partition or a cut link is in its way.
+    pub(crate) fn is_cut(&self, network: &Network) -> bool {
+        !self.is_given && network.is_cut(self.from, self.to)
+    }
+
     pub(crate) fn name(&self) -> MessageId {
         MessageId {
             from: self.from,

@@ -84,6 +84,8 @@ pub struct Network {
     cuts: Vec<(NodeId, NodeId)>,
     /// Whether all messages are held.
     pub(crate) holding: bool,
+    /// The first of the members that no fault touches, if there are any. They are on no side.
+    pub(crate) first_bystander: Option<NodeId>,
 }
 
 /// The maximum number of sides of a partition.
@@ -168,9 +170,17 @@ impl Network {
     /// Whether a partition or a cut link blocks messages from `from` to `to`.
     #[must_use]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        let apart = |sides: &Vec<u8>| sides[from.index()] != sides[to.index()];
+        let apart = |sides: &Vec<u8>| {
+            sides.get(from.index()).zip(sides.get(to.index())).is_some_and(|(one, it)| one != it)
+        };
         self.sides.as_ref().is_some_and(apart)
             || (!self.cuts.is_empty() && self.cuts.binary_search(&(from, to)).is_ok())
+    }
+
+    /// Whether no fault touches this member: see [`crate::World::with_bystanders`].
+    #[must_use]
+    pub fn is_bystander(&self, node: NodeId) -> bool {
+        self.first_bystander.is_some_and(|first| node >= first)
     }
 
     /// The sides of the partition, each in the order of members; empty if there is no partition.
@@ -206,6 +216,7 @@ impl Network {
         for (side, group) in (0..rest).zip(groups) {
             group.iter().for_each(|node| sides[node.index()] = side);
         }
+        sides.truncate(self.first_bystander.map_or(members, NodeId::index));
         renumber(&mut sides);
         let separates = sides.iter().any(|side| *side != 0);
         if separates {

@@ -5,9 +5,10 @@ use crate::erased_cx::ErasedCx;
 use crate::protocol_instance::Payloads;
 use crate::requests::AnsweredRequest;
 use faultline_kernel::{
-    Cx, NodeId, NodeSpec, Note, Operation, Outcome, Protocol, ProtocolAnswer, ProtocolMessage,
-    RequestId, RngPurpose, Span, SpanRange, Time, TimerName, Value,
+    Cx, Detail, NodeId, NodeSpec, Note, Operation, Outcome, Protocol, ProtocolAnswer,
+    ProtocolMessage, RequestId, RngPurpose, Span, SpanRange, Time, TimerName, Value,
 };
+use std::rc::Rc;
 
 /// A node while its handler runs. Its effects are applied to the world at once.
 pub(crate) struct NodeCx<'a, 'd, 'w, 'l, P: Protocol> {
@@ -20,7 +21,17 @@ pub(crate) struct NodeCx<'a, 'd, 'w, 'l, P: Protocol> {
 impl<P: Protocol> NodeCx<'_, '_, '_, '_, P> {
     /// Sends a message, and its copy if the network duplicates it.
     pub(crate) fn post(&mut self, cause: u32, to: NodeId, kind: u8, message: P::Message) {
-        let (slot, copy) = self.effects.post(cause, to, kind);
+        let event = self.effects.world.events;
+        let (slot, copy) = match message.given_fate() {
+            None => self.effects.post(cause, to, kind),
+            Some(fate) => (self.effects.post_given(cause, to, kind, fate), None),
+        };
+        if let Some(detail) = message.detail() {
+            // The sending, and the copy if there is one.
+            for event in event..self.effects.world.events {
+                self.effects.recorder.attach(event, Some(Rc::clone(&detail)));
+            }
+        }
         if let Some(copy) = copy {
             self.payloads.put(copy, message.clone());
         }
@@ -128,6 +139,17 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
         let note = note();
         let importance = const { &P::INFO }.notes[usize::from(note.kind)].importance;
         self.effects.add_note(note, importance);
+    }
+
+    fn note_with(&mut self, note: Note, detail: Rc<dyn Detail>) {
+        self.note(|| note);
+        self.effects.recorder.attach(self.effects.world.events - 1, Some(detail));
+    }
+
+    fn halt(&mut self, note: Note, detail: Rc<dyn Detail>, write: P::Write) {
+        self.effects.world.is_halting = true;
+        self.note_with(note, detail);
+        P::write(self.disk, write);
     }
 
     fn choose(&mut self, n: u32) -> u32 {

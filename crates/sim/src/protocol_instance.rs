@@ -10,8 +10,8 @@ use crate::node_cx::NodeCx;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustrated, Illustration, Surroundings};
 use faultline_kernel::{
-    ClusterState, Connectivity, MessageView, NodeId, NodeSpec, NodeStorage, NodeView, OpKind,
-    Operation, PropertyChecker, Protocol, ProtocolInfo, ProtocolMessage, ProtocolRequest,
+    ClusterState, Connectivity, Detail, MessageView, NodeId, NodeSpec, NodeStorage, NodeView,
+    OpKind, Operation, PropertyChecker, Protocol, ProtocolInfo, ProtocolMessage, ProtocolRequest,
     RequestId, RequestView, ShortText, StripCell, TimerName, Value, Violations, content_bytes,
 };
 use std::any::Any;
@@ -23,7 +23,7 @@ pub(crate) struct ProtocolInstance<P: Protocol> {
     pub(crate) config: Rc<P::Config>,
     pub(crate) storages: Vec<NodeStorage<P>>,
     pub(crate) payloads: Payloads<P>,
-    checker: P::CheckerState,
+    pub(crate) checker: P::CheckerState,
 }
 
 /// The contents of messages, writes, answers and requests that are under way. The simulator refers
@@ -242,6 +242,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
             },
         };
         self.checker.check(changed, &cluster, violations);
+    }
+
+    fn explain(&self, property: u8) -> Option<Rc<dyn Detail>> {
+        self.checker.explain(property)
     }
 
     fn forget_message(&mut self, slot: u32) {

@@ -154,6 +154,17 @@ impl Record {
         self
     }
 
+    pub(crate) fn halting(mut self, is_halting: bool) -> Self {
+        self.detail |= u16::from(is_halting) << 8;
+        self
+    }
+
+    /// Whether it is the note with which its node crashes itself.
+    #[must_use]
+    pub fn is_halt(&self) -> bool {
+        self.kind == EventKind::Note && self.progress() == 1
+    }
+
     /// The kind of event.
     #[must_use]
     pub fn kind(&self) -> EventKind {

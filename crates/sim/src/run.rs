@@ -111,15 +111,22 @@ impl Run {
     }
 
     /// Simulates on up to `until`, for about `budget` events: a step that begins within the limit
-    /// is completed. The view moves along if it was at the end.
+    /// is completed. The view moves along if it was at the end. In a world with a [`crate::Pace`]
+    /// its effort counts as events, so the call may end before the first of them.
     pub fn advance(&mut self, until: Time, budget: u32) -> Progress {
         let follows = self.view.is_none() && self.target == self.head.events();
-        let end = self.head.events().saturating_add(budget);
+        let begin = self.head.spent();
         let mut progress = Progress::More;
-        while self.head.events() < end {
+        while self.head.spent().wrapping_sub(begin) < budget {
             if self.is_full() {
                 progress = Progress::Full;
                 break;
+            }
+            if let Some(pace) = &self.head.pace
+                && self.head.input_due(&self.inputs).is_none()
+                && self.head.prepare(&**pace, until)
+            {
+                continue;
             }
             let mut recorder = Recorder { log: Some(&mut self.log) };
             if !self.head.step(&self.inputs, until, &mut recorder) {
@@ -135,6 +142,17 @@ impl Run {
             self.target = self.head.events();
         }
         progress
+    }
+
+    /// Simulates one step, if there is one up to `until`.
+    pub fn step(&mut self, until: Time) -> Progress {
+        let before = self.head.events();
+        loop {
+            let progress = self.advance(until, 1);
+            if progress != Progress::More || self.head.events() > before {
+                return progress;
+            }
+        }
     }
 
     /// Advances the clock up to `until`, or up to the next event if there is one before.
@@ -287,7 +305,7 @@ impl Run {
             later.at = at;
         }
         self.inputs.insert(index, ScheduledInput { at, after, input });
-        self.advance(at, 1);
+        self.step(at);
     }
 
     /// The approximate memory of the log and the snapshots, in bytes.

@@ -54,7 +54,7 @@ impl Environment {
         up(from)
             && up(to)
             && !self.network.holding
-            && self.network.config_for(from, to).loss_ppm == 0
+            && (self.network.config_for(from, to).loss_ppm == 0 || self.network.is_bystander(from))
             && !self.network.is_cut(from, to)
     }
 }

@@ -75,7 +75,7 @@ impl World {
         let paused = self.state.runtimes[entry.node().index()].condition == Condition::Paused;
         match entry.kind() {
             EntryKind::Message => self.state.flights.get(entry.slot).is_some_and(|flight| {
-                let cut = self.state.network.is_cut(flight.from, flight.to);
+                let cut = flight.is_cut(&self.state.network);
                 flight.transit == FlightStatus::OnTime
                     && (self.state.network.holding || (paused && !cut))
             }),
@@ -112,7 +112,7 @@ impl World {
     }
 
     /// The next intervention, if no entry of the queue comes before it.
-    fn input_due<'i>(
+    pub(crate) fn input_due<'i>(
         &self,
         inputs: &'i [ScheduledInput<ErasedValue>],
     ) -> Option<&'i ScheduledInput<ErasedValue>> {
@@ -164,6 +164,9 @@ impl World {
                     protocol.deliver(slot, from, effects)
                 });
             }
+        }
+        if std::mem::take(&mut self.state.is_halting) {
+            self.crash(node, cause, recorder);
         }
         self.state.begin_write(node);
     }
@@ -248,10 +251,11 @@ impl World {
                 recorder.note(|| detail_note(&[Value::Number(violation.place), other.into()]));
             let node = one.unwrap_or(changed);
             let record = Record::new(EventKind::Broken, self.state.now, cause, node, note);
-            recorder.record(
+            let event = recorder.record(
                 &mut self.state,
                 record.with_subkind(violation.property).with_mark(Some(MarkLevel::Broken)),
             );
+            recorder.attach(event, self.protocol.explain(violation.property));
         }
     }
 }

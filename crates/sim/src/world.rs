@@ -1,12 +1,14 @@
 //! The state of a simulation at one moment. A clone of it is a snapshot.
 
 use crate::client_state::Clients;
+use crate::clock::TRUE_RATE;
 use crate::disk_queue::DiskQueueItem;
 use crate::dyn_protocol::DynProtocol;
 use crate::illustrator::Illustrator;
 use crate::messages_in_flight::{FlightView, Flights};
 use crate::network::Network;
 use crate::node_hardware::{Condition, NodeHardware, TimerView};
+use crate::pace::Pace;
 use crate::position::Counting;
 use crate::protocol_instance::ProtocolInstance;
 use crate::queue::{EntryKind, Queue, QueueEntry};
@@ -63,6 +65,8 @@ pub(crate) struct Environment {
     pub(crate) broken: u64,
     /// The node of the last step; `None` if it was not at one node.
     pub(crate) touched: Option<NodeId>,
+    /// Whether the node whose handler runs has asked to crash.
+    pub(crate) is_halting: bool,
 }
 
 /// A cluster and its network at one moment.
@@ -70,6 +74,7 @@ pub(crate) struct Environment {
 pub struct World {
     pub(crate) state: Environment,
     pub(crate) protocol: Box<dyn DynProtocol>,
+    pub(crate) pace: Option<Rc<dyn Pace>>,
 }
 
 impl World {
@@ -110,6 +115,7 @@ impl World {
             clients: Clients::default(),
             broken: 0,
             touched: None,
+            is_halting: false,
             setup: Rc::new(setup),
             members: members.into(),
         };
@@ -117,7 +123,26 @@ impl World {
             state.runtimes[node.index()].clock.set_rate(Time::ZERO, *rate_ppm);
         }
         state.update_stable_periods();
-        Self { state, protocol }
+        Self { state, protocol, pace: None }
+    }
+
+    /// The same world at its start, in which no fault touches the members from `first` on: they do
+    /// not crash or pause, their clocks are true, and no partition or cut link keeps them from
+    /// anyone. Their messages are still delayed, lost and duplicated like all others.
+    #[must_use]
+    pub fn with_bystanders(mut self, first: NodeId) -> Self {
+        self.state.network.first_bystander = Some(first);
+        for runtime in self.state.runtimes.iter_mut().skip(first.index()) {
+            runtime.clock.set_rate(Time::ZERO, TRUE_RATE);
+        }
+        self.state.update_stable_periods();
+        self
+    }
+
+    /// The same world, whose handlers take long.
+    #[must_use]
+    pub fn with_pace(self, pace: Rc<dyn Pace>) -> Self {
+        Self { pace: Some(pace), ..self }
     }
 
     /// The same world at its start, in which the positions of interventions count in this way.
@@ -180,6 +205,18 @@ impl World {
     pub fn storage<P: Protocol>(&self, node: NodeId) -> Option<&NodeStorage<P>> {
         let instance = self.protocol.any().downcast_ref::<ProtocolInstance<P>>()?;
         instance.storages.get(node.index())
+    }
+
+    /// The configuration; `None` if `P` is not the protocol of this world.
+    #[must_use]
+    pub fn config<P: Protocol>(&self) -> Option<&P::Config> {
+        Some(&self.protocol.any().downcast_ref::<ProtocolInstance<P>>()?.config)
+    }
+
+    /// What the checker remembers; `None` if `P` is not the protocol of this world.
+    #[must_use]
+    pub fn checker<P: Protocol>(&self) -> Option<&P::CheckerState> {
+        Some(&self.protocol.any().downcast_ref::<ProtocolInstance<P>>()?.checker)
     }
 
     /// How a node is shown.

@@ -25,12 +25,13 @@ pub(crate) fn is_linked(scene: &Scene, a: usize, b: usize) -> bool {
 
 /// A function that returns the states of links. Faster than [`link_state`] for many links.
 pub(crate) fn link_states(scene: &Scene) -> impl Fn(usize, usize) -> LinkState {
-    let mut side_of = vec![0; scene.nodes.len()];
+    let mut side_of = vec![None; scene.nodes.len()];
     for (side, members) in scene.sides.iter().enumerate() {
-        members.iter().for_each(|member| side_of[member.index()] = side);
+        members.iter().for_each(|member| side_of[member.index()] = Some(side));
     }
     move |a, b| {
-        if side_of[a] != side_of[b] {
+        // A node that is on no side reaches all.
+        if side_of[a].zip(side_of[b]).is_some_and(|(one, other)| one != other) {
             return LinkState::Partitioned;
         }
         for broken in &scene.cut_links {

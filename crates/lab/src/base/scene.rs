@@ -74,7 +74,8 @@ impl Scene {
     /// Whether a partition separates two nodes.
     #[must_use]
     pub fn is_partitioned(&self, one: NodeId, other: NodeId) -> bool {
-        self.sides.iter().any(|side| side.contains(&one) != side.contains(&other))
+        // A node that is on no side reaches all.
+        self.sides.iter().filter(|side| side.contains(&one) || side.contains(&other)).count() > 1
     }
 }
 

@@ -3,6 +3,9 @@
 //! A protocol comes with its texts and its scenarios. In the page they are a chunk of the program,
 //! which is loaded when the protocol is first opened ([`load`]); every other program has them all
 //! from the start.
+//!
+//! After the listed protocols come the guests, which run a user's program or play a recording. They
+//! are found by their ids, and are in no list.
 
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
@@ -77,7 +80,7 @@ include!(concat!(env!("OUT_DIR"), "/catalogue.rs"));
 /// All protocols, in the order of the library. A link without a protocol opens the first, which
 /// every program has.
 pub(crate) fn entries() -> &'static [LoadableProtocol] {
-    &CATALOGUE
+    &CATALOGUE[..LISTED]
 }
 
 /// The titles of all scenarios, also of those that are not loaded. The page has them in the part
@@ -109,13 +112,13 @@ pub(crate) fn entry(id: &str) -> Option<&'static LoadableProtocol> {
 
 /// The protocols that are loaded.
 pub(crate) fn protocols() -> impl Iterator<Item = &'static ProtocolEntry> {
-    CATALOGUE.iter().filter_map(|entry| Some(entry.bundle()?.protocol))
+    entries().iter().filter_map(|entry| Some(entry.bundle()?.protocol))
 }
 
 /// The protocol with this id.
 pub(crate) fn protocol(id: &str) -> Result<&'static ProtocolEntry, Error> {
     let Some(entry) = entry(id) else {
-        let ids: Vec<&str> = CATALOGUE.iter().map(|entry| entry.id).collect();
+        let ids: Vec<&str> = entries().iter().map(|entry| entry.id).collect();
         let ids = nearest_first(id, &ids);
         return Err(Error::new(format!("there is no protocol “{id}”; there are {ids}")));
     };

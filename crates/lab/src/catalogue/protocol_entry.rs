@@ -13,6 +13,7 @@ use faultline_sim::{ErasedValue, ScheduledInput};
 use faultline_worlds::WorldFactory;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use std::any::Any;
 use std::rc::Rc;
 
 /// A protocol, as the lab sees it.
@@ -38,6 +39,8 @@ pub(crate) struct ProtocolEntry {
     pub(crate) request_for: fn(&Operation) -> Option<Value>,
     /// How many of a hundred sample requests read; `None` if clients do not read and write.
     pub(crate) sample_reads: fn() -> Option<u64>,
+    /// For a protocol outside the catalogue: its hooks, in a type that only scenarios know.
+    pub(crate) guest: Option<&'static (dyn Any + Sync)>,
 }
 
 impl ProtocolEntry {
@@ -66,7 +69,13 @@ impl ProtocolEntry {
                 serde_json::to_value(P::Request::for_operation(operation)?).ok()
             },
             sample_reads: sample_reads::<P>,
+            guest: None,
         }
+    }
+
+    /// A protocol outside the catalogue, whose worlds these hooks make.
+    pub(crate) const fn guest<P: Protocol>(hooks: &'static (dyn Any + Sync)) -> Self {
+        Self { guest: Some(hooks), ..Self::of::<P>(|_| Err("its knobs do not determine a world")) }
     }
 
     /// What a request says, as a scenario writes it.

@@ -88,7 +88,7 @@ impl Exporter {
     /// That the run has reached its maximum length.
     pub fn step(&mut self, until: Time) -> Result<Range<u32>, Error> {
         let first = self.recording.log().len();
-        match self.recording.play.run.advance(until, 1) {
+        match self.recording.play.run.step(until) {
             Progress::More | Progress::Done => Ok(first..self.recording.log().len()),
             Progress::Full => Err(too_long()),
         }
@@ -172,6 +172,14 @@ impl Exporter {
                 put("place", value_to_json(place));
                 put("other", value_to_json(other));
             }
+        }
+        let play = &self.recording.play;
+        if let Some(node) = record.node_id().filter(|_| play.protocol.guest.is_some()) {
+            put("name", play.short_name(node).into());
+        }
+        if let Some(detail) = self.recording.log().detail(event) {
+            put("text", detail.full().into());
+            put("line", detail.line().into());
         }
         fields
     }

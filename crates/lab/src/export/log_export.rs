@@ -36,8 +36,13 @@ impl Session {
         if let Some(left_out) = left_out(self.event_count(), EXPORTED_EVENTS_MAX) {
             text.push_str(&[",,,,\"", &left_out, "\",\"\"\r\n"].concat());
         }
+        let play = &self.branch_run().play;
         for row in self.exported_events() {
-            let node = row.node.map(|node| node.to_string()).unwrap_or_default();
+            let node = row.node.map(|node| match play.protocol.guest {
+                Some(_) => csv_cell(&play.short_name(node)),
+                None => node.to_string(),
+            });
+            let node = node.unwrap_or_default();
             let cause = row.cause.map(|cause| cause.to_string()).unwrap_or_default();
             let cells = [row.event.to_string(), row.time.0.to_string(), node, cause];
             text.push_str(&cells.join(","));
@@ -92,8 +97,11 @@ impl Session {
     #[must_use]
     pub fn mermaid(&self) -> String {
         let mut text = String::from("sequenceDiagram\n");
-        // Only names come from outside, and any sentence may have one.
-        let is_in_a_name = |sign| self.names().all().iter().any(|name| name.contains(sign));
+        // Names come from outside, and any sentence may have one; so do all texts of a guest.
+        let is_in_a_name = |sign| {
+            self.protocol_entry().guest.is_some()
+                || self.names().all().iter().any(|name| name.contains(sign))
+        };
         let markup: Vec<_> = MARKUP.into_iter().filter(|(sign, _)| is_in_a_name(*sign)).collect();
         for (id, name) in (0..).map(|node| NodeId(node).to_string()).zip(self.names().all()) {
             let alias = if *name == id {
@@ -127,6 +135,7 @@ impl Session {
             let about = self.about();
             let message =
                 word(&[about.id, "message", about.messages[usize::from(record.subkind())].id]);
+            let message = self.branch_run().play.brief(row.event).unwrap_or(message);
             let message = plain_text(&message, markup);
             Some([&from.to_string(), sign, &to.to_string(), ": ", &message].concat())
         };

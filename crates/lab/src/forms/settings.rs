@@ -132,7 +132,7 @@ impl Session {
         let every = self.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
         let every =
             row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
-        let mut rows = vec![every];
+        let mut rows = if self.takes_requests() { vec![every] } else { Vec::new() };
         if let Some(workload) = self.opened_scenario().workload {
             let clients = u64::from(workload.clients);
             let most = u64::from(Workload::CLIENTS_MAX);

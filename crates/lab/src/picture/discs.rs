@@ -56,7 +56,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, o
     };
     let own = end(node).filter(|own| own.len() == 1 && is_unique(own));
     let (id, ink) = (
-        own.unwrap_or_else(|| node.id.to_string()),
+        own.unwrap_or_else(|| run.play.short_name(node.id)),
         paint.stroke.map_or(Colour::Paper, |_| Colour::Ink),
     );
     if Font::SMALL_BOLD.width(&id) + 4.0 <= width && width >= 28.0 {

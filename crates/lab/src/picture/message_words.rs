@@ -15,8 +15,9 @@ pub(super) fn words_and_colour(
     if matches!(message.fate, MessageState::Lost { .. }) {
         return (Some(plain("picture-lost")), Colour::Warning);
     }
-    let fields = run.play.message(&message.name).map(|(_, fields)| fields);
+    let (flight, fields) = run.play.message(&message.name).unzip();
     let (words, colour) = described(run, message.kind, fields);
+    let words = flight.and_then(|flight| run.play.brief(flight.sent_by)).unwrap_or(words);
     match message.fate {
         MessageState::Held => (Some(say("picture-held", &[("words", words.into())])), colour),
         _ => (Some(words), colour),
@@ -27,7 +28,10 @@ pub(super) fn words_and_colour(
 /// the order of events.
 pub(super) fn of_sending(run: &ViewOfRun<'_>, event: u32) -> Option<(String, Colour)> {
     let kind = run.about.messages.get(usize::from(run.play.run.log().get(event)?.subkind()))?;
-    Some(described(run, kind, run.play.sent_message(event)))
+    Some(match run.play.brief(event) {
+        Some(brief) => (brief, described(run, kind, None).1),
+        None => described(run, kind, run.play.sent_message(event)),
+    })
 }
 
 /// Without its fields a message has the name of its kind.

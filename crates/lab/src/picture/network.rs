@@ -121,10 +121,12 @@ fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Po
     let mut walls = Vec::new();
     for node in 0..scene.nodes.len() {
         let cell = cell(node, &nodes.outlines, nodes.area);
-        let colour = side_colour(side(node).unwrap_or(0));
+        let Some(colour) = side(node).map(side_colour) else { continue };
         canvas.path(cell.iter().map(|it| it.0).collect::<Vec<_>>(), Paint::faint(colour));
         for (&(start, beyond), &(end, _)) in cell.iter().zip(cell.iter().cycle().skip(1)) {
-            if beyond.is_some_and(|other| node < other && side(node) != side(other)) {
+            if beyond.is_some_and(|other| {
+                node < other && side(other).is_some_and(|it| side(node) != Some(it))
+            }) {
                 walls.push([start, end]);
             }
         }

@@ -104,7 +104,7 @@ impl NodeContents {
     fn take_card(&mut self, run: &ViewOfRun<'_>, node: &SceneNode, card: &Card) {
         self.is_filled = card.is_filled;
         self.sign = card.sign.map(|sign| run.sign(sign));
-        self.tag = Some(node.id.to_string()).filter(|id| *id != self.name);
+        self.tag = Some(run.play.short_name(node.id)).filter(|id| *id != self.name);
         let chip =
             |(text, tint): &(_, Tint)| (run.say(text), colour_of(*tint).unwrap_or(Colour::Soft));
         self.chip = card.chip.as_ref().map(chip);

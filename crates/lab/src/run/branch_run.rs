@@ -87,7 +87,7 @@ impl BranchRun {
 
     /// Plays one step if there is one up to `until`. Without a step no time passes.
     pub(crate) fn step(&mut self, until: Time) {
-        self.play.run.advance(until, 1);
+        self.play.run.step(until);
         self.end = self.end.max(self.play.head_time());
         self.scan_marks();
     }

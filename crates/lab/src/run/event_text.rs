@@ -64,8 +64,8 @@ impl EventFormatter<'_> {
 
     fn text(&self, event: u32, record: &Record) -> String {
         let id = match record.kind() {
-            EventKind::Note => return self.note(record),
-            EventKind::Broken => return self.broken(record),
+            EventKind::Note => return self.note(event, record),
+            EventKind::Broken => return self.broken(event, record),
             EventKind::Input => return self.input(record),
             EventKind::NoEffect => {
                 return say("event-in-vain", &[("input", self.input(record).into())]);
@@ -85,6 +85,12 @@ impl EventFormatter<'_> {
             EventKind::Lost => loss_message_id(record.loss_reason()),
         };
         let mut arguments = self.arguments(record);
+        if let Some(brief) = self.play.brief(event) {
+            let quoted = TextArgument::from(["“", &brief, "”"].concat());
+            // Of two arguments with one name the first counts.
+            arguments.insert(0, ("message", quoted.clone()));
+            arguments.insert(0, ("the-message", quoted));
+        }
         if record.kind() == EventKind::Answer {
             arguments.push(("answer", self.answer(event, record).into()));
         }
@@ -138,12 +144,13 @@ impl EventFormatter<'_> {
         }
     }
 
-    fn note(&self, record: &Record) -> String {
+    fn note(&self, event: u32, record: &Record) -> String {
         let Some(note) = self.play.run.log().note(record) else {
             return String::new();
         };
         let kind = &self.about.notes[usize::from(record.subkind())];
-        self.protocol_sentence(record, ["note", kind.id], kind.args, &note.args)
+        let text = self.play.run.log().detail(event).map(|detail| detail.full());
+        self.protocol_sentence(record, ["note", kind.id], kind.args, &note.args, text)
     }
 
     fn request(&self, record: &Record) -> String {
@@ -152,7 +159,7 @@ impl EventFormatter<'_> {
             return String::new();
         };
         let kind = &self.about.requests[usize::from(*kind)];
-        let request = self.protocol_sentence(record, ["request", kind.id], kind.args, args);
+        let request = self.protocol_sentence(record, ["request", kind.id], kind.args, args, None);
         let id = match record.request_fate() {
             RequestFate::Arrived => return request,
             RequestFate::NodeDown => "event-request-down",
@@ -181,14 +188,18 @@ impl EventFormatter<'_> {
         [thing, id]: [&str; 2],
         names: &[&'static str],
         values: &[Value],
+        text: Option<String>,
     ) -> String {
         let values = names.iter().zip(values);
         let values = values.map(|(name, value)| (*name, self.argument(*value)));
-        let arguments: Vec<_> = self.arguments(record).into_iter().chain(values).collect();
+        let mut arguments: Vec<_> = self.arguments(record).into_iter().chain(values).collect();
+        if let Some(text) = text {
+            arguments.push(("text", text.into()));
+        }
         say_parts(&[self.about.id, thing, id], &arguments)
     }
 
-    fn broken(&self, record: &Record) -> String {
+    fn broken(&self, event: u32, record: &Record) -> String {
         let id = self.about.properties[usize::from(record.subkind())].id;
         let property = word(&[self.about.id, "property", id]);
         let mut arguments = vec![("property", property.into())];
@@ -207,6 +218,9 @@ impl EventFormatter<'_> {
             }
             _ => say("event-broken", &arguments),
         };
+        if let Some(detail) = self.play.run.log().detail(event) {
+            return [&text, " ", &detail.full()].concat();
+        }
         // A protocol may say what the number of the violation means.
         let detail = words::id(&[self.about.id, "property", id, "event"]);
         let number = [("number", self.argument(number))];

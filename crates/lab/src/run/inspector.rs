@@ -40,7 +40,10 @@ pub(crate) fn node(
         node,
         title,
         fields: fields(about, names, &facts.node_view, before.as_ref()),
-        actions: node_actions(about, names, node, &facts),
+        actions: match play.network().is_bystander(node) {
+            true => Vec::new(),
+            false => node_actions(about, names, node, &facts),
+        },
         last_event: last_event(play, moment, node),
     }
 }
@@ -89,13 +92,18 @@ fn node_actions(
         action("action-crash", Input::Crash { node }),
         action("action-request", Input::request(node, None)),
     ];
+    if about.requests.is_empty() {
+        actions.pop();
+    }
     if facts.condition == Condition::Paused {
         actions.insert(1, action("action-resume", Input::Resume { node }));
         return actions;
     }
     actions.push(action("action-pause", Input::Pause { node }));
     // Timers that are not drawn are offered as well.
-    for timer in &facts.timers {
+    // A program may have thousands, all of one kind.
+    let most = if about.requests.is_empty() { 1 } else { usize::MAX };
+    for timer in facts.timers.iter().take(most) {
         let kind = &about.timers[usize::from(timer.kind)];
         let name = with_node(names, word(&[about.id, "timer", kind.id]), timer.about);
         let input = Input::Fire { node, timer: kind.id.to_owned(), about: timer.about };
@@ -118,14 +126,11 @@ pub(crate) fn message(
     name: &MessageId,
 ) -> Option<MessagePanel> {
     let (facts, card) = play.message(name)?;
-    let names = play.names();
+    let (names, detail) = (play.names(), play.run.log().detail(facts.sent_by));
+    let called = play.brief(facts.sent_by).unwrap_or_else(|| message_word(about, &facts));
     let title = say(
         "panel-message",
-        &[
-            ("message", message_word(about, &facts).into()),
-            ("from", names.node(name.from)),
-            ("to", names.node(name.to)),
-        ],
+        &[("message", called.into()), ("from", names.node(name.from)), ("to", names.node(name.to))],
     );
     let row = |(id, field): &(&'static str, faultline_kernel::Value)| FieldRow {
         label: label(about, names, id, None),
@@ -149,11 +154,15 @@ pub(crate) fn message(
         Value::Label(text) => Some(text.as_str().to_owned()),
         _ => None,
     });
+    let mut fields: Vec<FieldRow> = card.iter().map(row).collect();
+    if let Some(detail) = detail {
+        fields.push(FieldRow { value: detail.full(), ..row(&("body", Value::Nothing)) });
+    }
     Some(MessagePanel {
         name: *name,
         title,
         data: data.collect(),
-        fields: card.iter().map(row).collect(),
+        fields,
         actions,
         sent_by: Some(facts.sent_by),
     })

@@ -30,6 +30,8 @@ pub(crate) struct ScenarioRun {
     pub(crate) earlier_operations: Rc<[EarlierOperation]>,
     /// The data centres that the scenario's network has.
     pub(crate) sites: Rc<[Site]>,
+    /// When it ends by itself.
+    pub(crate) own_end: Option<Time>,
     log_index: RefCell<LogIndex>,
     /// The names that the scenario gives, and all names once a text has needed them.
     names: Rc<(Staging, OnceCell<NodeNames>)>,
@@ -58,7 +60,7 @@ impl ScenarioRun {
             return Err(Error::new("this is a swarm, which has counts and no events"));
         }
         let values = protocol.values(scenario)?;
-        let members = (protocol.members)(&values).map_err(invalid_config)?;
+        let members = protocol.members(scenario)?;
         let mut disks = vec![None; members];
         let mut given_disks = Vec::new();
         for (node, disk) in protocol.decode_disks(scenario, members)? {
@@ -77,7 +79,10 @@ impl ScenarioRun {
         let inputs = protocol.decode_inputs(&scenario.inputs, members);
         let inputs = inputs.map_err(|error| error.within("inputs"))?;
         let start = WorldConfig { setup, knobs: &values, disks: &disks };
-        let (world, earlier) = (protocol.world)(start).map_err(invalid_config)?;
+        let (world, earlier) = match protocol.hooks() {
+            Some(guest) => ((guest.world)(scenario, start)?, Vec::new()),
+            None => (protocol.world)(start).map_err(invalid_config)?,
+        };
         let world = world.with_counting(scenario.counting, first_late_note(protocol.about.id));
         Ok(Self {
             run: Run::new(world, inputs),
@@ -85,6 +90,7 @@ impl ScenarioRun {
             given_disks: given_disks.into(),
             earlier_operations: earlier.into(),
             sites: sites(&scenario.network.overrides, members).into(),
+            own_end: scenario.own_end(),
             log_index: RefCell::default(),
             names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
         })
@@ -103,6 +109,16 @@ impl ScenarioRun {
     pub(crate) fn names(&self) -> &NodeNames {
         let (staging, names) = &*self.names;
         names.get_or_init(|| NodeNames::new(self.protocol.about.id, self.run.head(), staging))
+    }
+
+    /// The short name of a node: its id, unless the run has no use for those of the lab.
+    pub(crate) fn short_name(&self, node: NodeId) -> String {
+        if self.protocol.guest.is_some() { self.names().of(node) } else { node.to_string() }
+    }
+
+    /// The few words by which the message of an event is called, if it has its own.
+    pub(crate) fn brief(&self, event: u32) -> Option<String> {
+        Some(self.run.log().detail(event)?.brief())
     }
 
     /// How many nodes there are.
@@ -166,16 +182,25 @@ impl ScenarioRun {
         inputs: &[ScheduledInput<Value>],
     ) -> Result<Self, Error> {
         let inputs = self.protocol.decode_inputs(inputs, self.members())?;
-        let run = self.run.branch(events, inputs);
-        Ok(Self {
+        Ok(self.with_run(self.run.branch(events, inputs)))
+    }
+
+    /// A run that is where this one is, and goes on as it would.
+    pub(crate) fn copy(&self) -> Self {
+        self.with_run(self.run.branch(self.head_events(), self.run.inputs().to_vec()))
+    }
+
+    fn with_run(&self, run: Run) -> Self {
+        Self {
             run,
             protocol: self.protocol,
+            own_end: self.own_end,
             log_index: RefCell::default(),
             names: Rc::clone(&self.names),
             sites: Rc::clone(&self.sites),
             given_disks: Rc::clone(&self.given_disks),
             earlier_operations: Rc::clone(&self.earlier_operations),
-        })
+        }
     }
 
     pub(crate) fn facts(&self, node: NodeId) -> NodeSnapshot {

@@ -49,6 +49,8 @@ pub(crate) fn scene(
     let network = play.network();
     let flying = flying
         .iter()
+        // A message of a node to itself has no way on which it could be drawn.
+        .filter(|facts| facts.name.from != facts.name.to)
         .take(MESSAGES_MAX)
         .map(|facts| scene_message(about, facts, network, moment.time));
     let lost = lost_messages(about, play, moment);
@@ -181,7 +183,8 @@ fn lost_messages(
     let first = moment.events.saturating_sub(LOST_LOOKBACK);
     let recent = (first..moment.events).rev().filter_map(|event| log.get(event));
     let recent = recent.take_while(|record| moment.time.since(record.time) < visible);
-    let lost = recent.filter(|record| record.kind() == EventKind::Lost);
+    let lost =
+        recent.filter(|record| record.kind() == EventKind::Lost && record.node != record.other);
     let picture = |record: &Record| {
         let sent_us = record.caused_by().and_then(|send| log.get(send)).map(|send| send.time);
         let name = MessageId {

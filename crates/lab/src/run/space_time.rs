@@ -100,6 +100,7 @@ impl SpaceTime {
 fn change(play: &ScenarioRun, record: &Record) -> Option<(Condition, Condition)> {
     match record.kind() {
         EventKind::Boot => Some((Condition::Down, Condition::Up)),
+        EventKind::Note if record.is_halt() => Some((Condition::Up, Condition::Down)),
         EventKind::Input => match play.input(record.other)? {
             crate::Input::Crash { .. } => Some((Condition::Up, Condition::Down)),
             crate::Input::Pause { .. } => Some((Condition::Up, Condition::Paused)),

@@ -70,6 +70,9 @@ pub(crate) fn check_input(
         return Err(Error::new(format!("there is no {node}; the last node is n{members}")));
     }
     match input {
+        Input::Request { .. } if about.requests.is_empty() => {
+            Err(Error::new("only the clients of this run make requests"))
+        }
         Input::Clock { rate_ppm, .. } => {
             check_bounds("rate_ppm", (*rate_ppm).into(), 1_000, 100_000_000)
         }

@@ -10,6 +10,7 @@
 //! workload, no positions after an event, and no inputs that act on one message.
 
 pub(crate) mod expectation;
+pub(crate) mod guest;
 pub(crate) mod input_validation;
 pub(crate) mod protocol_parts;
 mod scenario_validation;
@@ -27,6 +28,8 @@ use crate::base::scene::Moment;
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
 pub use crate::scenario::expectation::Expectation;
+pub use crate::scenario::guest::Attachment;
+use crate::scenario::guest::{Spelling, hooks_of};
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::staging::Staging;
 use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
@@ -128,6 +131,12 @@ pub struct Scenario {
     pub expect: Vec<Expectation>,
     /// What its steps point at, what its nodes are called and where they stand.
     pub staging: Staging,
+    /// For the protocol `code`: what its nodes run.
+    pub program: String,
+    /// The version of the engine for which that was written; 0 stands for the first.
+    pub engine: u32,
+    /// What its run needs beside its JSON.
+    pub attachment: Attachment,
 }
 
 /// The network, the disks and the clocks at the beginning of a run.
@@ -240,6 +249,9 @@ impl Scenario {
             steps: Vec::new(),
             expect: Vec::new(),
             staging: Staging::default(),
+            program: String::new(),
+            engine: 0,
+            attachment: Attachment::default(),
         })
     }
 
@@ -248,7 +260,12 @@ impl Scenario {
     #[must_use]
     pub fn default_end(&self) -> Time {
         let recorded = self.end.map(|end| end.time).filter(|time| *time > Time::ZERO);
-        self.until_us.or(self.golden_us).or(recorded).unwrap_or(DEFAULT_END)
+        self.until_us.or(self.golden_us).or(self.own_end()).or(recorded).unwrap_or(DEFAULT_END)
+    }
+
+    /// When the run ends by itself, if it does.
+    pub(crate) fn own_end(&self) -> Option<Time> {
+        (hooks_of(&self.protocol)?.end)(self)
     }
 
     /// Removes the story and the expectations, after a change to what the run depends on: they
@@ -287,7 +304,11 @@ impl Scenario {
     /// # Errors
     /// See [`Self::from_json`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
-        read::<Self>(read_step_keys(value)?.as_ref().unwrap_or(value))?.checked()
+        let mut changed = read_step_keys(value)?;
+        if let Some(guest) = value.get("protocol").and_then(Value::as_str).and_then(hooks_of) {
+            (guest.respell)(changed.get_or_insert_with(|| value.clone()), Spelling::Ids)?;
+        }
+        read::<Self>(changed.as_ref().unwrap_or(value))?.checked()
     }
 
     /// Checks a scenario and sorts its inputs by time, as runs need them. Inputs with the same time
@@ -307,11 +328,17 @@ impl Scenario {
     pub fn to_json(&self) -> String {
         let json =
             serde_json::to_string(self).expect("every part of a scenario has a form in JSON");
-        if self.counting == Counting::Events {
+        let guest = hooks_of(&self.protocol);
+        if self.counting == Counting::Events && guest.is_none() {
             return json;
         }
         let mut value = serde_json::from_str(&json).expect("it was just written");
-        write_step_keys(&mut value);
+        if self.counting == Counting::Steps {
+            write_step_keys(&mut value);
+        }
+        if let Some(guest) = guest {
+            (guest.respell)(&mut value, Spelling::Names).expect("only reading can fail");
+        }
         value.to_string()
     }
 

@@ -25,7 +25,11 @@ impl ProtocolEntry {
     /// How many nodes there are.
     pub(crate) fn members(&self, scenario: &Scenario) -> Result<usize, Error> {
         let values = self.values(scenario)?;
-        (self.members)(&values).map_err(invalid_config)
+        match self.hooks() {
+            Some(guest) => (guest.members)(scenario, &values),
+            None if scenario.program.is_empty() => (self.members)(&values).map_err(invalid_config),
+            None => Err(Error::new("only the protocol code runs one").within("program")),
+        }
     }
 
     /// The disks that a scenario writes.

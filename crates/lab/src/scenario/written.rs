@@ -7,7 +7,7 @@ use crate::scenario::story::exercise::{Exercise, Goal};
 use crate::scenario::story::pointer::Pointer;
 use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::story::{Question, Step};
-use crate::scenario::{Branch, Expectation, Network, OpenView, RNG, Scenario, is_zero};
+use crate::scenario::{Attachment, Branch, Expectation, Network, OpenView, RNG, Scenario, is_zero};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Counting, ScheduledInput, Workload};
 use serde::{Deserialize, Serialize};
@@ -76,6 +76,10 @@ pub(super) struct WrittenScenario {
     steps: Vec<WrittenStep>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     expect: Vec<Expectation>,
+    #[serde(default, skip_serializing_if = "is_zero")]
+    engine: u32,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    program: String,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -146,7 +150,7 @@ macro_rules! converted {
         converted!($from; $($other),*;
             format, rng, protocol, version, library_id, title, summary, view, seed,
             time, slice_us, open_us, until_us, golden_us, config, network, workload,
-            disks, counting, inputs, end, branches, branch, moment, check, expect)
+            disks, counting, inputs, end, branches, branch, moment, check, expect, engine, program)
     };
     ($from:ident; $($other:ident),*; $($shared:ident),*) => {
         Self { $($other,)* $($shared: $from.$shared,)* }
@@ -160,7 +164,8 @@ impl From<WrittenScenario> for Scenario {
         (staging.focus, staging.premise) = (written.focus, written.premise);
         staging.focus.make_ascii_lowercase();
         let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
-        let mut scenario = converted!(written, steps, staging);
+        let attachment = Attachment::default();
+        let mut scenario = converted!(written, steps, staging, attachment);
         scenario.stage_steps(stagings);
         scenario
     }

@@ -59,6 +59,9 @@ pub fn chaos_with(
         return Err(Error::new("random faults last at most a virtual day"));
     }
     let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
+    if let Some(guest) = protocol.hooks() {
+        return (guest.chaos)(scenario, seed);
+    }
     let members = protocol.members(scenario)?;
     let nodes = u32::try_from(members).unwrap_or(u32::MAX);
     let healed_at = Time(until.0 / 3 * 2);

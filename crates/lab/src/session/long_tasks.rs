@@ -156,9 +156,9 @@ impl Session {
         else {
             return (1, true);
         };
-        let begin = branch_run.play.head_events();
+        let (begin, first) = (branch_run.play.run.head().spent(), branch_run.play.head_events());
         loop {
-            let used = branch_run.play.head_events() - begin;
+            let used = branch_run.play.run.head().spent().wrapping_sub(begin);
             if branch_run.play.run.head().position() >= far.events {
                 branch_run.play.run.skip_silent(far.time);
                 branch_run.end = branch_run
@@ -171,8 +171,8 @@ impl Session {
                 return (used, false);
             }
             let until = far.time.min(time_limit);
-            let progress =
-                if used < capacity { branch_run.advance(until, 1) } else { Progress::Full };
+            let may_grow = branch_run.play.head_events() - first < capacity;
+            let progress = if may_grow { branch_run.advance(until, 1) } else { Progress::Full };
             match progress {
                 Progress::More => {}
                 Progress::Done => return (used, true),
@@ -295,9 +295,9 @@ impl Session {
         let capacity = self.event_capacity_left();
         let branch_run = self.branch_run_mut();
         let marks = branch_run.marks().len();
-        let begin = branch_run.play.head_events();
+        let (begin, first) = (branch_run.play.run.head().spent(), branch_run.play.head_events());
         loop {
-            let used = branch_run.play.head_events() - begin;
+            let used = branch_run.play.run.head().spent().wrapping_sub(begin);
             let found = branch_run.marks().len() > marks;
             if found || used >= budget {
                 self.cursor = branch_run.moment_after(branch_run.play.head_events());
@@ -306,8 +306,8 @@ impl Session {
                 }
                 return (used, found);
             }
-            let progress =
-                if used < capacity { branch_run.advance(until, 1) } else { Progress::Full };
+            let may_grow = branch_run.play.head_events() - first < capacity;
+            let progress = if may_grow { branch_run.advance(until, 1) } else { Progress::Full };
             if progress != Progress::More {
                 self.cursor = branch_run.end();
                 if progress == Progress::Full {

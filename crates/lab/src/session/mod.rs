@@ -30,7 +30,7 @@ use crate::session::playback_clock::PlaybackClock;
 use crate::session::story::progress::StoryProgress;
 use crate::sources::library;
 use crate::{Error, OpenView, Scenario, Staging};
-use faultline_kernel::{ProtocolInfo, Time};
+use faultline_kernel::{NodeId, ProtocolInfo, Time};
 use faultline_sim::Progress;
 use std::collections::VecDeque;
 
@@ -195,6 +195,24 @@ impl Session {
         self.branch_run().play.run.head().members().len()
     }
 
+    /// Whether no fault touches this node, as none touches the clients of a user's program.
+    #[must_use]
+    pub fn is_bystander(&self, node: NodeId) -> bool {
+        self.branch_run().play.network().is_bystander(node)
+    }
+
+    /// Whether the user can make requests.
+    #[must_use]
+    pub fn takes_requests(&self) -> bool {
+        !self.protocol.about.requests.is_empty()
+    }
+
+    /// Whether its nodes run a user's program.
+    #[must_use]
+    pub fn has_program(&self) -> bool {
+        self.protocol() == "code"
+    }
+
     /// The memory of all branches, in bytes.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
@@ -259,7 +277,7 @@ impl Session {
 
     /// The time at which the run ends: that of its story, its own, or a virtual day.
     fn end_time(&self) -> Time {
-        let own = self.scenario.until_us.unwrap_or(TIME_MAX);
+        let own = self.scenario.until_us.or(self.branch_run().play.own_end).unwrap_or(TIME_MAX);
         let story = self.story_end().filter(|_| !self.opening);
         own.min(story.unwrap_or(TIME_MAX))
     }

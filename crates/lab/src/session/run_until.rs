@@ -46,7 +46,15 @@ impl Session {
         budget: u32,
     ) -> (u32, bool) {
         let mut was_true = self.is_true(condition, self.cursor.events);
+        let effort = |it: &Self| {
+            let head = it.branch_run().play.run.head();
+            head.spent().wrapping_sub(head.events())
+        };
+        let begin = effort(self);
         for steps in 1..=budget {
+            if effort(self).wrapping_sub(begin) > budget {
+                break;
+            }
             let before = self.cursor;
             self.step_forward();
             if self.tasks.iter().any(|task| matches!(task, PlaybackTask::SeekView)) {

@@ -85,7 +85,7 @@ impl ExtremeRun {
     /// What is wrong with the scenario.
     pub fn of(scenario: &Scenario, seed: u64) -> Result<Self, Error> {
         let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
-        let hooks = RandomRunHooks::for_protocol(protocol);
+        let hooks = RandomRunHooks::for_protocol(protocol)?;
         let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[0, 5]);
         let draw = rng.below(16);
         let varied = match draw {
@@ -216,7 +216,7 @@ fn without_faults(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
 /// unless it contradicts other knobs.
 fn with_extreme_knobs(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
     let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
-    let knobs = RandomRunHooks::for_protocol(protocol).extreme_knobs;
+    let knobs = RandomRunHooks::for_protocol(protocol)?.extreme_knobs;
     let mut varied = scenario.clone();
     for ((knob, values), number) in knobs.iter().zip(0..) {
         let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[number, 6]);

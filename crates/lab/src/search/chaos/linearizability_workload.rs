@@ -48,7 +48,7 @@ pub fn with_clients(scenario: &Scenario, seed: u64, until: Time) -> Result<Scena
     let others = scenario.inputs.iter().filter(|input| !is_request(input));
     let mut inputs: Vec<ScheduledInput<serde_json::Value>> = others.cloned().collect();
     let appends = KeyedRng::new(seed, RngPurpose::Chaos, &[0, 4]).chance(500_000);
-    let random_runs = RandomRunHooks::for_protocol(protocol);
+    let random_runs = RandomRunHooks::for_protocol(protocol)?;
     let has_sessions = (random_runs.registration)(1).is_some();
     let mut at = Time::ZERO;
     for number in 0.. {

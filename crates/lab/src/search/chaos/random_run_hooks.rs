@@ -49,9 +49,10 @@ impl RandomRunHooks {
     }
 
     /// What is there for this protocol.
-    pub(super) fn for_protocol(protocol: &ProtocolEntry) -> &'static Self {
+    pub(super) fn for_protocol(protocol: &ProtocolEntry) -> Result<&'static Self, Error> {
         let found = RANDOM_RUNS.iter().find(|runs| runs.protocol == protocol.about.id);
-        found.expect("the list has every protocol")
+        let id = protocol.about.id;
+        found.ok_or_else(|| Error::new(format!("{id} has no random runs of this kind")))
     }
 }
 
@@ -61,7 +62,7 @@ pub(super) fn clock_rates(
     scenario: &Scenario,
 ) -> Result<(u32, u32), Error> {
     protocol.members(scenario)?;
-    let rates = (RandomRunHooks::for_protocol(protocol).clock_rates)(&protocol.values(scenario)?);
+    let rates = (RandomRunHooks::for_protocol(protocol)?.clock_rates)(&protocol.values(scenario)?);
     Ok(rates.expect("the knobs were just checked"))
 }
 
@@ -72,7 +73,7 @@ pub(super) fn needs_synchrony(
 ) -> Result<bool, Error> {
     protocol.members(scenario)?;
     let needed =
-        (RandomRunHooks::for_protocol(protocol).needs_synchrony)(&protocol.values(scenario)?);
+        (RandomRunHooks::for_protocol(protocol)?.needs_synchrony)(&protocol.values(scenario)?);
     Ok(needed.expect("the knobs were just checked"))
 }
 
@@ -82,7 +83,10 @@ pub(super) fn needs_synchrony(
 /// What is wrong with the scenario.
 pub fn promises_linearizability(scenario: &Scenario) -> Result<bool, Error> {
     let protocol = crate::catalogue::protocol_catalogue::protocol(&scenario.protocol)?;
-    Ok((RandomRunHooks::for_protocol(protocol).is_linearizable)(&protocol.values(scenario)?))
+    if protocol.guest.is_some() {
+        return Ok(false);
+    }
+    Ok((RandomRunHooks::for_protocol(protocol)?.is_linearizable)(&protocol.values(scenario)?))
 }
 
 /// The `number`-th request of a random run, as scenarios write it; none if the protocol has only
@@ -95,5 +99,5 @@ pub(super) fn random_request(
     rng: &mut KeyedRng,
 ) -> Result<Option<Value>, Error> {
     let values = protocol.values(scenario)?;
-    Ok((RandomRunHooks::for_protocol(protocol).request)(&values, mood, number, rng))
+    Ok((RandomRunHooks::for_protocol(protocol)?.request)(&values, mood, number, rng))
 }

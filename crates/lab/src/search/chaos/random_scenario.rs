@@ -11,6 +11,7 @@ use super::{
 };
 use crate::catalogue::protocol_catalogue;
 use crate::scenario::INPUTS_MAX;
+use crate::scenario::guest::hooks_of;
 use crate::{Error, Input, Scenario};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, SpanRange, Time};
 use faultline_sim::{ScheduledInput, Workload};
@@ -47,6 +48,9 @@ const RETRY_DELAY: SpanRange = SpanRange { min: Span::millis(20), max: Span::mil
 /// # Errors
 /// See [`chaos_with`].
 pub fn random_scenario(scenario: &Scenario, seed: u64, until: Time) -> Result<Scenario, Error> {
+    if let Some(guest) = hooks_of(&scenario.protocol) {
+        return (guest.chaos)(scenario, seed);
+    }
     let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[0, 2]);
     let mood = rng.word();
     let mix = FAULT_MIXES[below(&mut rng, FAULT_MIXES.len() as u32) as usize];
@@ -64,7 +68,7 @@ pub(super) fn randomize_knobs(scenario: &Scenario, seed: u64) -> Result<Scenario
     let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
     let mut varied = scenario.clone();
     for ((knob, values), number) in
-        RandomRunHooks::for_protocol(protocol).varied_knobs.iter().zip(0..)
+        RandomRunHooks::for_protocol(protocol)?.varied_knobs.iter().zip(0..)
     {
         if scenario.config.contains_key(*knob) {
             continue;

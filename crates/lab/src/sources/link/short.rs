@@ -11,6 +11,10 @@ use serde_json::{Map, Value};
 #[must_use]
 pub fn shortest(scenario: &Scenario) -> String {
     let (mut shortest, wanted) = (encode(scenario), essence(scenario));
+    // A program must not come to depend on the library.
+    if !scenario.program.is_empty() {
+        return shortest;
+    }
     for id in library::scenario_ids(&scenario.protocol).into_iter().chain([NO_SCENE]) {
         let name = library_link(&scenario.protocol, id);
         let Ok(base) = decode(&name) else { continue };

@@ -1,0 +1,219 @@
+//! The knobs, the members with their names, and when the clients ask what.
+
+use crate::Setup;
+use crate::limits::{NODES_MAX, REQUESTS_MAX};
+use faultline_foreign::{Demands, Requests, ServiceKind, Topology, Workload};
+use faultline_kernel::{KeyedRng, Knob, NodeId, NodeSpec, ProtocolConfig, RngPurpose, Span, Time};
+use serde_json::Value;
+
+/// After how many steps the check of linearizability gives up. It runs within one step of the run.
+const CHECK_STEPS_MAX: u64 = 500_000;
+
+/// The knobs of a run, and the services that its program names.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// How many servers there are.
+    pub nodes: u32,
+    /// What the clients ask.
+    pub requests: Requests,
+    /// Until when they ask.
+    pub time_limit: Time,
+    /// What a search may do.
+    pub faults: Faults,
+    pub(crate) clients: u32,
+    /// How many requests they make in a second, together.
+    rate: u64,
+    pub(crate) rest: Span,
+    pub(crate) timeout: Span,
+    /// Its availability is not among these: see `referee.rs`.
+    pub(crate) demands: Demands,
+    pub(crate) availability_percent: u64,
+    pub(crate) services: Vec<ServiceKind>,
+}
+
+/// The faults that a search may bring about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Faults {
+    /// Whether it may partition the network.
+    pub partitions: bool,
+    /// Whether it may crash servers, and restart them.
+    pub crashes: bool,
+}
+
+const KNOBS: [Knob; 13] = [
+    Knob::count("nodes", 1, 5, NODES_MAX),
+    Knob::count("workload", 0, 0, Workload::ALL.len() as u64 - 1),
+    Knob::count("clients", 1, 3, 8),
+    Knob::count("rate", 1, 10, 1_000),
+    Knob::millis("time_limit_ms", 100, 5_000, 120_000),
+    Knob::millis("rest_ms", 0, 10_000, 60_000),
+    Knob::millis("timeout_ms", 20, 1_000, 10_000),
+    Knob::count("topology", 0, 0, Topology::ALL.len() as u64 - 1),
+    Knob::count("key_count", 1, 1, 16),
+    Knob::count("availability_percent", 0, 0, 100),
+    Knob::count("messages_per_operation_max", 0, 0, 100_000),
+    Knob::millis("stable_latency_max_ms", 0, 0, 60_000),
+    Knob::count("faults", 0, 1, 3),
+];
+
+impl ProtocolConfig for Setup {
+    const KNOBS: &'static [Knob] = &KNOBS;
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[
+        ("workload", &Workload::NAMES),
+        ("topology", &Topology::NAMES),
+        ("faults", &["none", "partitions", "crashes", "all"]),
+    ];
+
+    fn from_values(values: &[u64]) -> Result<Self, &'static str> {
+        Ok(Self { config: Config::new(values, "")?, seed: 0, transcript: None })
+    }
+
+    fn members(&self) -> Vec<NodeSpec> {
+        let config = &self.config;
+        let servers = || (0..config.nodes).map(NodeId);
+        let member = |id: NodeId| {
+            let (class, group) = match config.service(id) {
+                Some(_) => ("service", 2),
+                None if config.is_client(id) => ("client", 0),
+                None => ("server", 1),
+            };
+            // Lines to every client and service would hide those between the servers.
+            let links = Some(servers().filter(|_| group == 1).collect());
+            NodeSpec { id, class, group, rank: id.0, links }
+        };
+        (0..).map(NodeId).take(config.member_count()).map(member).collect()
+    }
+}
+
+impl Config {
+    /// Reads the values of all knobs, each within its bounds.
+    ///
+    /// # Errors
+    /// How they contradict each other.
+    pub fn new(values: &[u64], program: &str) -> Result<Self, &'static str> {
+        let knob = |id: &str| values[KNOBS.iter().position(|it| it.id == id).expect("it is one")];
+        let demand = |id| Some(knob(id)).filter(|value| *value > 0);
+        let workload = Workload::ALL[knob("workload") as usize];
+        let (topology, key_count) = (Topology::ALL[knob("topology") as usize], knob("key_count"));
+        let config = Self {
+            nodes: knob("nodes") as u32,
+            requests: Requests { topology, key_count, ..Requests::of(workload) },
+            time_limit: Time::ZERO + Span::millis(knob("time_limit_ms")),
+            faults: Faults { partitions: knob("faults") & 1 > 0, crashes: knob("faults") & 2 > 0 },
+            clients: knob("clients") as u32,
+            rate: knob("rate"),
+            rest: Span::millis(knob("rest_ms")),
+            timeout: Span::millis(knob("timeout_ms")),
+            demands: Demands {
+                availability_ppm: 0,
+                messages_per_operation_max: demand("messages_per_operation_max"),
+                stable_latency_ms_max: demand("stable_latency_max_ms"),
+                steps_max: CHECK_STEPS_MAX,
+            },
+            availability_percent: match workload {
+                Workload::Echo => 100,
+                _ => knob("availability_percent"),
+            },
+            services: services_in(program),
+        };
+        match config.request_count() {
+            0 => Err("rate and time_limit_ms leave no time for a request"),
+            1..=REQUESTS_MAX => Ok(config),
+            _ => Err("rate and time_limit_ms make more than 2000 requests"),
+        }
+    }
+
+    /// What the members are called, in their order, with these values of the knobs `nodes` and
+    /// `clients`. A value that is missing or out of bounds counts as the nearest that is allowed.
+    #[must_use]
+    pub fn names(nodes: Option<u64>, clients: Option<u64>, program: &str) -> Vec<String> {
+        let value = |knob: Knob, it: Option<u64>| it.unwrap_or(knob.default).clamp(1, knob.max);
+        let servers = (0..value(KNOBS[0], nodes)).map(|number| format!("n{number}"));
+        let clients = (1..=value(KNOBS[2], clients)).map(|number| format!("c{number}"));
+        let services = services_in(program).into_iter().map(|kind| kind.name().to_owned());
+        servers.chain(clients).chain(services).collect()
+    }
+
+    /// How many members there are: servers, then clients, then services.
+    #[must_use]
+    pub fn member_count(&self) -> usize {
+        (self.nodes + self.clients) as usize + self.services.len()
+    }
+
+    /// When the verdict is given.
+    #[must_use]
+    pub fn end(&self) -> Time {
+        self.final_reads_at().unwrap_or(self.time_limit) + self.timeout
+    }
+
+    /// The member with this name.
+    #[must_use]
+    pub fn member(&self, name: &str) -> Option<NodeId> {
+        let number = |letter| name.strip_prefix(letter)?.parse::<u32>().ok();
+        let server = number('n').filter(|it| *it < self.nodes);
+        let client = number('c').filter(|it| (1..=self.clients).contains(it));
+        let service = (0..).zip(&self.services).find(|(_, kind)| kind.name() == name);
+        let client = client.map(|number| self.nodes + number - 1);
+        let service = service.map(|(place, _): (u32, _)| self.nodes + self.clients + place);
+        server.or(client).or(service).map(NodeId).filter(|id| self.name(*id) == name)
+    }
+
+    pub(crate) fn name(&self, id: NodeId) -> String {
+        match self.service(id) {
+            Some(kind) => kind.name().to_owned(),
+            None if self.is_client(id) => format!("c{}", id.0 - self.nodes + 1),
+            None => format!("n{}", id.0),
+        }
+    }
+
+    pub(crate) fn server_names(&self) -> Vec<String> {
+        (0..self.nodes).map(|node| self.name(NodeId(node))).collect()
+    }
+
+    pub(crate) fn is_client(&self, id: NodeId) -> bool {
+        (self.nodes..self.nodes + self.clients).contains(&id.0)
+    }
+
+    pub(crate) fn service(&self, id: NodeId) -> Option<ServiceKind> {
+        self.services.get(id.0.checked_sub(self.nodes + self.clients)? as usize).copied()
+    }
+
+    /// How many requests there are before the time limit. The final reads have the next numbers.
+    pub(crate) fn request_count(&self) -> u64 {
+        self.time_limit.0 * self.rate / 1_000_000
+    }
+
+    /// When each server is read once more, if the workload does that. No request is open then.
+    pub(crate) fn final_reads_at(&self) -> Option<Time> {
+        let has_them = self.requests.workload.final_request().is_some();
+        has_them.then(|| self.time_limit + self.rest.max(self.timeout))
+    }
+}
+
+impl Setup {
+    /// When the request with this number is made, and to which server. Each has a random moment in
+    /// a period of its own, whatever becomes of the others.
+    pub(crate) fn plan(&self, number: u64) -> (Time, NodeId) {
+        let mut rng = KeyedRng::new(self.seed, RngPurpose::Request, &[number, 1]);
+        let period = 1_000_000 / self.config.rate;
+        (Time(number * period + rng.below(period)), NodeId(rng.below_u32(self.config.nodes)))
+    }
+
+    /// The body of the request with this number. Its `msg_id` is one more.
+    pub(crate) fn request(&self, number: u64) -> Value {
+        let requests = &self.config.requests;
+        let last = requests.workload.final_request();
+        let last = last.filter(|_| number >= self.config.request_count());
+        let mut body = last.unwrap_or_else(|| requests.nth(self.seed, number));
+        body["msg_id"] = (number + 1).into();
+        body
+    }
+}
+
+/// The services whose names stand in quotes in a program.
+fn services_in(program: &str) -> Vec<ServiceKind> {
+    let is_quoted = |name: &str| {
+        ["'", "\"", "`"].iter().any(|quote| program.contains(&[quote, name, quote].concat()))
+    };
+    ServiceKind::ALL.into_iter().filter(|kind| is_quoted(kind.name())).collect()
+}

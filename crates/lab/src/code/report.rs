@@ -1,0 +1,181 @@
+//! The verdict of a run, with the events that show what went wrong.
+
+use super::{entry, moment_of};
+use crate::base::scene::Moment;
+use crate::run::scenario_run::{ScenarioRun, too_long};
+use crate::session::TICK_EVENTS;
+use crate::{Error, HeadlessRun, Scenario, Session};
+use faultline_code::{Code, Config};
+use faultline_foreign::{Fault, Operation, Validity, Workload};
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{EventKind, Progress, Record};
+use serde_json::{Map, Value};
+
+/// What is known about a program from its run.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Report {
+    /// Whether the test has ended. Before that only failures of the program are found.
+    pub is_final: bool,
+    /// Whether the nodes did what is demanded.
+    pub validity: Validity,
+    /// The result in a sentence or two: what was checked, or the first finding.
+    pub summary: String,
+    /// What went wrong, the earliest first, and what is undecided last.
+    pub findings: Vec<Finding>,
+    /// Maelstrom's `stats`, `availability` and `workload`, and `server-messages`.
+    pub figures: Map<String, Value>,
+}
+
+/// One thing that went wrong.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Its kind.
+    pub fault: Fault,
+    /// What it is, in a sentence or two.
+    pub text: String,
+    /// The node at which it shows.
+    pub node: Option<NodeId>,
+    /// The line of the program that failed, or sent the reply.
+    pub line: Option<u32>,
+    /// The event that shows it: the failure, or the end of a request at its client.
+    pub event: u32,
+    /// The moment after the step with that event.
+    pub moment: Moment,
+    /// The same for the earlier reply that it contradicts.
+    pub contradicts: Option<(u32, Moment)>,
+}
+
+/// The report on the branch that is shown, as far as it was played; `None` without a program.
+#[must_use]
+pub fn report(session: &Session) -> Option<Report> {
+    of_play(&session.branch_run().play)
+}
+
+/// The same for a run without a session. It must check properties.
+#[must_use]
+pub fn report_of_run(run: &HeadlessRun) -> Option<Report> {
+    of_play(&run.play)
+}
+
+/// Plays a copy of the branch that is shown to its verdict, in slices. The session stays where it
+/// is, and need not call the program again when it plays on.
+///
+/// The events and moments of the report are those that the branch will have: to go to one, first
+/// [`crate::Command::RunTo`] its time. After any new input it takes a new checker.
+pub struct Checker {
+    play: ScenarioRun,
+    end: Time,
+}
+
+impl Checker {
+    /// Begins where the branch was played to.
+    ///
+    /// # Errors
+    /// If the session has no program.
+    pub fn begin(session: &Session) -> Result<Self, Error> {
+        let config = entry::config(session.opened_scenario()).ok_or_else(no_program)?;
+        let play = &session.branch_run().play;
+        Ok(Self { play: play.copy(), end: config.end() })
+    }
+
+    /// Begins at the start of a scenario, and plays its trunk.
+    ///
+    /// # Errors
+    /// What is wrong with the scenario, or that it has no program.
+    pub fn of(scenario: &Scenario) -> Result<Self, Error> {
+        let play = HeadlessRun::begin(scenario, true)?.play;
+        Ok(Self { play, end: entry::config(scenario).ok_or_else(no_program)?.end() })
+    }
+
+    /// Plays on for a few milliseconds. Returns the report once the test has ended.
+    ///
+    /// # Errors
+    /// That the run has reached its maximum length.
+    pub fn step(&mut self) -> Result<Option<Report>, Error> {
+        match self.play.run.advance(self.end, TICK_EVENTS) {
+            Progress::More => Ok(None),
+            Progress::Done => Ok(self.report()),
+            Progress::Full => Err(too_long()),
+        }
+    }
+
+    /// The report on what was played so far.
+    #[must_use]
+    pub fn report(&self) -> Option<Report> {
+        of_play(&self.play)
+    }
+}
+
+pub(super) fn no_program() -> Error {
+    Error::new("the scenario has no program")
+}
+
+fn of_play(play: &ScenarioRun) -> Option<Report> {
+    let world = play.run.head();
+    let (referee, config) = (world.checker::<Code>()?, world.config::<Code>()?.config());
+    let judgement = referee.judgement();
+    let history = judgement.map_or(&[][..], |judgement| &judgement.history);
+    let found =
+        judgement.map_or_else(|| referee.failures(config), |it| it.verdict.findings.clone());
+    let so_far = if found.is_empty() { Validity::Unknown } else { Validity::Invalid };
+    let findings: Vec<_> = found.into_iter().map(|it| locate(play, config, history, it)).collect();
+    let summary = match (findings.first(), judgement) {
+        (Some(first), _) => first.text.clone(),
+        (None, Some(_)) => passed(config.requests.workload, history),
+        (None, None) => "The test has not ended yet.".to_owned(),
+    };
+    Some(Report {
+        is_final: judgement.is_some(),
+        validity: judgement.map_or(so_far, |judgement| judgement.verdict.validity),
+        summary,
+        findings,
+        figures: judgement.map(|it| it.verdict.figures.clone()).unwrap_or_default(),
+    })
+}
+
+fn passed(workload: Workload, history: &[Operation]) -> String {
+    let replies = history.iter().filter(|operation| operation.reply.is_some()).count();
+    let checked = match workload {
+        Workload::Echo => "Every echo is what was sent.",
+        Workload::UniqueIds => "No id was given twice.",
+        Workload::Broadcast => "Every final read has every message that was acknowledged.",
+        Workload::GCounter => "Every final read is the sum of what was added.",
+        Workload::LinKv => "A single copy of each register could have given all replies.",
+    };
+    format!("{checked} Of {} requests {replies} have had a reply.", history.len())
+}
+
+/// Finds the events of a finding.
+fn locate(
+    play: &ScenarioRun,
+    config: &Config,
+    history: &[Operation],
+    finding: faultline_foreign::Finding,
+) -> Finding {
+    let log = play.run.log();
+    let at = |time_us: u64, is_it: &dyn Fn(&Record) -> bool| {
+        let same_time = |event: &u32| log.get(*event).is_some_and(|it| it.time.0 == time_us);
+        let mut events = (0..log.count_until(Time(time_us))).rev().take_while(same_time);
+        events.find(|event| log.get(*event).is_some_and(is_it))
+    };
+    let end_of = |place: usize| {
+        let operation = &history[place];
+        let [client, node] = [&operation.client, &operation.node].map(|name| config.member(name));
+        let kind = if operation.reply.is_some() { EventKind::Deliver } else { EventKind::Note };
+        let is_end = |it: &Record| it.kind() == kind && it.node_id() == client;
+        // The final reads all end at one time.
+        let other = |it: &Record| log.note(it).map_or(NodeId(it.other).into(), |it| it.args[0]);
+        let of_node = at(operation.last_us(), &|it| is_end(it) && other(it) == node.into());
+        of_node.or_else(|| at(operation.last_us(), &is_end))
+    };
+    let node = finding.node.as_ref().and_then(|name| config.member(name));
+    let failure = || at(finding.at_us, &|it| it.is_halt() && it.node_id() == node);
+    let event = finding.operation.map_or_else(failure, end_of);
+    let line = event.and_then(|event| log.detail(event)?.line());
+    let event = event.unwrap_or_else(|| log.count_until(config.end()).saturating_sub(1));
+    let contradicts = finding.contradicts.and_then(end_of).map(|it| (it, moment_of(play, it)));
+    let (fault, text, moment) = (finding.fault, finding.text, moment_of(play, event));
+    Finding { fault, text, node, line, event, moment, contradicts }
+}
