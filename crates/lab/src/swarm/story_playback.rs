@@ -5,6 +5,7 @@ use super::{SwarmRun, SwarmSession};
 use crate::scenario::TIME_MAX;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::story::{Question, Step};
+use crate::session::story::page_turn::Reader;
 use crate::session::story::results::Reading;
 use crate::session::story::view::{StoryPhase, StoryView};
 use crate::{Command, Error, Scenario};
@@ -131,28 +132,13 @@ impl SwarmSession {
     /// # Errors
     /// As for [`SwarmSession::apply`].
     pub fn turn_page(&mut self, forward: bool) -> Result<bool, Error> {
-        let Some(first) = self.story.steps.first().filter(|_| self.has_story()) else {
-            return Ok(false);
-        };
         let step = self.story.step_at(self.left_story_at().unwrap_or(self.time()));
-        let command = match (self.story_state(), forward) {
-            (StoryPhase::Ended | StoryPhase::Left(false), true) => return Ok(false),
-            (StoryPhase::Left(true), true) if step + 1 == self.story.steps.len() => {
-                return Ok(false);
-            }
-            (StoryPhase::Left(true), _) => Command::ReturnToStory,
-            (_, false) if self.time() <= first.at_us => return Ok(false),
-            (_, false) => Command::PreviousStep,
-            (_, true) => Command::Continue,
-        };
-        let is_under_way = self.playing && !self.story.shows_a_text();
-        let goes_on = command == Command::Continue;
-        self.apply(command)?;
-        if goes_on && self.waits_for_answer() {
-            self.story.pass_question(step);
-            self.playing = true;
-        }
-        if let Some(stop) = self.next_stop().filter(|_| is_under_way && self.playing) {
+        let (phase, now, playing) = (self.story_state(), self.time(), self.playing);
+        let reader = Reader { phase, step, now, playing };
+        let Some(turn) = self.story.turn_page(&reader, forward) else { return Ok(false) };
+        self.apply(turn.command.clone())?;
+        self.playing |= turn.passes_question(self.waits_for_answer(), step, &mut self.story);
+        if let Some(stop) = self.next_stop().filter(|_| turn.jumps && self.playing) {
             self.seek(stop);
         }
         Ok(true)

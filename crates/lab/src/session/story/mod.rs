@@ -2,7 +2,7 @@
 
 #[cfg(test)]
 mod play_through_tests;
-mod page_turn;
+pub(crate) mod page_turn;
 mod playback;
 pub(crate) mod progress;
 mod replay;

@@ -1,9 +1,59 @@
 //! Following a story with the two keys of a presenter's clicker.
 
+use super::progress::StoryProgress;
 use super::view::StoryPhase;
 use crate::session::Session;
 use crate::session::long_tasks::PlaybackTask;
 use crate::{Command, Error};
+use faultline_kernel::Time;
+
+/// Where the reader of a run or a swarm is when a key is pressed.
+pub(crate) struct Reader {
+    pub(crate) phase: StoryPhase,
+    pub(crate) step: usize,
+    pub(crate) now: Time,
+    pub(crate) playing: bool,
+}
+
+/// What a key does.
+pub(crate) struct PageTurn {
+    pub(crate) command: Command,
+    /// Whether a run that still plays after the command jumps to the next stop.
+    pub(crate) jumps: bool,
+}
+
+impl PageTurn {
+    /// After the command: leaves a question that waits to the run. Returns whether that plays now.
+    pub(crate) fn passes_question(
+        &self,
+        waits: bool,
+        step: usize,
+        story: &mut StoryProgress,
+    ) -> bool {
+        let passes = waits && self.command == Command::Continue;
+        if passes {
+            story.pass_question(step);
+        }
+        passes
+    }
+}
+
+impl StoryProgress {
+    /// The rules of the clicker; `None` if the story has nothing more in that direction.
+    pub(crate) fn turn_page(&self, reader: &Reader, forward: bool) -> Option<PageTurn> {
+        let first = self.steps.first().filter(|_| self.is_told())?;
+        let command = match (reader.phase, forward) {
+            (StoryPhase::Ended | StoryPhase::Left(false), true) => return None,
+            // The task of the last step is done on a branch.
+            (StoryPhase::Left(true), true) if reader.step + 1 == self.steps.len() => return None,
+            (StoryPhase::Left(true), _) => Command::ReturnToStory,
+            (_, false) if reader.now <= first.at_us => return None,
+            (_, false) => Command::PreviousStep,
+            (_, true) => Command::Continue,
+        };
+        Some(PageTurn { command, jumps: reader.playing && !self.shows_a_text() })
+    }
+}
 
 impl Session {
     /// Goes to the next step of the story or to the one before, as the keys of a clicker do. A
@@ -15,28 +65,15 @@ impl Session {
     /// # Errors
     /// As for [`Session::apply`].
     pub fn turn_page(&mut self, forward: bool) -> Result<bool, Error> {
-        let Some(first) = self.story.steps.first().filter(|_| self.has_story()) else {
-            return Ok(false);
-        };
-        let is_last = self.current_step() + 1 == self.story.steps.len();
-        let command = match (self.story_state(), forward) {
-            _ if self.pending() => return Ok(true),
-            (StoryPhase::Ended | StoryPhase::Left(false), true) => return Ok(false),
-            // The task of the last step is done on a branch.
-            (StoryPhase::Left(true), true) if is_last => return Ok(false),
-            (StoryPhase::Left(true), _) => Command::ReturnToStory,
-            (_, false) if self.cursor.time <= first.at_us => return Ok(false),
-            (_, false) => Command::PreviousStep,
-            (_, true) => Command::Continue,
-        };
-        let is_under_way = self.playing && !self.story.shows_a_text();
-        let goes_on = command == Command::Continue;
-        self.apply(command)?;
-        if goes_on && self.waits_for_answer() {
-            self.story.pass_question(self.current_step());
-            self.playing = true;
+        if self.has_story() && self.pending() {
+            return Ok(true);
         }
-        if let Some(stop) = self.next_stop().filter(|_| is_under_way && self.playing) {
+        let (phase, step) = (self.story_state(), self.current_step());
+        let reader = Reader { phase, step, now: self.cursor.time, playing: self.playing };
+        let Some(turn) = self.story.turn_page(&reader, forward) else { return Ok(false) };
+        self.apply(turn.command.clone())?;
+        self.playing |= turn.passes_question(self.waits_for_answer(), step, &mut self.story);
+        if let Some(stop) = self.next_stop().filter(|_| turn.jumps && self.playing) {
             self.run_to(stop);
             self.tasks.push_back(PlaybackTask::Arrive);
             self.work(crate::session::TICK_EVENTS);
