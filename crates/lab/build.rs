@@ -1,5 +1,7 @@
 //! Compiles the texts and the library at build time, so that the page needs no parser for them.
 
+#[path = "src/course/outline.rs"]
+mod outline;
 #[path = "build/picture_kit.rs"]
 mod picture_kit;
 #[path = "build/words.rs"]
@@ -169,14 +171,15 @@ fn summaries(protocol: &str, protocols: &Path) -> String {
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }
 
-/// What courses know of them: a line has the name, the numbers of questions and tasks, and the
-/// title.
+/// What courses know of them: a line has the name, the title, the digests of the questions, and
+/// those of the tasks, each with `@` and its start.
 fn points(protocol: &str, protocols: &Path) -> String {
     let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
-        let steps = text.get("steps").and_then(toml::Value::as_array).map_or(&[][..], |it| it);
-        let count = |key| steps.iter().filter(|step| step.get(key).is_some()).count();
-        let (questions, tasks) = (count("question"), count("exercise"));
-        format!("{protocol}/{id}\t{questions}\t{tasks}\t{}\n", text_of(text, "title"))
+        let json = serde_json::to_value(text).expect("a table of TOML can be written as JSON");
+        let outline::Outline { questions, tasks } = outline::Outline::of(&json);
+        let tasks: Vec<String> = tasks.iter().map(|(id, start)| format!("{id}@{start}")).collect();
+        let (questions, tasks) = (questions.join(" "), tasks.join(" "));
+        format!("{protocol}/{id}\t{}\t{questions}\t{tasks}\n", text_of(text, "title"))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { after, before, test } from "node:test";
+import { deflateRawSync } from "node:zlib";
 import {
   COURSE, OWN_STORY, answerOwnStory, bar, button, courseFragment, download, drop, heading, items,
   link, solveOwnStory, visit,
@@ -204,4 +205,20 @@ test("a host is told of answers, tasks and progress, and gives the record back",
   await button(frame, "Yes, every one").click();
   await told("it.type === 'answer' && it.story === 'rumour/ten-thousand'");
   assert.deepEqual([...first.pageErrors, ...pageErrors], []);
+});
+
+test("work in a story of a short link counts for its item, also after a reload", async (t) => {
+  const changes = deflateRawSync(JSON.stringify({ version: 3, summary: "Mine." }));
+  const short = `s1=${changes.toString("base64url")}&p=raft&scene=learner`;
+  const fragment = courseFragment({ title: "Short", items: [{ link: short }] });
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), `${fragment}&item=1`);
+  const story = page.getByRole("region", { name: "Story" });
+  await story.waitFor();
+  while ((await story.locator(".ahead").count()) > 0) await page.keyboard.press("PageDown");
+  await page.waitForFunction(() => localStorage.getItem("faultline-progress"));
+  await page.goto(`${page.url().split("#")[0]}#courses`);
+  await page.reload();
+  await link(page, "Short").click();
+  await items(page).getByText(/^(Done|Begun)$/).waitFor();
+  assert.deepEqual(pageErrors, []);
 });

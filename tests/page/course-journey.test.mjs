@@ -69,6 +69,7 @@ async function doHomework(page) {
   assert.equal(await page.title(), "Our own election · Week 3 <b> · Faultline");
   await answerOwnStory(page, "It will");
   await solveOwnStory(page);
+  assert.equal(await button(page, "Share your solution").count(), 0);
   assert.deepEqual(await axeViolations(page), []);
   await button(page, "Go on").click();
   await bar(page).getByText("2 of 5").waitFor();

@@ -123,13 +123,46 @@ test("the platform is told the score, and the course goes on in another browser"
   assert.deepEqual([...first.pageErrors, ...pageErrors], []);
 });
 
-test("a damaged record and a missing platform are said, and the course opens", async (t) => {
+test("a record that cannot be read stays until the student gives it up", async (t) => {
   const site = await servePlatform(t);
-  const damaged = hashOf({ suspend_data: "FAULTLINE PROGRESS 1 BEGIN cut" });
-  const { page } = await visit(t, browser, site, damaged);
-  await heading(courseOf(page), COURSE.title).waitFor();
-  assert.match(await launcherOf(page).getByRole("alert").innerText(), /begins anew/);
-  await page.goto(`${site}package/index.html`);
-  await heading(page.frameLocator("iframe"), COURSE.title).waitFor();
-  assert.match(await page.getByRole("alert").innerText(), /No learning platform/);
+  const record = "FAULTLINE PROGRESS 2 BEGIN eNq FAULTLINE END";
+  const earlier = { suspend_data: record, core: { score: { raw: "80" } } };
+  const { page } = await visit(t, browser, site, hashOf(earlier));
+  await link(courseOf(page), /^Start: /).click();
+  await button(bar(courseOf(page)), /^Next: /).click();
+  await answerOwnStory(courseOf(page), "It will");
+  assert.match(await launcherOf(page).getByRole("alert").innerText(), /It stays as it is/);
+  const kept = await leave(page);
+  assert.deepEqual([kept.suspend_data, kept.core.score.raw], [record, "80"]);
+
+  const again = (await visit(t, browser, site, hashOf(kept))).page;
+  await heading(courseOf(again), COURSE.title).waitFor();
+  await button(launcherOf(again), /^Give up/).click();
+  await waitForValue(again, "cmi.core.score.raw", "0");
+  assert.match((await leave(again)).suspend_data, /^FAULTLINE PROGRESS 1 BEGIN/);
+  await again.goto(`${site}package/index.html`);
+  await heading(again.frameLocator("iframe"), COURSE.title).waitFor();
+  assert.match(await again.getByRole("alert").innerText(), /No learning platform/);
+});
+
+test("a solution that had no space keeps its score, and is asked for again", async (t) => {
+  const site = await servePlatform(t);
+  const first = (await visit(t, browser, site, hashOf({}))).page;
+  await link(courseOf(first), /^Start: /).click();
+  await button(bar(courseOf(first)), /^Next: /).click();
+  await answerOwnStory(courseOf(first), "It will");
+  await solveOwnStory(courseOf(first));
+  await waitForValue(first, "cmi.core.score.raw", "100");
+  const cut = rewritten((await leave(first)).suspend_data, (json) =>
+    JSON.stringify(JSON.parse(json, (_, value) => (value?.inputs ? {} : value))));
+
+  const { page } = await visit(t, browser, site, hashOf({ suspend_data: cut }));
+  await courseOf(page).getByText("1 of 2 done · 1 of 2 points").waitFor();
+  await courseOf(page).getByText("there was no space to keep your solution").waitFor();
+  await waitForValue(page, "cmi.core.score.raw", "100");
+  await link(courseOf(page), "Go on: Our own election").click();
+  await answerOwnStory(courseOf(page), "It will");
+  await solveOwnStory(courseOf(page));
+  await link(bar(courseOf(page)), new RegExp(COURSE.title)).first().click();
+  await courseOf(page).getByText("Everything is done.").waitFor();
 });

@@ -129,13 +129,13 @@ export const drop = (page, files, selector = ".stage") => page.evaluate(([files,
 }, [files, selector]);
 
 /**
- * A receipt with other contents and a checksum that fits them.
+ * A receipt, or saved progress, with other contents and a checksum that fits them.
  * @param {string} receipt
  * @param {(json: string) => string} change
  */
 export function rewritten(receipt, change) {
-  const [, packed] = /BEGIN([^]*)FAULTLINE END/.exec(receipt);
+  const [, first, packed] = /(FAULTLINE \w+ 1 BEGIN)([^]*)FAULTLINE END/.exec(receipt);
   const json = change(inflateSync(Buffer.from(packed, "base64")).toString());
   const changed = deflateSync(json).toString("base64").replaceAll("=", "");
-  return `FAULTLINE RECEIPT 1 BEGIN\n${changed}\nFAULTLINE END\n`;
+  return `${first}\n${changed}\nFAULTLINE END\n`;
 }

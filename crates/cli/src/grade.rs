@@ -3,7 +3,7 @@
 use crate::course::{self, COURSE_HELP, counted};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use faultline_lab::course::{Gradebook, Receipt, is_ignored_file};
+use faultline_lab::course::{FileKind, Gradebook, Receipt, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::fs::{self, File};
@@ -20,8 +20,9 @@ stand anywhere in a file of text or HTML. Several folders, or single files, may 
   --out FILE, -o FILE write the table to a file, which Excel opens as it is
   --json              one JSON object in place of CSV, with each question and task
 
-Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, or a
-solution fails: the table has all the others; 2 bad input, or there is no file to grade.
+Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
+solution fails, or work does not match the course as it is now: the table has all the rest; 2 bad
+input, or there is no file to grade.
 ";
 
 /// How many files and folders are looked at.
@@ -50,6 +51,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let name = name.filter(|_| !folders.is_empty());
     let name = name.ok_or_else(|| CliError::missing("a course and a folder", "grade"))?;
     let file = file.filter(|file| file != "-");
+    if let Some(file) = &file
+        && read(Path::new(file)).is_ok_and(|bytes| FileKind::of(&bytes) != FileKind::Other)
+    {
+        let message = format!("{file}: it has a receipt, progress or a course; name another file");
+        return Err(CliError::bad_input(message));
+    }
     let mut book = Gradebook::new(course::find(&name)?)?;
     let own_files = [Some(&name), file.as_ref()].map(|it| fs::canonicalize(it?).ok());
     let mut found = files_in(&folders, &mut book)?;
@@ -152,11 +159,17 @@ fn summarise(book: &Gradebook) -> ExitStatus {
         let solutions = counted(grade.failed, "solution");
         print_to_stderr(&format!("{}: {}: the replay refutes {solutions}", grade.file, grade.name));
     }
+    let unmatched = grades.iter().filter(|grade| grade.unmatched > 0).count();
+    if unmatched > 0 {
+        let receipts = counted(unmatched, "receipt");
+        print_to_stderr(&format!("work in {receipts} could not be checked: the notes say why"));
+    }
     print_to_stderr(&format!(
         "{} graded, {} with a solution that fails; {} not graded",
         counted(grades.len(), "receipt"),
         failing.len(),
         counted(refused.len(), "file"),
     ));
-    if refused.is_empty() && failing.is_empty() { ExitStatus::Success } else { ExitStatus::Broken }
+    let is_sound = refused.is_empty() && failing.is_empty() && unmatched == 0;
+    if is_sound { ExitStatus::Success } else { ExitStatus::Broken }
 }

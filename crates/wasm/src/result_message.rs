@@ -195,12 +195,13 @@ impl ResultMessage {
     #[must_use]
     pub fn progress(course: &Course, progress: &Progress, item: Option<usize>) -> Self {
         let standing = course.standing(progress);
+        let (done, score) = standing.with_lost_solutions();
         Self::Progress(CourseReport {
             course: course.id().to_owned(),
             title: course.title().to_owned(),
-            done: standing.done,
+            done,
             count: standing.count,
-            score: standing.score,
+            score,
             max: standing.max,
             item: item.map(|item| item + 1),
             record: course.compact_record(progress),

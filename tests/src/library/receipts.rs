@@ -3,14 +3,15 @@
 
 use super::tasks::{apply, at_task, attempt, attempts, play, with_any_tool, with_exercise};
 use crate::parallel::on_all_cores;
+use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::{Span, Time};
-use faultline_lab::course::{Course, Grade, Gradebook, Item, Progress, Receipt};
+use faultline_lab::course::{Course, Grade, Gradebook, Item, Progress, Receipt, Solution};
 use faultline_lab::{Command, Input, Scenario, Session, StoryPhase, Tempo};
 use serde_json::{Value, json};
 
 pub(super) fn course_of(scenario: &Scenario) -> Course {
-    let item = Item::own(scenario.clone()).expect("it is sound");
+    let item = Item::story_or_own(scenario.clone()).expect("it is sound");
     Course::new("A course", "", vec![item]).expect("it has a title and an item")
 }
 
@@ -37,12 +38,26 @@ pub(super) fn forged(course: &Course, record: &Value) -> String {
     serde_json::from_value::<Receipt>(written).expect("it has the form").to_text()
 }
 
-/// The interventions and the moment of a session, claimed as a solution.
+/// A record in which this stands as the solution of the task of the first item.
+pub(super) fn claiming(course: &Course, solution: &Value) -> Value {
+    let story = course.items()[0].scenario().expect("it opens").expect("it is a story");
+    let mut result = open(&story).story_result().expect("it has steps");
+    result.tasks[0].solution = Some(Solution::default());
+    let mut progress = Progress::default();
+    progress.note(&result);
+    let mut record = json!(progress)["results"][&result.key].take();
+    let solutions = record["solutions"].as_object_mut().expect("it has one");
+    solutions.values_mut().for_each(|stored| stored.clone_from(solution));
+    record["ended"] = json!(true);
+    record
+}
+
+/// The interventions and the moment of a session, as a solution.
 pub(super) fn claim(session: &Session) -> Value {
     let run: Value = serde_json::from_str(&session.scenario_for_link().to_json()).expect("JSON");
     let inputs = run["branches"][0]["inputs"].as_array().expect("the reader has intervened");
     let own: Vec<&Value> = inputs.iter().filter(|it| it.get("after_steps").is_some()).collect();
-    json!({ "ended": true, "solutions": [{ "inputs": own, "moment": run["moment"] }] })
+    json!({ "inputs": own, "moment": run["moment"] })
 }
 
 /// Reads a story to its end, and chooses this answer to every question.
@@ -102,7 +117,7 @@ fn flaws(scenario: &Scenario, solution: &[Value], near_miss: &[Value]) -> Vec<St
         let mut session = at_task(&story);
         attempt(&mut session, interventions);
         assert_eq!(session.story_result().map(|it| it.score()), Some(0), "{}", story.title);
-        receipts.push((name, false, forged(&course, &claim(&session))));
+        receipts.push((name, false, forged(&course, &claiming(&course, &claim(&session)))));
     }
     let mut book = Gradebook::new(course).expect("its protocol is there");
     receipts.iter().for_each(|(name, _, text)| book.add(name, text.as_bytes()));
@@ -138,8 +153,26 @@ fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
         session.tell_story();
         apply(&mut session, Command::Intervene(Input::Hold { on: false }));
         let link = faultline_lab::link::decode(&session.fragment()).expect("it is sound");
-        assert_eq!(Item::own(link.clone()).as_ref(), Ok(&item), "{id}");
+        assert_eq!(Item::story_or_own(link.clone()).as_ref(), Ok(&item), "{id}");
         let result = open(&link).story_result().expect("it has a story");
         assert_eq!((&result.key, result.max()), (&id, item.points()));
+    }
+}
+
+/// The build script has listed the digests from the files, and the page shows the standing by them.
+#[test]
+fn every_story_of_the_library_has_a_digest_of_its_own_for_each_question_and_task() {
+    for (id, scenario) in scenarios().into_iter().filter(|(_, it)| !it.is_swarm()) {
+        let Some(mut result) = open(&scenario).story_result() else { continue };
+        result.questions.iter_mut().for_each(|question| question.chosen = Some(0));
+        result.tasks.iter_mut().for_each(|task| task.solution = Some(Solution::default()));
+        let mut progress = Progress::default();
+        progress.note(&result);
+        let record = &json!(progress)["results"][&id];
+        let count = |key: &str| record[key].as_object().map_or(0, |entries| entries.len());
+        let standing = progress.standing(&Item::story(&id).expect("the library has it"));
+        let counts = (result.questions.len(), result.tasks.len());
+        assert_eq!((count("answers"), count("solutions")), counts, "{id}");
+        assert_eq!((standing.answered, standing.lost), counts, "{id}");
     }
 }

@@ -28,6 +28,8 @@ pub(crate) struct CoursePlace {
     pub(crate) next: Option<[String; 2]>,
     /// What it shows. The type is in the chunk of courses, and so is the code that drops it.
     pub(crate) screen: Box<dyn Any>,
+    /// Its item, for the same reason without its type; `()` on a page about courses.
+    pub(crate) item: Box<dyn Any>,
 }
 
 impl PartialEq for CoursePlace {
@@ -55,6 +57,11 @@ pub(crate) fn enter(place: Option<&Rc<CoursePlace>>) {
 /// The fragment of the open place.
 pub(crate) fn fragment() -> Option<String> {
     Some(open()?.fragment.clone())
+}
+
+/// Whether an item of a course is open.
+pub(crate) fn is_in_item() -> bool {
+    open().is_some_and(|place| place.next.is_some())
 }
 
 /// The link and the title of what follows the open item.

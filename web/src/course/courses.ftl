@@ -28,6 +28,9 @@ page-course-size = { $count ->
     [one] 1 item
    *[other] { $count } items
 }
+page-course-lost =
+    You have solved a task here, but there was no space to keep your solution. Solve it again before
+    you save a receipt.
 page-course-no-item = The link names an item that this course does not have.
 page-course-bad-item = “{ $title }” cannot be opened: { $reason }
 page-course-elsewhere =

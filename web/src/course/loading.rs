@@ -10,7 +10,7 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, DROPPED_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{link, load_protocol, missing_protocol};
+use crate::base::lab::{link, load_protocol};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::browser::page_url;
@@ -217,10 +217,7 @@ async fn by_address(address: &str, is_by_host: bool) -> Result<OpenCourse, Probl
 async fn items_of(entry: &Entry) -> Result<Vec<Item>, Problem> {
     let mut items = Vec::new();
     for stored in &entry.items {
-        // A story of the library is known without its protocol.
-        let is_own = stored.link.starts_with("s1=");
-        load_protocols(missing_protocol(&stored.link).filter(|_| is_own).into_iter().collect())
-            .await?;
+        load_protocols(Item::missing_protocol(&stored.link).into_iter().collect()).await?;
         items.push(Item::from_link(&stored.link)?.with_note(&stored.note));
     }
     Ok(items)

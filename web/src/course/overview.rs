@@ -81,6 +81,9 @@ fn view_item(
                 { link_to(link, "course-item-title", item_title(item), send) }
                 <small>{ item_details(item) }</small>
                 <p hidden={item.note().is_empty()}>{ item.note() }</p>
+                <p class="warning" hidden={standing.lost == 0}>
+                    { (standing.lost > 0).then(|| words::plain("page-course-lost")) }
+                </p>
             </div>
             <div class="course-item-state">
                 <b>{ state.unwrap_or_default() }</b>

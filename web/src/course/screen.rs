@@ -15,6 +15,7 @@ use crate::concepts::{HtmlAroundRun, PlaceProps};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::{find_button, help_button, logo, theme_button};
 use gloo::utils::document;
+use std::any::Any;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -111,7 +112,11 @@ impl Visit {
     /// The place, as the rest of the page knows it.
     pub(super) fn into_place(self) -> Rc<CoursePlace> {
         let (fragment, next) = (self.screen.fragment(), self.screen.next());
-        Rc::new(CoursePlace { fragment, next, screen: Box::new(self) })
+        let item: Box<dyn Any> = match &self.screen {
+            Screen::Item(open, index) => Box::new(open.items()[*index].clone()),
+            _ => Box::new(()),
+        };
+        Rc::new(CoursePlace { fragment, next, item, screen: Box::new(self) })
     }
 }
 

@@ -122,7 +122,7 @@ pub(super) struct StoredItem {
 
 impl StoredItem {
     pub(super) fn of(item: &Item) -> Self {
-        Self { link: item.fragment(), note: item.note().to_owned() }
+        Self { link: item.link(), note: item.note().to_owned() }
     }
 }
 

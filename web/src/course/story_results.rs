@@ -29,7 +29,7 @@ pub(super) fn note_run() {
     let Some(lab) = shown_run::lab() else { return };
     let revision = lab.read(Session::results_revision);
     if has_changed(Opened::Run(opened_runs()), revision) && revision > 0 {
-        note(lab.read(Session::story_result));
+        note(shown_run::result());
     }
 }
 
@@ -38,7 +38,7 @@ pub(super) fn note_swarm(swarm: &SwarmSession, epoch: u32) {
     let revision = swarm.results_revision();
     if has_changed(Opened::Swarm(epoch), revision) {
         shown_run::set_swarm(Some(swarm));
-        note(swarm.story_result().filter(|_| revision > 0));
+        note(shown_run::result().filter(|_| revision > 0));
     }
 }
 
@@ -60,7 +60,7 @@ fn note(result: Option<StoryResult>) {
     let Some(result) = result else { return };
     let told = TOLD.replace(Some(result.clone())).filter(|told| told.key == result.key);
     changes(told.as_ref(), &result).iter().for_each(host_results::tell);
-    // Every version of a story that is being written has another key, and no list shows them.
+    // A story that is being written changes its key with its title, and no list shows them.
     if !result.key.starts_with("own/") || course_place::open().is_some() {
         progress::change(|progress| progress.note(&result));
     }

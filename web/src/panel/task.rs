@@ -1,5 +1,6 @@
 //! The exercise of a story: what to do, how it stands, and the button that goes on with it.
 
+use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::{Command, TaskState, TaskView};
 use crate::base::words;
@@ -42,9 +43,13 @@ pub(super) fn view_task(
     let left = left.map(|left| words::say("page-story-left", &[("count", left.into())]));
     let hint = words::say("page-task-hint", &[("hint", task.hint.as_str().into())]);
     // A frame has no header with *Share*, and no address that its reader could copy.
+    // In a course the solution is homework, and a link would pass it on.
+    let is_shared = is_done && !course_place::is_in_item();
     let (label, action) = match next {
         Some((word, command)) => (Some(word), UserAction::Do(command)),
-        None => (is_done.then_some("page-task-link"), UserAction::ShowDialog(Some(Dialog::Share))),
+        None => {
+            (is_shared.then_some("page-task-link"), UserAction::ShowDialog(Some(Dialog::Share)))
+        }
     };
     let label = label.map(words::plain);
     let onclick = send.reform(move |_: MouseEvent| action.clone());

@@ -1,9 +1,10 @@
 //! The run that the page shows, for the chunks that ask about it from outside the page's own parts.
 
+use crate::actions::course_place;
 use crate::base::lab::{Scenario, Session};
 use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts::scenario_to_save;
-use faultline_lab::course::StoryResult;
+use faultline_lab::course::{Item, StoryResult};
 use faultline_lab::swarm::SwarmSession;
 use std::cell::RefCell;
 
@@ -31,12 +32,17 @@ pub(crate) fn lab() -> Option<LabHandle> {
     RUN.with_borrow(Clone::clone)
 }
 
-/// What the reader has done in its story.
+/// What the reader has done in its story. In a course it has the key of the item.
 pub(crate) fn result() -> Option<StoryResult> {
-    match lab() {
+    let result = match lab() {
         Some(lab) => lab.read(Session::story_result),
         None => SWARM.with_borrow(|swarm| swarm.as_ref()?.1.clone()),
-    }
+    }?;
+    let place = course_place::open();
+    Some(match place.as_ref().and_then(|place| place.item.downcast_ref::<Item>()) {
+        Some(item) => result.in_item(item),
+        None => result,
+    })
 }
 
 /// Its scenario, with the story that is being written about it.

@@ -8,7 +8,12 @@
 //!
 //! Between the lines is JSON, compressed with zlib, whose checksum shows any damage, in base64.
 //! Its alphabet has no dash and no underscore, which word processors and Markdown would change.
+//!
+//! The text around it may be HTML or only look like that, so it is read in several ways. The
+//! checksum says which one was right.
 
+use super::mail::decoded_parts;
+use crate::base::error::quoted;
 use crate::base::read_json::parse;
 use crate::{Error, decode_text};
 use base64::Engine;
@@ -24,6 +29,12 @@ pub(super) const BYTES_MAX: usize = 2 << 20;
 pub(super) const JSON_BYTES_MAX: usize = 1 << 20;
 /// How many envelopes of one text are looked at: a mail may quote earlier ones.
 const COPIES_MAX: usize = 8;
+/// How many parts of a mail with an envelope are looked at.
+const MAIL_PARTS_MAX: usize = 8;
+/// Two envelopes that begin with so many equal letters are taken for copies.
+const SAME_START_CHARS: usize = 12;
+/// How every envelope that we write begins: the header of zlib.
+const PACKED_START: &str = "eN";
 /// How many characters an entity of HTML has at most.
 const ENTITY_CHARS_MAX: usize = 10;
 const LINE_CHARS: usize = 64;
@@ -36,6 +47,8 @@ pub(super) enum Contents {
     Receipt,
     Progress,
 }
+
+const ALL_CONTENTS: [Contents; 2] = [Contents::Receipt, Contents::Progress];
 
 impl Contents {
     fn word(self) -> &'static str {
@@ -61,14 +74,46 @@ impl Contents {
     }
 }
 
-/// What the text has an envelope of, be it a damaged one.
-pub(super) fn contents(text: &str) -> Option<Contents> {
-    contents_of_letters(&letters(text))
+/// How the text around an envelope is taken.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reading {
+    /// With the tags of HTML, and the escapes of HTML, RTF, mail and forms.
+    Marked,
+    /// With the escapes alone: `<` and `>` are signs.
+    Escaped,
+    /// As it stands.
+    Plain,
 }
 
-fn contents_of_letters(letters: &str) -> Option<Contents> {
-    let has = |contents: &Contents| copies(letters, *contents).next().is_some();
-    [Contents::Receipt, Contents::Progress].into_iter().find(has)
+/// What a text holds.
+pub(super) struct Opened {
+    pub(super) contents: Contents,
+    pub(super) json: Value,
+    /// Whether it also has an envelope that cannot be read, and that is no copy of this one.
+    pub(super) has_damaged_other: bool,
+}
+
+/// For the text, and for each encoded part of it, its letters in each reading. Those without an
+/// envelope are left out.
+fn readings(text: &str) -> Vec<[String; 3]> {
+    let parts = decoded_parts(text);
+    // A mail may have another one attached.
+    let inner: Vec<String> = parts.iter().flat_map(|part| decoded_parts(part)).collect();
+    let texts = [text].into_iter().chain(parts.iter().chain(&inner).map(String::as_str));
+    let read =
+        |text| [Reading::Marked, Reading::Escaped, Reading::Plain].map(|it| letters(text, it));
+    let has_one = |all: &[String; 3]| ALL_CONTENTS.iter().any(|contents| has(all, *contents));
+    texts.map(read).filter(has_one).take(MAIL_PARTS_MAX).collect()
+}
+
+fn has(readings: &[String], contents: Contents) -> bool {
+    readings.iter().any(|letters| copies(letters, contents).next().is_some())
+}
+
+/// What the text has an envelope of, be it a damaged one.
+pub(super) fn contents(text: &str) -> Option<Contents> {
+    let readings = readings(text);
+    ALL_CONTENTS.into_iter().find(|contents| has(readings.as_flattened(), *contents))
 }
 
 /// The version and all that follows `BEGIN`, for each envelope.
@@ -98,33 +143,74 @@ fn check_size(bytes: &[u8]) -> Result<(), Error> {
     }
 }
 
-/// The JSON in a text; `None` if the text has no envelope.
-pub(super) fn open(text: &str) -> Result<Option<(Contents, Value)>, Error> {
+/// The JSON in a text; `None` if the text has no envelope. One that is whole counts, whatever
+/// incomplete ones stand beside it.
+pub(super) fn open(text: &str) -> Result<Option<Opened>, Error> {
     check_size(text.as_bytes())?;
-    let letters = letters(text);
-    let Some(contents) = contents_of_letters(&letters) else { return Ok(None) };
-    let mut found: Option<Vec<u8>> = None;
-    for (version, rest) in copies(&letters, contents) {
-        if version != "1" {
-            return Err(Error::new(format!(
-                "it has format {version}; this release reads format 1"
-            )));
-        }
-        let json = unpack(rest)?;
-        if found.as_ref().is_some_and(|first| *first != json) {
-            return Err(Error::new("it has several receipts that differ; keep one of them"));
-        }
-        found = Some(json);
+    let (readings, mut first_error) = (readings(text), None);
+    for contents in ALL_CONTENTS {
+        let mut search = Search::default();
+        readings.iter().try_for_each(|part| search.add(part, contents))?;
+        let Some((packed, json)) = search.found else {
+            first_error = first_error.or(search.unread.into_iter().next().map(|it| it.1));
+            continue;
+        };
+        let json = String::from_utf8(json).map_err(|_| damaged())?;
+        let json = parse(&json).map_err(|_| damaged())?;
+        let is_other = |rest: &str| {
+            rest.starts_with(PACKED_START)
+                && rest.get(..SAME_START_CHARS) != packed.get(..SAME_START_CHARS)
+        };
+        let has_damaged_other = search.unread.iter().any(|(rest, _)| is_other(rest));
+        return Ok(Some(Opened { contents, json, has_damaged_other }));
     }
-    let json = String::from_utf8(found.unwrap_or_default()).map_err(|_| damaged())?;
-    Ok(Some((contents, parse(&json).map_err(|_| damaged())?)))
+    first_error.map_or(Ok(None), Err)
+}
+
+/// The envelopes that were found so far, each with the letters after `BEGIN`.
+#[derive(Default)]
+struct Search<'a> {
+    found: Option<(&'a str, Vec<u8>)>,
+    unread: Vec<(&'a str, Error)>,
+}
+
+impl<'a> Search<'a> {
+    /// Adds the readings of one text. Of what cannot be read, only the best reading tells.
+    fn add(&mut self, readings: &'a [String], contents: Contents) -> Result<(), Error> {
+        let (mut unread_of_best, mut has_whole) = (Vec::new(), false);
+        for (place, letters) in readings.iter().enumerate() {
+            if readings[..place].contains(letters) {
+                continue;
+            }
+            let (mut unread, had_whole) = (Vec::new(), has_whole);
+            for (version, rest) in copies(letters, contents) {
+                match unpack(version, rest) {
+                    Ok(json) if self.found.as_ref().is_some_and(|first| first.1 != json) => {
+                        let message = "it has several receipts that differ; keep one of them";
+                        return Err(Error::new(message));
+                    }
+                    Ok(json) => (self.found, has_whole) = (Some((rest, json)), true),
+                    Err(error) => unread.push((rest, error)),
+                }
+            }
+            if !had_whole && (has_whole || unread_of_best.is_empty()) {
+                unread_of_best = unread;
+            }
+        }
+        self.unread.extend(unread_of_best);
+        Ok(())
+    }
 }
 
 fn damaged() -> Error {
     Error::new("it is damaged: a part of it is missing or was changed")
 }
 
-fn unpack(rest: &str) -> Result<Vec<u8>, Error> {
+fn unpack(version: &str, rest: &str) -> Result<Vec<u8>, Error> {
+    if version != "1" {
+        let version = quoted(version);
+        return Err(Error::new(format!("it has format {version}; this release reads format 1")));
+    }
     let (packed, _) = rest
         .split_once(END)
         .ok_or_else(|| Error::new("it is incomplete: its last line, FAULTLINE END, is missing"))?;
@@ -133,21 +219,24 @@ fn unpack(rest: &str) -> Result<Vec<u8>, Error> {
 }
 
 /// The letters of base64 in a text, without what HTML, RTF, mail and forms have made of the gaps.
-fn letters(text: &str) -> String {
-    let text = percent_decode_str(text).decode_utf8_lossy();
+fn letters(text: &str, reading: Reading) -> String {
+    let is_base64 = |it: &u8| it.is_ascii_alphanumeric() || matches!(it, b'+' | b'/');
+    if reading == Reading::Plain {
+        return text.bytes().filter(is_base64).map(char::from).collect();
+    }
     // Quoted-printable may break a line anywhere, also within a tag.
     let text = text.replace("=\r\n", "").replace("=\n", "");
+    let text = percent_decode_str(&text).decode_utf8_lossy();
     let mut letters = String::with_capacity(text.len());
     let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
         let (letter, length) = match first {
-            b'<' => (None, tag_length(after)),
+            b'<' if reading == Reading::Marked => (None, tag_length(after)),
             b'&' => entity(after),
             b'=' => quoted_byte(after),
             b'\\' => (None, escape_length(after)),
             _ => (Some(*first), 0),
         };
-        let is_base64 = |it: &u8| it.is_ascii_alphanumeric() || matches!(it, b'+' | b'/');
         letters.extend(letter.filter(is_base64).map(char::from));
         rest = &after[length..];
     }

@@ -263,7 +263,7 @@ impl Course {
     #[must_use]
     pub fn to_json(&self) -> String {
         let item = |item: &Item| {
-            let (key, value) = match item.own_scenario() {
+            let (key, value) = match item.own_scenario().filter(|_| !item.is_of_library()) {
                 Some(own) => ("scenario", parse(&own.to_json()).expect("it was just written")),
                 None => source_of(item),
             };
@@ -296,7 +296,7 @@ impl Course {
 
 fn source_of(item: &Item) -> (&'static str, Value) {
     match (item.own_scenario(), item.concept_id()) {
-        (Some(_), _) => ("link", item.fragment().into()),
+        (Some(_), _) => ("link", item.link().into()),
         (None, Some(id)) => ("concept", id.into()),
         (None, None) => ("story", item.key().into()),
     }

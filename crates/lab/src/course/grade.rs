@@ -1,11 +1,10 @@
-//! The grade of one receipt. Nothing in it is believed but the reader's choices: the run says which
-//! answers are right, and every solution is replayed.
+//! The grade of one receipt.
 
-use super::identity::{self, StoryIdentity};
-use super::record::{Record, StoredSolution};
+use super::answer_key::AnswerKey;
+use super::marking::Marking;
+use super::record::Record;
 use super::{Course, Item, Receipt};
-use crate::swarm::SwarmRun;
-use crate::{Error, HeadlessRun, Question, Scenario};
+use crate::export_text::plain_line;
 use serde::Serialize;
 
 /// How many events the replay of one solution may have, with those of its story.
@@ -29,6 +28,9 @@ pub struct Grade {
     pub done: usize,
     /// How many tasks the receipt claims with interventions that do not solve them.
     pub failed: usize,
+    /// How many answers and solutions earn nothing because they cannot be checked: most often the
+    /// story or its protocol has changed since. The notes say which.
+    pub unmatched: usize,
     /// Each item of the course.
     pub items: Vec<ItemGrade>,
     /// What the lecturer should know, in sentences.
@@ -51,9 +53,9 @@ pub struct ItemGrade {
     /// Whether it was read to its end, with every question answered and every task solved.
     #[serde(rename = "done")]
     pub is_done: bool,
-    /// For each question whether its answer is right; `None` if it has none.
+    /// For each question whether its answer is right; `None` if it has none that matches.
     pub answers: Vec<Option<bool>>,
-    /// For each task whether the replay solves it; `None` if the receipt does not claim it.
+    /// For each task whether the replay solves it; `None` if it has no solution that matches.
     pub tasks: Vec<Option<bool>>,
 }
 
@@ -65,46 +67,13 @@ pub(super) struct SolvedTask {
     pub(super) is_timed_by_hand: bool,
 }
 
-/// What is the same for all receipts of an item.
-#[derive(Default)]
-pub(super) struct AnswerKey {
-    edition: String,
-    right_answers: Vec<usize>,
-    /// The story, and the steps that set tasks.
-    tasks: Option<(Scenario, Vec<usize>)>,
-}
-
-impl AnswerKey {
-    /// Plays the story as far as its questions need.
-    pub(super) fn of(item: &Item) -> Result<Self, Error> {
-        let Some(story) = item.scenario()? else { return Ok(Self::default()) };
-        let steps = story.steps.iter().enumerate();
-        let tasks = steps.filter(|(_, step)| step.exercise.is_some()).map(|it| it.0).collect();
-        Ok(Self {
-            edition: StoryIdentity::of(&story).edition,
-            right_answers: right_answers(&story)?,
-            tasks: Some((story, tasks)),
-        })
-    }
-}
-
-fn right_answers(story: &Scenario) -> Result<Vec<usize>, Error> {
-    let questions = story.steps.iter().filter_map(|step| step.question.as_ref());
-    let Some(decided) = questions.clone().map(Question::decided_at).max() else {
-        return Ok(Vec::new());
-    };
-    if story.is_swarm() {
-        let mut run = SwarmRun::begin(story)?;
-        run.play_until(run.time_of(run.slice_of_input(decided)));
-        return Ok(questions.map(|question| run.right_answer(run.slices(), question)).collect());
-    }
-    let mut run = HeadlessRun::begin(story, true)?;
-    run.play_until(story.until_us.map_or(decided, |until| until.min(decided)));
-    Ok(questions.map(|question| run.right_answer(question)).collect())
-}
-
 impl Grade {
-    pub(super) fn new(course: &Course, keys: &[AnswerKey], receipt: &Receipt, file: &str) -> Self {
+    pub(super) fn new(
+        course: &Course,
+        keys: &[Option<AnswerKey>],
+        receipt: &Receipt,
+        file: &str,
+    ) -> Self {
         let mut grade = Self {
             name: receipt.name().to_owned(),
             file: file.to_owned(),
@@ -112,6 +81,7 @@ impl Grade {
             max: course.points(),
             done: 0,
             failed: 0,
+            unmatched: 0,
             items: Vec::new(),
             notes: Vec::new(),
             solved: Vec::new(),
@@ -119,27 +89,30 @@ impl Grade {
         let (untouched, mut events_left) = (Record::default(), RECEIPT_EVENTS_MAX);
         for (item, key) in course.items().iter().zip(keys) {
             let record = receipt.results.get(item.key()).unwrap_or(&untouched);
-            grade.add_item(item, key, record, &mut events_left);
+            grade.add_item(item, key.as_ref(), record, &mut events_left);
         }
+        let is_explanation = grade.failed + grade.unmatched > 0;
+        if let Some(release) = receipt.other_release().filter(|_| is_explanation) {
+            grade.notes.push(format!("The receipt was made with release {release}."));
+        }
+        // The reason why a solution fails may quote it.
+        grade.notes.iter_mut().for_each(|note| *note = plain_line(note));
         grade
     }
 
-    fn add_item(&mut self, item: &Item, key: &AnswerKey, record: &Record, events_left: &mut u32) {
-        if !record.has_edition(&key.edition) && record.work() > 0 {
-            let number = self.items.len() + 1;
-            self.notes.push(format!("Item {number} was done in a release with another story."));
-        }
-        let answer = |(place, right): (usize, &usize)| {
-            record.chosen.get(place).copied().flatten().map(|chosen| chosen == *right)
-        };
-        let answers: Vec<Option<bool>> = key.right_answers.iter().enumerate().map(answer).collect();
-        let mut tasks = Vec::new();
-        if let Some((story, steps)) = &key.tasks {
-            for (place, step) in steps.iter().enumerate() {
-                let claimed = record.solutions.get(place).and_then(Option::as_ref);
-                tasks.push(claimed.map(|it| self.replay(it, story, *step, events_left)));
-            }
-        }
+    fn add_item(
+        &mut self,
+        item: &Item,
+        key: Option<&AnswerKey>,
+        record: &Record,
+        events_left: &mut u32,
+    ) {
+        let (answers, tasks) = key.map_or_else(Default::default, |key| {
+            let outline = item.outline();
+            let mut marking = Marking { grade: self, key, outline, record, events_left };
+            marking.note_version();
+            (marking.answers(), marking.tasks())
+        });
         let score = answers.iter().chain(&tasks).filter(|it| **it == Some(true)).count();
         let is_done = record.ended
             && answers.iter().all(Option::is_some)
@@ -148,31 +121,5 @@ impl Grade {
         self.done += usize::from(is_done);
         let (key, max) = (item.key().to_owned(), item.points());
         self.items.push(ItemGrade { key, score, max, is_done, answers, tasks });
-    }
-
-    /// Returns whether a solution of the next item holds.
-    fn replay(
-        &mut self,
-        StoredSolution(solution): &StoredSolution,
-        story: &Scenario,
-        step: usize,
-        events_left: &mut u32,
-    ) -> bool {
-        let (item, allowed) = (self.items.len(), TASK_EVENTS_MAX.min(*events_left));
-        let mut unused = allowed;
-        let outcome = solution.replay(story, step, &mut unused);
-        *events_left -= allowed - unused;
-        match &outcome {
-            Ok(is_timed_by_hand) => {
-                let inputs = serde_json::to_string(&solution.interventions).unwrap_or_default();
-                let digest = identity::of_text(&format!("{item} {step} {inputs}"));
-                self.solved.push(SolvedTask { item, digest, is_timed_by_hand: *is_timed_by_hand });
-            }
-            Err(reason) => {
-                self.failed += 1;
-                self.notes.push(format!("The solution of item {} fails. {reason}", item + 1));
-            }
-        }
-        outcome.is_ok()
     }
 }

@@ -1,7 +1,7 @@
 //! The grades of all receipts of a course, what the receipts have in common, and their table.
 
-use super::grade::AnswerKey;
-use super::{Course, Grade, Receipt, identity};
+use super::answer_key::{AnswerKey, Budget};
+use super::{Course, Grade, Receipt, outline};
 use crate::Error;
 use crate::base::error::quoted;
 use crate::export_text::csv_cell;
@@ -16,7 +16,7 @@ const NAMED_MAX: usize = 3;
 /// Grades the receipts of a course, one at a time.
 pub struct Gradebook {
     course: Course,
-    keys: Vec<AnswerKey>,
+    keys: Vec<Option<AnswerKey>>,
     grades: Vec<Grade>,
     refused: Vec<RefusedFile>,
 }
@@ -43,12 +43,15 @@ pub fn is_ignored_file(path: &str) -> bool {
 }
 
 impl Gradebook {
-    /// Plays the stories of a course, to learn the right answers.
+    /// Plays the stories of a course, to learn the right answers. It plays
+    /// [`super::KEY_EVENTS_MAX`] and [`super::KEY_SWARM_EVENTS_MAX`] events at most.
     ///
     /// # Errors
     /// If one of [its protocols](Course::protocols) is not loaded.
     pub fn new(course: Course) -> Result<Self, Error> {
-        let keys = course.items().iter().map(AnswerKey::of).collect::<Result<_, _>>()?;
+        let mut budget = Budget::default();
+        let keys = course.items().iter().map(|item| AnswerKey::of(item, &mut budget));
+        let keys = keys.collect::<Result<_, _>>()?;
         Ok(Self { course, keys, grades: Vec::new(), refused: Vec::new() })
     }
 
@@ -64,11 +67,14 @@ impl Gradebook {
         if self.grades.len() >= RECEIPTS_MAX {
             return self.refuse(file, &format!("{RECEIPTS_MAX} receipts are graded at most"));
         }
-        match Receipt::from_bytes(bytes) {
-            Ok(receipt) if receipt.course_id() == self.course.id() => {
-                self.grades.push(Grade::new(&self.course, &self.keys, &receipt, file));
+        match Receipt::find(bytes) {
+            Ok((receipt, has_damaged_other)) if receipt.course_id() == self.course.id() => {
+                let mut grade = Grade::new(&self.course, &self.keys, &receipt, file);
+                let note = "The file also has another receipt, which cannot be read.";
+                grade.notes.extend(has_damaged_other.then(|| note.to_owned()));
+                self.grades.push(grade);
             }
-            Ok(receipt) => {
+            Ok((receipt, _)) => {
                 let (name, title) = (receipt.name(), quoted(receipt.course_title()));
                 let other = match receipt.course_title() == self.course.title() {
                     true => "a version of this course with other items".to_owned(),
@@ -112,14 +118,15 @@ impl Gradebook {
     /// A row for each receipt, after one with the names of the columns (RFC 4180).
     #[must_use]
     pub fn to_csv(&self) -> String {
-        let mut csv = "name,score,max,done,items,failed".to_owned();
+        let mut csv = "name,score,max,done,items,failed,unmatched".to_owned();
         let graded = || self.course.items().iter().enumerate().filter(|(_, it)| it.points() > 0);
         for (place, item) in graded() {
             csv.extend([",", &csv_cell(&format!("{} {}", place + 1, item.title()))]);
         }
         csv += ",file,notes\r\n";
         for grade in self.grades() {
-            let counts = [grade.score, grade.max, grade.done, grade.items.len(), grade.failed];
+            let Grade { score, max, done, failed, unmatched, .. } = grade;
+            let counts = [score, max, done, grade.items.len(), failed, unmatched];
             csv += &csv_cell(&grade.name);
             for number in counts.into_iter().chain(graded().map(|it| grade.items[it.0].score)) {
                 csv += &format!(",{number}");
@@ -151,7 +158,7 @@ impl Shared {
         let all = grade.solved.iter().map(|task| task.digest).reduce(u64::wrapping_add);
         let timed = grade.solved.iter().filter(|task| task.is_timed_by_hand);
         let timings = timed.map(|task| Self::Timing(task.item, task.digest));
-        let name = Self::Name(identity::of_text(&grade.name.to_lowercase()));
+        let name = Self::Name(outline::of_text(&grade.name.to_lowercase()));
         [name].into_iter().chain(all.map(Self::AllSolutions)).chain(timings)
     }
 

@@ -1,80 +1,98 @@
-//! The digests by which stored results know their story and their course. They are stored, so what
-//! goes into them must not change.
+//! How stored results know their course, their item and their story. What goes into a digest must
+//! not change.
+//!
+//! The id of a course and the keys of its items follow from its file alone, never from the library.
 
+use super::outline::{self, Outline, list, of_all, of_keys, of_run, of_text, of_value};
+use crate::base::read_json::parse;
 use crate::catalogue::protocol_catalogue;
-use crate::sources::library;
-use crate::{Scenario, ScheduledInput};
-use faultline_kernel::Digest;
+use crate::sources::{library, link};
+use crate::{Counting, Scenario, ScheduledInput};
 use serde_json::Value;
 
-/// The keys of a scenario that decide its run, beside its knobs and inputs.
-const RUN_KEYS: [&str; 9] =
-    ["protocol", "seed", "rng", "time", "slice_us", "until_us", "network", "load", "disks"];
-/// The keys of a question or task that are only shown.
-const SHOWN_KEYS: [&str; 5] = ["text", "because", "hint", "shows", "point"];
-
-pub(super) fn of_text(text: &str) -> u64 {
-    let mut digest = Digest::default();
-    digest.bytes(text.as_bytes());
-    digest.value()
-}
+/// The parameters of a link that only name a moment.
+pub(super) const MOMENT_PARAMETERS: [&str; 3] = ["t", "e", "steps"];
+/// Those that decide what it opens, beside the choices of its protocol.
+const RUN_PARAMETERS: [&str; 5] = ["s1", "p", "scene", "n", "seed"];
 
 pub(super) fn of_course(keys: &[&str]) -> String {
     format!("{:016x}", of_text(&keys.join(" ")))
 }
 
-/// The names of a story in stored results.
+fn own_key(digests: &[u64]) -> String {
+    format!("own/{:012x}", of_all(digests) >> 16)
+}
+
+fn written(scenario: &Scenario) -> Value {
+    serde_json::to_value(scenario).expect("a scenario is JSON")
+}
+
+/// A story without what a reader has done in it. A run without a story stays as it is.
+pub(super) fn unread(mut scenario: Scenario) -> Scenario {
+    let Some(first) = scenario.steps.first() else { return scenario };
+    let open_us = scenario.open_us.filter(|time| *time <= first.at_us);
+    // A story is not told beyond an intervention, so one in the trunk is a reader's too.
+    scenario.inputs.retain(|input| input.after.is_none());
+    let (branches, branch, end, moment, check) = Default::default();
+    let counting = Counting::Events;
+    Scenario { open_us, counting, branches, branch, end, moment, check, ..scenario }
+}
+
+/// What results need to know of a scenario.
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct StoryIdentity {
-    /// Its name in the library, or `own/` and a digest.
-    pub(super) key: String,
-    /// Of a story of the library, which may change with a release: a digest of what is graded.
-    pub(super) edition: String,
-    /// The story of the library that has this run and these steps.
-    pub(super) original: Option<Scenario>,
+    /// `own/` and a digest of its title and its run, also if the library has it.
+    pub(super) own_key: String,
+    pub(super) outline: Outline,
+    /// For each question the numbers under which its answers are stored: their places in the order
+    /// of their digests, which stay when the answers change places.
+    pub(super) numbers: Vec<Vec<usize>>,
+    /// For each task a digest of the times that bound a solution.
+    pub(super) editions: Vec<String>,
+    /// The version of the protocol that plays it.
+    pub(super) version: u32,
 }
 
 impl StoryIdentity {
-    /// What a reader has done in the scenario makes no difference.
+    /// What a reader has done in a story makes no difference.
     pub(super) fn of(scenario: &Scenario) -> Self {
-        let graded = of_graded_parts(scenario);
-        let bundle = protocol_catalogue::entry(&scenario.protocol).and_then(|it| it.bundle());
-        let original = bundle
-            .into_iter()
-            .flat_map(|bundle| bundle.scenarios)
-            .filter(|listed| listed.title == scenario.title)
-            .filter_map(|listed| library::scenario(&scenario.protocol, listed.id).ok())
-            .find(|it| it.steps == scenario.steps && of_graded_parts(it) == graded);
-        let (key, edition) = match &original {
-            Some(it) => {
-                (format!("{}/{}", it.protocol, it.library_id), format!("{:08x}", graded >> 32))
-            }
-            None => {
-                let digest = of_text(&format!("{graded:016x} {}", scenario.title));
-                (format!("own/{:012x}", digest >> 16), String::new())
-            }
+        let value = written(&unread(scenario.clone()));
+        let steps = list(&value, "steps");
+        let numbers = |question: &Value| {
+            let digests: Vec<(u64, usize)> =
+                outline::of_answers(question).into_iter().zip(0..).collect();
+            digests.iter().map(|own| digests.iter().filter(|it| *it < own).count()).collect()
         };
-        Self { key, edition, original }
+        let edition = |(place, step): (usize, &Value)| {
+            let next = steps.get(place + 1).unwrap_or(&Value::Null);
+            let start = &step.get("exercise")?["start_us"];
+            let times = [start, &step["at_us"], &next["at_us"], &value["until_us"]];
+            Some(outline::short(&times.map(of_value)))
+        };
+        let protocol = protocol_catalogue::protocol(&scenario.protocol);
+        Self {
+            own_key: own_key(&[of_run(&value, u64::MAX), of_keys(&value, &["title", "branches"])]),
+            outline: Outline::of(&value),
+            numbers: steps.iter().filter_map(|step| step.get("question")).map(numbers).collect(),
+            editions: steps.iter().enumerate().filter_map(edition).collect(),
+            version: protocol.map_or(scenario.version, |protocol| protocol.about.version),
+        }
     }
 }
 
-/// A digest of the run, of what makes answers right, and of the rules of tasks.
-fn of_graded_parts(scenario: &Scenario) -> u64 {
-    let written = serde_json::to_value(as_planned(scenario)).expect("a scenario is JSON");
-    let mut digest = Digest::default();
-    for key in RUN_KEYS.iter().chain(&["config", "inputs"]) {
-        add(&mut digest, &written[key], &[]);
-    }
-    let steps = written["steps"].as_array().into_iter().flatten();
-    for step in steps.filter(|step| !step["question"].is_null() || !step["exercise"].is_null()) {
-        add(&mut digest, step, &SHOWN_KEYS);
-    }
-    digest.value()
+/// The story of the library that has this title, this run and these steps, and its name.
+pub(super) fn original(scenario: &Scenario) -> Option<(String, Scenario)> {
+    let bundle = protocol_catalogue::entry(&scenario.protocol)?.bundle()?;
+    let listed = bundle.scenarios.iter().filter(|listed| listed.title == scenario.title);
+    let mut stories = listed.filter_map(|it| library::scenario(&scenario.protocol, it.id).ok());
+    let found =
+        stories.find(|it| it.steps == scenario.steps && as_told(it) == as_told(scenario))?;
+    Some((format!("{}/{}", found.protocol, found.library_id), found))
 }
 
-/// The scenario without interventions, and spelled as a session writes it into a link.
-fn as_planned(scenario: &Scenario) -> Scenario {
-    let mut planned = Scenario { branches: Vec::new(), ..scenario.clone() };
-    planned.inputs.retain(|input| input.after.is_none());
+/// A digest of the run and the steps, spelled as a session writes them into a link.
+fn as_told(scenario: &Scenario) -> [u64; 2] {
+    let mut planned = unread(scenario.clone());
     if let Ok(protocol) = protocol_catalogue::protocol(&scenario.protocol)
         && let Ok(members) = protocol.members(scenario)
     {
@@ -85,26 +103,30 @@ fn as_planned(scenario: &Scenario) -> Scenario {
             }
         }
     }
-    planned
+    let value = written(&planned);
+    [of_run(&value, u64::MAX), of_keys(&value, &["steps", "until_us", "branches"])]
 }
 
-/// Adds a value without the entries that have these keys. The order of keys makes no difference.
-fn add(digest: &mut Digest, value: &Value, skipped: &[&str]) {
-    match value {
-        Value::Array(items) => {
-            items.iter().for_each(|item| add(digest, item, skipped));
-            digest.word(items.len() as u64);
-        }
-        Value::Object(entries) => {
-            let of_entry = |(key, value): (&String, &Value)| {
-                let mut digest = Digest::default();
-                digest.bytes(key.as_bytes());
-                add(&mut digest, value, skipped);
-                digest.value()
-            };
-            let entries = entries.iter().filter(|(key, _)| !skipped.contains(&key.as_str()));
-            digest.word(entries.map(of_entry).fold(0, u64::wrapping_add));
-        }
-        _ => digest.bytes(value.to_string().as_bytes()),
+/// The name of a parameter of a link.
+pub(super) fn name_of(parameter: &str) -> &str {
+    parameter.split_once('=').map_or(parameter, |(name, _)| name)
+}
+
+/// Of a clean link to this protocol that changes a scenario of the library: the parameters that
+/// count, and a key that follows from them. `None` if the link carries its whole scenario.
+pub(super) fn of_short_link(fragment: &str, protocol: &str) -> Option<(String, String)> {
+    let record = |part: &str| parse(&link::unpack(part.strip_prefix("s1=")?).ok()?).ok();
+    if record(fragment).is_some_and(|record| record.get("protocol").is_some()) {
+        return None;
     }
+    let decides = |part: &&str| {
+        let (name, choices) = (name_of(part), library::choices(protocol));
+        RUN_PARAMETERS.contains(&name) || choices.iter().any(|(id, _)| *id == name)
+    };
+    let counts = |part: &&str| decides(part) || MOMENT_PARAMETERS.contains(&name_of(part));
+    let parts: Vec<&str> = fragment.split('&').filter(counts).collect();
+    // The same record may be compressed in many ways.
+    let digest = |part: &str| record(part).map_or_else(|| of_text(part), |it| of_value(&it));
+    let digests = parts.iter().copied().filter(decides).map(digest);
+    Some((parts.join("&"), own_key(&[digests.fold(0, u64::wrapping_add)])))
 }

@@ -1,6 +1,7 @@
 //! An item of a course: a story of the library, a concept page, or a scenario of the lecturer.
 
-use super::identity::StoryIdentity;
+use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
+use super::outline::Outline;
 use crate::base::error::quoted;
 use crate::base::typography::is_same_name;
 use crate::catalogue::protocol_catalogue;
@@ -18,9 +19,10 @@ pub struct Item {
     key: String,
     title: String,
     note: String,
-    questions: usize,
-    tasks: usize,
+    outline: Outline,
     own: Option<Box<Scenario>>,
+    /// The link that has made `own` of a scenario of the library. A course keeps it as it is.
+    short_link: Option<String>,
 }
 
 /// What an item is.
@@ -35,11 +37,24 @@ pub enum ItemKind {
     Own,
 }
 
-/// For each story of the library a line with its name, the numbers of its questions and tasks, and
-/// its title.
+/// For each story of the library a line with its name, its title, its questions and its tasks.
 fn listed_stories() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = include_str!(concat!(env!("OUT_DIR"), "/points.txt")).lines();
     lines.filter_map(|line| line.split_once('\t'))
+}
+
+impl Outline {
+    /// That of the story of the library with this key, as the build script has listed it.
+    pub(super) fn of_library(key: &str) -> Option<Self> {
+        let (_, listed) = listed_stories().find(|(known, _)| *known == key)?;
+        let mut lists = listed.split('\t').skip(1).map(str::split_ascii_whitespace);
+        let task = |text: &str| {
+            let (id, start_us) = text.split_once('@')?;
+            Some((id.to_owned(), start_us.parse().ok()?))
+        };
+        let questions = lists.next()?.map(str::to_owned).collect();
+        Some(Self { questions, tasks: lists.next()?.filter_map(task).collect() })
+    }
 }
 
 impl Item {
@@ -56,11 +71,9 @@ impl Item {
             let (name, names) = (quoted(name), nearest_first(name, &names));
             return Err(Error::new(format!("the library has no story “{name}”; it has {names}")));
         };
-        let mut parts = rest.splitn(3, '\t');
-        let mut count = || parts.next().and_then(|count| count.parse().ok()).unwrap_or(0);
-        let (questions, tasks) = (count(), count());
-        let title = parts.next().unwrap_or_default();
-        Ok(Self { questions, tasks, ..Self::new(ItemKind::Story, key.to_owned(), title) })
+        let title = rest.split('\t').next().unwrap_or_default();
+        let outline = Outline::of_library(key).unwrap_or_default();
+        Ok(Self { outline, ..Self::new(ItemKind::Story, key.to_owned(), title) })
     }
 
     /// The page of the concept with this id. Whether it exists is for the caller to check.
@@ -77,45 +90,60 @@ impl Item {
         Ok(Self::new(ItemKind::Concept, [CONCEPT_PREFIX, &id].concat(), &id))
     }
 
-    /// A scenario that the course carries. A story loses what a reader has done in it, and one that
-    /// the library has becomes a reference to that.
+    /// A scenario that the course carries, also if the library has it. A story loses what a reader
+    /// has done in it.
     ///
     /// # Errors
     /// What is wrong with the scenario.
     pub fn own(scenario: Scenario) -> Result<Self, Error> {
-        let mut scenario = scenario.checked()?;
-        if let Some(first) = scenario.steps.first() {
-            let open_us = scenario.open_us.filter(|time| *time <= first.at_us);
-            let (branches, branch, end, moment, check) = Default::default();
-            scenario = Scenario { open_us, branches, branch, end, moment, check, ..scenario };
-            if scenario.inputs.iter().all(|input| input.after.is_none()) {
-                scenario.counting = crate::Counting::Events;
-            }
-        }
+        let mut scenario = identity::unread(scenario.checked()?);
         (scenario.library_id, scenario.expect, scenario.golden_us) = Default::default();
-        let StoryIdentity { key, original, .. } = StoryIdentity::of(&scenario);
-        let shown = |it: &Scenario| (it.summary.clone(), it.view, it.staging.clone());
-        if original.is_some_and(|original| shown(&original) == shown(&scenario)) {
-            return Self::story(&key);
-        }
+        let StoryIdentity { own_key, outline, .. } = StoryIdentity::of(&scenario);
         let title = match scenario.title.trim() {
             "" => library::protocol_title(&scenario.protocol),
             title => title.to_owned(),
         };
-        Ok(Self {
-            questions: scenario.steps.iter().filter(|step| step.question.is_some()).count(),
-            tasks: scenario.steps.iter().filter(|step| step.exercise.is_some()).count(),
-            own: Some(Box::new(scenario)),
-            ..Self::new(ItemKind::Own, key, &title)
-        })
+        let own = Some(Box::new(scenario));
+        Ok(Self { outline, own, ..Self::new(ItemKind::Own, own_key, &title) })
     }
 
-    /// What a link opens: a story, a concept, or a scenario, whose protocol has to be loaded.
+    /// For putting a course together: the story of the library if this release has it like that,
+    /// and otherwise [`Self::own`].
+    ///
+    /// # Errors
+    /// What is wrong with the scenario.
+    pub fn story_or_own(scenario: Scenario) -> Result<Self, Error> {
+        let item = Self::own(scenario)?;
+        let shown = |it: &Scenario| (it.summary.clone(), it.view, it.staging.clone());
+        let original = item.own_scenario().and_then(|own| {
+            identity::original(own).filter(|(_, original)| shown(original) == shown(own))
+        });
+        original.map_or(Ok(item), |(name, _)| Self::story(&name))
+    }
+
+    /// What a link opens: a story, a concept, or a scenario, whose
+    /// [protocol](Self::missing_protocol) has to be loaded.
     ///
     /// # Errors
     /// What is wrong with the link.
     pub fn from_link(text: &str) -> Result<Self, Error> {
-        Self::named_by_link(text).unwrap_or_else(|| Self::own(link::decode(text)?))
+        if let Some(named) = Self::named_by_link(text) {
+            return named;
+        }
+        let scenario = link::decode(text)?;
+        let Some((link, key)) = identity::of_short_link(&link::clean(text)?, &scenario.protocol)
+        else {
+            return Self::own(scenario);
+        };
+        // It may have had only parameters that are ignored.
+        Self::named_by_link(&link)
+            .unwrap_or_else(|| Ok(Self { key, short_link: Some(link), ..Self::own(scenario)? }))
+    }
+
+    /// The protocol that has to be loaded before [`Self::from_link`] can read this link.
+    #[must_use]
+    pub fn missing_protocol(link: &str) -> Option<&'static str> {
+        library::missing_protocol(link).filter(|_| Self::named_by_link(link).is_none())
     }
 
     /// The item of a link that can be read without a protocol.
@@ -128,7 +156,7 @@ impl Item {
             Ok(fragment) => fragment,
             Err(error) => return Some(Err(error)),
         };
-        let is_moment = |part: &&str| ["t=", "e=", "steps="].iter().any(|it| part.starts_with(it));
+        let is_moment = |part: &&str| MOMENT_PARAMETERS.contains(&name_of(part));
         let parts: Vec<&str> = fragment.split('&').filter(|part| !is_moment(part)).collect();
         let value = |name: &str| parts.iter().find_map(|part| part.strip_prefix(name));
         match (parts.len(), value("c="), value("p=").zip(value("scene="))) {
@@ -142,7 +170,7 @@ impl Item {
 
     fn new(kind: ItemKind, key: String, title: &str) -> Self {
         let (title, note) = (title.to_owned(), String::new());
-        Self { kind, key, title, note, questions: 0, tasks: 0, own: None }
+        Self { kind, key, title, note, outline: Outline::default(), own: None, short_link: None }
     }
 
     /// The same item with a remark of the lecturer.
@@ -164,7 +192,7 @@ impl Item {
     }
 
     /// Its name in stored results: `raft/first-leader`, `concept/quorum`, or `own/` and a digest of
-    /// the scenario's title, run, questions and tasks.
+    /// the scenario's title and run, or of its short link. No release changes it.
     #[must_use]
     pub fn key(&self) -> &str {
         &self.key
@@ -193,19 +221,19 @@ impl Item {
     /// How many questions it has.
     #[must_use]
     pub fn questions(&self) -> usize {
-        self.questions
+        self.outline.questions.len()
     }
 
     /// How many tasks it has.
     #[must_use]
     pub fn tasks(&self) -> usize {
-        self.tasks
+        self.outline.tasks.len()
     }
 
     /// One for each question and each task.
     #[must_use]
     pub fn points(&self) -> usize {
-        self.questions + self.tasks
+        self.questions() + self.tasks()
     }
 
     /// The link that opens it outside any course, without the `#`.
@@ -217,6 +245,12 @@ impl Item {
             (None, ItemKind::Concept) => format!("c={id}"),
             (None, _) => link::library_link(protocol, id),
         }
+    }
+
+    /// The link of which [`Self::from_link`] makes an item with this key in every release.
+    #[must_use]
+    pub fn link(&self) -> String {
+        self.short_link.clone().unwrap_or_else(|| self.fragment())
     }
 
     /// Its scenario; `None` for a concept.
@@ -232,6 +266,15 @@ impl Item {
 
     pub(super) fn own_scenario(&self) -> Option<&Scenario> {
         self.own.as_deref()
+    }
+
+    pub(super) fn outline(&self) -> &Outline {
+        &self.outline
+    }
+
+    /// Whether a release can change its story.
+    pub(super) fn is_of_library(&self) -> bool {
+        self.kind == ItemKind::Story || self.short_link.is_some()
     }
 
     /// Whether it has no story that could end.

@@ -9,12 +9,16 @@
 //!
 //! Nothing here is in the first load of the page. It **never** knows whether a concept exists.
 
+mod answer_key;
 mod envelope;
 mod file;
 mod grade;
 mod gradebook;
 mod identity;
 mod item;
+mod mail;
+mod marking;
+mod outline;
 mod progress;
 mod receipt;
 mod record;
@@ -22,6 +26,7 @@ mod scorm;
 mod story_result;
 
 pub use crate::session::story::results::Solution;
+pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};
 pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
 pub use gradebook::{Gradebook, RECEIPTS_MAX, RefusedFile, is_ignored_file};
@@ -42,7 +47,10 @@ pub const FORMAT: u32 = 1;
 /// How many items a course may have.
 pub const ITEMS_MAX: usize = 100;
 /// How many questions and tasks a course may have: so many fit into [`COMPACT_CHARS_MAX`].
-pub const POINTS_MAX: usize = 500;
+pub const POINTS_MAX: usize = 200;
+/// How many of them a story of the library counts as, whatever it has: a release that adds a
+/// question to it must not make a course too large.
+const LIBRARY_STORY_POINTS: usize = POINTS_MAX / ITEMS_MAX;
 /// How many characters the title of a course may have.
 pub const TITLE_CHARS_MAX: usize = 200;
 /// How many characters the summary of a course, or the note of an item, may have.
@@ -136,7 +144,7 @@ impl Course {
 
 fn in_order_of_keys(items: &[Item]) -> Vec<&str> {
     let keys: Vec<&str> = items.iter().map(Item::key).collect();
-    sorted_by_key(&keys, |key| [identity::of_text(key), 0, 0])
+    sorted_by_key(&keys, |key| [outline::of_text(key), 0, 0])
 }
 
 fn distinct(names: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
@@ -167,15 +175,21 @@ fn check_items(items: &[Item]) -> Result<(), Error> {
     check_item_count(items.len())?;
     for (place, item) in items.iter().enumerate() {
         if let Some(first) = items[..place].iter().position(|other| other.key() == item.key()) {
-            return Err(Error::new(format!("it is the same as number {}", first + 1)).within(place));
+            let same = match item.kind() {
+                ItemKind::Own => "it has the same title and the same run as",
+                ItemKind::Story | ItemKind::Concept => "it is the same as",
+            };
+            return Err(Error::new(format!("{same} number {}", first + 1)).within(place));
         }
         let checked = check_length(item.note(), TEXT_CHARS_MAX);
         checked.map_err(|error| error.within("note").within(place))?;
     }
-    match items.iter().map(Item::points).sum::<usize>() {
+    let counted = |it: &Item| if it.is_of_library() { LIBRARY_STORY_POINTS } else { it.points() };
+    match items.iter().map(counted).sum::<usize>() {
         points if points <= POINTS_MAX => Ok(()),
         points => Err(Error::new(format!(
-            "they have {points} questions and tasks; {POINTS_MAX} are allowed"
+            "they have {points} questions and tasks, with {LIBRARY_STORY_POINTS} for each story of \
+             the library; {POINTS_MAX} are allowed"
         ))),
     }
 }

@@ -1,7 +1,7 @@
 //! What a student has done, in all courses and in the library, and how a course stands by it.
 
 use super::envelope::{self, Contents, JSON_BYTES_MAX};
-use super::record::{Record, StoredSolution};
+use super::record::{Origin, Record, StoredSolution};
 use super::{Course, Item, StoryResult};
 use crate::Error;
 use crate::base::read_json::read;
@@ -59,6 +59,22 @@ pub struct ItemStanding {
     pub tasks: usize,
     /// How many of them were solved.
     pub solved: usize,
+    /// How many more were solved, but their solutions could not be kept. They have to be solved
+    /// again for a receipt.
+    pub lost: usize,
+}
+
+impl Standing {
+    /// How many items are done, and the score, with the tasks whose solutions are
+    /// [lost](ItemStanding::lost). A platform must not take back points for want of space.
+    #[must_use]
+    pub fn with_lost_solutions(&self) -> (usize, usize) {
+        let was_done = |it: &&ItemStanding| {
+            it.has_ended && it.answered == it.questions && it.solved + it.lost == it.tasks
+        };
+        let lost: usize = self.items.iter().map(|item| item.lost).sum();
+        (self.items.iter().filter(was_done).count(), self.score + lost)
+    }
 }
 
 impl ItemStanding {
@@ -86,19 +102,17 @@ impl Progress {
     }
 
     /// Adds what was done in a story, and returns whether that was new. First answers stay, and a
-    /// solved task stays solved. If a release has changed the story, its first new answer or
-    /// solution takes the place of the old ones.
+    /// solved task stays solved.
     pub fn note(&mut self, result: &StoryResult) -> bool {
         let record = Record::of(result);
-        let has_work = record.work() > 0;
-        (has_work || record.ended) && self.add(&result.key, &record, |_| has_work)
+        record != Record::default() && self.add(&result.key, &record, Origin::Reader)
     }
 
     /// Notes that an item was opened, and returns whether that was new. A concept page, or a run
     /// without a story, is done by that.
     pub fn note_opened(&mut self, item: &Item) -> bool {
         let record = Record { ended: true, ..Record::default() };
-        item.is_done_when_opened() && self.add(item.key(), &record, |_| false)
+        item.is_done_when_opened() && self.add(item.key(), &record, Origin::Reader)
     }
 
     /// Adds what was done elsewhere, and returns whether any of it was new. Of two answers to one
@@ -106,7 +120,7 @@ impl Progress {
     pub fn merge(&mut self, other: &Self) -> bool {
         let mut merged = self.clone();
         for (key, record) in &other.results {
-            merged.add(key, record, |own| own.work() < record.work());
+            merged.add(key, record, Origin::Elsewhere);
         }
         // Only forged files are so large, and the sum of two could not be read again.
         let is_new = merged != *self && merged.within_limit().to_json().len() <= RESULTS_BYTES_MAX;
@@ -116,15 +130,10 @@ impl Progress {
         is_new
     }
 
-    /// `replaces` decides between two editions.
-    fn add(&mut self, key: &str, later: &Record, replaces: impl Fn(&Record) -> bool) -> bool {
+    fn add(&mut self, key: &str, other: &Record, origin: Origin) -> bool {
         let own = self.results.entry(key.to_owned()).or_default();
         let before = own.clone();
-        if own.has_edition(&later.edition) {
-            own.add(later);
-        } else if replaces(own) {
-            own.clone_from(later);
-        }
+        own.add(other, origin);
         *own != before
     }
 
@@ -140,18 +149,28 @@ impl Progress {
         let Some(record) = self.results.get(item.key()) else {
             return ItemStanding { questions, tasks, ..ItemStanding::default() };
         };
-        let answered = record.chosen.iter().take(questions).flatten().count();
-        let decided = record.chosen.iter().zip(&record.right).take(questions);
-        let solved = record.solutions.iter().take(tasks).flatten().count();
+        let outline = item.outline();
+        let answers = || outline.questions.iter().filter_map(|id| record.answers.get(id));
+        let (mut solved, mut lost) = (0, 0);
+        for (id, start_us) in &outline.tasks {
+            match record.solutions.get(id).map(StoredSolution::begins_us) {
+                // The task may have been moved past its solution.
+                Some(Some(begins_us)) => solved += usize::from(*start_us <= begins_us),
+                Some(None) => lost += 1,
+                None => {}
+            }
+        }
+        let answered = answers().count();
         ItemStanding {
             is_begun: true,
             has_ended: record.ended,
             is_done: record.ended && answered == questions && solved == tasks,
-            right: decided.filter(|(chosen, right)| chosen.is_some() && chosen == right).count(),
+            right: answers().filter(|answer| answer.right == Some(answer.chosen)).count(),
             questions,
             answered,
             tasks,
             solved,
+            lost,
         }
     }
 
@@ -176,7 +195,7 @@ impl Progress {
     /// If the text has none of them, or is damaged.
     pub fn from_text(text: &str) -> Result<Self, Error> {
         let opened = envelope::open(text)?;
-        read(&opened.ok_or_else(|| Error::new("it has neither saved progress nor a receipt"))?.1)
+        read(&opened.ok_or_else(|| Error::new("it has neither saved progress nor a receipt"))?.json)
     }
 
     /// The same for a file.
@@ -206,22 +225,17 @@ impl Progress {
         self.clone().shrunk(&|it| it.to_json().len() <= RESULTS_BYTES_MAX)
     }
 
-    /// Drops the interventions of the longest solutions, and at last the editions, until the record
-    /// fits. The tasks stay solved.
+    /// Drops the interventions of the longest solutions until the record fits, or has no more.
     fn shrunk(mut self, fits: &dyn Fn(&Self) -> bool) -> Self {
         let mut count = 1;
-        while !fits(&self) {
-            if !(0..count).all(|_| self.drop_longest_solution()) && !fits(&self) {
-                self.results.values_mut().for_each(|record| record.edition.clear());
-                break;
-            }
+        while !fits(&self) && (0..count).all(|_| self.drop_longest_solution()) {
             count += count / 2 + 1;
         }
         self
     }
 
     fn drop_longest_solution(&mut self) -> bool {
-        let all = self.results.values_mut().flat_map(|it| it.solutions.iter_mut().flatten());
+        let all = self.results.values_mut().flat_map(|it| it.solutions.values_mut());
         let longest = all.max_by_key(|solution| solution.len());
         longest.is_some_and(|solution: &mut StoredSolution| std::mem::take(solution).len() > 0)
     }
@@ -244,17 +258,27 @@ impl Course {
     }
 
     /// What was done in this course, in at most [`COMPACT_CHARS_MAX`] characters of ASCII. If that
-    /// is too little, the longest solutions are kept only as solved, without their interventions.
+    /// is too little, work on other editions of its stories goes, and then the longest solutions
+    /// are [lost](ItemStanding::lost).
     #[must_use]
     pub fn compact_record(&self, progress: &Progress) -> String {
-        let mut part = progress.within(self);
-        for item in &self.items {
-            if let Some(record) = part.results.get_mut(item.key()) {
-                record.chosen.truncate(item.questions());
-                record.right.truncate(item.questions());
-                record.solutions.truncate(item.tasks());
-            }
+        let mut part = progress.within(self).within_limit();
+        let whole = part.sealed();
+        if whole.len() <= COMPACT_CHARS_MAX {
+            return whole;
         }
-        part.within_limit().shrunk(&|it| it.sealed().len() <= COMPACT_CHARS_MAX).sealed()
+        for item in &self.items {
+            part.results
+                .get_mut(item.key())
+                .into_iter()
+                .for_each(|it| it.keep_only(item.outline()));
+        }
+        let fits = |it: &Progress| it.sealed().len() <= COMPACT_CHARS_MAX;
+        part = part.shrunk(&fits);
+        // The limits of a course leave space for all that a reader can do, but not for any numbers.
+        while !fits(&part) {
+            part.results.pop_last();
+        }
+        part.sealed()
     }
 }

@@ -1,7 +1,7 @@
 //! A receipt: what a student hands in. It claims answers and solutions, and proves nothing until
 //! it is graded.
 
-use super::envelope::{self, Contents};
+use super::envelope::{self, Contents, Opened};
 use super::record::Record;
 use super::{Course, Progress, TITLE_CHARS_MAX};
 use crate::Error;
@@ -13,6 +13,9 @@ use std::collections::BTreeMap;
 
 /// How many characters the name of a student may have.
 pub const NAME_CHARS_MAX: usize = 100;
+/// The release that makes a receipt, and how many characters are read of another.
+const RELEASE: &str = env!("CARGO_PKG_VERSION");
+const RELEASE_CHARS_MAX: usize = 40;
 
 /// What a student has done in a course.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -21,6 +24,8 @@ pub struct Receipt {
     #[serde(default)]
     title: String,
     name: String,
+    #[serde(default)]
+    release: String,
     pub(super) results: BTreeMap<String, Record>,
 }
 
@@ -37,6 +42,7 @@ impl Receipt {
             course: course.id().to_owned(),
             title: course.title().to_owned(),
             name: checked_name(name)?,
+            release: RELEASE.to_owned(),
             results: progress.within(course).within_limit().results,
         })
     }
@@ -46,15 +52,26 @@ impl Receipt {
     /// # Errors
     /// Why it has none that can be read.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, Error> {
-        let receipt: Self = match envelope::open(&envelope::text_of(bytes)?)? {
-            Some((Contents::Receipt, json)) => read(&json)?,
-            Some((Contents::Progress, _)) => {
-                return Err(Error::new("it is saved progress, which has no name, and no receipt"));
-            }
-            None => return Err(Error::new("it has no line FAULTLINE RECEIPT 1 BEGIN")),
-        };
+        Self::find(bytes).map(|(receipt, _)| receipt)
+    }
+
+    /// The same, and whether the file has another receipt, which is damaged.
+    pub(super) fn find(bytes: &[u8]) -> Result<(Self, bool), Error> {
+        let opened = envelope::open(&envelope::text_of(bytes)?)?;
+        let Opened { contents, json, has_damaged_other } =
+            opened.ok_or_else(|| Error::new("it has no line FAULTLINE RECEIPT 1 BEGIN"))?;
+        if contents == Contents::Progress {
+            return Err(Error::new("it is saved progress, which has no name, and no receipt"));
+        }
+        let receipt: Self = read(&json)?;
         let title = shortened(&plain_line(&receipt.title), TITLE_CHARS_MAX);
-        Ok(Self { name: checked_name(&receipt.name)?, title, ..receipt })
+        Ok((Self { name: checked_name(&receipt.name)?, title, ..receipt }, has_damaged_other))
+    }
+
+    /// The release that has made it, if that is known and is not this one.
+    pub(super) fn other_release(&self) -> Option<String> {
+        let is_other = !["", RELEASE].contains(&self.release.as_str());
+        is_other.then(|| shortened(&self.release, RELEASE_CHARS_MAX))
     }
 
     /// The name that the student has typed.

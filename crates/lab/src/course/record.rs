@@ -1,5 +1,6 @@
 //! What is stored of one item, in the browser and in receipts, and how two such records merge.
 
+use super::outline::Outline;
 use super::{Solution, StoryResult};
 use crate::base::read_json::read;
 use crate::base::scene::Moment;
@@ -7,47 +8,64 @@ use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
 use crate::{Error, ScheduledInput};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// How many interventions of a solution are kept and replayed.
 pub const SOLUTION_INPUTS_MAX: usize = 1_000;
 
-/// The lists have an entry for each question or task, in the order of the story. They may be
-/// shorter.
+/// Answers and solutions stand under the digests of an [`Outline`]. Those of other editions of the
+/// story stay beside them.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Record {
-    /// Of a story of the library: which version of it was read. It is empty if that is not known.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub(super) edition: String,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(super) ended: bool,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) chosen: Vec<Option<usize>>,
-    /// What the reader's own run said. Grading does not read it.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) right: Vec<Option<usize>>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) solutions: Vec<Option<StoredSolution>>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) answers: BTreeMap<String, StoredAnswer>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) solutions: BTreeMap<String, StoredSolution>,
 }
 
-/// A solution with the keys that inputs and moments have in the link of a scenario.
+/// A first answer, by [its number](super::identity::StoryIdentity::numbers).
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(super) struct StoredAnswer {
+    /// That of the protocol; 0 if it is not known.
+    #[serde(default)]
+    pub(super) version: u32,
+    pub(super) chosen: usize,
+    /// What the reader's own run said. It earns no point in grading.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) right: Option<usize>,
+}
+
+/// A solution. The default is one that was found, but could not be kept.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(try_from = "Value", into = "Value")]
-pub(super) struct StoredSolution(pub(super) Solution);
+pub(super) struct StoredSolution {
+    /// That of the protocol; 0 if it is not known.
+    pub(super) version: u32,
+    /// [That of its task](super::identity::StoryIdentity::editions); empty if it is not known.
+    pub(super) edition: String,
+    pub(super) solution: Solution,
+}
 
+/// With the keys that inputs and moments have in the link of a scenario.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct WrittenSolution {
+    version: u32,
+    edition: String,
     inputs: Vec<ScheduledInput<Value>>,
     moment: Moment,
 }
 
 impl From<StoredSolution> for Value {
-    fn from(StoredSolution(Solution { interventions, moment }): StoredSolution) -> Self {
-        if interventions.is_empty() {
+    fn from(StoredSolution { version, edition, solution }: StoredSolution) -> Self {
+        let Solution { interventions: inputs, moment } = solution;
+        if inputs.is_empty() {
             return serde_json::Map::new().into();
         }
-        let written = WrittenSolution { inputs: interventions, moment };
+        let written = WrittenSolution { version, edition, inputs, moment };
         let mut value = serde_json::to_value(written).expect("inputs can be written as JSON");
         write_step_keys(&mut value);
         value
@@ -58,67 +76,91 @@ impl TryFrom<Value> for StoredSolution {
     type Error = Error;
 
     fn try_from(value: Value) -> Result<Self, Error> {
-        let WrittenSolution { inputs, moment } = read(&read_step_keys(&value)?.unwrap_or(value))?;
-        Ok(Self::new(Solution { interventions: inputs, moment }))
+        let WrittenSolution { version, edition, inputs, moment } =
+            read(&read_step_keys(&value)?.unwrap_or(value))?;
+        Ok(Self::new(version, edition, Solution { interventions: inputs, moment }))
     }
 }
 
 impl StoredSolution {
-    fn new(solution: Solution) -> Self {
-        let is_kept = (1..=SOLUTION_INPUTS_MAX).contains(&solution.interventions.len());
-        Self(if is_kept { solution } else { Solution::default() })
+    fn new(version: u32, edition: String, solution: Solution) -> Self {
+        match (1..=SOLUTION_INPUTS_MAX).contains(&solution.interventions.len()) {
+            true => Self { version, edition, solution },
+            false => Self::default(),
+        }
     }
 
     pub(super) fn len(&self) -> usize {
-        self.0.interventions.len()
+        self.solution.interventions.len()
     }
+
+    /// The time of its first intervention; `None` if it was not kept.
+    pub(super) fn begins_us(&self) -> Option<u64> {
+        self.solution.interventions.first().map(|first| first.at.0)
+    }
+}
+
+/// Where a record comes from that is added to another.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// From the story as it is now.
+    Reader,
+    /// From a file or another tab, which may be of any age.
+    Elsewhere,
 }
 
 impl Record {
     pub(super) fn of(result: &StoryResult) -> Self {
-        let solutions = result.tasks.iter().map(|it| it.solution.clone().map(StoredSolution::new));
-        Self {
-            edition: result.edition.clone(),
-            ended: result.ended,
-            chosen: trimmed(result.questions.iter().map(|it| it.chosen).collect()),
-            right: trimmed(result.questions.iter().map(|it| it.right).collect()),
-            solutions: trimmed(solutions.collect()),
+        let (identity, mut record) = (&result.identity, Self::default());
+        let Outline { questions, tasks } =
+            Outline::of_library(&result.key).unwrap_or_else(|| identity.outline.clone());
+        let version = identity.version;
+        for ((id, numbers), question) in
+            questions.into_iter().zip(&identity.numbers).zip(&result.questions)
+        {
+            let number = |answer: Option<usize>| numbers.get(answer?).copied();
+            if let Some(chosen) = number(question.chosen) {
+                let right = number(question.right);
+                record.answers.insert(id, StoredAnswer { version, chosen, right });
+            }
+        }
+        for (((id, _), edition), task) in
+            tasks.into_iter().zip(&identity.editions).zip(&result.tasks)
+        {
+            if let Some(solution) = task.solution.clone() {
+                let stored = StoredSolution::new(version, edition.clone(), solution);
+                record.solutions.insert(id, stored);
+            }
+        }
+        Self { ended: result.ended, ..record }
+    }
+
+    /// Adds what another record has. A first answer stays unless a newer run has decided its
+    /// question otherwise; a solution gives way only to another that can be replayed.
+    pub(super) fn add(&mut self, other: &Self, origin: Origin) {
+        let is_of_reader = origin == Origin::Reader;
+        self.ended |= other.ended;
+        for (id, other) in &other.answers {
+            let own = self.answers.entry(id.clone()).or_insert(*other);
+            let is_newer = is_of_reader || other.version > own.version;
+            match own.right.zip(other.right) {
+                Some((one, another)) if one != another && is_newer => *own = *other,
+                _ => own.right = own.right.or(other.right),
+            }
+        }
+        for (id, other) in &other.solutions {
+            let own = self.solutions.entry(id.clone()).or_default();
+            // The solution that begins later is the one that holds if the task was moved.
+            let worth = |it: &StoredSolution| (it.version, it.begins_us());
+            if other.len() > 0 && (is_of_reader || worth(other) > worth(own)) {
+                own.clone_from(other);
+            }
         }
     }
 
-    /// How many questions were answered and tasks solved.
-    pub(super) fn work(&self) -> usize {
-        self.chosen.iter().flatten().count() + self.solutions.iter().flatten().count()
-    }
-
-    /// Whether both are about the same questions and tasks, as far as is known.
-    pub(super) fn has_edition(&self, edition: &str) -> bool {
-        self.edition == edition || self.edition.is_empty() || edition.is_empty()
-    }
-
-    /// Adds what a later record of the same edition has. First answers stay; a solution gives way
-    /// only to another that can be replayed.
-    pub(super) fn add(&mut self, later: &Self) {
-        self.ended |= later.ended;
-        if self.edition.is_empty() {
-            self.edition.clone_from(&later.edition);
-        }
-        fill(&mut self.chosen, &later.chosen, |_| false);
-        fill(&mut self.right, &later.right, |_| true);
-        fill(&mut self.solutions, &later.solutions, |solution| solution.len() > 0);
-    }
-}
-
-fn trimmed<T>(mut entries: Vec<Option<T>>) -> Vec<Option<T>> {
-    entries.truncate(entries.iter().rposition(Option::is_some).map_or(0, |last| last + 1));
-    entries
-}
-
-fn fill<T: Clone>(own: &mut Vec<Option<T>>, later: &[Option<T>], replaces: fn(&T) -> bool) {
-    own.resize(own.len().max(later.len()), None);
-    for (own, later) in own.iter_mut().zip(later) {
-        if own.is_none() || later.as_ref().is_some_and(replaces) {
-            own.clone_from(later);
-        }
+    /// Removes what belongs to other editions of the story.
+    pub(super) fn keep_only(&mut self, outline: &Outline) {
+        self.answers.retain(|id, _| outline.questions.contains(id));
+        self.solutions.retain(|id, _| outline.tasks.iter().any(|(known, _)| known == id));
     }
 }

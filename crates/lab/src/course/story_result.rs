@@ -1,7 +1,7 @@
 //! What a reader has done in the story of one session.
 
-use super::Solution;
-use super::identity::StoryIdentity;
+use super::identity::{self, StoryIdentity};
+use super::{Item, Solution};
 use crate::session::story::results::Reading;
 use crate::swarm::SwarmSession;
 use crate::{Question, Scenario, Session};
@@ -10,7 +10,7 @@ use crate::{Question, Scenario, Session};
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct StoryResult {
-    /// The [key](super::Item::key) of the story.
+    /// The [key](Item::key) of the story: its name if the library has it. See [`Self::in_item`].
     pub key: String,
     /// Its title.
     pub title: String,
@@ -20,7 +20,7 @@ pub struct StoryResult {
     pub tasks: Vec<TaskResult>,
     /// Whether its last step was reached.
     pub ended: bool,
-    pub(super) edition: String,
+    pub(super) identity: StoryIdentity,
 }
 
 /// A question, and the first answer to it.
@@ -63,6 +63,16 @@ impl StoryResult {
         self.questions.len() + self.tasks.len()
     }
 
+    /// The same result under the key of this item of a course, if the item carries this story.
+    #[must_use]
+    pub fn in_item(self, item: &Item) -> Self {
+        let carried = item.own_scenario().map(StoryIdentity::of);
+        match carried.is_some_and(|it| it.own_key == self.identity.own_key) {
+            true => Self { key: item.key().to_owned(), ..self },
+            false => self,
+        }
+    }
+
     fn new(
         scenario: &Scenario,
         reading: Reading<'_>,
@@ -82,9 +92,10 @@ impl StoryResult {
                 tasks.push(TaskResult { step, text: exercise.text.clone(), solution });
             }
         }
-        let StoryIdentity { key, edition, .. } = StoryIdentity::of(scenario);
+        let identity = StoryIdentity::of(scenario);
+        let key = identity::original(scenario).map_or_else(|| identity.own_key.clone(), |it| it.0);
         let (title, ended) = (scenario.title.clone(), reading.has_ended());
-        Some(Self { key, title, questions, tasks, ended, edition })
+        Some(Self { key, title, questions, tasks, ended, identity })
     }
 }
 

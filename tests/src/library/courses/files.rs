@@ -1,8 +1,14 @@
 //! A course is the same as a file, as a link, and after people and programs have handled these.
 
-use super::{STORY, read, story_from};
-use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, ready_courses};
-use faultline_lab::{ScenarioFile, link};
+use super::super::receipts::{grade, receipt};
+use super::super::tasks::apply;
+use super::{STORY, answered, read, story_from};
+use crate::support::random_commands::open;
+use faultline_lab::course::{
+    Course, CourseFile, FileKind, Item, ItemKind, Progress, ready_courses,
+};
+use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link};
+use serde_json::json;
 
 fn mixed() -> Course {
     let items = vec![
@@ -39,9 +45,10 @@ fn every_way_to_write_a_course_gives_the_same() {
         assert!(as_scenario.expect_err("it is none").to_string().contains("a course, not"));
     }
     let own = link::encode(&story_from(STORY));
+    let named = "p=raft&utm_source=mail&scene=first-leader";
     for text in [
         format!("title = 'T'\nitems = ['Raft/First_Leader', 'Quorum', '#{own}']"),
-        format!("Title = “T”\nItems = [{{ Link = '{own}' }}, '#c=quorum', '#p=raft&t=5']"),
+        format!("Title = “T”\nItems = [{{ Link = '{own}' }}, '#c=quorum', '#{named}&t=5']"),
         format!(
             "\u{feff}format = '1'\ntitle = 'T'\n[[items]]\nscenario = '''\n{STORY}'''\n[[items]]\n\
              story = 'https://example.org/#p=raft&scene=first-leader'\n[[items]]\n\
@@ -109,28 +116,93 @@ fn an_error_names_the_line_and_the_item() {
 }
 
 #[test]
-fn only_what_is_graded_changes_the_key_of_an_own_story() {
+fn only_its_title_and_its_run_change_the_key_of_an_own_story() {
     let key = |from: &str, to: &str| {
         assert!(STORY.contains(from), "{from}");
         Item::own(story_from(&STORY.replace(from, to))).expect("it is sound").key().to_owned()
     };
     let original = key("seed = 1", "seed = 1");
-    for (from, to) in [("Will n1", "Does n1"), ("\"Yes\"", "\"Ja\""), ("\"100ms\"", "\"110ms\"")] {
+    for (from, to) in [("Will n1", "Does n1"), ("max = 2", "max = 1"), ("\"100ms\"", "\"110ms\"")] {
         assert_eq!(key(from, to), original, "{to}");
     }
-    let graded = [("seed = 1", "seed = 2"), ("max = 2", "max = 1"), ("\"700ms\"", "\"701ms\"")];
-    for (from, to) in graded.into_iter().chain([("value = \"2\"", "value = \"1\"")]) {
+    for (from, to) in [("seed = 1", "seed = 2"), ("A write", "A put"), ("\"700ms\"", "\"701ms\"")] {
         assert_ne!(key(from, to), original, "{to}");
     }
 }
 
+fn course_with(item: &serde_json::Value) -> Course {
+    read(&json!({ "title": "T", "items": [item] }).to_string()).expect("it is sound")
+}
+
 #[test]
-fn a_library_story_with_other_words_stays_the_lecturers() {
-    let mut story = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
-    story.steps[0].text = "Fünf Server.".to_owned();
-    let item = Item::own(story.clone()).expect("it is sound");
-    let opened = link::decode(&item.fragment()).expect("it is sound");
-    assert_eq!((item.kind(), &opened.steps), (ItemKind::Own, &story.steps));
-    let result = crate::support::random_commands::open(&opened).story_result();
-    assert_eq!(result.map(|it| it.key).as_deref(), Some(item.key()));
+fn a_copy_of_a_library_story_has_the_same_key_whatever_the_library_says() {
+    let copy = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
+    // As the copy stands to the library once a release has reworded the story.
+    let mut outdated = copy.clone();
+    outdated.steps[0].text = "Fünf Server.".to_owned();
+    let ids = [copy, outdated].map(|story: Scenario| {
+        let course = course_with(&json!({ "link": link::encode(&story) }));
+        let opened = link::decode(&course.items()[0].fragment()).expect("it is sound");
+        assert_eq!((course.items()[0].kind(), &opened.steps), (ItemKind::Own, &story.steps));
+        assert_work_counts(&course);
+        course.id().to_owned()
+    });
+    assert_eq!(ids[0], ids[1]);
+}
+
+/// What a reader does in the only item is shown and graded as work in it.
+fn assert_work_counts(course: &Course) {
+    let (item, mut progress) = (&course.items()[0], Progress::default());
+    let session = answered(&link::decode(&item.fragment()).expect("it is sound"), 0);
+    assert!(progress.note(&session.story_result().expect("it has a story").in_item(item)));
+    assert!(item.questions() > 0 && progress.standing(item).answered == item.questions());
+    let graded = grade(course, &receipt(course, "Ann", &progress));
+    assert!(graded.items[0].answers.iter().all(Option::is_some), "{graded:?}");
+}
+
+#[test]
+fn a_short_link_stays_in_its_course_as_it_is() {
+    let story = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
+    let changes = json!({ "version": story.version, "summary": "Mine." }).to_string();
+    let named = "p=raft&scene=first-leader";
+    let links = [
+        format!("{named}&seed={}", story.seed),
+        format!("{}&{named}", link::encode_json(&changes)),
+        "p=raft".to_owned(),
+    ];
+    for short in links {
+        let course = course_with(&json!({ "link": format!("https://example.org/#{short}&x=1") }));
+        assert_eq!((course.items()[0].kind(), course.items()[0].link()), (ItemKind::Own, short));
+        for text in [course.to_toml(), course.to_json(), course.link(None)] {
+            assert_eq!(read(&text).as_ref(), Ok(&course));
+            assert!(!text.contains("steps") && text.len() < 300, "{text}");
+        }
+        assert_work_counts(&course);
+    }
+}
+
+#[test]
+fn an_intervention_in_the_trunk_of_a_story_is_a_readers() {
+    let story = story_from(STORY);
+    // Without the story being told, an intervention opens no branch.
+    let mut untold = open(&story);
+    apply(&mut untold, Command::RunTo(Time(230_000)));
+    apply(&mut untold, Command::Intervene(Input::Heal));
+    let changed = Scenario { moment: None, check: None, end: None, ..untold.scenario_for_link() };
+    assert!(changed.inputs.iter().any(|input| input.after.is_some()));
+    let inputs = |story: &Scenario| {
+        let item = Item::own(story.clone()).expect("it is sound");
+        (item.key().to_owned(), item.scenario().expect("it opens").map(|it| it.inputs.len()))
+    };
+    assert_eq!(inputs(&changed), inputs(&story));
+    // Outside a course its link opens as it is, and that run decides no question of the story.
+    let mut session = open(&changed);
+    session.tell_story();
+    for command in
+        [Command::RunTo(Time(225_000)), Command::Answer(0), Command::RunTo(Time(800_000))]
+    {
+        apply(&mut session, command);
+    }
+    let question = session.story_result().expect("it has a story").questions.remove(0);
+    assert_eq!((question.chosen, question.right), (Some(0), None));
 }

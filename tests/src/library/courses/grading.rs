@@ -1,11 +1,11 @@
 //! Receipts as students hand them in, honest or not.
 
-use super::super::receipts::{claim, course_of, forged, grade, progress_of, receipt};
+use super::super::receipts::{claim, claiming, course_of, forged, grade, progress_of, receipt};
 use super::super::tasks::{apply, play};
 use super::{STORY, answered, solve, story_from};
 use faultline_kernel::Span;
 use faultline_lab::Command;
-use faultline_lab::course::{Course, FileKind, Gradebook, Progress, Receipt, ready_courses};
+use faultline_lab::course::{Course, FileKind, Grade, Gradebook, Progress, Receipt, ready_courses};
 use serde_json::{Value, json};
 
 /// The course of [`STORY`], and the progress of a student who waits so long before solving it.
@@ -19,9 +19,13 @@ fn solved(wait_us: u64) -> (Course, Progress) {
     (course_of(&story), progress_of(&session))
 }
 
-fn failure(course: &Course, record: &Value) -> String {
-    let graded = grade(course, &forged(course, record));
-    assert_eq!((graded.score, graded.done, graded.failed), (0, 0, 1), "{record}");
+fn graded(course: &Course, solution: &Value) -> Grade {
+    grade(course, &forged(course, &claiming(course, solution)))
+}
+
+fn failure(course: &Course, solution: &Value) -> String {
+    let graded = graded(course, solution);
+    assert_eq!((graded.score, graded.done, graded.failed), (0, 0, 1), "{solution}");
     graded.notes.concat()
 }
 
@@ -31,34 +35,36 @@ fn a_solution_that_breaks_a_rule_of_its_task_fails() {
     apply(&mut session, Command::Intervene(faultline_lab::Input::Hold { on: false }));
     solve(&mut session);
     let (record, with) =
-        (claim(&session), |from, to| course_of(&story_from(&STORY.replace(from, to))));
+        (claim(&session), |from, to| course_of(&story_from(&STORY.replacen(from, to, 1))));
     let course = with("max = 2", "max = 2");
-    assert_eq!(grade(&course, &forged(&course, &record)).score, 1);
+    assert_eq!(graded(&course, &record).score, 1);
     for (from, to, expected) in [
         ("max = 2", "max = 1", "more interventions"),
         ("max = 2", "max = 2\nusing = ['cut']", "does not allow this"),
         ("all_up = true", "all_up = true, settle = '1s'", "before the run has settled"),
         ("at = \"900ms\"\ntext", "at = \"901ms\"\ntext", "not in the time of the task"),
+        ("[[expect]]", "[[steps]]\nat = '900ms'\ntext = 'On.'\n[[expect]]", "not in the time"),
     ] {
         let reason = failure(&with(from, to), &record);
         assert!(reason.contains(expected), "{reason}");
     }
     let later = STORY.replace("\"900ms\"\ntext", "\"901ms\"\ntext");
     let may_go_back = course_of(&story_from(&later.replace("max = 2", "max = 2\nstart = '0.9s'")));
-    assert_eq!(grade(&may_go_back, &forged(&may_go_back, &record)).score, 1);
+    assert_eq!(graded(&may_go_back, &record).score, 1);
 }
 
 #[test]
 fn a_claim_without_a_run_that_shows_it_fails() {
     let (course, progress) = solved(0);
-    let honest = json!(progress)["results"][course.items()[0].key()]["solutions"][0].clone();
+    let mut record = json!(progress)["results"][course.items()[0].key()].take();
+    let honest = record["solutions"].as_object().and_then(|it| it.values().next()).cloned();
+    let honest = honest.expect("the task is solved");
     let changed = |pointer: &str, value: Value| {
         let mut solution = honest.clone();
         *solution.pointer_mut(pointer).expect(pointer) = value;
-        json!({ "ended": true, "solutions": [solution] })
+        solution
     };
     for (record, expected) in [
-        (json!({ "ended": true, "solutions": [{}] }), "no interventions"),
         (changed("/inputs/0/groups", json!([["n1"]])), "fails"),
         (changed("/inputs/0/groups", json!([["n99"]])), "impossible"),
         (changed("/inputs/0/after_steps", json!(3)), "does not have"),
@@ -69,18 +75,22 @@ fn a_claim_without_a_run_that_shows_it_fails() {
         let reason = failure(&course, &record);
         assert!(reason.contains(expected), "{record}: {reason}");
     }
-    let claims_to_be_right = json!({ "chosen": [0, 1, 1], "right": [0, 1, 1] });
-    assert_eq!(
-        grade(&course, &forged(&course, &claims_to_be_right)).items[0].answers,
-        [Some(false)]
-    );
+    let empty = graded(&course, &json!({}));
+    assert_eq!((empty.score, empty.unmatched), (0, 1));
+    assert!(empty.notes[0].contains("no interventions"), "{empty:?}");
+    record["solutions"] = json!({});
+    for answer in record["answers"].as_object_mut().expect("it has one").values_mut() {
+        let wrong = json!(1 - answer["chosen"].as_u64().expect("it is a number"));
+        (answer["chosen"], answer["right"]) = (wrong.clone(), wrong);
+    }
+    assert_eq!(grade(&course, &forged(&course, &record)).score, 0, "it only claims to be right");
 }
 
 #[test]
 fn a_solution_that_asks_for_a_day_of_events_is_given_up() {
     let course = course_of(&story_from(&STORY.replace("until = \"3s\"", "")));
     let late = json!({ "at_us": 86_000_000_000_u64, "after_steps": u32::MAX, "do": "heal" });
-    let reason = failure(&course, &json!({ "solutions": [{ "inputs": [late] }] }));
+    let reason = failure(&course, &json!({ "inputs": [late] }));
     assert!(reason.contains("too long"), "{reason}");
 }
 
@@ -165,13 +175,14 @@ fn the_table_points_out_copies_and_keeps_a_formula_as_text() {
         "Item 1 is solved at the same microsecond as by",
     );
     let rows = [
-        "name,score,max,done,items,failed,\"1 A write behind a partition\",file,notes".to_owned(),
-        r#""'=1+1",0,2,0,1,0,0,"4.txt","""#.to_owned(),
-        format!(r#""Bob",2,2,1,1,0,2,"0.txt","{all} Cy. {timing} Cy.""#),
-        format!(r#""Cy",2,2,1,1,0,2,"1.txt","{all} Bob. {timing} Bob.""#),
-        format!(r#""Di",2,2,1,1,0,2,"2.txt","{all} Ed.""#),
-        format!(r#""Ed",2,2,1,1,0,2,"3.txt","The same name is in 5.txt. {all} Di.""#),
-        r#""ed",0,2,0,1,0,0,"5.txt","The same name is in 3.txt.""#.to_owned(),
+        "name,score,max,done,items,failed,unmatched,\"1 A write behind a partition\",file,notes"
+            .to_owned(),
+        r#""'=1+1",0,2,0,1,0,0,0,"4.txt","""#.to_owned(),
+        format!(r#""Bob",2,2,1,1,0,0,2,"0.txt","{all} Cy. {timing} Cy.""#),
+        format!(r#""Cy",2,2,1,1,0,0,2,"1.txt","{all} Bob. {timing} Bob.""#),
+        format!(r#""Di",2,2,1,1,0,0,2,"2.txt","{all} Ed.""#),
+        format!(r#""Ed",2,2,1,1,0,0,2,"3.txt","The same name is in 5.txt. {all} Di.""#),
+        r#""ed",0,2,0,1,0,0,0,"5.txt","The same name is in 3.txt.""#.to_owned(),
     ];
     assert_eq!(book.to_csv(), rows.join("\r\n") + "\r\n");
 }

@@ -1,7 +1,9 @@
 //! Courses with stories of Raft: their files and links, a student's progress, and grading.
 
+mod editions;
 mod files;
 mod grading;
+mod mail;
 mod progress;
 mod stored;
 

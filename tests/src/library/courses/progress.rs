@@ -3,13 +3,17 @@
 use super::super::receipts::{course_of, grade, progress_of, read_on, receipt};
 use super::super::tasks::apply;
 use super::{STORY, answered, solve, story_from};
+use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
-use faultline_lab::course::{COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, POINTS_MAX, Progress};
+use faultline_lab::course::{
+    COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, POINTS_MAX, Progress, Solution,
+};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{Command, Scenario, StoryPhase, Time};
 use faultline_wasm::host_message::HostFieldValue;
 use faultline_wasm::result_message::{self, ResultMessage, ResultRequest};
 use serde_json::{Value, json};
+use std::cmp::Reverse;
 
 #[test]
 fn the_first_answer_stays_when_the_story_is_read_again_or_opened_again() {
@@ -63,21 +67,6 @@ fn two_browsers_merge_and_say_where_to_go_on() {
 }
 
 #[test]
-fn work_in_a_story_that_a_release_has_changed_stays_until_there_is_new_work() {
-    let story = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
-    let old = json!({ "edition": "00000000", "chosen": [1], "right": [1] });
-    let mut progress: Progress =
-        serde_json::from_value(json!({ "results": { "raft/first-leader": old } })).expect("sound");
-    let course = course_of(&story);
-    assert!(grade(&course, &receipt(&course, "Ann", &progress)).notes[0].contains("release"));
-    assert!(!progress.note(&open(&story).story_result().expect("it has a story")));
-    assert_eq!(progress.library_standing("raft", "first-leader").right, 1);
-    let session = answered(&story, 0);
-    assert!(progress.note(&session.story_result().expect("it has a story")));
-    assert_eq!(progress, progress_of(&session));
-}
-
-#[test]
 fn the_answer_in_a_swarm_is_kept_and_graded() {
     let story = faultline_lab::find_scenario("rumour/ten-thousand").expect("it exists");
     let course = course_of(&story);
@@ -105,50 +94,65 @@ fn has_ended(swarm: &mut SwarmSession, answer: usize) -> bool {
     swarm.apply(command).is_err()
 }
 
-/// A course at the limits, and a record of it that is hard to compress.
-fn largest_course() -> (Course, Progress) {
-    let mut story: Scenario = story_from(STORY);
-    let question = story.steps.remove(1);
-    let more = (1..POINTS_MAX / ITEMS_MAX).map(|_| question.clone());
-    story.steps.splice(1..1, more);
-    let spaced = |seed: u64| {
-        let mut story = Scenario { seed, ..story.clone() };
-        for (place, step) in (0..).zip(&mut story.steps[1..POINTS_MAX / ITEMS_MAX]) {
-            step.at_us = Time(200_000 + place * 1_000);
-            let condition = step.question.as_mut().and_then(|it| it.answers[0].condition.as_mut());
-            condition.expect("the first answer has one").at_us = Time(200_500 + place * 1_000);
-        }
-        Item::own(story).expect("it is sound")
-    };
-    let course =
-        Course::new("All", "", (0..ITEMS_MAX as u64).map(spaced).collect()).expect("sound");
+/// A record of these items that is hard to compress: any answers, and long solutions.
+fn hardest_record(items: &[Item]) -> Progress {
     let mut state = 1_u64;
     let mut draw = |below: u64| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (state >> 33) % below
     };
-    let mut results = json!({});
-    for item in course.items() {
-        let [chosen, right] = [(); 2].map(|()| [(); 4].map(|()| draw(6)));
-        let crash = |_| json!({ "at_us": draw(1 << 30), "after_steps": 1, "do": "heal" });
-        let inputs: Vec<Value> = (0..5).map(crash).collect();
-        let solutions = [json!({ "inputs": inputs, "moment": { "steps": 9, "time_us": 9 } })];
-        results[item.key()] =
-            json!({ "ended": true, "chosen": chosen, "right": right, "solutions": solutions });
+    let mut progress = Progress::default();
+    for item in items {
+        let story = item.scenario().expect("it opens").expect("it is a story");
+        let mut result = open(&story).story_result().expect("it has steps");
+        result.ended = true;
+        result.questions.iter_mut().for_each(|question| question.chosen = Some(0));
+        result.tasks.iter_mut().for_each(|task| task.solution = Some(Solution::default()));
+        progress.note(&result);
     }
-    (course, serde_json::from_value(json!({ "results": results })).expect("it has the form"))
+    let mut written = json!(progress);
+    let values = |map: &mut Value, change: &mut dyn FnMut(&mut Value)| {
+        map.as_object_mut().into_iter().flat_map(|it| it.values_mut()).for_each(change);
+    };
+    values(&mut written["results"], &mut |record| {
+        for (kind, entries) in record.as_object_mut().expect("it is a record") {
+            values(entries, &mut |entry| {
+                let heal =
+                    |_| json!({ "at_us": 1 << 30 | draw(1 << 30), "after_steps": 1, "do": "heal" });
+                *entry = match kind.as_str() {
+                    "solutions" => json!({ "inputs": Vec::from_iter((0..5).map(heal)) }),
+                    _ => json!({ "version": 1 + draw(3), "chosen": draw(6), "right": draw(6) }),
+                };
+            });
+        }
+    });
+    serde_json::from_value(written).expect("it has the form")
 }
 
 #[test]
-fn the_record_of_the_largest_course_fits_into_scorm_with_its_score() {
-    let (course, progress) = largest_course();
-    assert_eq!(course.points(), POINTS_MAX);
-    let compact = course.compact_record(&progress);
-    assert!(progress.to_text().len() > COMPACT_CHARS_MAX && compact.len() <= COMPACT_CHARS_MAX);
-    assert!(compact.bytes().all(|byte| (b' '..=b'~').contains(&byte)));
-    let mut resumed = Progress::from_text(&compact).expect("we wrote it");
-    assert_eq!(course.standing(&resumed), course.standing(&progress));
-    assert!(resumed.merge(&progress) && resumed == progress, "the solutions come back");
+fn the_record_of_the_largest_course_fits_into_scorm_and_says_which_solutions_it_lacks() {
+    let own = |seed| Item::own(Scenario { seed, ..story_from(STORY) }).expect("it is sound");
+    let own: Vec<Item> = (0..ITEMS_MAX as u64).map(own).collect();
+    assert_eq!(own.iter().map(Item::points).sum::<usize>(), POINTS_MAX);
+    let runs = scenarios().into_iter().filter(|(_, it)| !it.is_swarm() && !it.steps.is_empty());
+    let mut listed: Vec<Item> = runs.filter_map(|(id, _)| Item::story(&id).ok()).collect();
+    listed.sort_by_key(|item| Reverse((item.points(), item.key().len())));
+    listed.truncate(ITEMS_MAX);
+    for items in [own, listed] {
+        let progress = hardest_record(&items);
+        let course = Course::new("All", "", items).expect("it is within the limits");
+        let (compact, whole) = (course.compact_record(&progress), course.standing(&progress));
+        assert!(progress.to_text().len() > COMPACT_CHARS_MAX && compact.len() <= COMPACT_CHARS_MAX);
+        assert!(compact.bytes().all(|byte| (b' '..=b'~').contains(&byte)));
+        let mut resumed = Progress::from_text(&compact).expect("we wrote it");
+        let shown = course.standing(&resumed);
+        let lost: usize = shown.items.iter().map(|item| item.lost).sum();
+        assert!(lost > 0 && shown.items.iter().all(|item| item.is_done == (item.lost == 0)));
+        assert_eq!(shown.score + lost, whole.score);
+        let told = json!(ResultMessage::progress(&course, &resumed, None));
+        assert_eq!(json!([told["done"], told["score"]]), json!([ITEMS_MAX, whole.score]));
+        assert!(resumed.merge(&progress) && resumed == progress, "the solutions come back");
+    }
 }
 
 #[test]

@@ -134,7 +134,7 @@ impl Origin {
             }
         };
         // An item is stored and opened by its link, so what does not fit into one is refused now.
-        Item::from_link(&Item::own(scenario).map_err(text)?.fragment()).map_err(text)
+        Item::from_link(&Item::story_or_own(scenario).map_err(text)?.link()).map_err(text)
     }
 }
 

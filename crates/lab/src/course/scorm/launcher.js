@@ -8,6 +8,7 @@
  * @property {(name: string, value: string) => unknown} LMSSetValue
  * @property {(empty: "") => unknown} LMSCommit
  * @property {(empty: "") => unknown} LMSFinish
+ * @property {() => unknown} [LMSGetLastError]
  */
 /**
  * @typedef {object} Progress
@@ -25,14 +26,22 @@ const RESUME_ID = 1;
 const LOAD_ID = 2;
 const NO_PLATFORM = "No learning platform was found. Your progress stays in this browser.";
 const NOT_SAVED = "The learning platform has not saved your progress. Save a receipt to keep it.";
-const NOT_RESUMED = "Your earlier progress could not be read, so the course begins anew.";
+const NOT_RESUMED = "Your earlier progress could not be read; a later release may have written it. "
+  + "It stays as it is, and the learning platform is told nothing of what you do now.";
+/** The errors of a platform that has a record, and fails to give it: general, and not ready. */
+const READ_ERRORS = ["101", "301"];
 
 const courseFrame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
+const giveUp = /** @type {HTMLButtonElement} */ (document.querySelector("button"));
 const started = performance.now();
 /** @type {Api | undefined} */
 let platform = connect();
 /** What the frame is given when it starts, and again if it is reloaded. */
-const kept = { record: get("cmi.suspend_data"), item: get("cmi.core.lesson_location") };
+const kept = { item: get("cmi.core.lesson_location"), record: get("cmi.suspend_data") };
+/** Whether the platform may have a record that this page has not read, and must not overwrite. */
+let hasUnreadRecord = READ_ERRORS.includes(String(platform?.LMSGetLastError?.()));
+/** @type {Progress | undefined} */
+let latest;
 /** A student who only looks at a finished attempt changes nothing. */
 const isGraded = !["review", "browse"].includes(get("cmi.core.lesson_mode"));
 let isComplete = ["completed", "passed"].includes(get("cmi.core.lesson_status"));
@@ -87,6 +96,20 @@ function warn(text) {
   /** @type {HTMLElement} */ (document.getElementById("warning")).textContent = text;
 }
 
+function keepUnreadRecord() {
+  hasUnreadRecord = true;
+  giveUp.hidden = !isGraded;
+  warn(NOT_RESUMED);
+}
+
+function giveUpUnreadRecord() {
+  hasUnreadRecord = false;
+  giveUp.hidden = true;
+  warn("");
+  courseFrame.focus();
+  if (latest) report(latest);
+}
+
 /** @param {object} message */
 function send(message) {
   courseFrame.contentWindow?.postMessage({ app: "faultline", v: 1, ...message }, "*");
@@ -103,9 +126,11 @@ function load() {
 }
 
 /** @param {Progress} progress */
-function report({ done, count, score, max, item, record }) {
+function report(progress) {
+  const { done, count, score, max, item, record } = progress;
+  latest = progress;
   Object.assign(kept, { record, item: String(item ?? "") });
-  if (!isGraded) return;
+  if (!isGraded || hasUnreadRecord) return;
   isComplete ||= done === count;
   // A platform need not have these two.
   set("cmi.core.score.min", 0);
@@ -150,7 +175,7 @@ addEventListener("message", ({ source, data }) => {
     hasResumed = true;
     load();
   } else if (data.id === RESUME_ID && kept.record) {
-    warn(NOT_RESUMED);
+    keepUnreadRecord();
     kept.record = "";
     resume();
   } else if (data.type === "error") {
@@ -159,9 +184,11 @@ addEventListener("message", ({ source, data }) => {
     if (hasResumed && platform) report(data);
   }
 });
+giveUp.addEventListener("click", giveUpUnreadRecord);
 addEventListener("pagehide", finish);
 // A page that comes back from the browser's history has finished, and must begin again.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
 if (!platform) warn(NO_PLATFORM);
+if (hasUnreadRecord) keepUnreadRecord();
 courseFrame.src = "faultline.html";

@@ -88,7 +88,13 @@ impl Session {
     pub(crate) fn reading(&self) -> Reading<'_> {
         let played = self.branch_runs[0].end().time;
         let is_over = self.scenario.until_us.is_some_and(|until| until <= played);
-        Reading { story: &self.story, reached: if is_over { TIME_MAX } else { played } }
+        // A link may have interventions in its trunk. What follows them is not the story's run.
+        let changed = self.branch_runs[0].play.run.inputs().iter().find(|it| it.after.is_some());
+        let own_until = changed.map_or(TIME_MAX, |input| input.at);
+        Reading {
+            story: &self.story,
+            reached: own_until.min(if is_over { TIME_MAX } else { played }),
+        }
     }
 
     /// Which answer is right, once [`Self::reading`] has reached the moment that decides it.
