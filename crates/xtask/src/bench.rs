@@ -138,6 +138,11 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     }
     let compiled = build::compile(BENCH_PACKAGE, |cargo| {
         cargo.arg("--lib");
+        if !with_binaryen {
+            // With the page's features, all below the lab is taken from the page's build. The page
+            // itself has no library, and is not compiled.
+            cargo.args(["--package", build::PAGE, "--features", "faultline-sim/chunks"]);
+        }
     })?;
     let name = BENCH_PACKAGE.replace('-', "_");
     let folder = paths::target().join("modules").join(&name);

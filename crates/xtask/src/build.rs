@@ -27,7 +27,7 @@ pub(crate) const BINDGEN: &str = "faultline-bindgen";
 const CONCEPTS: &str = "faultline-concepts";
 
 /// The crate of the page.
-const PAGE: &str = "faultline-web";
+pub(crate) const PAGE: &str = "faultline-web";
 
 /// Builds `dist/` and prints how large it is.
 pub(crate) fn run(debug_names: bool) -> Result<()> {

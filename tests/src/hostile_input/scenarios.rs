@@ -10,6 +10,7 @@ use faultline_lab::{
     Command, Error, Input, Scenario, ScenarioFile, Session, library, link, scenario,
 };
 use serde_json::Value;
+use std::sync::OnceLock;
 
 /// How many steps of what was accepted are played.
 const STEPS: u32 = 200;
@@ -19,6 +20,11 @@ const SWARM_NODES_MAX: u32 = 20_000;
 
 /// Valid scenarios: the library, and some with branches and many kinds of interventions.
 fn corpus() -> Vec<Scenario> {
+    static CORPUS: OnceLock<Vec<Scenario>> = OnceLock::new();
+    CORPUS.get_or_init(make_corpus).clone()
+}
+
+fn make_corpus() -> Vec<Scenario> {
     let library = scenarios().into_iter().map(|(_, scenario)| scenario);
     let walked = library.clone().zip(0..).map(|(scenario, seed)| random_session(&scenario, seed));
     let walked = walked.map(|session| session.scenario()).collect::<Vec<_>>();

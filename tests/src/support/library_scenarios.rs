@@ -2,6 +2,7 @@
 
 use faultline_lab::{Scenario, Time, library, library_scenario};
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 /// How long a scenario without an end is played.
 pub(crate) const DEFAULT_END: Time = Time(5_000_000);
@@ -17,11 +18,12 @@ pub(crate) fn swarms() -> Vec<(String, Scenario)> {
 }
 
 pub(crate) fn all() -> Vec<(String, Scenario)> {
+    static ALL: OnceLock<Vec<(String, Scenario)>> = OnceLock::new();
     let read = |row: faultline_lab::LibraryRow| {
         let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
         (format!("{}/{}", row.protocol, row.id), scenario)
     };
-    library().into_iter().map(read).collect()
+    ALL.get_or_init(|| library().into_iter().map(read).collect()).clone()
 }
 
 /// Where the golden log of a scenario is; the scenario itself is beside it.
