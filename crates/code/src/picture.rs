@@ -1,5 +1,5 @@
-//! The picture: a card for each member, and for the workloads in which all servers must come to hold
-//! the same, a figure that compares them.
+//! The picture: a card for each member, and where all servers must come to hold the same, a
+//! figure that compares them.
 
 use crate::client::Client;
 use crate::disk::Disk;
@@ -100,7 +100,7 @@ fn server_card(holdings: &[Holding], node: NodeId, is_up: bool, disk: &Disk) -> 
     card
 }
 
-/// A list is cells. Any other value has a colour if the servers differ in it, the same for the same.
+/// A list is cells. Any other value has a colour of its own if the servers differ in it.
 fn row_content(holdings: &[Holding], key: &str, value: &Value) -> Content {
     if let Some(items) = value.as_array() {
         let before = items.len().saturating_sub(CELLS_MAX);
@@ -152,7 +152,7 @@ fn places(config: &Config) -> Vec<[u8; 2]> {
     all.map(|place| place.map(|it| it as u8)).collect()
 }
 
-/// Who has which message, by the first list of each server. One that lacks some says so on its card.
+/// Who has which message, by the first list of each server. Cards say what they lack.
 fn messages(config: &Config, holdings: &[Holding], cards: &mut [Card]) -> Grid {
     // A message is the number of its request.
     let count = config.request_count() as usize;

@@ -4,8 +4,8 @@
 //! The checkers assume a test in which the faults end and no node stays down. A user may do
 //! otherwise, so the referee blames a program only for what it could have avoided:
 //!
-//! - A request without a reply counts against it only if its node had the request, and ran from then
-//!   until the client gave up.
+//! - A request without a reply counts against it only if its node had the request, and ran from
+//!   then until the client gave up.
 //! - A final read counts against it only if the faults had ended early in the rest.
 
 use crate::client::Asked;

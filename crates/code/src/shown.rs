@@ -79,7 +79,7 @@ pub(crate) fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-/// The first entries of a JSON object in the order in which they are written; none of anything else.
+/// The first entries of a JSON object, in the order of its text; none of anything else.
 pub(crate) fn entries(json: &str) -> Vec<(String, Value)> {
     serde_json::from_str(json).map_or(Vec::new(), |Entries(entries)| entries)
 }

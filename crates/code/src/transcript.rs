@@ -1,8 +1,8 @@
 //! The transcript: a tree of all calls that the servers of a run have had, with their effects.
 //!
-//! An instance is a pure function of its calls, so a place in the tree stands for its memory. A call
-//! that is in the tree is answered from there. For any other an instance is brought to the place,
-//! by giving it the calls on the way from the root.
+//! An instance is a pure function of its calls, so a place in the tree stands for its memory. A
+//! call that is in the tree is answered from there. For any other an instance is brought to the
+//! place, by giving it the calls on the way from the root.
 
 use crate::limits::{DELAY_MIN, INSTANCES_MAX, TRANSCRIPT_BYTES_MAX};
 use crate::message::{Envelope, Remark, Timer};
@@ -21,7 +21,7 @@ pub(crate) const SET_UP_CLIENT: &str = "c0";
 const CALL_EFFORT: u32 = 40;
 const INSTANCE_EFFORT: u32 = 4_000;
 const FUEL_PER_EVENT: u64 = 250;
-/// What an entry and each of its effects count, beside their texts. It is the same on all platforms.
+/// What an entry and each of its effects count, beside their texts, on every platform.
 const OVERHEAD_BYTES: usize = 100;
 /// The checker parses what clients were told, and that takes up to so many times the space.
 const PARSED_TIMES: usize = 16;
@@ -310,7 +310,7 @@ impl Pace for Transcript {
 
     fn prepare(&self, world: &World, node: NodeId, local: Time) -> bool {
         let server = world.storage::<Code>(node).and_then(|it| it.node.as_ref()?.server());
-        // A call at the same time is nearly always the same call. If not, `call` catches up at once.
+        // A call at the same time is nearly always the same call. If not, `call` catches up.
         let is_new = |place: &Place| self.find(*place, |entry| entry.now == local).is_none();
         let place = server.map(|server| server.place).filter(is_new).filter(|_| !self.is_full());
         // An error comes again in the call itself, where it is an event.

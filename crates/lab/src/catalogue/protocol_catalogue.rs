@@ -83,6 +83,11 @@ pub(crate) fn entries() -> &'static [LoadableProtocol] {
     &CATALOGUE[..LISTED]
 }
 
+/// The same, and after them the guests.
+pub(crate) fn with_guests() -> &'static [LoadableProtocol] {
+    &CATALOGUE
+}
+
 /// The titles of all scenarios, also of those that are not loaded. The page has them in the part
 /// that shows the library.
 pub(crate) fn titles() -> &'static str {

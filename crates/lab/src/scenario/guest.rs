@@ -1,5 +1,5 @@
 //! Protocols outside the catalogue, whose runs need more of a scenario than its knobs: a user's
-//! program, or a recording. All their code is reached through these hooks, and so is in their chunk.
+//! program, or a recording. All their code is reached through these hooks, so it is in their chunk.
 
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;

@@ -90,9 +90,9 @@ pub(crate) fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'sta
     (!entry.has(scenario)).then_some(entry.id)
 }
 
-/// The ids of all protocols, loaded or not.
+/// The ids of all protocols, loaded or not, and also of those that are in no list.
 pub(crate) fn protocol_ids() -> Vec<&'static str> {
-    protocol_catalogue::entries().iter().map(|entry| entry.id).collect()
+    protocol_catalogue::with_guests().iter().map(|entry| entry.id).collect()
 }
 
 /// How many protocols there are, loaded or not.
