@@ -27,6 +27,7 @@ mod serve;
 mod story;
 mod run_swarm;
 mod sweep;
+mod test;
 
 use faultline_lab::nearest_first;
 pub use faultline_traces::history_file;
@@ -61,16 +62,19 @@ faultline course COURSE [--link] [--html FILE] [--scorm FILE]
                                          check and list a course, or write it as a link, as one HTML
                                          file or as a package for a learning platform
 faultline grade COURSE FOLDER [-o FILE]  replay the receipts of students: a row of CSV for each
+faultline test -w WORKLOAD --bin PROGRAM [options]
+                                         test your own program, with Maelstrom's node protocol,
+                                         workloads and flags
 
 SCENARIO is a file (TOML, JSON, or a text with a link), an id such as raft/figure-8-lost, or a link,
 of which the part after the # is enough.
 faultline COMMAND --help says more about a command.
 
-Exit code: 0 success; 1 a property broke, or a history is not linearizable; 2 bad input;
-3 undecided.
+Exit code: 0 success; 1 a property broke, a history is not linearizable, or a test is not valid;
+2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 13] = [
+const COMMANDS: [&str; 14] = [
     "list",
     "run",
     "story",
@@ -83,6 +87,7 @@ const COMMANDS: [&str; 13] = [
     "open",
     "course",
     "grade",
+    "test",
     "help",
 ];
 
@@ -130,6 +135,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("open") => open::main(parser, out),
         Some("course") => course::main(parser, out),
         Some("grade") => grade::main(parser, out),
+        Some("test") => test::main(parser, out),
         Some("help") => match parser.next()? {
             Some(Arg::Value(command)) => {
                 dispatch(&mut Parser::from_args([command, "--help".into()]), out)

@@ -17,9 +17,10 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 5] = [
+const BENCHMARKS: [Benchmark; 6] = [
     ("native", native),
     ("growth", growth),
+    ("real-time", real_time),
     ("node", node),
     ("chromium", chromium),
     ("page", page),
@@ -54,6 +55,11 @@ fn native() -> Result<()> {
 /// What ten times the virtual time costs, in every protocol.
 fn growth() -> Result<()> {
     run_native("growth")
+}
+
+/// `faultline test` beside a plain harness in Python.
+fn real_time() -> Result<()> {
+    run_native("real_time")
 }
 
 fn run_native(program: &str) -> Result<()> {

@@ -41,6 +41,20 @@ pub(super) fn check(check: &mut Check<'_>, steps_max: u64) -> Value {
     }
 }
 
+impl Operation {
+    /// The call of an operation on a register, or its end, as a line of a history without its
+    /// `process`: the form of [`crate::recording::Action::Operation`].
+    #[must_use]
+    pub fn register_line(&self, is_end: bool) -> Value {
+        let call = call(self);
+        let (function, key) = (call.function, call.key.clone());
+        let mut line =
+            json!(if is_end { HistoryLine { function, key, ..response(self) } } else { call });
+        line.as_object_mut().map(|fields| fields.remove("process"));
+        line
+    }
+}
+
 fn call(operation: &Operation) -> HistoryLine {
     let request = &operation.request;
     let (function, value) = match operation.kind() {

@@ -1,0 +1,79 @@
+//! `faultline test`.
+
+use crate::option_values::text;
+use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use faultline_harness::{Console, Guard, Options};
+use lexopt::{Arg, Parser};
+
+const HELP: &str = "\
+faultline test -w WORKLOAD --bin PROGRAM [options] [-- ARGUMENTS]
+
+Tests a program that speaks Maelstrom's node protocol: starts it once for each node, with the
+ARGUMENTS, plays clients and faults in real time, and checks what the clients were told.
+The results, the logs of the nodes and a recording are left in store/latest.
+
+  --workload NAME, -w NAME
+                      echo, unique-ids, broadcast, g-counter or lin-kv (the default)
+  --bin PROGRAM       a file, or else a program on the path
+  --node-count N      how many nodes, named n0, n1, … (5)
+  --time-limit S      for how many seconds the clients ask (60)
+  --rate R            about how many requests a second (5)
+  --concurrency N     how many clients; 2n is two for each node (1n)
+  --latency MS        the mean latency between nodes, and of services (0)
+  --latency-dist D    constant (the default), uniform or exponential
+  --topology T        for broadcast: grid (the default), line, tree2, tree3, tree4 or total
+  --key-count N       for lin-kv: how many keys are in use at a time
+  --nemesis A,B       faults: partition, kill, pause
+  --nemesis-interval S
+                      the mean time between the beginnings and ends of a kind of fault (10)
+  --availability F    the fraction of the requests that must succeed, or total (0)
+  --rest S            the time between the end of the faults and the final reads (10)
+  --timeout S         how long a client waits (5; in lin-kv ten latencies, at least 1)
+  --init-timeout S    how long a node may take to answer init, and topology (10)
+  --seed N            chooses the requests and the faults; the timing still varies
+  --log-stderr        print what the nodes write to their standard error
+  --log-net-send      print every message when it is sent
+  --log-net-recv      print every message when it arrives
+  --store FOLDER      where the files go, in place of store
+  --json              print the results as JSON
+
+Exit code: 0 valid; 1 not valid, or unknown; 2 bad input.
+";
+
+pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
+    let (mut options, mut is_json) = (Options::default(), false);
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
+            Arg::Long("bin") => options.program = parser.value()?.into(),
+            Arg::Long("store") => options.store = parser.value()?.into(),
+            Arg::Long("json") => is_json = true,
+            Arg::Short('w') => set(&mut options, "workload", parser)?,
+            Arg::Long(flag) => set(&mut options, &String::from(flag), parser)?,
+            Arg::Value(argument) => options.arguments.push(argument),
+            other => return Err(unexpected(other, HELP)),
+        }
+    }
+    if options.program.as_os_str().is_empty() {
+        return Err(CliError::missing("a program after --bin", "test"));
+    }
+    let guard = Guard::install().map_err(CliError::BadInput)?;
+    let console = Console { log: &mut print_to_stderr, guard: Some(&guard) };
+    let report = faultline_harness::run(&options, console).map_err(CliError::BadInput)?;
+    let text = if is_json { format!("{}\n", report.to_json()) } else { report.to_text() };
+    let written = out.write(&text).and_then(|()| out.flush());
+    guard.obey_signal();
+    match written {
+        Ok(()) | Err(CliError::OutputClosed) if report.is_valid() => Ok(ExitStatus::Success),
+        Ok(()) | Err(CliError::OutputClosed) => Ok(ExitStatus::Broken),
+        Err(error) => Err(error),
+    }
+}
+
+fn set(options: &mut Options, flag: &str, parser: &mut Parser) -> Result<(), CliError> {
+    let mut value = || text(parser).map_err(|_| "it needs a value".to_owned());
+    match options.set(flag, &mut value).map_err(CliError::BadInput)? {
+        true => Ok(()),
+        false => Err(unexpected(Arg::Long(flag), HELP)),
+    }
+}

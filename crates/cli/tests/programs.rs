@@ -1,0 +1,104 @@
+//! `faultline test` as a process: its exit codes, its output, and what it leaves behind.
+//! The harness has the tests of workloads, faults and nodes that misbehave.
+
+mod common;
+
+use common::{CommandOutput, faultline};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../harness/tests/node.mjs");
+
+fn empty_folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("programs").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("the folder is writable");
+    folder
+}
+
+fn test(store: &Path, flags: &str, mistake: &str) -> CommandOutput {
+    let usual = "test --node-count 2 --time-limit 0.5 --rate 200 --timeout 30 --bin node";
+    let mut arguments: Vec<&str> = usual.split(' ').chain(flags.split(' ')).collect();
+    arguments.extend(["--store", store.to_str().expect("it is text"), "--", NODE, mistake]);
+    faultline(&arguments)
+}
+
+#[test]
+fn a_valid_test_exits_with_0_and_its_history_is_linearizable() {
+    let store = empty_folder("valid");
+    let said = test(&store, "-w lin-kv --json", "");
+    let results: serde_json::Value = serde_json::from_str(&said.stdout).expect(&said.stderr);
+    assert_eq!((said.code, &results["valid?"]), (0, &true.into()), "{results}");
+    let history = store.join("latest/history.jsonl").display().to_string();
+    assert_eq!(faultline(&["linearize", "--model", "register", &history]).code, 0);
+}
+
+#[test]
+fn a_test_that_is_not_valid_or_unknown_exits_with_1() {
+    let store = empty_folder("invalid");
+    let said = test(&store, "-w echo --time-limit 60", "nonsense");
+    assert!(said.stdout.contains(r"got a \u001b[31mrequest"), "{}", said.stdout);
+    assert!(said.code == 1 && said.stdout.ends_with("valid? false\n"), "{}", said.stdout);
+    let said = test(&store, "-w echo --rate 0", "");
+    assert!(said.code == 1 && said.stdout.ends_with("valid? unknown\n"), "{}", said.stdout);
+    let latest = fs::read_to_string(store.join("latest/results.edn")).expect("it is written");
+    assert!(latest.ends_with(":valid? :unknown}\n"), "{latest}");
+}
+
+#[test]
+fn bad_input_exits_with_2() {
+    let store = empty_folder("bad");
+    for (flags, cause) in [
+        ("-w txn-rw-register", "the workload txn-rw-register is not supported"),
+        ("--node-cuont 3", "there are --node-count"),
+        ("--concurrency 9000n", "18000 clients"),
+        ("--bin ./no-such-node", "./no-such-node cannot be started"),
+    ] {
+        let said = test(&store, flags, "");
+        assert!(said.code == 2 && said.stderr.contains(cause), "{flags}: {}", said.stderr);
+    }
+    assert!(faultline(&["test", "-w", "echo"]).stderr.contains("needs a program after --bin"));
+}
+
+#[test]
+fn the_manual_has_the_flags_of_the_help() {
+    let flags = |text: &str, start: &str| {
+        let rows = text.lines().filter(|line| line.starts_with(start));
+        let words = rows.flat_map(|row| row.split([' ', '`']).take(8));
+        let flags = words.filter(|word| word.starts_with("--") && word.len() > 2);
+        flags.map(str::to_owned).collect::<std::collections::BTreeSet<_>>()
+    };
+    let manual = flags(include_str!("../../../docs/testing-programs.md"), "| `-");
+    assert_eq!(manual, flags(&faultline(&["test", "--help"]).stdout, "  --"));
+    assert!(manual.len() > 20);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn no_process_is_left_after_the_end_or_a_signal() {
+    use std::os::unix::process::ExitStatusExt;
+    use std::process::{Command, Stdio};
+    // The node, a child, and an orphan in a session of its own; none ends with its input.
+    let script =
+        "echo $$ >> ids; sleep 60 & echo $! >> ids; (setsid sleep 60 & echo $! >> ids); wait";
+    for signal in [None, Some(2), Some(15)] {
+        let folder = empty_folder("signals");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+        command.args(["test", "--node-count", "2", "--bin", "sh", "--init-timeout"]);
+        command.args([if signal.is_some() { "60" } else { "2" }, "--", "-c", script]);
+        let mut running =
+            command.current_dir(&folder).stdout(Stdio::null()).spawn().expect("starts");
+        let ids = || fs::read_to_string(folder.join("ids")).unwrap_or_default();
+        while ids().lines().count() < 6 && running.try_wait().expect("it is a child").is_none() {
+            std::thread::sleep(std::time::Duration::from_millis(10));
+        }
+        if let Some(signal) = signal {
+            let kill = format!("kill -{signal} {}", running.id());
+            assert!(Command::new("sh").args(["-c", &kill]).status().expect("a shell").success());
+        }
+        assert_eq!(running.wait().expect("it ends").signal(), signal);
+        assert_eq!(ids().lines().count(), 6);
+        assert_eq!(ids().lines().find(|id| Path::new("/proc").join(id).exists()), None);
+        assert!(folder.join("store/latest/recording.json").is_file());
+    }
+}

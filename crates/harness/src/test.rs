@@ -1,0 +1,250 @@
+//! A test from its start to its end.
+
+mod network;
+mod nodes;
+mod faults;
+mod findings;
+
+use crate::address::Address;
+use crate::clients::Clients;
+use crate::clock::{Clock, seconds};
+use crate::guard::Guard;
+use crate::nemesis::Nemesis;
+use crate::node::Node;
+use crate::node_log::NodeLog;
+use crate::options::Options;
+use crate::process::Chunk;
+use crate::recorder::Recorder;
+use crate::report::Report;
+use crate::store::{Folder, cannot_write};
+use faultline_foreign::{Finding, Requests, Workload};
+use faultline_kernel::{KeyedRng, RngPurpose};
+use network::Network;
+use serde_json::Value;
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::time::Duration;
+
+/// How many chunks of output may wait to be read.
+const CHUNKS_WAITING_MAX: usize = 64;
+/// How often signals and ended processes are looked for.
+const WATCH_INTERVAL_US: u64 = 20_000;
+/// Requests that are overdue by more than this are not made up for.
+const OVERDUE_US_MAX: u64 = 250_000;
+
+/// The program around a test.
+pub struct Console<'a> {
+    /// Is given the phases, the faults, and what the flags `--log-…` ask for: a line each.
+    pub log: &'a mut dyn FnMut(&str),
+    /// Without it, a signal leaves the nodes running.
+    pub guard: Option<&'a Guard>,
+}
+
+/// Why a test ends early.
+enum Stop {
+    /// A node has done what no node may.
+    Failed(Finding),
+    Signal,
+    /// The program cannot be started.
+    BadInput(String),
+}
+
+struct Test<'a, 'b> {
+    options: &'a Options,
+    console: Console<'b>,
+    requests: Requests,
+    clock: Clock,
+    rng: KeyedRng,
+    nodes: Vec<Node>,
+    chunks: (SyncSender<Chunk>, Receiver<Chunk>),
+    network: Network,
+    clients: Clients,
+    recorder: Recorder,
+    /// From when to when there was any fault.
+    fault_periods: Vec<[u64; 2]>,
+    next_watch_us: u64,
+    remarks: Vec<String>,
+}
+
+/// Runs a test, and stores its results. No process of it is left when this returns.
+///
+/// # Errors
+/// That the options do not fit together, the program cannot be started, or the results cannot be
+/// written. All that the program does wrong is in the report.
+pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
+    let client_count = options.client_count()?;
+    let folder = Folder::create(options)?;
+    let mut test = Test::new(options, console, client_count, &folder)?;
+    let stop = test.play().err();
+    test.nodes.iter_mut().for_each(|node| node.process = None);
+    if let Some(guard) = test.console.guard {
+        guard.release();
+    }
+    if let Some(Stop::BadInput(error)) = stop {
+        drop(test);
+        folder.discard();
+        return Err(error);
+    }
+    let (verdict, remarks) = test.conclude(stop);
+    let name = options.program.file_name().unwrap_or_default().display();
+    let title = format!("Test of {name}: {}", options.workload.name());
+    let recording = test.recorder.finish(&title, verdict.clone(), remarks.clone());
+    let report = Report { verdict, remarks, seed: options.seed, folder: folder.path.clone() };
+    folder.write(&report, &recording, &test.clients, options.workload)?;
+    Ok(report)
+}
+
+impl<'a, 'b> Test<'a, 'b> {
+    fn new(
+        options: &'a Options,
+        console: Console<'b>,
+        client_count: usize,
+        folder: &Folder,
+    ) -> Result<Self, String> {
+        let node_count = options.node_count;
+        let node = |node| {
+            let name = Address::Node(node).name();
+            let path = folder.log_of(&name);
+            Ok(Node::new(name, NodeLog::create(&path).map_err(|it| cannot_write(&path, &it))?))
+        };
+        Ok(Self {
+            options,
+            console,
+            requests: options.requests(client_count),
+            clock: Clock::start(),
+            rng: KeyedRng::new(options.seed, RngPurpose::Choose, &[0]),
+            nodes: (0..node_count).map(node).collect::<Result<_, String>>()?,
+            chunks: sync_channel(CHUNKS_WAITING_MAX),
+            network: Network::new(options, client_count.max(node_count)),
+            clients: Clients::new(client_count, node_count, options.timeout_us()),
+            recorder: Recorder::new(node_count),
+            fault_periods: Vec::new(),
+            next_watch_us: 0,
+            remarks: Vec::new(),
+        })
+    }
+
+    fn play(&mut self) -> Result<(), Stop> {
+        (0..self.nodes.len()).try_for_each(|node| self.start(node))?;
+        self.settle()?;
+        self.say(&format!("the clients ask for {}", seconds(self.options.time_limit_us)));
+        self.play_workload()?;
+        self.settle()?;
+        if let Some(request) = self.options.workload.final_request() {
+            self.say(&format!("the nodes rest for {}", seconds(self.options.rest_us)));
+            let end_us = self.clock.now_us() + self.options.rest_us;
+            while self.clock.now_us() < end_us {
+                self.turn(end_us)?;
+            }
+            self.say("the final reads");
+            for client in 1..=self.nodes.len() {
+                let place = self.ask(client, request.clone())?;
+                self.clients.history[place].is_final = true;
+            }
+            self.settle()?;
+        }
+        self.watch()?;
+        while self.nodes.iter().any(|node| node.ending_since_us.is_some()) {
+            self.turn(u64::MAX)?;
+        }
+        Ok(())
+    }
+
+    /// Requests and faults, until the time limit. Then all faults end.
+    fn play_workload(&mut self) -> Result<(), Stop> {
+        let Options { rate, time_limit_us, seed, .. } = *self.options;
+        let start_us = self.clock.now_us();
+        let (end_us, mut nemesis) =
+            (start_us + time_limit_us, Nemesis::new(self.options, start_us));
+        // With fractions, which high rates need. At the rate 0 the time never comes.
+        let mut next_us = if rate > 0.0 { start_us as f64 } else { f64::INFINITY };
+        loop {
+            let now_us = self.clock.now_us();
+            if now_us >= end_us {
+                break;
+            }
+            if self.clients.is_history_full() {
+                let time = seconds(now_us);
+                self.remarks.push(format!("The requests ended at {time}: the history is full."));
+                break;
+            }
+            while let Some(change) = nemesis.due(now_us) {
+                self.apply(change)?;
+            }
+            next_us = next_us.max(now_us.saturating_sub(OVERDUE_US_MAX) as f64);
+            while next_us <= now_us as f64 && self.clients.has_idle() {
+                let client = self.clients.take_idle(|count| self.rng.below(count));
+                self.ask(client, self.requests.nth(seed, self.clients.history.len() as u64))?;
+                next_us += fraction(&mut self.rng) * 2e6 / rate;
+            }
+            let request_us = if self.clients.has_idle() { next_us.ceil() as u64 } else { u64::MAX };
+            self.turn(end_us.min(request_us).min(nemesis.next_us()))?;
+        }
+        nemesis.finish().into_iter().try_for_each(|change| self.apply(change))
+    }
+
+    /// Goes on until every node is set up and no client waits.
+    fn settle(&mut self) -> Result<(), Stop> {
+        while self.clients.next_timeout().is_some()
+            || self.nodes.iter().any(|it| it.setup.is_some())
+        {
+            self.turn(u64::MAX)?;
+        }
+        Ok(())
+    }
+
+    /// Waits for something to happen, at most until this time, and does all that is due.
+    fn turn(&mut self, until_us: u64) -> Result<(), Stop> {
+        self.nodes.iter_mut().filter_map(|node| node.process.as_mut()).for_each(|it| it.flush());
+        let timeout_us = self.clients.next_timeout().map_or(u64::MAX, |(_, time)| time);
+        let until_us = until_us.min(timeout_us).min(self.network.next_us()).min(self.next_watch_us);
+        let wait = Duration::from_micros(until_us.saturating_sub(self.clock.now_us()));
+        if let Ok(chunk) = self.chunks.1.recv_timeout(wait) {
+            self.read(chunk)?;
+            // A reply that is there already must not count as late.
+            for _ in 0..CHUNKS_WAITING_MAX {
+                let Ok(chunk) = self.chunks.1.try_recv() else { break };
+                self.read(chunk)?;
+            }
+        }
+        self.deliver_due()?;
+        let now_us = self.clock.now_us();
+        while let Some((place, _)) = self.clients.next_timeout().filter(|it| it.1 <= now_us) {
+            self.end_operation(place, None);
+        }
+        if now_us >= self.next_watch_us {
+            self.next_watch_us = now_us + WATCH_INTERVAL_US;
+            self.watch()?;
+        }
+        Ok(())
+    }
+
+    fn ask(&mut self, client: usize, request: Value) -> Result<usize, Stop> {
+        let now_us = self.clock.now_us();
+        let place = self.clients.ask(client, request, now_us);
+        let (operation, from) = (&self.clients.history[place], Address::Client(client));
+        if self.options.workload == Workload::LinKv {
+            self.recorder.operation(now_us, from, operation.register_line(false));
+        }
+        let (kind, body) = (operation.kind().to_owned(), operation.request.to_string());
+        self.send([from, from, Address::Node(self.clients.node_of(client))], &kind, &body)?;
+        Ok(place)
+    }
+
+    fn end_operation(&mut self, place: usize, reply: Option<Value>) {
+        let now_us = self.clock.now_us();
+        self.clients.end(place, reply, now_us);
+        if self.options.workload == Workload::LinKv {
+            let line = self.clients.history[place].register_line(true);
+            self.recorder.operation(now_us, Address::Client(self.clients.askers[place]), line);
+        }
+    }
+
+    fn say(&mut self, text: &str) {
+        (self.console.log)(&format!("{:>9}  {text}", seconds(self.clock.now_us())));
+    }
+}
+
+/// A random number from 0 to below 1.
+fn fraction(rng: &mut KeyedRng) -> f64 {
+    (rng.word() >> 11) as f64 / (1_u64 << 53) as f64
+}

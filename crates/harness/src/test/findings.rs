@@ -1,0 +1,147 @@
+//! The verdict: that of the workload's checker, and what only the harness knows.
+
+use super::{Stop, Test};
+use crate::clock::seconds;
+use crate::node::Node;
+use crate::node_log::LOG_BYTES_MAX;
+use faultline_foreign::recording::{TEXT_BYTES_MAX, shortened};
+use faultline_foreign::{
+    Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, Workload, check, excerpt,
+};
+
+/// After how many steps the check of registers gives up.
+const CHECKER_STEPS_MAX: u64 = 100_000_000;
+
+impl Test<'_, '_> {
+    /// The verdict and the remarks.
+    pub(super) fn conclude(&mut self, stop: Option<Stop>) -> (Verdict, Vec<String>) {
+        let (history, availability_ppm) = (&self.clients.history, self.options.availability_ppm);
+        let demands = Demands {
+            // The operations that a stop has left open have not failed.
+            availability_ppm: if stop.is_some() { 0 } else { availability_ppm },
+            steps_max: CHECKER_STEPS_MAX,
+            ..Demands::default()
+        };
+        let server_messages = self.network.server_messages();
+        let mut verdict = check(self.options.workload, history, &demands, server_messages);
+        verdict.figures.insert("net".to_owned(), self.network.figures(history.len()));
+        if stop.is_some() {
+            verdict.findings.retain(|finding| finding.fault != Fault::Undecided);
+        }
+        let remark_on_rate = self.remark_on_rate().filter(|_| stop.is_none());
+        let mut is_blamed = vec![false; self.nodes.len()];
+        match stop {
+            Some(Stop::Failed(finding)) => {
+                verdict.findings.truncate(FINDINGS_MAX - 1);
+                verdict.add(finding);
+            }
+            Some(_) => verdict.add(Finding {
+                fault: Fault::Undecided,
+                text: "The test was interrupted.".to_owned(),
+                at_us: self.clock.now_us(),
+                node: None,
+                operation: None,
+                contradicts: None,
+            }),
+            None => self.demand_replies(&mut verdict, &mut is_blamed),
+        }
+        let mut remarks = std::mem::take(&mut self.remarks);
+        remarks.extend(self.recorder.remarks());
+        remarks.extend(self.nodes.iter().filter_map(remark_on_log));
+        let others = self.nodes.iter().zip(is_blamed).filter(|(_, is_blamed)| !is_blamed);
+        remarks.extend(others.filter_map(|(node, _)| self.remark_on_silence(node)));
+        remarks.extend(remark_on_rate);
+        remarks.truncate(FINDINGS_MAX);
+        (verdict, remarks.iter().map(|remark| shortened(remark, TEXT_BYTES_MAX)).collect())
+    }
+
+    /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
+    /// Each node is blamed once.
+    fn demand_replies(&self, verdict: &mut Verdict, is_blamed: &mut [bool]) {
+        let is_echo = self.options.workload == Workload::Echo;
+        let is_missing = |it: &Operation| match is_echo {
+            true => (it.reply.is_none() || it.error_code().is_some()) && !self.is_excused(it),
+            false => it.is_final && it.result().is_none(),
+        };
+        let mut count = 0;
+        let history = self.clients.history.iter().enumerate();
+        for (place, operation) in history.filter(|(_, operation)| is_missing(operation)) {
+            count += 1;
+            let node = self.clients.node_of(self.clients.askers[place]);
+            if std::mem::replace(&mut is_blamed[node], true) {
+                continue;
+            }
+            let (name, request) = (&operation.node, &operation.request);
+            let what = if is_echo { "an echo" } else { "its final read" };
+            let text = match &operation.reply {
+                Some(reply) => {
+                    format!("{name} answers {what} with {}.", excerpt(&reply.to_string()))
+                }
+                None => {
+                    let (time, hints) = (self.options.timeout_us(), self.nodes[node].hints());
+                    format!(
+                        "{name} has not answered {what} within {}: {request}{hints}",
+                        seconds(time)
+                    )
+                }
+            };
+            verdict.add(Finding {
+                fault: if is_echo { Fault::Unavailable } else { Fault::Undecided },
+                text: shortened(&text, TEXT_BYTES_MAX),
+                at_us: operation.last_us(),
+                node: Some(name.clone()),
+                operation: Some(place),
+                contradicts: None,
+            });
+        }
+        let Some(figures) = verdict.figures.get_mut("workload").filter(|_| count > 0) else {
+            return;
+        };
+        if is_echo {
+            figures["error-count"] = (figures["error-count"].as_u64().unwrap_or(0) + count).into();
+            figures["valid?"] = false.into();
+        } else if figures["valid?"] == true {
+            figures["valid?"] = Validity::Unknown.to_json();
+        }
+    }
+
+    fn is_excused(&self, operation: &Operation) -> bool {
+        let periods = &self.fault_periods;
+        let next = periods.partition_point(|[_, end]| *end < operation.asked_us);
+        periods.get(next).is_some_and(|[start, _]| *start <= operation.last_us())
+    }
+
+    /// Figures such as `msgs-per-op` depend on the rate.
+    fn remark_on_rate(&self) -> Option<String> {
+        let wanted = (self.options.rate * self.options.time_limit_us as f64 / 1e6) as usize;
+        let made = self.clients.history.iter().filter(|it| !it.is_final).count();
+        (made + 20 < wanted / 4 * 3).then(|| {
+            format!(
+                "The rate asks for {wanted} requests, and {made} were made: the clients waited \
+                 for replies, or the machine was busy. --concurrency adds clients."
+            )
+        })
+    }
+
+    /// A node may leave requests without a reply, but one that has given up answering may hang.
+    fn remark_on_silence(&self, node: &Node) -> Option<String> {
+        let own = self.clients.history.iter().rev();
+        let own = own.filter(|it| it.node == node.name && it.ended_us.is_some());
+        let silent = own.take_while(|it| it.reply.is_none()).filter(|it| !self.is_excused(it));
+        let Operation { asked_us, request, .. } = silent.last()?;
+        let (name, time, hints) = (&node.name, seconds(*asked_us), node.hints());
+        Some(format!("{name} has not answered any request since that at {time}: {request}{hints}"))
+    }
+}
+
+fn remark_on_log(node: &Node) -> Option<String> {
+    let name = &node.name;
+    if let Some(error) = &node.log.error {
+        return Some(format!("The log of {name} is not complete: {error}."));
+    }
+    let last = node.log.is_full().then(|| node.log.last_lines().pop().unwrap_or_default())?;
+    Some(format!(
+        "{name} floods its standard error, and its log keeps the first {LOG_BYTES_MAX} bytes. \
+         The last line is: {last}"
+    ))
+}

@@ -1,0 +1,106 @@
+// A node for every workload. Its arguments name its mistakes; without any it is right.
+import { closeSync, writeSync } from 'node:fs';
+
+const [mistake, detail] = process.argv.slice(2);
+let [me, all, ids, count] = ['', [], 0, 0];
+const [seen, sums, registers, callbacks] = [new Set(), {}, new Map(), new Map()];
+
+// It waits for a full pipe, so that floods take no memory here.
+function write(text, stream = 1) {
+  const bytes = Buffer.from(text);
+  for (let at = 0; at < bytes.length; ) {
+    try {
+      at += writeSync(stream, bytes, at);
+    } catch (error) {
+      if (error.code !== 'EAGAIN') process.exit(0);
+    }
+  }
+}
+const line = (dest, body, src = me) => `${JSON.stringify({ src, dest, body })}\n`;
+const send = (dest, body, src) => write(line(dest, body, src));
+const hang = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000);
+const others = () => all.filter((node) => node !== me);
+const gossip = () => others().forEach((to) => send(to, { type: 'gossip', seen: [...seen], sums }));
+
+// What n1 does in place of its second reply.
+const accidents = {
+  nonsense: () => write('got a \u001b[31mrequest\n'),
+  'no-body': () => write('{"src":"n1","dest":"c1"}\n'),
+  'not-utf8': () => write(Buffer.from([0x7b, 0xff, 0x0a])),
+  stranger: () => send('n7', { type: 'hello' }),
+  deep: ({ src }) => send(src, { deep: JSON.parse('['.repeat(900) + ']'.repeat(900)) }),
+  'endless-line': () => { for (;;) write('x'.repeat(65536)); },
+  'blank-flood': () => { for (;;) write('\n'.repeat(65536)); },
+  bulk: () => { for (let i = 0; i < 30; i++) send('n0', { type: 'bulk', pad: 'x'.repeat(1e6) }); },
+  die: () => { write('out of luck\n', 2); process.exit(3); },
+  close: () => { closeSync(1); hang(); },
+  hang,
+};
+
+function register({ type, key, value, from, to }) {
+  if (type === 'write') return registers.set(key, value) && {};
+  if (!registers.has(key)) return { type: 'error', code: 20 };
+  if (type === 'read') return { value: registers.get(key) };
+  return registers.get(key) === from ? registers.set(key, to) && {} : { type: 'error', code: 22 };
+}
+
+function handle(message) {
+  const { src, body } = message;
+  const reply = (fields) =>
+    send(src, { type: `${body.type}_ok`, ...fields, in_reply_to: body.msg_id });
+  if (callbacks.has(body.in_reply_to)) return callbacks.get(body.in_reply_to)(body);
+  if (body.type === 'init') {
+    [me, all] = [body.node_id, body.node_ids];
+    write(`${me} is up\n`, 2);
+    if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
+    if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
+    if (mistake === 'chatter' && me === 'n1') {
+      for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
+      write('enough\n', 2);
+    }
+    reply({});
+    if (mistake === 'bulk' && me === 'n0') hang();
+    return;
+  }
+  if (src.startsWith('c') && me === 'n1' && ++count === 2 && accidents[mistake]) {
+    return accidents[mistake](message);
+  }
+  if (body.type === 'gossip') {
+    body.seen.forEach((value) => seen.add(value));
+    for (const node in body.sums) sums[node] = Math.max(sums[node] ?? 0, body.sums[node]);
+  } else if (body.type === 'echo') {
+    reply({ echo: mistake === 'wrong' ? 'hello' : body.echo });
+  } else if (body.type === 'generate' && mistake === 'wide') {
+    const id = (1n << 100n) + BigInt(100 * ids++ + all.indexOf(me));
+    write(line(src, { type: 'generate_ok', id: '?', in_reply_to: body.msg_id }).replace('"?"', id));
+  } else if (body.type === 'generate') {
+    reply({ id: mistake === 'wrong' ? ids++ : [me, ids++] });
+  } else if (body.type === 'topology') {
+    write(`neighbours: ${body.topology[me]}\n`, 2);
+    reply({});
+  } else if (body.type === 'broadcast' || body.type === 'add') {
+    if (body.type === 'add') sums[me] = (sums[me] ?? 0) + body.delta;
+    else seen.add(body.message);
+    reply({});
+    const news = { type: 'gossip', seen: [body.message] };
+    if (mistake === 'once') others().forEach((to) => send(to, news));
+    else if (mistake !== 'wrong') gossip();
+  } else if (!('key' in body)) {
+    reply({ messages: [...seen], value: Object.values(sums).reduce((a, b) => a + b, 0) });
+  } else if (mistake === 'wrong' || (mistake === 'forward' && me === 'n0')) {
+    reply(register(body));
+  } else if (mistake === 'forward') {
+    send('n0', body, src);
+  } else {
+    callbacks.set(++ids, reply);
+    send(mistake === 'service' ? detail : 'lin-kv', { ...body, msg_id: ids });
+  }
+}
+
+if (mistake === 'retry') setInterval(gossip, 30);
+let rest = '';
+process.stdin.setEncoding('utf8').on('end', process.exit).on('data', (text) => {
+  const lines = (rest + text).split('\n');
+  rest = lines.pop();
+  lines.forEach((line) => handle(JSON.parse(line)));
+});
