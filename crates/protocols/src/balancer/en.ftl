@@ -161,3 +161,4 @@ balancer-picture-capacity = { $count ->
 balancer-picture-done = done
 balancer-picture-is-up-and-unused = not used, although up again
 balancer-picture-travels = in transit
+balancer-picture-in-long-queue = waiting long

@@ -55,6 +55,7 @@ pub(super) fn queues(moment: &Moment<'_>, balancer: Option<&Balancer>, draw: Opt
         grid.results = Some((Phrase::new("done"), workers.iter().map(done).collect()));
     }
     let longest = queues.iter().map(Vec::len).max().unwrap_or(0);
+    grid.key.extend((longest >= OVERLOADED_MIN).then(|| look("in-long-queue", Tint::Warning)));
     for place in 0..longest.min(grid.slots) {
         let cell = |queue: &Vec<u32>| {
             let request = queue.get(place)?;

@@ -13,6 +13,9 @@ use faultline_kernel::{NodeId, ShortText, Value};
 /// How many sums stand in one line.
 const WORDS_PER_LINE: usize = 2;
 
+/// The counts of so few pieces have space for two lines each.
+pub(super) const FEW_PIECES: u32 = 3;
+
 /// What the nodes hold of the last job.
 struct Progress<'a> {
     config: &'a Config,
@@ -107,8 +110,9 @@ impl Progress<'_> {
             outputs.iter().map(|it| it.0).chain(working.map(|it| it.0)).collect();
         nodes.dedup();
         let output = outputs.iter().max_by_key(|(id, _)| Some(*id) == known);
+        let per_line = if self.config.map_tasks <= FEW_PIECES { 3 } else { usize::MAX };
         let (tint, lines) = match (output, nodes.first(), known) {
-            (Some((id, counts)), ..) => (Tint::node(*id), self.lines(counts, usize::MAX)),
+            (Some((id, counts)), ..) => (Tint::node(*id), self.lines(counts, per_line)),
             (_, Some(id), _) => (Tint::node(*id), [Phrase::new("counting")].into()),
             (.., Some(id)) => (Tint::Warning, [Phrase::new("lost").with("worker", id)].into()),
             (None, None, None) => (Tint::Quiet, [Phrase::new("waiting")].into()),
@@ -117,6 +121,7 @@ impl Progress<'_> {
         let flaws = [
             (self.doubled.contains(&task.named()[1]), "added-twice"),
             (partition_of(piece) != partition_of(0), "other-rule"),
+            (tint == Tint::Warning, "is-lost"),
         ];
         let (name, tint) = match flaws.iter().find(|it| it.0) {
             Some((_, id)) => (Phrase::new(id).with_phrase("task", task_name(task)), Tint::Warning),

@@ -40,6 +40,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
             places.push([2 * u8::try_from(member.rank).unwrap_or(0), 1]);
         }
     }
+    if workers == 4 {
+        // A phone has no space for four cards in a row, so two stand on each side.
+        places = Vec::from([[1, 1], [0, 0], [2, 0], [2, 2], [0, 2]]);
+    }
     picture.structure = Structure::Places(places);
     picture.traces = Some(links(moment));
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
@@ -50,7 +54,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
             FigurePlace::Below(if is_word { 60 } else { 64 }),
         ),
     };
-    let is_sparse = is_schedule || is_word || moment.config.map_tasks <= 4;
+    let is_sparse = is_schedule || is_word || moment.config.map_tasks <= flow::FEW_PIECES;
     picture.stage_needed = (workers <= 4 && is_sparse).then_some([820, 480]);
     picture
 }

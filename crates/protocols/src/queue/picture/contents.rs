@@ -6,8 +6,8 @@ use crate::shared::declare::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Column, Grid, Illustrated, Phrase, Tint};
 
-/// How many places a row has, and how many consumers have a row.
-const PLACES: usize = 12;
+/// How many places a row has (a phone has space for no more), and how many consumers have a row.
+const PLACES: usize = 8;
 const CONSUMERS_MAX: usize = 4;
 pub(super) const WAITING: Tint = Tint::Hue(1);
 
