@@ -12,11 +12,11 @@ const SLOW_LINK =
   { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 const FRAMES = 300;
 const JUMPS = 60;
-/** For each figure a story with the most shapes in its picture, and that moment in ms. */
+/** For each figure a story with a crowded picture, and that moment in ms. */
 const CROWDED = [
   ["graph", "p=supervision&scene=comes-back", 610],
   ["key ring", "p=dht&scene=one-after-another", 395],
-  ["tree", "p=mapreduce&scene=eight-machines", 212],
+  ["tree", "p=mapreduce&scene=scattered", 281],
   ["lanes", "p=paxos&scene=duelling-proposers", 250],
   ["grid", "p=partitioning&scene=highest-bid", 200],
   ["chart", "p=bittorrent&scene=forty-leechers", 1_570],
