@@ -1,0 +1,53 @@
+//! Makes the engine's module, `engine.wasm`, of the QuickJS of a pinned package.
+//!
+//! Where the package cannot be had the module is empty, and the engine says so when it is used.
+
+#[path = "src/abi.rs"]
+mod abi;
+#[path = "build/glue.rs"]
+mod glue;
+#[path = "build/metering.rs"]
+mod metering;
+#[path = "build/package.rs"]
+mod package;
+#[path = "build/rewrite.rs"]
+mod rewrite;
+
+use sha2::{Digest, Sha256};
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::{env, fs};
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+/// Of the module that is made. Another module may use other fuel, and so change stored runs. It is
+/// also why `src/native.rs` need not validate the module: browsers do that in the tests.
+const MODULE_SHA256: &str = "";
+
+fn main() -> ExitCode {
+    println!("cargo::rerun-if-changed=build.rs");
+    match write_module() {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("error: {error}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn write_module() -> Result<()> {
+    let out = PathBuf::from(env::var_os("OUT_DIR").ok_or("cargo sets OUT_DIR")?);
+    let module = match package::quickjs(&out)? {
+        Some(quickjs) => rewrite::sealed(&quickjs)?,
+        None => Vec::new(),
+    };
+    let found = sha256(&module);
+    if !module.is_empty() && found != MODULE_SHA256 && !MODULE_SHA256.is_empty() {
+        return Err(format!("the engine's module has changed: its SHA-256 is {found}").into());
+    }
+    Ok(fs::write(out.join("engine.wasm"), module)?)
+}
+
+fn sha256(bytes: &[u8]) -> String {
+    format!("{:x}", Sha256::digest(bytes))
+}

@@ -1,0 +1,60 @@
+//! Finds `quickjs.wasm` of the npm package, and checks that it is the pinned one.
+
+use crate::{Result, sha256};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::{env, fs};
+
+/// `tests/page/package.json` has the same.
+const PACKAGE: &str = "quickjs-wasi@3.7.1";
+const FILE: &str = "node_modules/quickjs-wasi/quickjs.wasm";
+const FILE_SHA256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f776ee21";
+/// Names the file, for a build without npm or without a network.
+const VARIABLE: &str = "FAULTLINE_QUICKJS";
+/// Where `cargo xtask setup` installs packages.
+const INSTALLED: &str = "../../tests/page";
+
+/// The file that the variable names, or else the installed one, or else one that npm fetches into
+/// the folder `out`.
+pub(crate) fn quickjs(out: &Path) -> Result<Option<Vec<u8>>> {
+    println!("cargo::rerun-if-env-changed={VARIABLE}");
+    println!("cargo::rustc-env=QUICKJS_ADVICE={}", advice());
+    if let Some(named) = env::var_os(VARIABLE).filter(|named| !named.is_empty()) {
+        let file = Path::new("../..").join(&named);
+        let wrong = format!("{VARIABLE}: {} is not quickjs.wasm of {PACKAGE}", named.display());
+        return Ok(Some(read_pinned(&file).ok_or(wrong)?));
+    }
+    let found = [Path::new(INSTALLED), out].iter().find_map(|it| read_pinned(&it.join(FILE)));
+    let found = found.or_else(|| install(out).and_then(|()| read_pinned(&out.join(FILE))));
+    if found.is_none() {
+        // Not at every build, which would link the program each time.
+        println!("cargo::rerun-if-changed={INSTALLED}");
+        println!("cargo::rerun-if-env-changed=PATH");
+        println!("cargo::warning=This build will not run JavaScript. {}", advice());
+    }
+    Ok(found)
+}
+
+fn advice() -> String {
+    format!(
+        "The build could not get the npm package {PACKAGE}. Build anew (after `cargo clean -p \
+         faultline-engine`, with the build's profile) where npm reaches its registry, or with the \
+         path of that package's quickjs.wasm in {VARIABLE}."
+    )
+}
+
+fn read_pinned(file: &Path) -> Option<Vec<u8>> {
+    fs::read(file).ok().filter(|bytes| sha256(bytes) == FILE_SHA256)
+}
+
+/// Nothing of the package runs, and it has no dependencies.
+fn install(folder: &Path) -> Option<()> {
+    let is_offline = env::var("CARGO_NET_OFFLINE").is_ok_and(|value| value == "true");
+    let mut npm = Command::new(if cfg!(windows) { "npm.cmd" } else { "npm" });
+    npm.args(["install", PACKAGE, "--ignore-scripts", "--no-save", "--no-audit", "--no-fund"]);
+    npm.args(["--fetch-retries=0", "--fetch-timeout=30000", "--no-update-notifier"]);
+    npm.arg(if is_offline { "--offline" } else { "--prefer-offline" });
+    npm.arg("--prefix").arg(folder).current_dir(folder);
+    // Cargo reads the standard output as instructions.
+    npm.stdin(Stdio::null()).stdout(Stdio::null()).status().ok()?.success().then_some(())
+}

@@ -1,0 +1,186 @@
+//! Nodes: what a call does in the module, and how it ends at a limit.
+
+use crate::abi::{Entry, cause};
+use crate::effects::Accounts;
+use crate::image::Image;
+use crate::limits::{FUEL_MAX, MEMORY_BYTES_MAX};
+use crate::quickjs::{Goal, Outcome, QuickJs, Stop};
+use faultline_foreign::host::{Call, Effect, Host, Instance, Stimulus};
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+
+/// How many machines are kept for later nodes. A browser frees one only when it collects garbage.
+const SPARES_MAX: usize = 64;
+
+/// A machine whose memory has grown beyond this is not kept.
+const SPARE_PAGES_MAX: u32 = 64;
+
+/// The fuel and the stack with which the library says what a program did before it ended.
+const RESCUE_FUEL: u32 = 1_000_000;
+const RESCUE_STACK_BYTES: u32 = 900_000;
+
+const BROKEN: &str = "The engine for JavaScript did not start: memory may be short.";
+
+#[derive(Default)]
+pub(crate) struct Engine(OnceCell<Rc<Shared>>);
+
+/// What the nodes of a thread have in common.
+struct Shared {
+    image: Image,
+    spares: RefCell<Vec<QuickJs>>,
+    /// The latest program, and its bytecode.
+    compiled: RefCell<Option<(Rc<str>, Rc<[u8]>)>>,
+}
+
+impl Host for Engine {
+    fn instance(&self) -> Result<Box<dyn Instance>, String> {
+        let spare = self.0.get().and_then(|shared| shared.spares.borrow_mut().pop());
+        let mut js = spare.map_or_else(QuickJs::new, Ok)?;
+        let shared = match self.0.get() {
+            Some(shared) => shared,
+            None => {
+                let image = Image::make(&mut js).map_err(|_| BROKEN)?;
+                let (spares, compiled) = Default::default();
+                self.0.get_or_init(|| Rc::new(Shared { image, spares, compiled }))
+            }
+        };
+        shared.image.copy_to(&mut js).map_err(|_| BROKEN)?;
+        let (shared, accounts) = (Rc::clone(shared), Accounts::default());
+        Ok(Box::new(Node { js: Some(js), shared, accounts, fuel_used: 0 }))
+    }
+}
+
+struct Node {
+    /// Until the node has failed.
+    js: Option<QuickJs>,
+    shared: Rc<Shared>,
+    accounts: Accounts,
+    fuel_used: u32,
+}
+
+impl Instance for Node {
+    fn call(&mut self, call: &Call) -> Vec<Effect> {
+        let Some(js) = &mut self.js else { return Vec::new() };
+        let outcome = self.shared.perform(js, call);
+        let fuel = js.fuel();
+        self.fuel_used = FUEL_MAX - fuel.unwrap_or(0);
+        let has_ended = outcome.is_err() || fuel.is_none();
+        let limit = has_ended.then(|| limit_reached(js, fuel)).flatten();
+        let records = outcome.unwrap_or_else(|stop| self.shared.rescue(js, stop, call.now_us));
+        let mut effects = self.accounts.effects(call, &records);
+        match effects.last_mut() {
+            Some(Effect::Fail { reason, .. }) => {
+                if let Some(limit) = limit {
+                    *reason = limit;
+                }
+            }
+            _ if has_ended => {
+                let reason = limit.unwrap_or_else(|| "The program ended with an error.".to_owned());
+                effects.push(Effect::Fail { reason, line: None });
+            }
+            _ => return effects,
+        }
+        self.release();
+        effects
+    }
+
+    fn fuel_used(&self) -> u64 {
+        self.fuel_used.into()
+    }
+}
+
+impl Node {
+    fn release(&mut self) {
+        let mut spares = self.shared.spares.borrow_mut();
+        if let Some(mut js) = self.js.take()
+            && spares.len() < SPARES_MAX
+            && js.run(Entry::Pages, &[]).is_ok_and(|pages| pages <= SPARE_PAGES_MAX)
+        {
+            spares.push(js);
+        }
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        self.release();
+    }
+}
+
+impl Shared {
+    /// Gives the records of what the program did.
+    fn perform(&self, js: &mut QuickJs, call: &Call) -> Outcome<Vec<u8>> {
+        let library = &self.image.library;
+        js.refuel(FUEL_MAX, call.now_us)?;
+        match &call.stimulus {
+            Stimulus::Start { program, disk, seed } => {
+                let bytecode = self.bytecode(js, program)?;
+                // A start uses the same fuel whether or not it had to compile.
+                js.refuel(FUEL_MAX, call.now_us)?;
+                let start = (*seed as u32, (seed >> 32) as u32, disk);
+                let start = js.text(&serde_json::to_string(&start).unwrap_or_default())?;
+                js.call(library.start, &[start])?;
+                js.evaluate(&bytecode)?;
+            }
+            Stimulus::Line(line) => {
+                let line = js.text(line)?;
+                js.call(library.line, &[line])?;
+            }
+            Stimulus::Timer(timer) => {
+                let timer = js.text(&timer.to_string())?;
+                js.call(library.timer, &[timer])?;
+            }
+        }
+        js.run_jobs()?;
+        js.text_from(library.finish)
+    }
+
+    /// Compiles a program as a script or else as a module, and leaves the machine as it was.
+    fn bytecode(&self, js: &mut QuickJs, program: &Rc<str>) -> Outcome<Rc<[u8]>> {
+        if let Some((_, bytecode)) = self.compiled.borrow().as_ref().filter(|it| it.0 == *program) {
+            return Ok(Rc::clone(bytecode));
+        }
+        let source = program.trim_start_matches('\u{feff}');
+        let bytecode: Rc<[u8]> = match js.compile(source, Goal::Script) {
+            Err(Stop::Thrown(as_script)) => match js.compile(source, Goal::Module) {
+                Err(Stop::Thrown(as_module)) => js
+                    .call(self.image.library.unreadable, &[as_script, as_module])
+                    .and(Err(Stop::Trap)),
+                compiled => compiled,
+            },
+            compiled => compiled,
+        }?
+        .into();
+        self.image.copy_to(js)?;
+        *self.compiled.borrow_mut() = Some((Rc::clone(program), Rc::clone(&bytecode)));
+        Ok(bytecode)
+    }
+
+    /// The records of a call that has not come to its end. A trap leaves QuickJS's frames on the
+    /// stack, so the library sees where it was. It may also leave QuickJS unable to say anything.
+    fn rescue(&self, js: &mut QuickJs, stop: Stop, now_us: u64) -> Vec<u8> {
+        let library = &self.image.library;
+        let _ = js.refuel(RESCUE_FUEL, now_us).and_then(|()| {
+            js.run(Entry::SetStackSize, &[RESCUE_STACK_BYTES])?;
+            match stop {
+                Stop::Thrown(error) => js.call(library.thrown, &[error]),
+                Stop::Trap => js.call(library.trapped, &[]),
+            }
+        });
+        js.refuel(FUEL_MAX, now_us).and_then(|()| js.text_from(library.take)).unwrap_or_default()
+    }
+}
+
+/// The limit of the module at which a call has ended, if it has.
+fn limit_reached(js: &mut QuickJs, fuel: Option<u32>) -> Option<String> {
+    match js.run(Entry::Cause, &[]).unwrap_or_default() {
+        cause::HALT => None,
+        cause::DEPTH => Some("RangeError: Maximum call stack size exceeded".to_owned()),
+        cause::MEMORY => {
+            Some(format!("The program needs more than {} MiB of memory.", MEMORY_BYTES_MAX >> 20))
+        }
+        _ => fuel.is_none().then(|| {
+            "The program computed too long for one event: it may be in an endless loop.".to_owned()
+        }),
+    }
+}

@@ -1,0 +1,37 @@
+//! Runs a user's JavaScript as a node: QuickJS as a WebAssembly module, and our library in it.
+//!
+//! The module imports nothing, so a program can reach nothing. It counts its own fuel, depth and
+//! memory, so a program ends at the same instruction in a browser and in the terminal's
+//! interpreter. Only `machine` differs between the two.
+//!
+//! The module, the library and the limits decide what a stored run shows: `tests/cases.txt`
+//! pins their effects and their fuel.
+
+mod abi;
+mod effects;
+mod image;
+mod instance;
+pub mod limits;
+#[cfg_attr(target_family = "wasm", path = "browser.rs")]
+#[cfg_attr(not(target_family = "wasm"), path = "native.rs")]
+mod machine;
+mod quickjs;
+
+use faultline_foreign::host::Host;
+use std::rc::Rc;
+
+/// Empty if the build could not get QuickJS.
+static MODULE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm"));
+
+/// A host for this thread. It starts QuickJS with its first instance; the others are copies.
+#[must_use]
+pub fn host() -> Rc<dyn Host> {
+    Rc::new(instance::Engine::default())
+}
+
+/// The module, unless the build could not get QuickJS.
+fn module() -> Result<&'static [u8], String> {
+    const MISSING: &str =
+        concat!("This build of Faultline has no engine for JavaScript. ", env!("QUICKJS_ADVICE"));
+    if MODULE.is_empty() { Err(MISSING.to_owned()) } else { Ok(MODULE) }
+}
