@@ -193,7 +193,8 @@ impl Config {
 impl Setup {
     /// When the request with this number is made, and to which server. Each has a random moment in
     /// a period of its own, whatever becomes of the others.
-    pub(crate) fn plan(&self, number: u64) -> (Time, NodeId) {
+    #[must_use]
+    pub fn plan(&self, number: u64) -> (Time, NodeId) {
         let mut rng = KeyedRng::new(self.seed, RngPurpose::Request, &[number, 1]);
         let period = 1_000_000 / self.config.rate;
         (Time(number * period + rng.below(period)), NodeId(rng.below_u32(self.config.nodes)))

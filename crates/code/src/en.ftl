@@ -75,7 +75,7 @@ code-knob-faults = faults that a search tries (0: none, 1: partitions, 2: crashe
 
 ## The picture
 
-code-picture-told = last reply
+code-picture-told = told a client
 code-picture-asks = asks { $node }
 code-picture-failed = { $line ->
     [none] failed
@@ -89,6 +89,7 @@ code-picture-lacked = lacked { $message }{ $more ->
     [0] { "" }
    *[other] { " " }(+{ $more })
 }
+code-picture-lacks-some = lacks messages
 code-picture-messages = { $shown ->
     [0] Messages in each node's last reply to a read
    *[other] Messages that each node has

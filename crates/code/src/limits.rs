@@ -20,9 +20,9 @@ pub const TIMERS_MAX: usize = 4_096;
 pub const DELAY_MIN: Span = Span::millis(1);
 /// How many bytes the calls and effects of all servers may take. Each has an equal share from its
 /// start to its crash.
-pub const RUN_BYTES_MAX: usize = 128 << 20;
+pub const RUN_BYTES_MAX: usize = 256 << 20;
 /// The same for all branches and restarts together.
-pub const TRANSCRIPT_BYTES_MAX: usize = 384 << 20;
+pub const TRANSCRIPT_BYTES_MAX: usize = 512 << 20;
 /// How many characters of a log entry or of an error are kept.
 pub const TEXT_CHARS_MAX: usize = 2_000;
 /// How many instances of programs are alive in one thread, over all its runs.

@@ -21,9 +21,10 @@ const LABEL_CHARS_MAX: usize = 10;
 const FAILURE_CHARS_MAX: usize = 15;
 /// How many cells a row lists.
 const CELLS_MAX: usize = 12;
-/// For how many messages the grid has columns, and for how many servers it has space below them.
+/// For how many messages the grid has columns.
 const COLUMNS_MAX: usize = 16;
-const ROWS_BELOW_MAX: u32 = 6;
+/// More servers than these are discs in a ring, with the figure beside them.
+const CARDS_MAX: u32 = 8;
 /// No more of what a program shows is read for a frame.
 const SHOWN_BYTES_MAX: usize = 64 << 10;
 
@@ -52,15 +53,15 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, Code>) -> Illustration {
         card.name = Some(Phrase::text(config.name(member.id)));
         picture.cards.push(card);
     }
-    picture.structure = Structure::Places(places(config));
     picture.figure = match config.requests.workload {
         Workload::Broadcast => Some(Figure::Grid(messages(config, &holdings, &mut picture.cards))),
         Workload::GCounter => Some(Figure::Bars(counts(&holdings))),
         Workload::Echo | Workload::UniqueIds | Workload::LinKv => None,
     };
-    picture.figure_place = match config.nodes {
-        ..=ROWS_BELOW_MAX => FigurePlace::Below(34),
-        _ => FigurePlace::Right(40),
+    picture.discs = config.nodes > CARDS_MAX;
+    (picture.structure, picture.figure_place) = match picture.discs {
+        true => (Structure::Ring, FigurePlace::Right(40)),
+        false => (Structure::Places(places(config)), FigurePlace::Below(34)),
     };
     picture
 }
@@ -178,7 +179,11 @@ fn messages(config: &Config, holdings: &[Holding], cards: &mut [Card]) -> Grid {
         if let Some(first) = lacked.next() {
             let id = if holdings[node].request.is_some() { "lacked" } else { "lacks" };
             let words = Phrase::new(id).with("message", *first as u64);
-            card.status = Some(words.with("more", lacked.count() as u64));
+            // The status of a disc is its word in the legend.
+            card.status = Some(match config.nodes > CARDS_MAX {
+                true => Phrase::new("lacks-some"),
+                false => words.with("more", lacked.count() as u64),
+            });
             card.tint = Some(Tint::Warning);
         }
     }

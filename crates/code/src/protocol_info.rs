@@ -41,7 +41,7 @@ table! { timer: TimerKind {
     PHASE = TimerKind { id: "phase", shown: false },
 } }
 
-// Those with a text have its digest as an argument without a name, so that a link's check sees it.
+// Those with a text have its digest as an argument without a name, so that the log's digest has it.
 table! { note: NoteKind {
     LOGS = note("logs", &[], "", Plain),
     FAILS = note("fails", &["line"], "", Disturbance),

@@ -122,7 +122,7 @@ impl Server {
         let allowed = RUN_BYTES_MAX / setup.config.nodes as usize;
         if self.bytes > allowed {
             let reason = format!(
-                "Its messages, log entries and writes fill its share of the run, {} MB.",
+                "Too much output: what it sends, logs, shows and writes fills its {} MB.",
                 allowed >> 20
             );
             return Err(Remark::new(&reason, outcome.acts.iter().find_map(line_of)));
@@ -151,7 +151,7 @@ impl Server {
                     self.timers.insert(place, *number);
                 }
                 if self.timers.len() > TIMERS_MAX {
-                    let reason = format!("It has set more than {TIMERS_MAX} timers at once.");
+                    let reason = format!("Too many timers: it has set more than {TIMERS_MAX}.");
                     return Err(Remark::new(&reason, None));
                 }
                 cx.set_timer(Timer::Program(*number), *after);
@@ -230,7 +230,7 @@ impl Stage {
 
 fn flood(allowed: u32, things: &str, line: Option<u32>) -> Failure {
     let ms = WINDOW.0 / 1_000;
-    Remark::new(&format!("It is a flood: more than {allowed} {things} within {ms} ms."), line)
+    Remark::new(&format!("A flood: more than {allowed} {things} within {ms} ms."), line)
 }
 
 fn line_of(act: &Act) -> Option<u32> {

@@ -242,7 +242,7 @@ impl Transcript {
                 Effect::Output { text, line } => self.read_output(text, line),
                 Effect::Log { text, line } => Act::Log(Remark::new(&text, line)),
                 Effect::SetTimer { timer: Timer::NUMBERS.., .. } => {
-                    fail("It has set too many timers.", None)
+                    fail("Too many timers: it has used up their numbers.", None)
                 }
                 Effect::SetTimer { timer, after_us } => {
                     Act::SetTimer(timer, Span(after_us.clamp(DELAY_MIN.0, TIMER_US_MAX)))
@@ -264,10 +264,7 @@ impl Transcript {
             Ok(message) => message,
             Err(why) => {
                 let text = excerpt(&text);
-                return fail(
-                    &format!("It writes a line that {why}, so is no message: {text}"),
-                    line,
-                );
+                return fail(&format!("No message: its line {why}: {text}"), line);
             }
         };
         let envelope = Rc::new(Envelope::new(text, &message, line));
@@ -277,9 +274,11 @@ impl Transcript {
             None if dest == SET_UP_CLIENT => Act::SetUp(envelope),
             None if ServiceKind::named(&dest).is_some() => {
                 let reason = "which is there only if its name stands in quotes in the program";
-                fail(&format!("It sends a message to {dest}, {reason}."), line)
+                fail(&format!("No receiver: it sends to {dest}, {reason}."), line)
             }
-            None => fail(&format!("It sends a message to “{dest}”, which does not exist."), line),
+            None => {
+                fail(&format!("No receiver: it sends to “{dest}”, which does not exist."), line)
+            }
         }
     }
 

@@ -6,6 +6,7 @@ mod client_failover;
 mod crash_keeps_only_disk;
 #[cfg(not(feature = "selection"))]
 mod network_parts;
+mod own_program;
 pub(crate) mod random_sessions;
 #[cfg(not(feature = "selection"))]
 mod regressions;

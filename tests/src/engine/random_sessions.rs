@@ -16,7 +16,7 @@ fn session_count() -> u64 {
 }
 
 /// What was done, apart from how far it was played since and the user's position.
-fn without_position(session: &Session) -> Scenario {
+pub(super) fn without_position(session: &Session) -> Scenario {
     let mut scenario = session.scenario();
     for branch in &mut scenario.branches {
         branch.end = None;
@@ -24,7 +24,7 @@ fn without_position(session: &Session) -> Scenario {
     Scenario { end: None, branch: 0, moment: None, check: None, ..scenario }
 }
 
-fn check_link_restores_it(id: &str, session: &Session) {
+pub(super) fn check_link_restores_it(id: &str, session: &Session) {
     let canonical = session.scenario();
     let decoded = link::decode(&link::encode(&canonical)).expect("our own link");
     assert_same_scenario(&decoded, &canonical, id);
@@ -36,7 +36,7 @@ fn check_link_restores_it(id: &str, session: &Session) {
     assert_eq!(again.scene(), session.scene(), "{id}");
 }
 
-fn check_undo_and_redo(id: &str, before: &Scenario, mut session: Session) {
+pub(super) fn check_undo_and_redo(id: &str, before: &Scenario, mut session: Session) {
     let done = without_position(&session);
     let mut count = 0;
     while session.can_undo() {

@@ -140,7 +140,7 @@ pub fn id(parts: &[&str]) -> Option<&'static str> {
 
 /// Every id in the catalogue, as far as it is loaded. The titles of protocols are there twice.
 pub fn ids() -> impl Iterator<Item = &'static str> {
-    let of_protocols = protocol_catalogue::entries().iter().filter_map(|entry| entry.bundle());
+    let of_protocols = protocol_catalogue::with_guests().iter().filter_map(|entry| entry.bundle());
     WORDS.iter().chain(of_protocols.flat_map(|bundle| bundle.words.iter())).map(|(id, _)| *id)
 }
 

@@ -72,7 +72,8 @@ impl Speller {
             let name = NodeId::parse(written).and_then(|id| self.names.get(id.index()));
             return Ok(name.map_or(written, String::as_str).to_owned());
         }
-        let found = (0..).zip(&self.names).find(|(_, name)| *name == written);
+        // The keys of a table that people wrote are respelled with underscores.
+        let found = (0..).zip(&self.names).find(|(_, name)| **name == written.replace('_', "-"));
         found.map(|(place, _)| NodeId(place).to_string()).ok_or_else(|| {
             let (written, names) = (quoted(written), self.names.join(", "));
             Error::new(format!("there is no node “{written}”; there are {names}"))

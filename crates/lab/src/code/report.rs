@@ -2,6 +2,8 @@
 
 use super::{entry, moment_of};
 use crate::base::scene::Moment;
+use crate::catalogue::words;
+use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::{ScenarioRun, too_long};
 use crate::session::TICK_EVENTS;
 use crate::{Error, HeadlessRun, Scenario, Session};
@@ -10,6 +12,9 @@ use faultline_foreign::{Fault, Operation, Validity, Workload};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Progress, Record};
 use serde_json::{Map, Value};
+
+/// How many lost messages are read for a finding.
+const LOSSES_READ_MAX: usize = 100;
 
 /// What is known about a program from its run.
 #[derive(Clone, PartialEq, Debug)]
@@ -45,6 +50,9 @@ pub struct Finding {
     pub moment: Moment,
     /// The same for the earlier reply that it contradicts.
     pub contradicts: Option<(u32, Moment)>,
+    /// For a node that lacks a message of `broadcast`: the same for the first message to it that
+    /// had this number and did not arrive.
+    pub missed: Option<(u32, Moment)>,
 }
 
 /// The report on the branch that is shown, as far as it was played; `None` without a program.
@@ -122,6 +130,10 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
     let so_far = if found.is_empty() { Validity::Unknown } else { Validity::Invalid };
     let findings: Vec<_> = found.into_iter().map(|it| locate(play, config, history, it)).collect();
     let summary = match (findings.first(), judgement) {
+        (Some(Finding { text, missed: Some((event, moment)), .. }), _) => {
+            let row = EventFormatter { about: play.protocol.about, play }.row(*event)?;
+            format!("{text} At {} s: {}", words::seconds(moment.time), row.text)
+        }
         (Some(first), _) => first.text.clone(),
         (None, Some(_)) => passed(config.requests.workload, history),
         (None, None) => "The test has not ended yet.".to_owned(),
@@ -177,5 +189,27 @@ fn locate(
     let event = event.unwrap_or_else(|| log.count_until(config.end()).saturating_sub(1));
     let contradicts = finding.contradicts.and_then(end_of).map(|it| (it, moment_of(play, it)));
     let (fault, text, moment) = (finding.fault, finding.text, moment_of(play, event));
-    Finding { fault, text, node, line, event, moment, contradicts }
+    let lacks = text.split_once(" lacks the message ").and_then(|it| it.1.split_once(','));
+    let missed = lacks.zip(node).and_then(|(it, node)| missed(play, node, it.0.parse().ok()?));
+    let missed = missed.map(|it| (it, moment_of(play, it)));
+    Finding { fault, text, node, line, event, moment, contradicts, missed }
+}
+
+/// The first loss of a message from another server to this one that has the number of a broadcast,
+/// alone or in a list. The number is that of its request, so none before that request is meant.
+fn missed(play: &ScenarioRun, node: NodeId, number: u64) -> Option<u32> {
+    let (log, setup) = (play.run.log(), play.run.head().config::<Code>()?);
+    let first = log.count_until(setup.plan(number).0);
+    let is_loss = |it: &Record| {
+        it.kind() == EventKind::Lost && it.other == node.0 && it.node < setup.config().nodes
+    };
+    let losses = (first..).zip(log.iter_from(first)).filter(|(_, record)| is_loss(record));
+    let has_number = |(key, value): (&String, &Value)| {
+        let items = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
+        !matches!(&**key, "msg_id" | "in_reply_to") && items.contains(&number.into())
+    };
+    losses.map(|(event, _)| event).take(LOSSES_READ_MAX).find(|event| {
+        let body = log.detail(*event).and_then(|it| it.full().parse::<Value>().ok());
+        body.as_ref().and_then(Value::as_object).is_some_and(|it| it.iter().any(has_number))
+    })
 }

@@ -19,6 +19,8 @@ const PLAIN_LINKS_MAX: usize = 15;
 const WALL_SEARCHES_MAX: usize = 1_000;
 /// Amid much traffic, a step shows more cut links than these only where it points at them.
 const CUTS_ASIDE_MAX: usize = 3;
+/// How far the sides of a partition reach beyond their nodes, if other nodes are on no side.
+const SIDES_REACH: f32 = 14.0;
 /// How many nodes are looked at for links.
 const LINKED_NODES_MAX: usize = 200;
 
@@ -119,14 +121,20 @@ fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Po
     let side = |node: usize| scene.sides.iter().position(|it| it.contains(&scene.nodes[node].id));
     canvas.begin(Subject::Partition);
     let mut walls = Vec::new();
-    for node in 0..scene.nodes.len() {
-        let cell = cell(node, &nodes.outlines, nodes.area);
-        let Some(colour) = side(node).map(side_colour) else { continue };
+    let outlines = &nodes.outlines[..nodes_on_sides(scene)];
+    let mut area = nodes.area;
+    if outlines.len() < nodes.outlines.len() {
+        let own = outlines.iter().fold(outlines[0], |all, it| all.joined(*it)).grown(SIDES_REACH);
+        let [first, last] = [[own.left, own.top], [own.right, own.bottom]];
+        let [first, last] = [first, last].map(|[x, y]| area.nearest_to(Point::new(x, y)));
+        area = Rect::at(first, last - first);
+    }
+    for node in 0..outlines.len() {
+        let cell = cell(node, outlines, area);
+        let colour = side_colour(side(node).unwrap_or(0));
         canvas.path(cell.iter().map(|it| it.0).collect::<Vec<_>>(), Paint::faint(colour));
         for (&(start, beyond), &(end, _)) in cell.iter().zip(cell.iter().cycle().skip(1)) {
-            if beyond.is_some_and(|other| {
-                node < other && side(other).is_some_and(|it| side(node) != Some(it))
-            }) {
+            if beyond.is_some_and(|other| node < other && side(node) != side(other)) {
                 walls.push([start, end]);
             }
         }
@@ -135,6 +143,11 @@ fn partition(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement) -> Vec<[Po
         canvas.path(*wall, Paint::line(Colour::Warning, 3.0));
     }
     walls
+}
+
+/// How many nodes a partition concerns. Those that no fault touches come after them.
+fn nodes_on_sides(scene: &Scene) -> usize {
+    scene.sides.iter().map(Vec::len).sum()
 }
 
 /// At which share of its way a message meets a cut or a wall, if it does.
@@ -154,7 +167,9 @@ pub(super) fn obstacle(
                 let apart = nodes.outlines[*node].centre() - point;
                 Point::new(apart.x / size.x, apart.y / size.y).length()
             };
-            (0..scene.nodes.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0)
+            (0..nodes_on_sides(scene))
+                .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+                .unwrap_or(0)
         };
         let is_beyond =
             |it: &f32| scene.is_partitioned(from, scene.nodes[nearest(route.at(*it))].id);
