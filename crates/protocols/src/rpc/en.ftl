@@ -160,5 +160,3 @@ rpc-picture-millis = { $count } ms
 rpc-picture-deadline = deadline
 rpc-picture-stops = payments stop
 rpc-picture-goes-on = they go on
-rpc-picture-with-back-off = calls with back-off
-rpc-picture-without-back-off = without (estimate)

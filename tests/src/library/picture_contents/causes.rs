@@ -49,20 +49,6 @@ fn the_cause_stands_beside_its_effect() {
 }
 
 #[test]
-fn the_estimate_of_calls_without_back_off_is_near_the_run_without_it() {
-    let rate = |story, name: &str, time_us| {
-        let picture = picture_at("rpc", story, time_us)?;
-        let mut all = texts(&picture, |_| true).into_iter();
-        Some(all.find_map(|it| it.strip_prefix(name)?.parse::<u32>().ok()).expect("it is named"))
-    };
-    for time_us in [1_710_000, 2_400_000, 3_050_000] {
-        let Some(real) = rate("retry-storm", "calls with retries: ", time_us) else { return };
-        let estimate = rate("back-off", "without (estimate): ", time_us).expect("it has rpc");
-        assert!(real.abs_diff(estimate) <= 2, "{time_us}: {real}, {estimate}");
-    }
-}
-
-#[test]
 fn a_handover_follows_the_server_that_was_added() {
     let keys = json!({
         "config": { "servers": 6, "first": 4, "rule": 1, "virtual_nodes": 10 },

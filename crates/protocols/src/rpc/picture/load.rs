@@ -1,6 +1,6 @@
 //! A server that has too much to do: the rate of calls, and how long the latest orders waited.
 
-use super::{Moment, without_back_off};
+use super::Moment;
 use crate::rpc::protocol_info::note;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -19,9 +19,9 @@ const MICROS_PER_MILLI: u64 = 1_000;
 /// New orders and all calls in a second, against what the server can do.
 pub(super) fn rates(moment: &Moment<'_>) -> Chart {
     let last = moment.now.0 / SAMPLE_EVERY.0;
-    let times = |kinds: &[u8]| moment.past.notes(kinds).iter().map(|it| it.0).collect::<Vec<_>>();
-    let curve = |id, tint, times: &[Time]| {
-        let until = |time: Time| times.partition_point(|it| *it <= time) as u64;
+    let curve = |id, tint, kinds: &[u8]| {
+        let notes = moment.past.notes(kinds);
+        let until = |time: Time| notes.partition_point(|it| it.0 <= time) as u64;
         let point = |sample: u64| {
             let time = Time(sample * SAMPLE_EVERY.0);
             let earlier = time.0.checked_sub(SECOND.0).map_or(0, |begin| until(Time(begin)));
@@ -32,25 +32,12 @@ pub(super) fn rates(moment: &Moment<'_>) -> Chart {
         series.is_joined = true;
         series
     };
-    let (config, orders) = (moment.config, times(&[note::CALLS]));
-    let id = if config.back_off { "with-back-off" } else { "all-calls" };
-    let calls = curve(id, Tint::Hue(2), &times(&[note::CALLS, note::CALLS_AGAIN]));
-    let series = vec![calls, curve("new-orders", Tint::Hue(1), &orders)];
-    let mut chart = Chart::new(Phrase::new("rates"), series);
+    let calls = curve("all-calls", Tint::Hue(2), &[note::CALLS, note::CALLS_AGAIN]);
+    let orders = curve("new-orders", Tint::Hue(1), &[note::CALLS]);
+    let mut chart = Chart::new(Phrase::new("rates"), vec![calls, orders]);
     chart.threshold = Some((TENTHS * SECOND.0 / moment.config.work.0, Phrase::new("capacity")));
     (chart.per_unit, chart.window) = (TENTHS, Some(Span(SAMPLES * SAMPLE_EVERY.0)));
     chart.marks = halts(moment);
-    // The estimate knows only a server that does every call.
-    let is_plain = config.queue_max.is_none() && config.deadline.is_none() && !config.keys;
-    if config.back_off && is_plain && !config.sabotage.call_once {
-        let end = chart.marks.get(1).map_or(moment.now, |it| it.0);
-        let halt = chart.marks.first().map(|it| [it.0, end]);
-        if let Some(calls) = without_back_off::calls(config, &orders, halt, moment.now) {
-            let mut series = curve("without-back-off", Tint::Warning, &calls);
-            series.is_comparison = true;
-            chart.series.push(series);
-        }
-    }
     chart
 }
 

@@ -4,7 +4,6 @@
 
 mod calls;
 mod load;
-mod without_back_off;
 
 use super::config::Sabotage;
 use super::{Caller, Config, Disk, Key, Node, RemoteCalls, Server};
@@ -41,10 +40,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             lanes.clients_above = u8::from(config.callers == 1 && (reply_early || call_once));
             (Figure::Lanes(lanes), FigurePlace::Alone)
         }
-        _ if is_busy => (
-            Figure::Chart(load::rates(moment)),
-            FigurePlace::Below(if config.back_off { 66 } else { 58 }),
-        ),
+        _ if is_busy => (Figure::Chart(load::rates(moment)), FigurePlace::Below(58)),
         _ if are_few => (Figure::Lanes(calls::lanes(moment)), FigurePlace::Below(50)),
         _ => (Figure::Lanes(calls::lanes(moment)), FigurePlace::Alone),
     };
