@@ -175,6 +175,8 @@ pub(super) fn sign_paths(name: &str) -> Result<&'static str> {
         "Snowflake" => lucide::LuSnowflake,
         "Store" => lucide::LuStore,
         "Sun" => lucide::LuSun,
+        "Swords" => lucide::LuSwords,
+        "Tent" => lucide::LuTent,
         "Truck" => lucide::LuTruck,
         "Tv" => lucide::LuTv,
         "Unplug" => lucide::LuUnplug,

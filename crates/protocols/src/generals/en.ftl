@@ -110,6 +110,7 @@ generals-picture-night = { $number ->
    *[other] another night
 }
 generals-picture-focus = Messengers
+generals-picture-focus-messengers = Each messenger
 generals-picture-focus-nights = How the nights end
 generals-picture-nights = { $nights ->
     [0] The first night is not over yet
@@ -123,3 +124,8 @@ generals-picture-night-count = { $count ->
     [one] 1 night
    *[other] { $count } nights
 }
+generals-picture-messengers = What became of each messenger
+generals-picture-sending = Night { $night }: { $message }
+generals-picture-arrived = there
+generals-picture-on-way = runs
+generals-picture-caught = lost

@@ -1,13 +1,13 @@
 //! The picture: the messengers between the generals over time, and what each will do. The focus
-//! `nights` counts how the nights have ended.
+//! `nights` counts how the nights have ended, and `messengers` what became of each messenger.
 
 use super::node_state::FIRST;
 use super::protocol_info::note;
 use super::{Config, Generals, KnownPlan};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Bars, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration,
-    LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint,
+    Band, Bar, Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated,
+    Illustration, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -17,6 +17,9 @@ const NIGHTS_MAX: u64 = 1_000;
 const NOTES_MAX: usize = 256;
 /// Up to so many messages in a night, each says what it means. More have only their numbers.
 const WORDED_MAX: u32 = 3;
+/// How many of the latest messages have a row for their messengers, and how many of these a cell.
+const ROWS_MAX: usize = 4;
+const MESSENGERS_MAX: u32 = 24;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Generals>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
@@ -29,6 +32,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Generals>) -> Illustration {
         picture.figure = Some(Figure::Bars(nights(&notes)));
         picture.figure_place = FigurePlace::Below(55);
         picture.stage_needed = Some([660, 390]);
+    } else if moment.focus == "messengers" {
+        picture.figure = Some(Figure::Grid(messengers(moment)));
+        picture.figure_place = FigurePlace::Below(58);
+        picture.stage_needed = Some([800, 460]);
     } else {
         picture.figure = Some(Figure::Lanes(lanes(moment)));
         picture.figure_place = FigurePlace::Alone;
@@ -82,14 +89,54 @@ fn nights(notes: &[PastNote]) -> Bars {
     bars
 }
 
+/// A row for each of the latest messages, with a cell for each messenger who carried it: first
+/// the caught ones, and last those who have arrived, whom a narrow stage thus keeps.
+fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
+    let notes = moment.past.notes(&[note::PLANS, note::LEARNS_PLAN, note::IS_CONFIRMED]);
+    let (mut night, mut sendings) = (0_u64, Vec::new());
+    for past in &notes {
+        night += u64::from(past.2.kind == note::PLANS);
+        let number = number_of(past).filter(|it| *it <= moment.config.last_message().into());
+        sendings.extend(number.map(|number| (past.0, past.1, night, number)));
+    }
+    let sendings = &sendings[sendings.len().saturating_sub(ROWS_MAX)..];
+    let count = moment.config.messengers.min(MESSENGERS_MAX);
+    let column = |number: u32| Column::new(Phrase::of(number), Vec::new());
+    let mut grid = Grid::with_rows(Phrase::new("messengers"), Vec::new());
+    grid.columns = (1..=count).map(column).collect();
+    for (place, &(time, general, night, number)) in sendings.iter().enumerate() {
+        let next = sendings[place + 1..].iter().find(|it| it.1 == general).map(|it| it.0);
+        let arrivals = moment.past.arrivals(NodeId(u32::from(general == FIRST)));
+        let is_own = |at| at >= time && next.is_none_or(|next| at < next);
+        let arrived = arrivals.iter().filter(|it| is_own(it.time)).count();
+        let on_way = moment.in_flight.iter().filter(|it| it.0 == general && next.is_none()).count();
+        let name = Phrase::new("sending").with("night", night);
+        let message = Phrase::new("message").with("number", number);
+        grid.rows.push((name.with_phrase("message", message), None));
+        for (rank, column) in grid.columns.iter_mut().rev().enumerate() {
+            column.cells.push(Some(match rank.checked_sub(arrived) {
+                None => Cell::new(Phrase::new("arrived"), Tint::node(general), true),
+                Some(rest) if rest < on_way => Cell::new(Phrase::new("on-way"), Tint::Plain, false),
+                Some(_) => Cell::new(Phrase::new("caught"), Tint::Warning, false),
+            }));
+        }
+    }
+    grid
+}
+
+/// The place in the exchange of the message that follows this note.
+fn number_of(&(_, general, told): &PastNote) -> Option<u64> {
+    match (told.kind, told.args[0]) {
+        (note::PLANS, _) => Some(1),
+        (note::LEARNS_PLAN, _) => Some(2),
+        (note::IS_CONFIRMED, Value::Number(count)) => Some(2 * count + 1 + u64::from(general.0)),
+        _ => None,
+    }
+}
+
 /// The messages that a general sends on this note, in his colour.
-fn arrow(config: &Config, &(time, general, told): &PastNote) -> Option<LaneArrow> {
-    let number = match (told.kind, told.args[0]) {
-        (note::PLANS, _) => 1,
-        (note::LEARNS_PLAN, _) => 2,
-        (note::IS_CONFIRMED, Value::Number(count)) => 2 * count + 1 + u64::from(general.0),
-        _ => return None,
-    };
+fn arrow(config: &Config, past: &PastNote) -> Option<LaneArrow> {
+    let (time, general, number) = (past.0, past.1, number_of(past)?);
     let id = if config.last_message() > WORDED_MAX { "numbered" } else { "message" };
     let words = Phrase::new(id).with("number", number);
     Some(LaneArrow::sent(general, time, Some(words), Tint::node(general)))

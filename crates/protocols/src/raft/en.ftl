@@ -426,6 +426,13 @@ raft-picture-focus-clients = What clients see
 raft-picture-focus-latency = How long requests take
 raft-picture-focus-terms = Leaders and leases over time
 raft-picture-focus-snapshots = Snapshots over time
+raft-picture-focus-leases = The end of a lease
+raft-picture-focus-elections = Terms over time
+raft-picture-focus-disks = The latest write over time
+raft-picture-focus-service = One service
+raft-picture-focus-copies = The copies
+raft-picture-focus-entries = The logs, without terms
+raft-picture-focus-progress = Commits over time
 
 raft-picture-term = term { $it }
 raft-picture-votes = votes
@@ -477,6 +484,10 @@ raft-picture-copies = copies
 raft-picture-share = { $it } of { $whole }
 raft-picture-majority = majority
 raft-picture-too-few = too few
+raft-picture-old-list = old list
+raft-picture-new-list = new list
+
+## Only in the other pictures
 
 raft-picture-ballots = Elections: { $it } of { $whole } votes win
 raft-picture-candidacy = { $it }, term { $term }
@@ -491,8 +502,6 @@ raft-picture-has-leader = has a leader
 raft-picture-elected = elected
 
 raft-picture-learners = learner: no vote
-raft-picture-old-list = old list
-raft-picture-new-list = new list
 raft-picture-list-of = list of { $it }
 raft-picture-following = with { $it }: { $count } of its { $whole } voters
 raft-picture-majority-of-list = { $list }: it takes { $it } of { $whole }
@@ -517,4 +526,12 @@ raft-picture-part = part { $it }
 raft-picture-installs = installs
 raft-picture-follows = follows { $it }
 raft-picture-commits = commits
+raft-picture-two-leaders = two leaders
+raft-picture-unwon = term { $it }: no leader
+raft-picture-has-write = has { $it }
+raft-picture-is-writing = still writing { $it } to its disk
+raft-picture-its-copy = its copy
+raft-picture-service = Inside: { $it } computers
+raft-picture-outside = From outside: one service
+raft-picture-progress = Committed entries
 raft-picture-resigned = has stepped down

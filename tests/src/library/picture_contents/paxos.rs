@@ -115,9 +115,34 @@ fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
 #[test]
 fn one_column_of_promises_stands_before_all_slots() {
     for (time_us, count) in [(26_000, [1, 0, 0]), (300_207, [5, 1, 1])] {
-        let Some(picture) = picture_at("multipaxos", "one-leader", time_us) else { return };
+        let Some(mut session) = usual("multipaxos", "one-leader", |_| {}) else { return };
+        session.set_focus("phases");
+        go_to(&mut session, Time(time_us));
+        let picture = session.picture(LAPTOP);
         assert_eq!(counts(&picture, ["promised", "for all slots", "slot 3"]), count);
     }
+}
+
+#[test]
+fn phase_1_has_one_band_however_many_slots_follow() {
+    let words = ["Phase 1, once", "Phase 2: slot 1", "Phase 2: slots 2 to 3"];
+    for (time_us, count) in [(52_000, [1, 0, 0]), (300_207, [1, 1, 1])] {
+        let Some(picture) = picture_at("multipaxos", "one-leader", time_us) else { return };
+        assert_eq!(counts(&picture, words), count, "at {time_us}");
+    }
+}
+
+#[test]
+fn a_refusal_compares_two_ballots() {
+    let Some(picture) = picture_at("paxos", "stale-accept", 312_000) else { return };
+    assert_eq!(counts(&picture, ["refused: 1 < 2"]), [3]);
+}
+
+#[test]
+fn different_proposals_end_in_one_decision_of_the_servers_that_run() {
+    let Some(picture) = picture_at("paxos", "one-decision", 150_000) else { return };
+    let words = ["proposes blue", "proposes red", "proposes green", "decides green"];
+    assert_eq!(counts(&picture, words), [2, 1, 1, 4]);
 }
 
 #[test]

@@ -102,8 +102,50 @@ fn a_joint_configuration_counts_votes_in_each_list() {
 
 #[test]
 fn the_time_between_two_leaders_is_measured() {
-    let Some(picture) = picture_at("raft", "removed-disrupts", 480_000) else { return };
+    if words::id(&["raft", "title"]).is_none() {
+        return;
+    }
+    let mut session = open(&library_scenario("raft", "removed-disrupts").expect("it is there"));
+    session.set_focus("terms");
+    go_to(&mut session, Time(480_000));
+    let picture = session.picture(Point::new(900.0, 520.0));
     assert!(in_figure(&picture).contains(&"no leader for 163 ms"));
+}
+
+#[test]
+fn each_term_has_a_band_that_says_if_nobody_won_it() {
+    let Some(picture) = picture_at("raft", "removed-disrupts", 480_000) else { return };
+    let names = in_figure(&picture);
+    assert!(["term 1", "term 2: no leader", "term 3"].iter().all(|it| names.contains(it)));
+}
+
+#[test]
+fn every_entry_has_its_count_of_copies() {
+    let Some(picture) = picture_at("raft", "entry-by-entry", 540_000) else { return };
+    let mut counts = in_figure(&picture);
+    counts.retain(|it| it.ends_with(" of 5"));
+    assert_eq!(counts, ["5 of 5", "5 of 5", "4 of 5", "3 of 5", "2 of 5"]);
+}
+
+#[test]
+fn the_copies_of_two_sides_differ() {
+    let Some(picture) = picture_at("raft", "two-sides", 775_000) else { return };
+    let is_new =
+        |it| texts(&picture, |of| of == Subject::Node(NodeId(it))).contains(&"x\u{a0}=\u{a0}3");
+    assert_eq!([0, 1, 2, 3, 4].map(is_new), [false, false, true, true, true]);
+}
+
+#[test]
+fn followers_have_a_write_that_their_leader_is_still_saving() {
+    let Some(picture) = picture_at("raft", "slow-disk-in-parallel", 336_000) else { return };
+    assert!(in_row(&picture, 0).contains(&"still writing x=1 to its disk"));
+    assert!(in_row(&picture, 1).contains(&"has x=1"));
+}
+
+#[test]
+fn the_curve_of_commits_measures_its_stop() {
+    let Some(picture) = picture_at("raft", "all-at-once", 2_529_200) else { return };
+    assert!(in_figure(&picture).contains(&"no commit for 1.3 s"));
 }
 
 #[test]

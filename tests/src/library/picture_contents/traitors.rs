@@ -124,3 +124,13 @@ fn a_write_keeps_its_timestamp_after_it_was_lost() {
     let stamps = texts(&picture, |_| true).join("|").replace('\u{a0}', " ");
     assert!(stamps.contains("timestamp 1.2 s") && stamps.contains("timestamp 1.8 s"), "{stamps}");
 }
+
+#[test]
+fn each_messenger_has_arrived_is_on_his_way_or_is_lost() {
+    for (time_us, count) in [(64_500, [6, 10, 4]), (601_000, [12, 0, 28])] {
+        let Some(picture) = picture_at("generals", "ten-messengers", time_us) else { return };
+        let cells = texts(&picture, |it| it == Subject::Figure);
+        let count_of = |word| cells.iter().filter(|it| **it == word).count();
+        assert_eq!(["there", "runs", "lost"].map(count_of), count, "at {time_us}");
+    }
+}

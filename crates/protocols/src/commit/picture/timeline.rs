@@ -74,6 +74,13 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         // A takeover repeats the rounds, which leaves no space for its inquiries.
         (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
     }
+    if !moment.past.notes(&[note::VOTES_TOO_EARLY]).is_empty() {
+        // A vote that is not saved matters where a crash follows it.
+        let (crashes, words) = (latest(moment.past.crashes()), Phrase::new("votes-too-early"));
+        let has_crashed = |event: &LaneEvent| crashes.iter().any(|it| it.1 == event.node);
+        lanes.events.retain(|it| it.words.as_ref() != Some(&words) || has_crashed(it));
+        lanes.messages = LaneMessages::Only(ROUNDS);
+    }
     // Like votes have their words once, and those that come too early have them on their lanes.
     let last = moment.config.participants().last();
     for (time, node, note) in latest(moment.past.notes(&[note::VOTES_YES, note::VOTES_TOO_EARLY])) {

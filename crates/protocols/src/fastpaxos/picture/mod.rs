@@ -43,8 +43,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     } else {
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
-        picture.figure_place = FigurePlace::Right(44);
-        picture.traces = Some(acceptors.iter().filter_map(|it| source(&deeds, *it)).collect());
+        // Between several coordinators, the arrows of old votes would hide the present ones.
+        let is_crowded = roles.coordinators().len() > 1;
+        picture.figure_place = FigurePlace::Right(if is_crowded { 48 } else { 44 });
+        let sources = acceptors.iter().filter(|_| !is_crowded).filter_map(|it| source(&deeds, *it));
+        picture.traces = Some(sources.collect());
     }
     picture.stage_needed = Some([900, 520]);
     picture

@@ -28,7 +28,7 @@ pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
             Focus::Quorums => {
                 [log(node, disk), replies(config, node).unwrap_or_else(Row::blank)].into()
             }
-            Focus::Ballots => [log(node, disk)].into(),
+            Focus::Rounds | Focus::Ballots => [log(node, disk)].into(),
             Focus::Leases => [lease_row(config, node, *clock)].into(),
         };
         card

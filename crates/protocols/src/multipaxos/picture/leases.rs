@@ -14,7 +14,7 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
-/// The least time that is shown, and the most in leases.
+/// The least time that is shown, and the most in leases; half of that among many servers.
 const WINDOW_MIN: Span = Span::millis(100);
 const LEASES_SHOWN: u64 = 4;
 /// How many of the latest leaderships have their leases drawn.
@@ -27,9 +27,9 @@ const ARRIVED_SERVERS_MAX: u32 = 5;
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(servers(moment));
     let length = moment.config.lease.unwrap_or(moment.config.election_timeout.max);
-    let window = Span(moment.now.0.min(length.0.saturating_mul(LEASES_SHOWN)));
-    lanes.window = Some(window.max(WINDOW_MIN));
     let is_few = moment.config.servers <= ARROWS_SERVERS_MAX;
+    let shown = if is_few { LEASES_SHOWN } else { LEASES_SHOWN / 2 };
+    lanes.window = Some(Span(moment.now.0.min(length.0.saturating_mul(shown))).max(WINDOW_MIN));
     lanes.messages = if is_few { LaneMessages::Only(&["heartbeat"]) } else { LaneMessages::None };
     lanes.bars = timeline::leaderships(moment, false);
     lanes.events = events(moment);
@@ -160,6 +160,8 @@ fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
             note::PROPOSES => continue,
             note::PREPARES if first == Value::Number(1) => continue,
             note::PREPARES => (Phrase::new("starts"), Tint::Plain),
+            // Among many servers, the bars say it.
+            note::WAITS_FOR_LEASE if moment.config.servers > ARROWS_SERVERS_MAX => continue,
             note::WAITS_FOR_LEASE => warning("must-wait"),
             note::KEEPS_LEASE => warning("no-reply"),
             note::BREAKS_LEASE => warning("breaks"),

@@ -1,10 +1,11 @@
 //! The pictures: the servers beside their logs, by ballot, by request or after phase 1; the quorums
-//! as areas; and timelines of ballots, of leases and of clients.
+//! as areas; and timelines of round trips, of ballots, of leases and of clients.
 
 mod cards;
 mod leases;
 mod logs;
 mod quorums;
+mod rounds;
 mod timeline;
 
 use super::MultiPaxos;
@@ -24,6 +25,7 @@ enum Focus {
     Phases,
     Requests,
     Quorums,
+    Rounds,
     Ballots,
     Leases,
     Clients,
@@ -34,6 +36,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "phases" => Focus::Phases,
         "requests" => Focus::Requests,
         "quorums" => Focus::Quorums,
+        "rounds" => Focus::Rounds,
         "ballots" => Focus::Ballots,
         "leases" => Focus::Leases,
         "clients" => Focus::Clients,
@@ -66,6 +69,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         Focus::Ballots => {
             picture.stage_needed = Some([900, 500]);
             timeline::ballots(moment)
+        }
+        Focus::Rounds => {
+            picture.has_quiet_clients = true;
+            rounds::lanes(moment)
         }
         Focus::Leases => leases::lanes(moment),
         Focus::Clients => timeline::clients(moment),

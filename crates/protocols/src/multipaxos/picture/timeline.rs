@@ -11,6 +11,9 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Value};
 
+/// How many of the latest ballots have all their arrows.
+const CHALLENGES_MAX: usize = 3;
+
 /// A bar for each ballot, in the colour of its server: hollow while that collects promises and at
 /// those who give them, and filled while it leads.
 pub(super) fn ballots(moment: &Moment<'_>) -> Lanes {
@@ -76,8 +79,21 @@ pub(super) fn ballots(moment: &Moment<'_>) -> Lanes {
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
     // A server that tries again at once has hardly been bound.
     lanes.bars.retain(|bar| bar.until.is_none_or(|until| until.since(bar.from).0 > 1));
+    hide_old_challenges(&mut lanes);
     add_commands(moment, &mut lanes);
     lanes
+}
+
+/// In a long duel, the Prepare from one rival to the other is drawn only for the latest ballots.
+fn hide_old_challenges(lanes: &mut Lanes) {
+    let [first, .., last] = lanes.nodes[..] else { return };
+    let old = &lanes.arrows[..lanes.arrows.len().saturating_sub(CHALLENGES_MAX)];
+    let hide = |it: &LaneArrow| {
+        let rival = if it.node == first { last } else { first };
+        LaneArrow::sent(it.node, it.time, None, it.tint).with_peer(rival).hidden()
+    };
+    let hidden: Vec<LaneArrow> = old.iter().map(hide).collect();
+    lanes.arrows.extend(hidden);
 }
 
 /// What becomes of each command, and what a server forgets.

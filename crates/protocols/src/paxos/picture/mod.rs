@@ -1,7 +1,8 @@
-//! The pictures: the nodes beside the table of all ballots; the quorums as areas; and three
-//! timelines, with every message, with the requests and what answers them, or with requests alone.
+//! The pictures: the nodes beside the table of all ballots; the quorums as areas; timelines
+//! with more or fewer messages; and proposals and decisions alone.
 
 mod cards;
+mod decision;
 mod timeline;
 
 use super::Paxos;
@@ -36,8 +37,20 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         picture.has_quiet_clients = true;
         let lanes = timeline.lanes(moment, &deeds, &first_choices(choices));
-        let width = if timeline == Timeline::Duel { 820 } else { 900 };
+        let width = if timeline == Timeline::Requests { 900 } else { 820 };
         picture.stage_needed = Some([width, times(lanes.nodes.len(), 62).saturating_add(122)]);
+        (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+    } else if moment.focus == "decision" {
+        // The bars say it all.
+        for (card, (_, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
+            (card.rows, card.is_filled, card.tint) = (Vec::new(), false, Some(Tint::Plain));
+            if node.is_some_and(|node| node.chosen.is_none()) {
+                card.status = Some(Phrase::new("undecided"));
+            }
+        }
+        picture.has_quiet_clients = true;
+        let lanes = decision::lanes(moment, &deeds, &first_choices(choices));
+        picture.stage_needed = Some([700, times(lanes.nodes.len(), 62).saturating_add(100)]);
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     } else if moment.focus == "quorums" {
         let (first, second) = (moment.config.phase1_quorum, moment.config.phase2_quorum);

@@ -10,7 +10,7 @@ use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneMessages, Lanes, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -29,6 +29,8 @@ pub(super) enum Timeline {
     Requests,
     /// The same for many ballots, as the first acceptor sees them.
     Duel,
+    /// The proposals alone, and the numbers by which acceptors refuse them.
+    Numbers,
 }
 
 impl Timeline {
@@ -37,6 +39,7 @@ impl Timeline {
             "phases" => Some(Self::Phases),
             "timeline" => Some(Self::Requests),
             "duel" => Some(Self::Duel),
+            "numbers" => Some(Self::Numbers),
             _ => None,
         }
     }
@@ -58,15 +61,18 @@ impl Timeline {
             ],
             Self::Requests => &["prepare", "report", "accept"],
             Self::Duel => &["prepare", "accept"],
+            Self::Numbers => &["accept"],
         });
         if self == Self::Phases {
             lanes.bands = phases(deeds, choices.first().map(|choice| choice.time));
         }
         lanes.bands.extend(chosen_bands(choices));
-        // A ballot has the colour of the value that its proposer was asked for.
+        // A ballot has the colour of the value that its proposer was asked for, unless the colours
+        // tell the phases apart.
         let requests = latest(moment.past.requests());
         let tint_of = |node: NodeId, time: Time| {
             let request = requests.iter().rfind(|it| it.node == node && it.asked <= time);
+            let request = request.filter(|_| self != Self::Phases);
             request.map_or(Tint::Plain, |it| Tint::Of(it.args[0]))
         };
         let is_shown = |deed: &Deed| {
@@ -89,6 +95,8 @@ impl Timeline {
         let mut lanes = drawn.with(&shown, &moment.past.crashes());
         if self == Self::Duel && moment.config.backoff > Span::ZERO {
             add_waits(moment, &mut lanes);
+        } else if self == Self::Numbers {
+            lanes.events = refusals(moment);
         }
         lanes
     }
@@ -103,6 +111,15 @@ impl Timeline {
         let acceptors = if self == Self::Duel { all.start..all.start + 1 } else { all };
         [0..1, acceptors, 1..roles.proposers].into_iter().flat_map(nodes).collect()
     }
+}
+
+/// Each refused proposal, with its ballot and the higher one that was promised.
+fn refusals(moment: &Moment<'_>) -> Vec<LaneEvent> {
+    let event = |(time, node, told): PastNote| {
+        let words = Phrase::new("too-low").with("ballot", told.args[2]);
+        LaneEvent::new(node, time, Some(words.with("promised", told.args[3])), Tint::Warning)
+    };
+    latest(moment.past.notes(&[note::REFUSES_ACCEPT])).into_iter().map(event).collect()
 }
 
 /// Like replies have their words once, at the last acceptor.

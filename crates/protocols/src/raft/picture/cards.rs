@@ -6,7 +6,7 @@ use super::super::server_set_names::{server_numbers, server_ranges};
 use super::super::{
     Configuration, Disk, Entry, FollowerProgress, Leader, Node, Raft, ReadMode, show,
 };
-use super::{Focus, Moment, leases, logs, recently, saying, voters};
+use super::{Focus, Moment, leases, logs, plain, recently, saying, voters};
 use alloc::format;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
@@ -27,7 +27,7 @@ pub(super) fn card<const HAS_FOCUS: bool>(moment: &Moment<'_>, focus: Focus, me:
     if focus != Focus::Usual && view.vote_count.is_none() && has_resigned(moment, me) {
         card.status = card.status.or(node.map(|_| Phrase::new("resigned")));
     }
-    card.chip = Some((saying("term", term), Tint::Hue(term.into())));
+    card.chip = (!focus.is_plain()).then(|| (saying("term", term), Tint::Hue(term.into())));
     let votes = view.vote_count.map(|votes| Row::memory("votes", Content::Votes(votes)));
     // A vote counts once it is on disk, and only while the server knows of it.
     let vote = disk.voted_for.filter(|_| disk.current_term == term);
@@ -59,9 +59,11 @@ pub(super) fn card<const HAS_FOCUS: bool>(moment: &Moment<'_>, focus: Focus, me:
             let first = if is_reading || moment.config.check_quorum { duty } else { values(node) };
             [Some(first), Some(last_client(moment, me))]
         }
-        Focus::Terms if has_leases => [Some(values(node)), Some(duty)],
+        Focus::Terms | Focus::Leases if has_leases => [Some(values(node)), Some(duty)],
         Focus::Terms if moment.config.sabotage.stale_reads => [Some(values(node)), None],
-        Focus::Terms => [votes.or(Some(duty)), None],
+        Focus::Terms | Focus::Leases => [votes.or(Some(duty)), None],
+        Focus::Service | Focus::Copies => [Some(plain::copy(node)), None],
+        Focus::Elections | Focus::Disks | Focus::Entries | Focus::Progress => [None, None],
         Focus::Snapshots => {
             let index = saying("index", logs::log_of(storage).0.last_index());
             [Some(Row::disk("log-end", Content::plain(index))), None]

@@ -4,7 +4,7 @@
 use super::super::ReadMode;
 use super::super::protocol_info::note;
 use super::{Moment, all_servers, latest_notes, leases, number, recently, saying};
-use crate::shared::declare::lane_bars::{end_at, latest, latest_changes};
+use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, overlaps};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
@@ -110,6 +110,36 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
             bars.extend(leases::renewed(moment, *server, length, &|_| look.clone()));
         }
         lanes.bars.splice(0..0, bars);
+    }
+    lanes
+}
+
+/// The same for only as long as one promise lasts, with the times in which two servers lead.
+pub(super) fn of_leases(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = of_terms(moment);
+    lanes.window = Some(moment.config.election_timeout.min);
+    lanes.bands = overlaps(&roles(moment), "two-leaders");
+    lanes
+}
+
+/// The same without clients, and with a band for each term from its first candidate on.
+pub(super) fn of_elections(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = of_terms(moment);
+    (lanes.clients_above, lanes.bands) = (0, Vec::new());
+    let mut kinds = CANDIDACIES.to_vec();
+    kinds.push(note::BECOMES_LEADER);
+    let (mut highest, mut is_won) = (0, false);
+    for (time, _, note) in latest_changes(moment.past.notes(&kinds)) {
+        let term = term_of(&note);
+        if term > highest {
+            if let Some(last) = lanes.bands.last_mut() {
+                last.until = Some(time);
+                last.words = saying(if is_won { "term" } else { "unwon" }, highest);
+            }
+            lanes.bands.push(Band::new(time, saying("term", term), Tint::Hue(term)));
+            (highest, is_won) = (term, false);
+        }
+        is_won |= term == highest && note.kind == note::BECOMES_LEADER;
     }
     lanes
 }

@@ -65,7 +65,7 @@ pub(super) fn grid(moment: &Moment<'_>, focus: Focus) -> Grid {
         // Of a pipeline, only the next entry is counted.
         let is_counted = is_counted && (moment.config.window == 1 || index <= committed + 1);
         for (_, list) in &lists {
-            cells.push((is_counted && !list.is_empty()).then(|| logs.copies(*list, index)));
+            cells.push((is_counted && !list.is_empty()).then(|| copies(moment, *list, index)));
         }
         let mut column = Column::new(heading(moment, index), cells);
         column.line_after = (committed == index).then(|| Phrase::new("commit-line"));
@@ -173,19 +173,19 @@ impl Logs<'_> {
         log_of(self.moment.storages.get(sender?.index())?).0.entry(index)?;
         Some(Cell::new(Phrase::new("held-back"), Tint::Warning, false))
     }
+}
 
-    /// How many of these voters have the same entry at an index on their disks, at most.
-    fn copies(&self, voters: ServerSet, index: u64) -> Cell {
-        let storages = || voters.iter().filter_map(|it| self.moment.storages.get(it.index()));
-        let terms = || storages().filter_map(|it| saved_term(it, index));
-        let same = |term| terms().filter(|it| *it == term || *it == 0).count();
-        let count = terms().map(same).max().unwrap_or(0) as u64;
-        let is_majority = count >= majority(voters.count()).into();
-        let text = saying("share", count).with("whole", voters.count());
-        let mut cell = Cell::new(text, if is_majority { Tint::Good } else { Tint::Warning }, false);
-        cell.above = Some(Phrase::new(if is_majority { "majority" } else { "too-few" }));
-        cell
-    }
+/// How many of these voters have the same entry at an index on their disks, at most.
+pub(super) fn copies(moment: &Moment<'_>, voters: ServerSet, index: u64) -> Cell {
+    let storages = || voters.iter().filter_map(|it| moment.storages.get(it.index()));
+    let terms = || storages().filter_map(|it| saved_term(it, index));
+    let same = |term| terms().filter(|it| *it == term || *it == 0).count();
+    let count = terms().map(same).max().unwrap_or(0) as u64;
+    let is_majority = count >= majority(voters.count()).into();
+    let text = saying("share", count).with("whole", voters.count());
+    let mut cell = Cell::new(text, if is_majority { Tint::Good } else { Tint::Warning }, false);
+    cell.above = Some(Phrase::new(if is_majority { "majority" } else { "too-few" }));
+    cell
 }
 
 /// The term of the entry at an index on a server's disk; 0 if a snapshot has replaced it.

@@ -3,9 +3,11 @@
 
 mod ballots;
 mod cards;
+mod disks;
 mod history;
 mod leases;
 mod logs;
+mod plain;
 mod voters;
 
 use super::{Config, Raft};
@@ -34,6 +36,20 @@ enum Focus {
     Latency,
     Terms,
     Snapshots,
+    Leases,
+    Elections,
+    Disks,
+    Service,
+    Copies,
+    Entries,
+    Progress,
+}
+
+impl Focus {
+    /// Whether it leaves out the terms.
+    fn is_plain(self) -> bool {
+        matches!(self, Self::Service | Self::Copies | Self::Entries | Self::Progress)
+    }
 }
 
 /// Without `HAS_FOCUS` it is the usual picture, and the compiler leaves out the others.
@@ -49,18 +65,26 @@ pub(super) fn illustrate<const HAS_FOCUS: bool>(moment: &Moment<'_>) -> Illustra
         "latency" => Focus::Latency,
         "terms" => Focus::Terms,
         "snapshots" => Focus::Snapshots,
+        "leases" => Focus::Leases,
+        "elections" => Focus::Elections,
+        "disks" => Focus::Disks,
+        "service" => Focus::Service,
+        "copies" => Focus::Copies,
+        "entries" => Focus::Entries,
+        "progress" => Focus::Progress,
         _ => Focus::Usual,
     };
     let mut picture = Illustration::default();
     for member in moment.members {
         picture.cards.push(cards::card::<HAS_FOCUS>(moment, focus, member.id));
     }
-    picture.hue_field = Some("term");
+    picture.hue_field = (!focus.is_plain()).then_some("term");
     picture.has_much_traffic = focus != Focus::Usual;
-    picture.has_quiet_clients = focus == Focus::Snapshots;
+    picture.has_quiet_clients =
+        focus.is_plain() || matches!(focus, Focus::Snapshots | Focus::Elections);
     // The links stay where it matters who can reach whom.
-    picture.traces = (!matches!(focus, Focus::Usual | Focus::Votes)).then(Vec::new);
-    picture.figure = (count <= SERVERS_MAX).then(|| match focus {
+    picture.traces = (!matches!(focus, Focus::Usual | Focus::Votes | Focus::Copies)).then(Vec::new);
+    picture.figure = (count <= SERVERS_MAX && focus != Focus::Copies).then(|| match focus {
         Focus::Usual | Focus::Logs | Focus::Members | Focus::Joining => {
             Figure::Grid(logs::grid(moment, focus))
         }
@@ -69,12 +93,20 @@ pub(super) fn illustrate<const HAS_FOCUS: bool>(moment: &Moment<'_>) -> Illustra
         Focus::Latency => Figure::Lanes(history::of_latency(moment)),
         Focus::Terms => Figure::Lanes(history::of_terms(moment)),
         Focus::Snapshots => Figure::Lanes(history::of_snapshots(moment)),
+        Focus::Leases => Figure::Lanes(history::of_leases(moment)),
+        Focus::Elections => Figure::Lanes(history::of_elections(moment)),
+        Focus::Disks => Figure::Lanes(disks::lanes(moment)),
+        Focus::Service | Focus::Copies => Figure::Lanes(plain::outside()),
+        Focus::Entries => Figure::Grid(plain::entries(moment)),
+        Focus::Progress => Figure::Chart(plain::progress(moment)),
     });
     let (place, needed) = stage(focus, count);
     picture.figure_place = place;
     picture.stage_needed = (count <= 5).then_some(needed);
     if matches!(focus, Focus::Members | Focus::Joining) {
         picture.regions = voters::regions(moment);
+    } else if focus == Focus::Service {
+        picture.regions.push(plain::service(moment));
     }
     let places = if HAS_FOCUS { places(moment, focus) } else { &[] };
     if !places.is_empty() {
@@ -96,7 +128,13 @@ fn stage(focus: Focus, servers: usize) -> (FigurePlace, [u16; 2]) {
         (Focus::Joining, _) => (FigurePlace::Below(45), [880, 520]),
         (Focus::Clients, _) => (FigurePlace::Below(24), [820, 500]),
         (Focus::Latency, _) => (FigurePlace::Below(20), [820, 500]),
-        (Focus::Terms | Focus::Snapshots, _) => (FigurePlace::Alone, [820, 480]),
+        (Focus::Terms | Focus::Snapshots | Focus::Leases, _) => (FigurePlace::Alone, [820, 480]),
+        (Focus::Elections | Focus::Disks, _) => (FigurePlace::Alone, [780, 440]),
+        (Focus::Service, _) => (FigurePlace::Below(22), [740, 480]),
+        (Focus::Copies, _) => (FigurePlace::Beside, [700, 420]),
+        (Focus::Entries, ..=3) => (FigurePlace::Below(64), [760, 460]),
+        (Focus::Entries, _) => (FigurePlace::Right(58), [820, 480]),
+        (Focus::Progress, _) => (FigurePlace::Right(48), [860, 500]),
     }
 }
 
@@ -105,7 +143,9 @@ fn stage(focus: Focus, servers: usize) -> (FigurePlace, [u16; 2]) {
 fn places(moment: &Moment<'_>, focus: Focus) -> &'static [[u8; 2]] {
     let Config { group, joint, .. } = *moment.config;
     match (focus, moment.members.len()) {
-        (Focus::Logs, 3) => &[[0, 0], [2, 0], [1, 1]],
+        (Focus::Logs | Focus::Entries, 3) => &[[0, 0], [2, 0], [1, 1]],
+        (Focus::Service | Focus::Entries, 5) => &[[2, 1], [0, 0], [0, 2], [4, 0], [4, 2]],
+        (Focus::Copies, 5) => &[[0, 1], [0, 5], [5, 1], [5, 5], [8, 1]],
         (Focus::Latency, 5) => &[[0, 0], [0, 5], [2, 2], [2, 5], [5, 0]],
         (Focus::Members, 3) if group == 2 => &[[0, 0], [0, 1], [1, 1]],
         (Focus::Members, 3) => &[[0, 0], [1, 0], [1, 1]],
