@@ -8,6 +8,7 @@ mod picture_kit;
 mod words;
 
 use faultline_catalogue::{Catalogue, Entry};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 use words::rerun_if_changed;
@@ -36,6 +37,7 @@ fn main() {
         let file = [here.join(folder).join("en.ftl")];
         messages.extend(words::read(&file, is_title));
         write(&format!("{id}.txt"), words::write(&words::read(&file, |_| true)));
+        write(&format!("{id}-later.txt"), String::new());
     }
     write("words.txt", words::write(&messages));
     // The texts of premises are loaded with the code that draws them.
@@ -45,7 +47,9 @@ fn main() {
         let mut messages = words::read(&[words_of(id)], |_| true);
         premises.extend(messages.clone().into_iter().filter(|it| is_premise(&it.0)));
         messages.retain(|id, _| !is_premise(id));
+        let later = take_later(&mut messages, &words_of(id));
         write(&format!("{id}.txt"), words::write(&messages));
+        write(&format!("{id}-later.txt"), words::write(&later));
     }
     write("premise.txt", words::write(&premises));
     // Only the page loads its protocols in chunks; every other program has them all.
@@ -66,6 +70,16 @@ fn main() {
         "random_runs.rs",
         list("RandomRunHooks", ids.iter().map(String::as_str), |_| "()".to_owned()),
     );
+}
+
+/// Below this line of a protocol's texts stand those that its usual picture does not need.
+const LATER_HEADING: &str = "\n## Only in the other pictures\n";
+
+/// Takes these out of the messages of a file, since the first load of the page does without them.
+fn take_later(messages: &mut BTreeMap<String, String>, file: &Path) -> BTreeMap<String, String> {
+    let text = fs::read_to_string(file).unwrap_or_default().replace('\r', "");
+    let lines = text.split_once(LATER_HEADING).map_or("", |it| it.1).lines();
+    lines.filter_map(|line| messages.remove_entry(line.split_once(" =")?.0)).collect()
 }
 
 /// The source of a list with an entry for each of these protocols.
@@ -103,8 +117,9 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
             ),
         };
         statics += &format!(
-            "static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| \
-             table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"))));\n"
+            "static {name}_TEXT: &str = include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"));\n\
+             static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| joined({name}_TEXT, \
+             include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}-later.txt\"))));\n"
         );
         statics += &picture_kit::source(&name, &folder, false);
         let illustrator = (in_chunks && !is_guest).then(|| format!("Illustrator::of::<{this}>()"));
@@ -113,6 +128,10 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
             false => format!("Some(&{name})"),
             true if id == ids[0] => {
                 statics += &picture_kit::source("FIRST", &folder, true);
+                statics += &format!(
+                    "static FIRST_WORDS: LazyLock<MessageTable> = \
+                     LazyLock::new(|| table({name}_TEXT));\n"
+                );
                 statics += &bundle("FIRST", &name, &scenario_texts(&scenarios, 1), None);
                 "Some(&FIRST)".to_owned()
             }
@@ -147,7 +166,7 @@ fn bundle(name: &str, protocol: &str, scenarios: &str, illustrator: Option<Strin
         illustrator.map_or("None".to_owned(), |it| format!("Some(faultline_sim::{it})"));
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{protocol}_WORDS, picture_kit: &{name}_KIT, illustrator: {illustrator}, \
+         words: &{name}_WORDS, picture_kit: &{name}_KIT, illustrator: {illustrator}, \
          scenarios: &[{scenarios}] }};\n"
     )
 }

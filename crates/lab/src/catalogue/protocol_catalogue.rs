@@ -74,6 +74,15 @@ impl LoadableProtocol {
     }
 }
 
+/// The messages of two compiled texts as one table. The second has few.
+fn joined(text: &'static str, later: &'static str) -> MessageTable {
+    let mut messages = table(text);
+    for message in table(later) {
+        messages.insert(messages.partition_point(|it| it.0 < message.0), message);
+    }
+    messages
+}
+
 // The build script writes the static `CATALOGUE`, and the function `fetch`, which loads a chunk.
 include!(concat!(env!("OUT_DIR"), "/catalogue.rs"));
 
