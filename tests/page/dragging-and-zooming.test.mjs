@@ -204,3 +204,25 @@ test("a line between two lanes partitions the network although others are set as
   await user.stroke(middle, shifted(middle, 120, 0));
   assert.match((await user.events()).at(-1), /The network splits: Router on one side/);
 });
+
+test("on a phone and in a low frame the buttons cover neither picture nor tools", async (t) => {
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+  const low = { viewport: { width: 800, height: 400 }, query: "embed=1&autoplay=0", story: true };
+  // The network is split, so Heal is among the tools.
+  const fragment = `${scenarioFragment("leader-cut-off")}&t=400000`;
+  for (const profile of [phone, low]) {
+    const { page, pageErrors } = await open(t, { ...profile, fragment });
+    await page.locator(".scene").hover();
+    await page.locator(".focus-choice").waitFor();
+    const boxes = (selector) => page.locator(selector).evaluateAll((all) =>
+      all.map((it) => it.getBoundingClientRect().toJSON()).filter((it) => it.width > 0));
+    const others = await boxes(".scene, .tool");
+    assert.equal(others.length, 6);
+    for (const button of await boxes(".zoom-buttons > *")) {
+      const covers = (it) => Math.min(it.right, button.right) > Math.max(it.left, button.left)
+        && Math.min(it.bottom, button.bottom) > Math.max(it.top, button.top);
+      assert.deepEqual(others.filter(covers), [], JSON.stringify(button));
+    }
+    assert.deepEqual(pageErrors, []);
+  }
+});
