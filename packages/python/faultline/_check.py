@@ -4,14 +4,13 @@ import hashlib
 import json
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import closing
 from dataclasses import dataclass, field, fields
 from functools import partial
 from itertools import takewhile
 from typing import Any, Literal
 
 from . import _results_file
-from ._parts import Client, Progress, part_count, reporter, run_parts, thread_flags
+from ._parts import Client, Progress, part_count, run_and_save
 from ._program import (
     Call,
     FaultlineError,
@@ -94,25 +93,34 @@ def check(
     done, end = len(wanted) - sum(map(len, parts)), min(map(_end, records), default=math.inf)
     # The seeds before a failure are still checked, and no part is begun after it.
     needed = takewhile(lambda part: part.start < end, parts)
-    results = run_parts(partial(_run_seeds, call, key, thread_flags(client)), needed, client)
-    with closing(results), reporter(progress, len(wanted), "seeds") as report:
-        report(done)
-        for record in results:
-            _results_file.append(out, [record])
-            records.append(record)
-            end = min(end, _end(record))
-            done += record["last_seed"] - record["first_seed"] + 1
-            report(done)
+
+    def take(new: list[Record]) -> int:
+        nonlocal end
+        records.extend(new)
+        end = min(end, *map(_end, new))
+        return sum(record["last_seed"] - record["first_seed"] + 1 for record in new)
+
+    run_and_save(
+        partial(_run_seeds, call, key),
+        needed,
+        take,
+        done=done,
+        total=len(wanted),
+        unit="seeds",
+        client=client,
+        out=out,
+        progress=progress,
+    )
     return _result([record for record in records if record["first_seed"] <= end])
 
 
-def _run_seeds(call: Call, key: str, more: list[str], seeds: range) -> Record:
+def _run_seeds(call: Call, key: str, more: list[str], seeds: range) -> list[Record]:
     record = {"key": key, **json.loads(call.run(*more, seeds_flag(seeds)))}
     # The program stops at a failure, though other cores may have gone beyond it.
     record["last_seed"] = min(record["last_seed"], _end(record))
     if (record["undecided_seed"] or 0) > record["last_seed"]:
         record["undecided_seed"] = None
-    return record
+    return [record]
 
 
 def _end(record: Record) -> float:

@@ -1,4 +1,4 @@
-"""Runs the parts of a sweep or a search, here or on Dask, and shows the progress.
+"""Runs the parts of a sweep or a search, here or on Dask, saves them, and shows the progress.
 
 Dask decides where a part runs, and runs it again if its worker is lost.
 """
@@ -8,9 +8,13 @@ import os
 import sys
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from concurrent.futures import FIRST_COMPLETED, Executor, Future, wait
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
+from functools import partial
 from itertools import islice
 from typing import Protocol, TypeAlias, TypeVar
+
+from . import _results_file
+from ._results_file import FileName, Record
 
 Part = TypeVar("Part")
 Result = TypeVar("Result")
@@ -48,12 +52,34 @@ def part_count(runs: int, client: Client | None) -> int:
     return max(1, count, math.ceil(runs / RUNS_OF_A_PART_MAX))
 
 
-def thread_flags(client: Client | None) -> list[str]:
-    """Dask starts a part for each core, so there a part takes one."""
-    return [] if client is None else ["--threads=1"]
+def run_and_save(
+    work: Callable[[list[str], Part], list[Record]],
+    parts: Iterable[Part],
+    take: Callable[[list[Record]], int],
+    *,
+    done: int,
+    total: int,
+    unit: str,
+    client: Client | None,
+    out: FileName | None,
+    progress: Progress,
+) -> None:
+    """Calls `work` with more flags for the program and with each part, and saves its records.
+
+    `take` is given them once they are saved, and returns how much they add to `done`.
+    """
+    # Dask starts a part for each core, so there a part takes one.
+    more = [] if client is None else ["--threads=1"]
+    results = _run_parts(partial(work, more), parts, client)
+    with closing(results), _reporter(progress, total, unit) as report:
+        report(done)
+        for records in results:
+            _results_file.append(out, records)
+            done += take(records)
+            report(done)
 
 
-def run_parts(
+def _run_parts(
     work: Callable[[Part], Result], parts: Iterable[Part], client: Client | None
 ) -> Generator[Result, None, None]:
     """Gives each result once, as it comes. Closing the generator cancels the rest.
@@ -83,7 +109,7 @@ def _waiting_max(client: Client) -> int:
 
 
 @contextmanager
-def reporter(progress: Progress, total: int, unit: str) -> Iterator[Callable[[int], object]]:
+def _reporter(progress: Progress, total: int, unit: str) -> Iterator[Callable[[int], object]]:
     """A function to call with how much is done. A log gets a line for each tenth."""
     if not isinstance(progress, bool):
         yield lambda done: progress(done, total)

@@ -1,14 +1,13 @@
 """`faultline sweep`, in shards."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import closing
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Literal, TypeAlias
 
 from . import _results_file
-from ._parts import Client, Progress, part_count, reporter, run_parts, thread_flags
+from ._parts import Client, Progress, part_count, run_and_save
 from ._program import (
     Call,
     FaultlineError,
@@ -62,14 +61,24 @@ def sweep(
         for index in range(count)
         if not missing.isdisjoint(keys[index::count])
     ]
-    results = run_parts(partial(_run_shard, call, thread_flags(client)), shards, client)
-    with closing(results), reporter(progress, len(keys), "runs") as report:
-        report(len(keys) - len(missing))
-        for records in results:
-            _results_file.append(out, records)
-            known.update((record["key"], record) for record in records)
-            missing.difference_update(record["key"] for record in records)
-            report(len(keys) - len(missing))
+
+    def take(records: list[Record]) -> int:
+        before = len(missing)
+        known.update((record["key"], record) for record in records)
+        missing.difference_update(record["key"] for record in records)
+        return before - len(missing)
+
+    run_and_save(
+        partial(_run_shard, call),
+        shards,
+        take,
+        done=len(keys) - len(missing),
+        total=len(keys),
+        unit="runs",
+        client=client,
+        out=out,
+        progress=progress,
+    )
     if missing:
         raise FaultlineError("the workers have computed other runs: they have another program")
     return [_flat(known[key], names) for key in keys]
