@@ -118,7 +118,8 @@ impl Item {
         let original = item.own_scenario().and_then(|own| {
             identity::original(own).filter(|(_, original)| shown(original) == shown(own))
         });
-        original.map_or(Ok(item), |(name, _)| Self::story(&name))
+        // The scenarios of a guest are in no list, and are carried.
+        Ok(original.and_then(|(name, _)| Self::story(&name).ok()).unwrap_or(item))
     }
 
     /// What a link opens: a story, a concept, or a scenario, whose

@@ -6,8 +6,9 @@
 use serde_json::Value;
 
 /// The keys of a scenario that decide its run, beside its inputs. Its end is not among them.
-const RUN_KEYS: [&str; 9] =
-    ["protocol", "seed", "rng", "time", "slice_us", "config", "network", "load", "disks"];
+const RUN_KEYS: [&str; 10] = [
+    "protocol", "seed", "rng", "time", "slice_us", "config", "network", "load", "disks", "program",
+];
 /// The keys of a task that decide what solves it, beside its time.
 const TASK_KEYS: [&str; 3] = ["goal", "using", "interventions_max"];
 

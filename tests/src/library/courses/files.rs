@@ -130,6 +130,15 @@ fn only_its_title_and_its_run_change_the_key_of_an_own_story() {
     }
 }
 
+#[test]
+fn a_run_of_a_program_is_carried_and_known_by_its_program() {
+    let start = link::decode("p=code").expect("it is sound");
+    let other = Scenario { program: start.program.clone() + "\nnode.main();", ..start.clone() };
+    let [one, other] = [start, other].map(|it| Item::story_or_own(it).expect("it is sound"));
+    assert!(one.kind() == ItemKind::Own && one.key() != other.key());
+    assert_eq!(Item::from_link(&one.link()).as_ref().map(Item::key), Ok(one.key()));
+}
+
 fn course_with(item: &serde_json::Value) -> Course {
     read(&json!({ "title": "T", "items": [item] }).to_string()).expect("it is sound")
 }
