@@ -52,6 +52,9 @@ use transcript::Transcript;
 /// The newest version of the engine: of its library, and of the fuel that a call uses.
 pub const ENGINE: u32 = 1;
 
+/// The property that the verdict is about, among [`ProtocolInfo::properties`].
+pub const RIGHT_REPLIES: u8 = protocol_info::property::RIGHT_REPLIES;
+
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Code;

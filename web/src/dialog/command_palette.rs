@@ -258,7 +258,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         let action = UserAction::Select(Some(Selection::Node(node.id)));
         let name = words::say("page-find-select", &name);
         // A node with a name is found by its id as well.
-        let words = Searchable::new(&node.id.to_string(), &name, "", "");
+        let words = Searchable::new(&lab.read(|it| it.short_name(node.id)), &name, "", "");
         PaletteEntry { words, ..PaletteEntry::new(name, action) }
     });
     let conditions = if editable { lab.read(Session::stop_conditions) } else { Vec::new() };

@@ -6,7 +6,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::{ClientOperation, Linearizability, OperationResult};
+use faultline_lab::{ClientOperation, Linearizability, OperationResult, Party};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -39,7 +39,10 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
     // A client that does not wait for its answers has a row for each operation at a time.
     let mut rows: Vec<(String, Vec<&ClientOperation>)> = Vec::new();
     for operation in &operations {
-        let client = operation.client.to_string();
+        let client = match operation.client {
+            Party::Node(node) => props.lab.read(|session| session.short_name(node)),
+            Party::Client(client) => client.to_string(),
+        };
         let is_free = |row: &&mut (String, Vec<&ClientOperation>)| {
             let last = row.1.last().and_then(|last| last.until);
             row.0 == client && last.is_some_and(|until| until <= operation.from)

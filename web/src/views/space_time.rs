@@ -196,7 +196,11 @@ impl SpaceTimeDiagram {
         let name = |node: usize| {
             let y = scale.y(node);
             let class = (selected == Some(node)).then_some("selected");
-            let (id, name) = (NodeId(node as u32).to_string(), called.of(NodeId(node as u32)));
+            let node = NodeId(node as u32);
+            let (mut id, name) = (props.lab.read(|it| it.short_name(node)), called.of(node));
+            if id != node.to_string() && id.len() > "n100".len() {
+                id.clear();
+            }
             // A name has no space before its line, and stands above it.
             let above = (name != id && gap >= 24.0).then(|| {
                 html! { <text class="name" x="14" y={number(y - 9.0)}>{ name }</text> }

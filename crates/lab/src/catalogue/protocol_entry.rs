@@ -41,6 +41,8 @@ pub(crate) struct ProtocolEntry {
     pub(crate) sample_reads: fn() -> Option<u64>,
     /// For a protocol outside the catalogue: its hooks, in a type that only scenarios know.
     pub(crate) guest: Option<&'static (dyn Any + Sync)>,
+    /// What finds the events that show a violation, in a type that only runs know.
+    pub(crate) evidence: Option<&'static (dyn Any + Sync)>,
 }
 
 impl ProtocolEntry {
@@ -70,12 +72,18 @@ impl ProtocolEntry {
             },
             sample_reads: sample_reads::<P>,
             guest: None,
+            evidence: None,
         }
     }
 
     /// A protocol outside the catalogue, whose worlds these hooks make.
     pub(crate) const fn guest<P: Protocol>(hooks: &'static (dyn Any + Sync)) -> Self {
         Self { guest: Some(hooks), ..Self::of::<P>(|_| Err("its knobs do not determine a world")) }
+    }
+
+    /// The same protocol, whose violations are found long after the events that show them.
+    pub(crate) const fn with_evidence(self, evidence: &'static (dyn Any + Sync)) -> Self {
+        Self { evidence: Some(evidence), ..self }
     }
 
     /// What a request says, as a scenario writes it.

@@ -1,7 +1,8 @@
 //! The hooks through which the rest of the lab reaches the protocol.
 
-use super::{node_names, random_faults};
+use super::{node_names, random_faults, report};
 use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::run::causes::Evidence;
 use crate::scenario::guest::Guest;
 use crate::scenario::protocol_parts::invalid_config;
 use crate::{Error, Scenario};
@@ -10,7 +11,10 @@ use faultline_code::{Code, Config, Disk, ENGINE};
 use faultline_sim::{ErasedValue, World};
 use faultline_worlds::WorldConfig;
 
-pub(crate) static PROTOCOL: ProtocolEntry = ProtocolEntry::guest::<Code>(&HOOKS);
+pub(crate) static PROTOCOL: ProtocolEntry =
+    ProtocolEntry::guest::<Code>(&HOOKS).with_evidence(&EVIDENCE);
+
+static EVIDENCE: Evidence = Evidence(report::evidence);
 
 static HOOKS: Guest = Guest {
     members,

@@ -7,7 +7,7 @@ use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::{ScenarioRun, too_long};
 use crate::session::TICK_EVENTS;
 use crate::{Error, HeadlessRun, Scenario, Session};
-use faultline_code::{Code, Config};
+use faultline_code::{Code, Config, RIGHT_REPLIES};
 use faultline_foreign::{Fault, Operation, Validity, Workload};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Progress, Record};
@@ -118,6 +118,20 @@ impl Checker {
 
 pub(super) fn no_program() -> Error {
     Error::new("the scenario has no program")
+}
+
+/// The events that show what the verdict says first about the replies: the reply, the one that it
+/// contradicts, and the message that was missed, each with its sending.
+pub(super) fn evidence(play: &ScenarioRun, violation: &Record) -> Vec<u32> {
+    let log = play.run.log();
+    let is_verdict = violation.subkind() == RIGHT_REPLIES;
+    let findings = is_verdict.then(|| of_play(play)).flatten().map_or(Vec::new(), |it| it.findings);
+    let Some(finding) = findings.iter().find(|it| it.fault != Fault::Failed) else {
+        return Vec::new();
+    };
+    let others = [finding.contradicts, finding.missed].into_iter().flatten().map(|it| it.0);
+    let with_cause = |event| [Some(event), log.get(event).and_then(Record::caused_by)];
+    others.chain([finding.event]).flat_map(with_cause).flatten().collect()
 }
 
 fn of_play(play: &ScenarioRun) -> Option<Report> {

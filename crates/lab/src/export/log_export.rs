@@ -63,6 +63,13 @@ impl Session {
         // The vector clock of each event, and that of the newest event of each node.
         let mut clocks: Vec<(u32, Vec<u32>)> = vec![];
         let mut newest = vec![vec![0; self.nodes()]; self.nodes()];
+        // The name of a host has no space, and stands in JSON.
+        let is_plain = |it: char| it.is_ascii_alphanumeric() || it == '-';
+        let host = |node: NodeId| match self.short_name(node) {
+            name if name.chars().all(is_plain) => name,
+            name => format!("{}_{node}", name.replace(|it| !is_plain(it), "_")),
+        };
+        let hosts: Vec<String> = (0..).map(NodeId).take(self.nodes()).map(host).collect();
         for row in self.exported_events() {
             let Some(node) = row.node else { continue };
             let mut clock = newest[node.index()].clone();
@@ -73,15 +80,15 @@ impl Session {
                 }
             }
             clock[node.index()] += 1;
-            let parts: Vec<String> = (0..)
-                .map(NodeId)
+            let parts: Vec<String> = hosts
+                .iter()
                 .zip(&clock)
                 .filter(|(_, count)| **count > 0)
-                .map(|(node, count)| ["\"", &node.to_string(), "\":", &count.to_string()].concat())
+                .map(|(host, count)| ["\"", host, "\":", &count.to_string()].concat())
                 .collect();
             let event = plain_line(&row.text);
             text.push_str(
-                &[&node.to_string(), " {", &parts.join(","), "}\n", &event, "\n"].concat(),
+                &[&hosts[node.index()], " {", &parts.join(","), "}\n", &event, "\n"].concat(),
             );
             newest[node.index()].clone_from(&clock);
             clocks.push((row.event, clock));

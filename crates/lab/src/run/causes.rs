@@ -2,8 +2,10 @@
 
 use crate::base::panels_and_rows::{EventRow, MarkLevel};
 use crate::run::event_text::EventFormatter;
+use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, Value};
 use faultline_sim::{EventKind, Input, Record};
+use std::any::Any;
 
 /// How many events are searched for causes.
 const CAUSES_READ_MAX: usize = 20_000;
@@ -14,6 +16,9 @@ const REPLIES_MAX: usize = 8;
 /// How many of its own causes are shown for a violation, with itself, and how many faults.
 const VIOLATION_CAUSES_MAX: usize = 3;
 const FAULTS_MAX: u32 = 2;
+
+/// Finds the events that show a violation, if these are not its own causes.
+pub(crate) struct Evidence(pub(crate) fn(&ScenarioRun, &Record) -> Vec<u32>);
 
 impl EventFormatter<'_> {
     /// The event, its cause, the cause of that, and so on; at most `max` rows. What repeats itself,
@@ -28,7 +33,14 @@ impl EventFormatter<'_> {
         let chain =
             chain.flat_map(|cause| [vec![cause], self.other_replies(event, cause)].concat());
         let violation = log.get(event).filter(|record| record.kind() == EventKind::Broken);
-        let most = if violation.is_some() { VIOLATION_CAUSES_MAX } else { max };
+        let finder =
+            self.play.protocol.evidence.and_then(|it| <dyn Any>::downcast_ref::<Evidence>(it));
+        let evidence = violation.zip(finder).map_or(Vec::new(), |(it, by)| by.0(self.play, it));
+        let most = match violation {
+            Some(_) if evidence.is_empty() => VIOLATION_CAUSES_MAX,
+            Some(_) => 1,
+            None => max,
+        };
         let background = violation
             .into_iter()
             .flat_map(|it| [self.votes_before(event), self.background(event, it)].concat());
@@ -41,7 +53,7 @@ impl EventFormatter<'_> {
                 rows.push(row);
             }
         }
-        for row in background.filter_map(|event| self.row(event)) {
+        for row in background.chain(evidence).filter_map(|event| self.row(event)) {
             if rows.iter().all(|known| known.event != row.event) {
                 rows.push(row);
             }

@@ -42,6 +42,7 @@ impl Expectation {
                     _ => fields.map(|found| event_text::value(about, found.value)).collect(),
                 };
                 let found = if found.is_empty() { "not there".into() } else { found.join(", ") };
+                let node = play.short_name(node);
                 Some(format!("at {} s {field} of {node} is {found}, not {value}", self.at_us))
             }
         }

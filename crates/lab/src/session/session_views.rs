@@ -97,6 +97,13 @@ impl Session {
         self.names().all().to_vec()
     }
 
+    /// The id of a node, or its name in a run that has no use for the ids of the lab: a user's
+    /// program counts its nodes from `n0`.
+    #[must_use]
+    pub fn short_name(&self, node: NodeId) -> String {
+        self.branch_run().play.short_name(node)
+    }
+
     pub(crate) fn names(&self) -> &NodeNames {
         self.branch_run().play.names()
     }

@@ -121,6 +121,7 @@ fn a_message_has_its_words_its_body_and_its_line() {
     let words = format!("gossip {}", value.trim_end_matches('}'));
     let [from, to] = [message.name.from, message.name.to].map(|node| node.index());
     assert_eq!(text_of(&session, sent), format!("n{from} sends “{words}” to n{to}."));
+    assert!(session.shiviz().contains("\nn0 {\"n0\":1}\nn0 starts"), "{}", session.shiviz());
     assert_eq!(panel.title, format!("{words}, n{from} → n{to}"));
     assert_eq!((&panel.fields[1].value, code::line_of(&session, sent)), (&body, Some(SEND_LINE)));
 }

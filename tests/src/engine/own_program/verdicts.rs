@@ -74,6 +74,10 @@ fn a_finding_leads_to_the_reply_that_shows_it_and_to_the_one_it_contradicts() {
         assert!(text_of(&session, earlier).contains("_ok") && moment.time < finding.moment.time);
     }
     assert_eq!(report.findings.len(), 3);
+    let violation = session.properties().remove(1).broken.expect("the replies are wrong");
+    let why: Vec<String> = session.why(violation.event).into_iter().map(|row| row.text).collect();
+    let told = ["n0 sends “read_ok [", "n0 does not receive “gossip [", "_ok”", "splits"];
+    assert!(told.iter().all(|words| why.iter().any(|row| row.contains(words))), "{why:#?}");
     assert!(report.summary.contains(" s: n0 does not receive “gossip ["), "{}", report.summary);
 }
 

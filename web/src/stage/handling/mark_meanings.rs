@@ -25,7 +25,7 @@ pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Me
             let part = is_card.then(|| part_at(session.protocol(), node, &names, mark, point));
             part.flatten().or_else(|| {
                 let [role, meaning] = role(node);
-                let (name, is_named) = (names.of(id), names.of(id) != id.to_string());
+                let (name, is_named) = (names.of(id), names.of(id) != session.short_name(id));
                 let says_more = (is_named || !is_card) && !name.eq_ignore_ascii_case(&role);
                 Some([if says_more { [name, role].join(" · ") } else { role }, meaning])
             })
