@@ -22,7 +22,7 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 /// Of the module that is made. Another module may use other fuel, and so change stored runs. It is
 /// also why `src/native.rs` need not validate the module: browsers do that in the tests.
-const MODULE_SHA256: &str = "";
+const MODULE_SHA256: &str = "33e0fba4fed1ad1863e9c8d0326ed33bdd1cd85d4222b230dc0adf7719417097";
 
 fn main() -> ExitCode {
     println!("cargo::rerun-if-changed=build.rs");
@@ -42,7 +42,7 @@ fn write_module() -> Result<()> {
         None => Vec::new(),
     };
     let found = sha256(&module);
-    if !module.is_empty() && found != MODULE_SHA256 && !MODULE_SHA256.is_empty() {
+    if !module.is_empty() && found != MODULE_SHA256 {
         return Err(format!("the engine's module has changed: its SHA-256 is {found}").into());
     }
     Ok(fs::write(out.join("engine.wasm"), module)?)

@@ -91,7 +91,7 @@ function writePacked(folder, { packed }) {
 
 /**
  * What is kept after a visit without being asked for: all that belongs to the first protocol's
- * page. Other protocols, swarms, the editor and the pages of concepts are kept when they are opened.
+ * page. Other protocols, swarms, editor, engine and concepts are kept when they are opened.
  * @type {(bytes: Record<string, number>, chunks: string) => string[]}
  */
 function basicFiles(bytes, chunks) {

@@ -94,6 +94,7 @@ const COMMANDS: [&str; 14] = [
 /// Runs the command that the arguments of the program name.
 #[must_use]
 pub fn main() -> ExitCode {
+    faultline_lab::code::set_host(faultline_engine::host);
     let mut out = Out::new();
     let ended = dispatch(&mut Parser::from_env(), &mut out).and_then(|exit| out.end(exit));
     match ended {

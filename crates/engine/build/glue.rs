@@ -1,7 +1,7 @@
 //! The functions that the module gains: one for each import, one that grows the memory, and `run`.
 
 use crate::Result;
-use crate::abi::{CALLBACKS, Entry, FUEL_RESERVE, MEMORY_PAGES_MAX, PAGE_BYTES, cause};
+use crate::abi::{CALLBACKS, Entry, MEMORY_BYTES_MAX, PAGE_BYTES, cause};
 use crate::rewrite::Original;
 use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, ValType};
 
@@ -27,10 +27,9 @@ const BAD_FILE: i32 = 8;
 
 const WORD: MemArg = MemArg { offset: 0, align: 2, memory_index: 0 };
 
-const EXPORTS: [(Entry, &str); 23] = [
+const EXPORTS: [(Entry, &str); 22] = [
     (Entry::Initialize, "_initialize"),
     (Entry::NewRuntime, "qjs_init"),
-    (Entry::WatchFuel, "qjs_set_interrupt_handler"),
     (Entry::WatchRejections, "qjs_set_promise_rejection_handler"),
     (Entry::SetStackSize, "qjs_set_max_stack_size"),
     (Entry::Allocate, "wasm_malloc"),
@@ -62,9 +61,6 @@ pub(crate) fn instead_of_import(name: &str, original: &Original<'_>) -> Result<F
     let mut function = Function::new([]);
     let mut code = function.instructions();
     match name {
-        "host_interrupt" => {
-            code.global_get(global::FUEL).i32_const(FUEL_RESERVE as i32).i32_lt_s();
-        }
         // The library's `halt` is the only function of the host.
         "host_call" => trap(&mut code, cause::HALT),
         "host_promise_rejection" => report_rejection(&mut code, original)?,
@@ -74,7 +70,10 @@ pub(crate) fn instead_of_import(name: &str, original: &Original<'_>) -> Result<F
             code.global_get(global::NOW_US).i64_add().i64_const(1000).i64_mul();
             code.i64_store(WORD).i32_const(0);
         }
-        "host_get_timezone_offset" | "host_module_normalize" | "host_module_load" => {
+        "host_get_timezone_offset"
+        | "host_interrupt"
+        | "host_module_normalize"
+        | "host_module_load" => {
             code.i32_const(0);
         }
         "fd_close" | "fd_fdstat_get" | "fd_seek" | "fd_write" | "random_get" => {
@@ -106,7 +105,7 @@ pub(crate) fn grow() -> Function {
     let mut function = Function::new([(1, ValType::I32)]);
     let mut code = function.instructions();
     code.global_get(global::PAGES).local_get(added).i32_add().local_tee(wanted);
-    code.i32_const(MEMORY_PAGES_MAX as i32).i32_gt_u();
+    code.i32_const((MEMORY_BYTES_MAX / PAGE_BYTES) as i32).i32_gt_u();
     code.global_get(global::CAUSE).i32_eqz().i32_and().if_(BlockType::Empty);
     trap(&mut code, cause::MEMORY);
     code.end();

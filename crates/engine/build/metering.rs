@@ -32,7 +32,8 @@ pub(crate) fn metered(
     let variables = signature.params().len() as u32 + locals.iter().map(|it| it.0).sum::<u32>();
     let (scratch, outer_depth) = (variables, variables + 1);
     locals.push((2, ValType::I32));
-    let operators = operators(body)?;
+    let mut operators = operators(body)?;
+    mend_hash_of_numbers(&mut operators);
     let is_call =
         |it: &Operator| matches!(it, Operator::Call { .. } | Operator::CallIndirect { .. });
     let calls = operators.iter().any(|(operator, _)| is_call(operator));
@@ -79,6 +80,21 @@ fn operators<'a>(body: &FunctionBody<'a>) -> Result<Vec<(Operator<'a>, &'a [u8])
         operators.push((operator, bytes));
     }
     Ok(operators)
+}
+
+/// QuickJS hashes a number in a `Set` or `Map` by the low bits of its float, times 3163. Those of
+/// small integers are all zero, so a set of a thousand integers would be one list.
+fn mend_hash_of_numbers(operators: &mut [(Operator<'_>, &[u8])]) {
+    use Operator::{I32Const, I32Mul, I32WrapI64, I64Xor};
+    /// `i32.const 0x9e3779b1`; `i32.mul`, `i32.const 16`, `i32.rotl`.
+    const MIXING: [&[u8]; 2] = [&[0x41, 0xb1, 0xf3, 0xdd, 0xf1, 0x79], &[0x6c, 0x41, 0x10, 0x77]];
+    for start in 0..operators.len() {
+        if let [(I64Xor, _), (I32WrapI64, _), rest @ ..] = &mut operators[start..]
+            && let [(I32Const { value: 3163 }, factor), (I32Mul, product), ..] = rest
+        {
+            [*factor, *product] = MIXING;
+        }
+    }
 }
 
 fn take_one(function: &mut Function, scratch: u32) {

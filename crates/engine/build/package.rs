@@ -1,7 +1,7 @@
 //! Finds `quickjs.wasm` of the npm package, and checks that it is the pinned one.
 
 use crate::{Result, sha256};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
@@ -11,8 +11,8 @@ const FILE: &str = "node_modules/quickjs-wasi/quickjs.wasm";
 const FILE_SHA256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f776ee21";
 /// Names the file, for a build without npm or without a network.
 const VARIABLE: &str = "FAULTLINE_QUICKJS";
-/// Where `cargo xtask setup` installs packages.
-const INSTALLED: &str = "../../tests/page";
+/// Names a folder whose `node_modules` may have the package. `.cargo/config.toml` sets it.
+const PREFIX_VARIABLE: &str = "FAULTLINE_NPM_PREFIX";
 
 /// The file that the variable names, or else the installed one, or else one that npm fetches into
 /// the folder `out`.
@@ -24,11 +24,15 @@ pub(crate) fn quickjs(out: &Path) -> Result<Option<Vec<u8>>> {
         let wrong = format!("{VARIABLE}: {} is not quickjs.wasm of {PACKAGE}", named.display());
         return Ok(Some(read_pinned(&file).ok_or(wrong)?));
     }
-    let found = [Path::new(INSTALLED), out].iter().find_map(|it| read_pinned(&it.join(FILE)));
+    let installed = env::var_os(PREFIX_VARIABLE).map(PathBuf::from);
+    let folders = installed.as_deref().into_iter().chain([out]);
+    let found = folders.map(|folder| folder.join(FILE)).find_map(|file| read_pinned(&file));
     let found = found.or_else(|| install(out).and_then(|()| read_pinned(&out.join(FILE))));
     if found.is_none() {
         // Not at every build, which would link the program each time.
-        println!("cargo::rerun-if-changed={INSTALLED}");
+        if let Some(folder) = installed {
+            println!("cargo::rerun-if-changed={}", folder.display());
+        }
         println!("cargo::rerun-if-env-changed=PATH");
         println!("cargo::warning=This build will not run JavaScript. {}", advice());
     }

@@ -2,7 +2,7 @@
 //!
 //! Each import becomes a function of the module, at the same index, so no call is renumbered.
 
-use crate::abi::{ARGUMENTS, MEMORY_PAGES_MAX};
+use crate::abi::{ARGUMENTS, MEMORY_BYTES_MAX, PAGE_BYTES};
 use crate::glue::{self, STACK_TOP};
 use crate::{Result, metering};
 use std::collections::BTreeMap;
@@ -133,7 +133,7 @@ fn memory(pages: u64) -> MemorySection {
     let mut section = MemorySection::new();
     section.memory(MemoryType {
         minimum: pages,
-        maximum: Some((MEMORY_PAGES_MAX + RESCUE_PAGES).into()),
+        maximum: Some((MEMORY_BYTES_MAX / PAGE_BYTES + RESCUE_PAGES).into()),
         memory64: false,
         shared: false,
         page_size_log2: None,

@@ -3,7 +3,7 @@
 import { inspect } from "./inspect.js";
 
 /** How stack traces name the program. */
-const PROGRAM = "program.js:";
+const PROGRAM = "program.js";
 /** How many characters an entry of the log, or the reason of a failure, keeps. */
 const TEXT_MAX = 2000;
 
@@ -64,17 +64,24 @@ export function lineIn(error) {
   const stack = error?.stack;
   const start = typeof stack === "string" ? stack.indexOf(PROGRAM) : -1;
   if (start < 0) return origins.get(error) ?? 0;
-  return parseInt(stack.substr(start + PROGRAM.length, 9)) || 0;
+  return parseInt(stack.substr(start + PROGRAM.length + 1, 9)) || 0;
 }
 
+/** @type {{ stack?: number }} */
 const trace = {};
+
+/** @type {(error: Error, frames: NodeJS.CallSite[]) => number} Stands for the text of a trace. */
+const lineOfFrame = (_, frames) =>
+  (frames[0]?.getFileName() === PROGRAM && frames[0].getLineNumber()) || 0;
 
 /** @type {(callee: Function) => number} The line that has called this running function of ours. */
 export function callerOf(callee) {
-  // Each frame of a trace costs about as much as the rest of sending a message.
-  const limit = Error.stackTraceLimit;
+  // One frame, and no text: a whole trace would cost more than the rest of sending a message.
+  const { stackTraceLimit, prepareStackTrace } = Error;
   Error.stackTraceLimit = 1;
+  Error.prepareStackTrace = lineOfFrame;
   Error.captureStackTrace(trace, callee);
-  Error.stackTraceLimit = limit;
-  return lineIn(trace) || lineIn(new Error());
+  Error.stackTraceLimit = stackTraceLimit;
+  Error.prepareStackTrace = prepareStackTrace;
+  return trace.stack || lineIn(new Error());
 }

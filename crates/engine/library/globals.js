@@ -47,7 +47,8 @@ function cloned(value, copies) {
   if (copies.has(value)) return copies.get(value);
   if (value instanceof Date) return new Date(value);
   /** @type {any} */
-  const copy = new ([Array, Map, Set].find((kind) => value instanceof kind) ?? Object)();
+  const Kind = [Array, Map, Set].find((kind) => value instanceof kind) ?? Object;
+  const copy = new Kind();
   copies.set(value, copy);
   if (value instanceof Set) for (const item of value) copy.add(cloned(item, copies));
   if (value instanceof Map) {

@@ -32,6 +32,12 @@ function thrown(error) {
 /** @type {(error: any) => number} Grows with the place of a syntax error. */
 const placeOf = (error) => lineIn(error) * 1e6 + Number(/:(\d+)\s*$/.exec(error?.stack)?.[1] ?? 0);
 
+/** @type {(asScript: unknown, asModule: unknown) => never} The reading that came further counts. */
+function unreadable(asScript, asModule) {
+  const isModule = asModule instanceof ReferenceError || placeOf(asModule) > placeOf(asScript);
+  return thrown(isModule ? asModule : asScript);
+}
+
 const entries = {
   configure,
   modules: moduleSources,
@@ -52,9 +58,7 @@ const entries = {
   },
   take,
   thrown,
-  /** @type {(asScript: unknown, asModule: unknown) => never} The reading that came further. */
-  unreadable: (asScript, asModule) =>
-    failWith(placeOf(asModule) > placeOf(asScript) ? asModule : asScript),
+  unreadable,
   /** After a trap, whose cause the host knows. */
   trapped: () => fail("The engine has stopped the program.", lineIn(new Error())),
   /** @type {(promise: unknown, reason: unknown) => unknown} */

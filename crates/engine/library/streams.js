@@ -117,6 +117,9 @@ const nanoseconds = () => BigInt(Math.round(performance.now() * 1000)) * 1000n;
 /** @type {number | undefined} */
 let pid;
 
+/** @type {(code?: unknown) => never} */
+const exit = (code = 0) => fail(`The program called process.exit(${code}).`, callerOf(exit));
+
 export const process = {
   stdin: readable("data", "\n"),
   stdout: writable(print),
@@ -134,6 +137,5 @@ export const process = {
     listeners.set(event, listener);
     return process;
   },
-  /** @type {(code?: unknown) => never} */
-  exit: (code = 0) => fail(`The program called process.exit(${code}).`, callerOf(process.exit)),
+  exit,
 };

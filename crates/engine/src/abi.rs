@@ -10,10 +10,7 @@ pub(crate) const ARGUMENTS: usize = 6;
 pub(crate) const PAGE_BYTES: u32 = 1 << 16;
 
 /// How much memory a node may have, with the megabyte of its stack.
-pub(crate) const MEMORY_PAGES_MAX: u32 = (16 << 20) / PAGE_BYTES;
-
-/// With less fuel than this QuickJS is asked to stop. If it does so in time, it knows the line.
-pub(crate) const FUEL_RESERVE: u32 = 1_000_000;
+pub(crate) const MEMORY_BYTES_MAX: u32 = 16 << 20;
 
 /// The address of three values: `undefined`, the function that is told of a rejected promise, and
 /// the one that is told when such a promise gets a handler. The stack ends far above it.
@@ -44,7 +41,6 @@ pub(crate) enum Entry {
     Reset,
     Initialize,
     NewRuntime,
-    WatchFuel,
     WatchRejections,
     SetStackSize,
     Allocate,

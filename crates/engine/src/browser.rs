@@ -19,8 +19,17 @@ extern "C" {
     fn new(module: &Module) -> Result<Instance, JsValue>;
 
     type Exports;
-    #[wasm_bindgen(method, catch, variadic)]
-    fn run(this: &Exports, arguments: &[u32]) -> Result<u32, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn run(
+        this: &Exports,
+        entry: u32,
+        a: u32,
+        b: u32,
+        c: u32,
+        d: u32,
+        e: u32,
+        f: u32,
+    ) -> Result<u32, JsValue>;
 }
 
 thread_local! {
@@ -46,7 +55,7 @@ impl Machine {
 
     /// `None` after a trap.
     pub(crate) fn run(&mut self, entry: u32, [a, b, c, d, e, f]: [u32; ARGUMENTS]) -> Option<u32> {
-        self.exports.run(&[entry, a, b, c, d, e, f]).ok()
+        self.exports.run(entry, a, b, c, d, e, f).ok()
     }
 
     pub(crate) fn read(&mut self, address: u32, bytes: &mut [u8]) -> Option<()> {

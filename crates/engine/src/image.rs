@@ -4,8 +4,9 @@ use crate::abi::{CALLBACKS, Entry};
 use crate::limits::{EFFECT_BYTES_MAX, EFFECTS_MAX, TIMERS_MAX};
 use crate::quickjs::{Outcome, QuickJs, Value};
 
-/// How much of its stack QuickJS uses before it throws an error that a program can catch.
-const STACK_BYTES: u32 = 200_000;
+/// With more of its stack QuickJS throws an error that a program can catch. A plain recursion
+/// comes here a little before the module traps.
+const STACK_BYTES: u32 = 168_000;
 
 /// Far more than the library needs to start.
 const FUEL: u32 = 1 << 30;
@@ -48,7 +49,8 @@ impl Image {
         js.run(Entry::NewRuntime, &[])?;
         js.undefined = Value(js.run(Entry::Undefined, &[])?);
         for (name, source) in LIBRARY {
-            js.define_module(name, source)?;
+            // A checkout on Windows must give the same memory.
+            js.define_module(name, &source.replace('\r', ""))?;
         }
         let global = Value(js.run(Entry::Global, &[])?);
         let entries = js.property(global, "entries")?;
@@ -78,7 +80,6 @@ impl Image {
         js.run_jobs()?;
         js.write_values(CALLBACKS, &[js.undefined, rejected, handled])?;
         js.run(Entry::WatchRejections, &[1])?;
-        js.run(Entry::WatchFuel, &[1])?;
         js.run(Entry::SetStackSize, &[STACK_BYTES])?;
         Ok(Self { memory: js.save()?, undefined: js.undefined, library })
     }

@@ -1,9 +1,9 @@
 //! Nodes: what a call does in the module, and how it ends at a limit.
 
-use crate::abi::{Entry, cause};
+use crate::abi::{Entry, MEMORY_BYTES_MAX, cause};
 use crate::effects::Accounts;
 use crate::image::Image;
-use crate::limits::{FUEL_MAX, MEMORY_BYTES_MAX};
+use crate::limits::FUEL_MAX;
 use crate::quickjs::{Goal, Outcome, QuickJs, Stop};
 use faultline_foreign::host::{Call, Effect, Host, Instance, Stimulus};
 use std::cell::{OnceCell, RefCell};
@@ -28,9 +28,12 @@ pub(crate) struct Engine(OnceCell<Rc<Shared>>);
 struct Shared {
     image: Image,
     spares: RefCell<Vec<QuickJs>>,
-    /// The latest program, and its bytecode.
-    compiled: RefCell<Option<(Rc<str>, Rc<[u8]>)>>,
+    /// The latest program.
+    compiled: RefCell<Option<Compiled>>,
 }
+
+/// A program's text, and its bytecode.
+type Compiled = (Rc<str>, Rc<[u8]>);
 
 impl Host for Engine {
     fn instance(&self) -> Result<Box<dyn Instance>, String> {
@@ -64,7 +67,7 @@ impl Instance for Node {
         let outcome = self.shared.perform(js, call);
         let fuel = js.fuel();
         self.fuel_used = FUEL_MAX - fuel.unwrap_or(0);
-        let has_ended = outcome.is_err() || fuel.is_none();
+        let has_ended = outcome.is_err();
         let limit = has_ended.then(|| limit_reached(js, fuel)).flatten();
         let records = outcome.unwrap_or_else(|stop| self.shared.rescue(js, stop, call.now_us));
         let mut effects = self.accounts.effects(call, &records);

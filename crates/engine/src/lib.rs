@@ -11,7 +11,7 @@ mod abi;
 mod effects;
 mod image;
 mod instance;
-pub mod limits;
+mod limits;
 #[cfg_attr(target_family = "wasm", path = "browser.rs")]
 #[cfg_attr(not(target_family = "wasm"), path = "native.rs")]
 mod machine;

@@ -1,7 +1,6 @@
 //! QuickJS's functions, for a machine.
 
-use crate::abi::{ARGUMENTS, CALLBACKS, Entry, FUEL_RESERVE, PAGE_BYTES};
-use crate::limits::MEMORY_BYTES_MAX;
+use crate::abi::{ARGUMENTS, CALLBACKS, Entry, MEMORY_BYTES_MAX, PAGE_BYTES};
 use crate::machine::Machine;
 
 /// Where the arguments of a call and the length of a result are passed.
@@ -51,14 +50,13 @@ impl QuickJs {
     }
 
     pub(crate) fn refuel(&mut self, fuel: u32, now_us: u64) -> Outcome<()> {
-        let arguments = [FUEL_RESERVE + fuel, now_us as u32, (now_us >> 32) as u32];
+        let arguments = [fuel, now_us as u32, (now_us >> 32) as u32];
         self.run(Entry::Refuel, &arguments).map(drop)
     }
 
     /// What is left of the fuel; `None` if more than all was used.
     pub(crate) fn fuel(&mut self) -> Option<u32> {
-        let fuel = self.run(Entry::Fuel, &[]).ok()?.cast_signed();
-        u32::try_from(fuel).ok()?.checked_sub(FUEL_RESERVE)
+        u32::try_from(self.run(Entry::Fuel, &[]).ok()?.cast_signed()).ok()
     }
 
     /// All of the memory in use. Between calls it is the whole state.
