@@ -148,3 +148,15 @@ for (const [width, height, embed] of PLACES) {
       assert.deepEqual(await axeViolations(user.page), []);
     });
 }
+
+test("a phone in landscape has the picture, the step, and a way to the controls", async (t) => {
+  for (const viewport of [{ width: 667, height: 375 }, { width: 844, height: 390 }]) {
+    const { user, stopped } = await open(t, { viewport });
+    await stopped();
+    const stage = await user.scope.locator(".stage").boundingBox();
+    assert.ok(stage.width > viewport.width / 2 && stage.height > 200, JSON.stringify(stage));
+    await user.scope.locator(".story-details").click();
+    const controls = await user.scope.locator(".playback-controls").boundingBox();
+    assert.ok(controls.y + controls.height <= viewport.height + 1, JSON.stringify(controls));
+  }
+});
