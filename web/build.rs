@@ -17,6 +17,7 @@ fn main() {
     let handling = [here.join("src/stage/handling/handling.ftl")];
     let concepts = [here.join("src/concepts/concepts.ftl")];
     let courses = [here.join("src/course/courses.ftl")];
+    let code = [here.join("src/code/code.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),
@@ -25,6 +26,7 @@ fn main() {
         ("handling", &handling[..]),
         ("concepts", &concepts[..]),
         ("courses", &courses[..]),
+        ("code", &code[..]),
     ] {
         let messages = words::write(&words::read(files, |_| true));
         let file = out.join(name).with_extension("txt");

@@ -14,6 +14,7 @@ mod opening;
 mod views;
 mod stage;
 mod panel;
+mod code;
 mod dialog;
 mod course;
 mod pages;

@@ -180,4 +180,5 @@ page-more-about = More about { $concept }
 page-introduction = Faultline lets you watch and break distributed systems. The map leads to
 page-systems = { $count } systems.
 page-find = Find
+page-own-code = Your own code
 page-help = Help

@@ -115,7 +115,8 @@ mod tests {
         let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
         let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
-        let later = [&courses, &settings, &lower_view, &dialogs, &handling, &concepts];
+        let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
+        let later = [&code, &courses, &settings, &lower_view, &dialogs, &handling, &concepts];
         let all = || WORDS.iter().chain(later.into_iter().flatten());
         // Some ids are put together from a prefix such as `page-theme-` and a name.
         let matches =

@@ -20,6 +20,8 @@ pub(crate) enum StorageKey {
     OpenDraft,
     /// The name on the student's receipts.
     StudentName,
+    /// The id of the program that this tab had in its editor last.
+    OpenProgram,
 }
 
 impl StorageKey {
@@ -32,13 +34,14 @@ impl StorageKey {
             Self::StoryDraft => "faultline-story-draft",
             Self::OpenDraft => "faultline-open-draft",
             Self::StudentName => "faultline-student-name",
+            Self::OpenProgram => "faultline-open-program",
         }
     }
 
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
         let storage = match self {
-            Self::StoryDraft | Self::OpenDraft => window.session_storage(),
+            Self::StoryDraft | Self::OpenDraft | Self::OpenProgram => window.session_storage(),
             _ => window.local_storage(),
         };
         storage.ok()?
@@ -65,31 +68,32 @@ pub(crate) fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// The drafts of stories, one entry for each, which all tabs share.
-pub(crate) struct StoredDrafts;
+/// Drafts, one entry for each, which all tabs share. Their keys begin with this text.
+pub(crate) struct StoredDrafts(&'static str);
 
 impl StoredDrafts {
-    const PREFIX: &str = "faultline-draft-";
+    pub(crate) const STORIES: Self = Self("faultline-draft-");
+    pub(crate) const PROGRAMS: Self = Self("faultline-program-");
 }
 
 impl DraftStorage for StoredDrafts {
     fn ids(&self) -> Vec<String> {
         let Some(storage) = local_storage() else { return Vec::new() };
-        let id = |place| Some(storage.key(place).ok()??.strip_prefix(Self::PREFIX)?.to_owned());
+        let id = |place| Some(storage.key(place).ok()??.strip_prefix(self.0)?.to_owned());
         (0..storage.length().unwrap_or(0)).filter_map(id).collect()
     }
 
     fn read(&self, id: &str) -> Option<String> {
-        local_storage()?.get_item(&[Self::PREFIX, id].concat()).ok()?
+        local_storage()?.get_item(&[self.0, id].concat()).ok()?
     }
 
     fn write(&mut self, id: &str, text: &str) -> bool {
-        local_storage().is_some_and(|it| it.set_item(&[Self::PREFIX, id].concat(), text).is_ok())
+        local_storage().is_some_and(|it| it.set_item(&[self.0, id].concat(), text).is_ok())
     }
 
     fn remove(&mut self, id: &str) {
         // If this fails, the draft stays in the list.
-        let _ = local_storage().map(|it| it.remove_item(&[Self::PREFIX, id].concat()));
+        let _ = local_storage().map(|it| it.remove_item(&[self.0, id].concat()));
     }
 
     fn new_id(&mut self) -> String {

@@ -10,8 +10,8 @@ use crate::base::lab::{Command, Input, LibraryRow, Session, library, protocol_ti
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
-use crate::glossary;
 use crate::state::lab_handle::LabHandle;
+use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
@@ -250,7 +250,9 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-help", UserAction::ShowDialog(Some(Dialog::Help))),
     ];
     let allowed = |(_, action): &(&str, UserAction)| editable || !action.intervenes();
-    let commands = commands.into_iter().filter(allowed);
+    let unfit = ["page-find-request", "page-logs", "page-find-write"];
+    let fits = |(word, _): &(&str, UserAction)| !(lab.has_program() && unfit.contains(word));
+    let commands = commands.into_iter().filter(allowed).filter(fits);
     let commands = commands.map(|(word, action)| PaletteEntry::new(words::plain(word), action));
     let names = lab.names();
     let nodes = lab.read(Session::scene).nodes.into_iter().map(|node| {
@@ -297,11 +299,15 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let theme = PaletteEntry::new(words::plain("page-find-theme"), UserAction::NextTheme);
     let offline = UserAction::ShowDialog(Some(Dialog::Offline));
     let offline = PaletteEntry::new(words::plain("page-offline-keep"), offline);
-    let courses = UserAction::Request(ScenarioRequest::link(COURSES_LINK.to_owned()));
-    let [name, summary] = ["page-courses", "page-courses-about"].map(words::plain);
-    let words = Searchable::new("", &name, &summary, "");
-    let courses = PaletteEntry { summary, words, ..PaletteEntry::new(name, courses) };
-    concepts.chain(scenarios).chain([courses, offline, theme])
+    let page = |link: &str, texts: [&str; 2]| {
+        let action = UserAction::Request(ScenarioRequest::link(link.to_owned()));
+        let [name, summary] = texts.map(words::plain);
+        let words = Searchable::new("", &name, &summary, "");
+        PaletteEntry { summary, words, ..PaletteEntry::new(name, action) }
+    };
+    let courses = page(COURSES_LINK, ["page-courses", "page-courses-about"]);
+    let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
+    concepts.chain(scenarios).chain([courses, own_code, offline, theme])
 }
 
 /// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.

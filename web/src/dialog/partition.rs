@@ -20,7 +20,8 @@ pub(crate) struct Props {
 /// One row of radio buttons for each node.
 #[component]
 pub(crate) fn Partition(props: &Props) -> Html {
-    let scene = props.lab.read(Session::scene);
+    let mut scene = props.lab.read(Session::scene);
+    props.lab.read(|session| scene.nodes.retain(|node| !session.is_bystander(node.id)));
     let side_of = use_state(|| {
         let side = |node: NodeId| scene.sides.iter().position(|side| side.contains(&node));
         let sides = scene.nodes.iter().map(|node| side(node.id).unwrap_or(0).min(SIDES.len() - 1));

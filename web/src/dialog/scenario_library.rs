@@ -8,6 +8,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{LibraryRow, library, protocol_title};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
+use crate::code;
 use crate::state::progress::use_progress;
 use faultline_lab::course::Progress;
 use faultline_lab::link::NO_SCENE;
@@ -134,11 +135,16 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
         }
     });
     let courses = |_| UserAction::Request(ScenarioRequest::link(COURSES_LINK.to_owned()));
+    let own_code = |_| UserAction::Request(ScenarioRequest::link(code::LINK.to_owned()));
     html! {
         <div class="ways-on">
             <button type="button" onclick={send.reform(courses)}>
                 <b>{ words::plain("page-courses") }</b>
                 <small>{ words::plain("page-courses-about") }</small>
+            </button>
+            <button type="button" onclick={send.reform(own_code)}>
+                <b>{ words::plain("page-own-code") }</b>
+                <small>{ words::plain("page-own-code-about") }</small>
             </button>
             { for go_on }
         </div>

@@ -8,6 +8,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, Scenario, Session, StoryPhase, link};
 use crate::base::words::{self, TextArgument, join_sentences};
 use crate::browser::page_url;
+use crate::code;
 use crate::opening::local_files;
 use crate::panel::settings::settings;
 use crate::state::lab_handle::LabHandle;
@@ -52,6 +53,14 @@ pub(crate) fn Share(props: &Props) -> Html {
         <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
             { for doubt.map(|doubt| html! { <p class="warning">{ doubt }</p> }) }
             { for problem.map(|problem| html! { <p class="warning">{ problem }</p> }) }
+            if lab.has_program() {
+                <p class="warning">
+                    { words::plain("page-share-code") }
+                    if code::HAS_CHANGES.get() {
+                        { " " }<b>{ words::plain("page-share-code-changed") }</b>
+                    }
+                </p>
+            }
             <Links scenario={scenario.clone()}>
                 { checkbox("page-share-moment", &with_moment) }
             </Links>

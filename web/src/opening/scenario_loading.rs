@@ -26,10 +26,15 @@ thread_local! {
     static LATEST: Cell<u32> = const { Cell::new(0) };
     /// The pages put it here: courses are not known in this folder.
     pub(crate) static LOAD_COURSE: Cell<Option<LoadCourse>> = const { Cell::new(None) };
+    /// The same for what a scenario with a program needs.
+    pub(crate) static LOAD_CODE: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
 }
 
+/// The loading of a part of the page, which gives `false` if it fails.
+pub(crate) type Preparing = Pin<Box<dyn Future<Output = bool>>>;
+
 /// Loads the page of swarms; `false` if that fails. The pages pass it in: they are not known here.
-pub(crate) type LoadSwarmPage = fn() -> Pin<Box<dyn Future<Output = bool>>>;
+pub(crate) type LoadSwarmPage = fn() -> Preparing;
 
 /// Loads what a request about a course leads to. The request then names the run or the page that is
 /// shown, and its place in the course.
@@ -158,6 +163,13 @@ impl Source {
         if let Ok(scenario) = &scenario
             && (!scenario.staging.focus().is_empty() || scenario.has_premise())
             && !load_protocol(&scenario.protocol).await
+        {
+            return LoadOutcome::Unavailable;
+        }
+        let has_program =
+            scenario.as_ref().is_ok_and(|it| it.protocol == faultline_lab::code::PROTOCOL);
+        if let Some(load_code) = LOAD_CODE.get().filter(|_| has_program)
+            && !load_code().await
         {
             return LoadOutcome::Unavailable;
         }

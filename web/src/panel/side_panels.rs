@@ -133,14 +133,15 @@ fn run_or_settings(props: &Props) -> Html {
             { button(None, "page-run") }
             { button(Some(Tab::Settings), "page-settings") }
             { button(Some(Tab::ManyRuns), "page-many-runs") }
-            { button(Some(Tab::Story), "page-write") }
+            { for (!props.lab.has_program()).then(|| button(Some(Tab::Story), "page-write")) }
         </div>
     }
 }
 
 /// The form for a request to the selected node.
 fn request_form(props: &Props) -> Html {
-    let Some(Selection::Node(node)) = props.selection.filter(|_| props.editable) else {
+    let takes_requests = props.editable && props.lab.read(Session::takes_requests);
+    let Some(Selection::Node(node)) = props.selection.filter(|_| takes_requests) else {
         return Html::default();
     };
     let (lab, send) = (props.lab.clone(), props.send.clone());
@@ -167,7 +168,7 @@ fn view_buttons(props: &Props) -> Html {
     html! {
         <div class="view-buttons" role="group" aria-label={words::plain("page-views")}>
             { button(LowerView::SpaceTime, "page-space-time") }
-            { button(LowerView::Logs, "page-logs") }
+            { for (!props.lab.has_program()).then(|| button(LowerView::Logs, "page-logs")) }
             { button(LowerView::Clients, "page-clients") }
             { button(LowerView::Chart, "page-chart") }
             { button(LowerView::Comparison, "page-compare") }

@@ -10,13 +10,14 @@ use yew::prelude::*;
 /// Cut, Crash, Request, Hold, and Heal if any link is cut.
 pub(super) fn view(props: &Props, scene: &Scene) -> Html {
     let holding = scene.holding;
+    let takes_requests = !props.lab.has_program();
     let any_cut = !scene.sides.is_empty() || !scene.cut_links.is_empty();
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let tool = |tool: Tool, sign: Icon, word: &str, hint: &str| {
         let active = props.tool == Some(tool);
         html! {
             <button type="button" class="tool" aria-pressed={active.to_string()}
-                title={words::plain(hint)}
+                title={words::plain(hint)} hidden={tool == Tool::Request && !takes_requests}
                 onclick={onclick(UserAction::PickTool((!active).then_some(tool)))}>
                 { icon(sign) }<span>{ words::plain(word) }</span>
             </button>

@@ -171,6 +171,11 @@ impl LabHandle {
         self.read(Session::has_story) || earlier.as_ref().is_some_and(Session::has_story)
     }
 
+    /// Whether the nodes run a user's program.
+    pub(crate) fn has_program(&self) -> bool {
+        self.read(Session::has_program)
+    }
+
     /// The diagram forgets the run before.
     fn clear_picture(&self) {
         if let Some(painter) = self.0.painter.borrow_mut().as_mut() {

@@ -22,7 +22,7 @@ thread_local! {
 
 /// The drafts as this tab had them before it was loaded again.
 fn restore() -> Drafts {
-    let mut drafts = Drafts::new(StoredDrafts);
+    let mut drafts = Drafts::new(StoredDrafts::STORIES);
     if let Some(id) = load_setting(StorageKey::OpenDraft) {
         drafts.open(&id, None);
     }
@@ -133,7 +133,7 @@ pub(crate) fn reopen(id: &str) -> Option<ScenarioRequest> {
 
 /// The request for the run of a draft, without opening the draft.
 pub(crate) fn run_of(row: &DraftRow) -> Option<ScenarioRequest> {
-    let run = Drafts::new(StoredDrafts).open(&row.id, None).and_then(|(_, run)| run);
+    let run = Drafts::new(StoredDrafts::STORIES).open(&row.id, None).and_then(|(_, run)| run);
     run.map(ScenarioRequest::file).or_else(|| row.draft.as_ref().map(run_with_title))
 }
 

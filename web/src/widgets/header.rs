@@ -39,6 +39,7 @@ pub(crate) fn Header(props: &Props) -> Html {
                 { for props.concept.iter().map(view_concept) }
             </nav>
             <h1><span class="protocol-name">{ protocol }</span><b>{ title }</b></h1>
+            <a class="button code-link" href="#p=code">{ words::plain("page-own-code") }</a>
             <button type="button" class="library-button" onclick={show(Dialog::Library)}>
                 { words::plain("page-library") }
             </button>

@@ -114,6 +114,14 @@ impl Checker {
     pub fn report(&self) -> Option<Report> {
         of_play(&self.play)
     }
+
+    /// What its node was handling in an event, as a sentence: a message, a timer or its start.
+    #[must_use]
+    pub fn cause(&self, event: u32) -> Option<String> {
+        let formatter = EventFormatter { about: self.play.protocol.about, play: &self.play };
+        let mut steps = (0..=event).rev().map_while(|it| formatter.row_without_text(it));
+        Some(formatter.row(steps.find(|row| row.begins_step)?.event)?.text)
+    }
 }
 
 pub(super) fn no_program() -> Error {

@@ -196,7 +196,7 @@ impl Component for RunPage {
             <div class={page_class(view_options, self.details, has_story)}>
                 <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
                     send={send.clone()} />
-                { story }
+                { self.view_code(story, view_options) }
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
                     has_handling={stage_handling::loaded().is_some()} is_main={self.place.is_none()}
                     {editable} escape_count={self.escape_count} send={send.clone()} />

@@ -2,8 +2,9 @@
 
 use super::{Msg, RunPage, overlays::ChunkStatus};
 use crate::actions::user_actions::UserAction;
-use crate::base::view_options::VisiblePanels;
+use crate::base::view_options::{ViewOptions, VisiblePanels};
 use crate::browser::{loader, page_url};
+use crate::code::{self, code_panel};
 use crate::dialog::dialogs;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::link_writing::link_writer;
@@ -133,9 +134,26 @@ impl RunPage {
         }
     }
 
-    /// Whether there are panels beside the diagram. A story is read without them.
+    /// Whether there are panels beside the diagram. A story is read without them, and code is
+    /// written without them.
     pub(super) fn shows_panels(&self) -> bool {
-        self.details || !self.lab.has_story()
+        self.details || !(self.lab.has_story() || self.lab.has_program())
+    }
+
+    /// The story, and around it the editor if the nodes run a user's program.
+    pub(super) fn view_code(&self, story: Html, view_options: &ViewOptions) -> Html {
+        let Some(part) = code_panel::loaded().filter(|_| self.lab.has_program()) else {
+            return story;
+        };
+        (part.view)(code::Props {
+            lab: self.lab.clone(),
+            view_version: self.view_version,
+            selection: self.selection,
+            editable: view_options.has_tools(),
+            details: view_options.panels.has_column().then_some(self.details),
+            story,
+            send: self.common.send.clone(),
+        })
     }
 
     /// The panels. Always one child, so that the others stay what they are.

@@ -1,0 +1,68 @@
+# The texts of *Your own code*.
+
+page-code-workload = Workload
+page-code-nodes = Nodes
+page-code-files = Files
+page-code-task-echo = Every node runs this program. It must answer each echo with the text that it was sent.
+page-code-task-unique-ids = Every node runs this program. No two answers to generate may have the same id.
+page-code-task-broadcast = Every node runs this program. A message that one node has accepted must reach all of them.
+page-code-task-g-counter = Every node runs this program. In the end each must read the sum of all that was added.
+page-code-task-lin-kv = Every node runs this program. Together they must answer read, write and cas as a single copy would.
+
+page-code-editor = The program of every node. Ctrl+Enter runs it. Escape and then Tab leaves the editor.
+page-code-editor-loading = Loading the editor …
+page-code-editor-missing = The editor could not be loaded. This plain field works too.
+page-code-edit = Code
+page-code-picture = Picture
+page-code-details = Details
+page-code-changed = You have changed the code. Picture and verdict are those of the last run.
+
+page-code-checking = Checking the whole run …
+page-code-valid = Correct while nothing fails
+page-code-valid-with-faults = Correct in this run, with its faults
+page-code-invalid = Wrong in this run
+page-code-failed = The program has stopped with an error
+page-code-unknown = No verdict on this run
+page-code-holds-echo = Every echo came back as it was sent.
+page-code-holds-unique-ids = No id was given twice.
+page-code-holds-broadcast = Every message reached every node.
+page-code-holds-g-counter = In the end every node read the right sum.
+page-code-holds-lin-kv = A single copy could have given all these answers.
+page-code-no-faults = Now cut a link or crash a node in the picture, or let the page find a run that breaks it.
+page-code-more-findings = { $count ->
+        [one] One more finding
+       *[other] { $count } more findings
+    }
+page-code-cause = Cause: { $event }
+page-code-show = Show it ({ $time })
+page-code-earlier = Show the earlier request ({ $time })
+page-code-missed = Show where it was lost ({ $time })
+page-code-line = line { $line }
+page-code-sent-by = sent by
+
+page-code-search = Find a run that breaks it
+page-code-stop = Stop the search
+page-code-searching = Trying runs with random faults …
+page-code-shrinking = One has failed. Removing the faults that it does not need …
+page-code-none = None of { $count } runs with random faults broke it. Settings, under Details, has more kinds of faults.
+
+page-code-log = Log of all nodes
+page-code-log-of = Log of { $node }
+page-code-log-empty = Nothing up to this moment. What console.log writes appears here.
+
+page-code-foreign = This link or file carries a program. It runs only in the simulation, and cannot reach the network, this page or your files.
+page-code-own-is-kept = Your own code is kept.
+page-code-not-kept = This browser does not keep your code here. Save it under Files before you leave.
+page-code-too-many = This code is not kept: the browser has { $count } programs already. Delete one under Files.
+page-code-too-long = The file is too long: a program has at most { $bytes } bytes.
+page-code-save = Save as .js
+page-code-open = Open a file
+page-code-starter = Starting code
+page-code-kept = This browser keeps what you type. Opening other code does not replace it.
+page-code-lines = { $count ->
+        [one] 1 line
+       *[other] { $count } lines
+    }
+page-code-is-open = in the editor
+page-code-delete = Delete
+page-code-delete-now = Delete for good

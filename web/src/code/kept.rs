@@ -1,0 +1,59 @@
+//! The programs that this browser keeps, and which of them belongs to the run that opens.
+
+use super::store::CodeStore;
+use crate::browser::browser_storage::{
+    StorageKey, StoredDrafts, load_setting, local_storage, remove_setting, save_setting,
+};
+use std::cell::RefCell;
+
+type Store = CodeStore<StoredDrafts>;
+
+thread_local! {
+    static STORE: RefCell<Store> = const { RefCell::new(Store::new(StoredDrafts::PROGRAMS)) };
+}
+
+/// Reads the store.
+pub(super) fn read<R>(read: impl FnOnce(&Store) -> R) -> R {
+    STORE.with_borrow(read)
+}
+
+/// Changes the store. The tab remembers the entry that it had open last, also after a reload.
+pub(super) fn change<R>(change: impl FnOnce(&mut Store) -> R) -> R {
+    STORE.with_borrow_mut(|store| {
+        let result = change(store);
+        // Without storage there is no entry to come back to.
+        let _ = store.open_id().map(|id| save_setting(StorageKey::OpenProgram, id));
+        result
+    })
+}
+
+/// Begins a new program, which is no entry until it is changed.
+pub(super) fn begin_anew() {
+    change(Store::close);
+    // As above.
+    let _ = remove_setting(StorageKey::OpenProgram);
+}
+
+/// Whether the browser gives this page a storage at all.
+pub(super) fn has_storage() -> bool {
+    local_storage().is_some()
+}
+
+/// Opens what the user has made of a program, if anything.
+pub(super) fn open_for(program: &str) -> Option<String> {
+    let own = load_setting(StorageKey::OpenProgram);
+    change(|store| store.open_for(program, own.as_deref()))
+}
+
+/// Opens the program that was worked on last, in this tab or else in any, among those whose subject
+/// fits. Returns its subject and its text.
+pub(super) fn open_latest(fits: impl Fn(&str) -> bool) -> Option<(String, String)> {
+    let own = load_setting(StorageKey::OpenProgram);
+    change(|store| {
+        let mut entries = store.entries();
+        entries.retain(|(_, entry)| fits(&entry.subject));
+        let place = entries.iter().position(|(id, _)| Some(id) == own.as_ref());
+        let (id, entry) = entries.into_iter().nth(place.unwrap_or(0))?;
+        Some((entry.subject, store.open(&id)?))
+    })
+}

@@ -1,0 +1,78 @@
+//! *Your own code*: the editor beside the run, with the verdict and what the program has logged.
+//!
+//! All of it is the chunk `code_panel`. This file is the border: the pages call nothing else.
+
+mod editor;
+mod files;
+mod kept;
+mod log;
+mod panel;
+mod search;
+mod choice;
+mod store;
+mod verdict;
+mod view;
+
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::words;
+use crate::browser::chunk::chunk;
+use crate::browser::{engine, mount_page};
+use crate::opening::scenario_loading::Preparing;
+use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
+use std::cell::Cell;
+use std::sync::Once;
+use yew::prelude::*;
+
+/// The link to it.
+pub(crate) const LINK: &str = "p=code";
+
+/// What the panel is given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lab: LabHandle,
+    pub(crate) view_version: ViewVersion,
+    pub(crate) selection: Option<Selection>,
+    /// Whether the user may change the run.
+    pub(crate) editable: bool,
+    /// Whether the other panels are shown; `None` if the page has none.
+    pub(crate) details: Option<bool>,
+    /// The story of the run, if it has one.
+    pub(crate) story: Html,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The functions of the chunk.
+pub(crate) struct CodeChunk {
+    prepare: fn() -> Preparing,
+    pub(crate) view: fn(Props) -> Html,
+}
+
+static CODE: CodeChunk = CodeChunk {
+    prepare: || {
+        static TEXTS: Once = Once::new();
+        TEXTS.call_once(|| {
+            words::add(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
+            // Without them the panel is ugly, and still works.
+            let _ = mount_page::add_styles(include_str!("panel.css"));
+        });
+        Box::pin(async { engine::load().await.is_ok() })
+    },
+    view: |props| html! { <panel::CodePanel key={opened_runs()} ..props /> },
+};
+
+chunk!(code_panel, crate::code::CODE, crate::code::CodeChunk);
+
+thread_local! {
+    /// Whether the editor has another text than the program that runs.
+    pub(crate) static HAS_CHANGES: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Loads the panel and the engine, without which no program opens.
+pub(crate) fn load() -> Preparing {
+    Box::pin(async {
+        match code_panel::load().await.then(code_panel::loaded).flatten() {
+            Some(chunk) => (chunk.prepare)().await,
+            None => false,
+        }
+    })
+}

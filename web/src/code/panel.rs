@@ -1,0 +1,358 @@
+//! The state of the panel, and what the user does with it.
+
+use super::search::Searching;
+use super::verdict::Verdict;
+use super::{HAS_CHANGES, Props, choice, kept};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{Command, NodeId, Scenario, Session};
+use crate::base::words;
+use crate::opening::{host_results, local_files};
+use faultline_lab::code::{self, Finding, Workload};
+use faultline_lab::{Error, Moment};
+use gloo::timers::callback::Timeout;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// While the run is on its way to a moment, the panel looks this often whether it is there.
+const FRAME_MS: u32 = 16;
+
+/// The panel. Every scenario that is opened gets a new one.
+#[derive(Default)]
+pub(super) struct CodePanel {
+    /// What the editor has.
+    pub(super) text: Rc<str>,
+    /// Rises when that is replaced.
+    pub(super) edition: u32,
+    /// The program of the run, and its workload.
+    pub(super) running: Rc<str>,
+    pub(super) workload: Option<Workload>,
+    /// Whether the program came with a link or a file, and that is still said.
+    pub(super) is_foreign: bool,
+    pub(super) verdict: Verdict,
+    /// The run that it is about: its epoch, its branch and the number of its faults.
+    checked: Option<(u32, u32, usize)>,
+    pub(super) search: Searching,
+    /// Whether the run was found by the search, and its first finding is still to be shown.
+    shows_finding: bool,
+    /// The moment to which the run is on its way.
+    goal: Option<Visit>,
+    /// The line to which the user was led, and the position of the run at which it is marked.
+    pub(super) led_to: Option<(u32, Option<u32>)>,
+    /// Rises when the cursor is to go there.
+    pub(super) visits: u32,
+    /// Whether the editor is shown where there is no space for it beside the picture.
+    pub(super) is_expanded: bool,
+    pub(super) shows_files: bool,
+    /// The entry of which the user is asked whether to delete it.
+    pub(super) deleting: Option<String>,
+    /// Why the last thing that the user asked for was not done.
+    pub(super) problem: Option<String>,
+    next_slice: Option<Timeout>,
+}
+
+/// A moment to which a finding or an entry of the log leads.
+#[derive(Clone, Copy)]
+pub(super) struct Visit {
+    pub(super) event: u32,
+    pub(super) moment: Moment,
+    pub(super) node: Option<NodeId>,
+    pub(super) line: Option<u32>,
+    /// Whether the causes of the event are shown there.
+    pub(super) explains: bool,
+}
+
+impl Visit {
+    pub(super) fn of(finding: &Finding) -> Self {
+        let Finding { event, moment, node, line, .. } = *finding;
+        Self { event, moment, node, line, explains: false }
+    }
+}
+
+pub(super) enum Msg {
+    Typed(String),
+    Run,
+    /// Begins the search, or stops it.
+    Search,
+    /// It is time for the next slice of work.
+    Work,
+    Visit(Visit),
+    /// Puts the cursor on a line of the program that runs.
+    GoToLine(u32),
+    ChooseWorkload(Workload),
+    ChooseNodes(u64),
+    Expand(bool),
+    ShowFiles(bool),
+    CloseNotice,
+    Save,
+    OpenFile(Result<String, String>),
+    OpenKept(String),
+    /// Goes back to the starting code.
+    BeginAnew,
+    /// Asks first, and deletes the second time.
+    Delete(String),
+}
+
+impl Component for CodePanel {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut panel = Self::default();
+        panel.follow_run(ctx);
+        panel.text = Rc::clone(&panel.running);
+        if ctx.props().editable {
+            panel.open_own_code(ctx);
+        }
+        let is_ours = |it: Workload| *choice::starter(it) == *panel.running;
+        panel.is_foreign = kept::read(|store| store.open_id().is_none())
+            && !Workload::ALL.into_iter().any(is_ours)
+            && !ctx.props().lab.read(choice::is_of_library);
+        panel
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+        if ctx.props().selection != before.selection && self.goal.is_none() {
+            self.led_to.take_if(|(_, event)| event.is_none());
+        }
+        self.follow_run(ctx);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Typed(text) if *text == *self.text => return false,
+            Msg::Typed(text) => {
+                (self.text, self.led_to, self.is_foreign) = (text.into(), None, false);
+                self.keep();
+            }
+            Msg::Run => self.run(ctx, None),
+            Msg::Search if self.search.is_at_work() => self.search = Searching::Idle,
+            Msg::Search => {
+                if self.has_changes() {
+                    self.run(ctx, None);
+                }
+                if self.problem.is_none() {
+                    ctx.props().send.emit(UserAction::Do(Command::Pause));
+                    self.search = Searching::Asked;
+                }
+            }
+            Msg::Work => self.work(ctx),
+            Msg::Visit(visit) => self.visit(ctx, visit),
+            Msg::GoToLine(line) => {
+                (self.led_to, self.is_expanded) = (Some((line, None)), true);
+                self.visits += 1;
+            }
+            Msg::ChooseWorkload(workload) => self.choose_workload(ctx, workload),
+            Msg::ChooseNodes(count) => {
+                let scenario = ctx.props().lab.read(|it| code::with_knob(it, "nodes", count));
+                self.play(ctx, scenario);
+            }
+            Msg::Expand(is_expanded) => self.is_expanded = is_expanded,
+            Msg::ShowFiles(shown) => {
+                (self.shows_files, self.deleting) = (shown, None);
+                self.is_expanded |= shown;
+            }
+            Msg::CloseNotice => self.is_foreign = false,
+            Msg::Save => {
+                let saved = local_files::save(&[self.subject(), ".js"].concat(), &self.text);
+                self.problem = saved.is_none().then(|| words::plain("page-cannot-save"));
+            }
+            Msg::OpenFile(Ok(text)) => self.open_file(ctx, text),
+            Msg::OpenFile(Err(reason)) => self.problem = Some(reason),
+            Msg::OpenKept(id) => self.open_kept(ctx, &id),
+            Msg::BeginAnew => {
+                kept::begin_anew();
+                self.replace_text(ctx, choice::starter(self.workload()), None);
+            }
+            Msg::Delete(id) if self.deleting.as_ref() == Some(&id) => {
+                kept::change(|store| store.delete(&id));
+            }
+            Msg::Delete(id) => self.deleting = Some(id),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        self.view_panel(ctx)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        HAS_CHANGES.set(self.has_changes());
+        let has_work = self.verdict.is_at_work() || self.search.is_at_work() || self.goal.is_some();
+        if has_work && self.next_slice.is_none() {
+            let link = ctx.link().clone();
+            let wait_ms = if ctx.props().lab.read(Session::pending) { FRAME_MS } else { 0 };
+            self.next_slice = Some(Timeout::new(wait_ms, move || link.send_message(Msg::Work)));
+        }
+    }
+}
+
+impl CodePanel {
+    /// Whether the editor has another text than the program that runs.
+    pub(super) fn has_changes(&self) -> bool {
+        self.text != self.running
+    }
+
+    pub(super) fn workload(&self) -> Workload {
+        self.workload.unwrap_or(Workload::Broadcast)
+    }
+
+    /// What the program is kept under.
+    fn subject(&self) -> &str {
+        self.workload().name()
+    }
+
+    fn keep(&self) {
+        kept::change(|store| store.write(self.subject(), &self.text, &self.running));
+    }
+
+    /// Checks the run anew if it is another one, or has other faults.
+    fn follow_run(&mut self, ctx: &Context<Self>) {
+        let epoch = ctx.props().view_version.epoch;
+        ctx.props().lab.read(|session| {
+            let branch = session.branches().iter().find(|it| it.current).map_or(0, |it| it.id);
+            let run = Some((epoch, branch, session.intervention_count()));
+            if std::mem::replace(&mut self.checked, run) == run {
+                return;
+            }
+            let had_changes = self.has_changes();
+            self.running = code::program(session).unwrap_or_default().into();
+            self.workload = code::workload(session);
+            (self.verdict, self.goal, self.led_to) = (Verdict::default(), None, None);
+            if !matches!(self.search, Searching::Asked) {
+                self.search = Searching::Idle;
+            }
+            // The address now has this program, by which a reload finds the entry.
+            if had_changes && kept::read(|store| store.open_id().is_some()) {
+                self.keep();
+            }
+        });
+    }
+
+    /// Shows what the user has made of the program. A run of the library, as it is, gives way to
+    /// the code that was written last; any other link keeps its own.
+    fn open_own_code(&mut self, ctx: &Context<Self>) {
+        let is_start =
+            ctx.props().lab.read(|it| choice::is_of_library(it) && !it.opens_at_a_moment());
+        // A page around this one can read the run, so there only the user runs what was kept.
+        let is_framed = host_results::host().is_some();
+        // The plain link leads to this workload, and stands for all of them.
+        let is_any = !is_framed && self.workload() == Workload::Broadcast;
+        let fits = |it: &str| it == self.subject() || is_any && Workload::named(it).is_ok();
+        match is_start.then(|| kept::open_latest(fits)).flatten() {
+            Some((_, text)) if is_framed => self.text = text.into(),
+            Some((subject, text)) => self.replace_text(ctx, text, Workload::named(&subject).ok()),
+            None => self.text = kept::open_for(&self.running).map_or(self.text.clone(), Rc::from),
+        }
+    }
+
+    fn choose_workload(&mut self, ctx: &Context<Self>, workload: Workload) {
+        if choice::is_written_for(&self.text, workload) {
+            return self.run(ctx, Some(workload));
+        }
+        kept::begin_anew();
+        let own = kept::open_latest(|subject| subject == workload.name());
+        let text = own.map_or_else(|| choice::starter(workload), |(_, text)| text);
+        self.replace_text(ctx, text, Some(workload));
+    }
+
+    fn open_file(&mut self, ctx: &Context<Self>, text: String) {
+        let mut workloads = [self.workload()].into_iter().chain(Workload::ALL);
+        let workload = workloads.find(|it| choice::is_written_for(&text, *it));
+        kept::begin_anew();
+        self.replace_text(ctx, text, workload);
+        self.keep();
+    }
+
+    fn open_kept(&mut self, ctx: &Context<Self>, id: &str) {
+        let entry = kept::read(|store| store.entries().into_iter().find(|it| it.0 == id));
+        // If another tab has deleted it, it leaves the list.
+        if let Some((_, entry)) = entry
+            && let Some(text) = kept::change(|store| store.open(id))
+        {
+            self.replace_text(ctx, text, Workload::named(&entry.subject).ok());
+        }
+    }
+
+    /// Puts another program into the editor, and runs it.
+    fn replace_text(&mut self, ctx: &Context<Self>, text: String, workload: Option<Workload>) {
+        (self.text, self.shows_files, self.is_foreign) = (text.into(), false, false);
+        self.edition += 1;
+        let was_expanded = self.is_expanded;
+        self.run(ctx, workload);
+        self.is_expanded = was_expanded;
+    }
+
+    /// Plays the text of the editor from the start, under the same faults.
+    fn run(&mut self, ctx: &Context<Self>, workload: Option<Workload>) {
+        let scenario = ctx.props().lab.read(|session| match workload {
+            Some(other) if Some(other) != self.workload => choice::with_workload(session, other),
+            _ => code::with_program(session, &self.text),
+        });
+        self.play(ctx, scenario);
+        self.is_expanded &= self.problem.is_some();
+    }
+
+    fn play(&mut self, ctx: &Context<Self>, scenario: Result<Scenario, Error>) {
+        let from_start = scenario.and_then(|scenario| {
+            let program = (*self.text).to_owned();
+            let scenario = Scenario { program, open_us: None, moment: None, ..scenario };
+            scenario.check().map(|()| scenario)
+        });
+        (self.problem, self.search, self.shows_finding) = (None, Searching::Idle, false);
+        match from_start {
+            Ok(scenario) => {
+                ctx.props().send.emit(UserAction::PlayInstead(Box::new(scenario)));
+                ctx.props().send.emit(UserAction::Do(Command::Play));
+            }
+            Err(reason) => self.problem = Some(reason.to_string()),
+        }
+    }
+
+    /// One slice: of the way to a moment, else of the verdict, else of the search.
+    fn work(&mut self, ctx: &Context<Self>) {
+        let Props { lab, send, .. } = ctx.props();
+        self.next_slice = None;
+        if self.goal.is_some() {
+            let arrived = self.goal.take_if(|_| !lab.read(Session::pending));
+            arrived.into_iter().for_each(|visit| self.arrive(ctx, visit));
+        } else if self.verdict.is_at_work() {
+            lab.read(|session| self.verdict.work(session));
+            if !self.verdict.is_at_work() && std::mem::take(&mut self.shows_finding) {
+                self.goal = self.verdict.first().map(Visit::of);
+                self.goal.into_iter().for_each(|visit| self.visit(ctx, visit));
+            }
+        } else if let Some(found) = lab.read(|session| self.search.work(session)) {
+            self.shows_finding = true;
+            send.emit(UserAction::Do(Command::Pause));
+            send.emit(UserAction::PlayInstead(found));
+        }
+    }
+
+    /// Goes to a moment. What was not played yet is played first.
+    fn visit(&mut self, ctx: &Context<Self>, visit: Visit) {
+        let Props { lab, send, .. } = ctx.props();
+        send.emit(UserAction::Do(Command::Pause));
+        if lab.read(Session::end).events < visit.moment.events {
+            send.emit(UserAction::Do(Command::RunTo(visit.moment.time)));
+        }
+        (self.goal, self.is_expanded) = (Some(visit), false);
+    }
+
+    fn arrive(&mut self, ctx: &Context<Self>, visit: Visit) {
+        let Props { lab, send, .. } = ctx.props();
+        // The user may have gone elsewhere meanwhile.
+        if lab.read(Session::end).events < visit.moment.events {
+            return;
+        }
+        let line = visit.line.or_else(|| lab.read(|session| code::line_of(session, visit.event)));
+        self.led_to = line.map(|line| (line, Some(visit.moment.events)));
+        send.emit(UserAction::Do(Command::Seek(visit.moment)));
+        if let Some(node) = visit.node {
+            send.emit(UserAction::Select(Some(Selection::Node(node))));
+        }
+        if visit.explains {
+            send.emit(UserAction::Explain(Some(visit.event)));
+        }
+    }
+}

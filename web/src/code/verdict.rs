@@ -1,0 +1,157 @@
+//! The verdict on the whole run. A copy of the run is played to its end for it, so the one that is
+//! shown stays where it is, and a fault that is added there opens no branch.
+
+use super::panel::{CodePanel, Msg, Visit};
+use super::search::WORK_MS;
+use crate::base::lab::Session;
+use crate::base::words;
+use crate::browser::clock::now_ms;
+use faultline_lab::Error;
+use faultline_lab::code::{Checker, Fault, Finding, Report, Validity, Workload};
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The verdict, as far as it is known.
+#[derive(Default)]
+pub(super) struct Verdict {
+    /// The copy, while it plays.
+    checker: Option<Checker>,
+    has_ended: bool,
+    /// What went wrong, each with the sentence of the event that made a program fail.
+    findings: Vec<(Finding, Option<String>)>,
+    /// `None` until the end, and if the run does not get there.
+    validity: Option<Validity>,
+    /// Why the run does not get to its end.
+    problem: String,
+}
+
+impl Verdict {
+    pub(super) fn is_at_work(&self) -> bool {
+        !self.has_ended
+    }
+
+    /// Plays the copy on for a slice. It is made once the session shows the branch that it opens.
+    pub(super) fn work(&mut self, session: &Session) {
+        if self.checker.is_some() || !session.pending() {
+            self.problem = self.play(session).err().map(|it| it.to_string()).unwrap_or_default();
+            self.has_ended = self.checker.is_none();
+        }
+    }
+
+    fn play(&mut self, session: &Session) -> Result<(), Error> {
+        let mut checker = self.checker.take().map_or_else(|| Checker::begin(session), Ok)?;
+        let (began, mut outcome) = (now_ms(), Ok(None));
+        while matches!(outcome, Ok(None)) && now_ms() - began < WORK_MS {
+            outcome = checker.step();
+        }
+        if let Some(Report { is_final, validity, findings, .. }) = checker.report() {
+            let with_cause = |it: Finding| {
+                let cause = (it.fault == Fault::Failed).then(|| checker.cause(it.event));
+                (it, cause.flatten())
+            };
+            self.findings = distinct(findings).into_iter().map(with_cause).collect();
+            self.validity = is_final.then_some(validity);
+        }
+        self.checker = outcome?.is_none().then_some(checker);
+        Ok(())
+    }
+
+    pub(super) fn first(&self) -> Option<&Finding> {
+        self.findings.first().map(|(finding, _)| finding)
+    }
+
+    /// The first failure of a program that has a line.
+    pub(super) fn failure(&self) -> Option<(u32, &str)> {
+        let failures = self.findings.iter().filter(|(it, _)| it.fault == Fault::Failed);
+        failures.filter_map(|(it, _)| Some((it.line?, &*it.text))).next()
+    }
+
+    /// The verdict in words. `has_faults` is whether anything was done to the run.
+    pub(super) fn view(
+        &self,
+        link: &Scope<CodePanel>,
+        workload: Workload,
+        has_faults: bool,
+    ) -> Html {
+        let has_failed = self.first().is_some_and(|it| it.fault == Fault::Failed);
+        let (class, word) = match self.validity {
+            _ if has_failed => ("invalid", "page-code-failed"),
+            Some(Validity::Invalid) => ("invalid", "page-code-invalid"),
+            Some(Validity::Valid) if has_faults => ("valid", "page-code-valid-with-faults"),
+            Some(Validity::Valid) => ("valid", "page-code-valid"),
+            None if self.is_at_work() => ("", "page-code-checking"),
+            Some(Validity::Unknown) | None => ("unknown", "page-code-unknown"),
+        };
+        let mut findings =
+            self.findings.iter().map(|(it, cause)| view_finding(link, it, cause.as_deref()));
+        let more = [("count", self.findings.len().saturating_sub(1).into())];
+        html! {
+            <div class={classes!("code-verdict", class)} aria-busy={self.is_at_work().to_string()}>
+                <div role="status">
+                    <h3>{ words::plain(word) }</h3>
+                    if class == "valid" {
+                        <p>
+                            { words::plain(&["page-code-holds-", workload.name()].concat()) }
+                            if !has_faults { { " " }{ words::plain("page-code-no-faults") } }
+                        </p>
+                    }
+                    <p hidden={self.problem.is_empty()}>{ &self.problem }</p>
+                    { for findings.next() }
+                </div>
+                if self.findings.len() > 1 {
+                    <details>
+                        <summary>{ words::say("page-code-more-findings", &more) }</summary>
+                        { for findings }
+                    </details>
+                }
+            </div>
+        }
+    }
+}
+
+/// Failures of programs first, since all else may follow from them; one for each line.
+fn distinct(findings: Vec<Finding>) -> Vec<Finding> {
+    let (mut failures, mut others) = (Vec::<Finding>::new(), Vec::new());
+    for finding in findings {
+        if finding.fault != Fault::Failed {
+            others.push(finding);
+        } else if failures.iter().all(|known| known.line != finding.line) {
+            failures.push(finding);
+        }
+    }
+    failures.append(&mut others);
+    failures
+}
+
+fn view_finding(link: &Scope<CodePanel>, finding: &Finding, cause: Option<&str>) -> Html {
+    let here = Visit::of(finding);
+    let button = |text: String, visit: Visit| {
+        let onclick = link.callback(move |_: MouseEvent| Msg::Visit(visit));
+        html! { <button type="button" class="text-button" {onclick}>{ text }</button> }
+    };
+    let at = |word: &str, visit: Visit| {
+        button(words::say(word, &[("time", words::clock(visit.moment.time).into())]), visit)
+    };
+    let earlier = finding.contradicts.map(|(event, moment)| {
+        at("page-code-earlier", Visit { event, moment, node: None, line: None, ..here })
+    });
+    let missed = finding
+        .missed
+        .map(|(event, moment)| at("page-code-missed", Visit { event, moment, line: None, ..here }));
+    let line = finding.line.filter(|_| finding.missed.is_none());
+    let line = line.map(|line| super::view::line_button(link, line));
+    html! {
+        <div class="finding">
+            <p>{ &finding.text }</p>
+            if let Some(cause) = cause {
+                <p class="secondary-text">
+                    { words::say("page-code-cause", &[("event", cause.into())]) }
+                </p>
+            }
+            <p class="finding-ways">
+                { at("page-code-show", here) }{ for missed.or(earlier) }{ for line }
+                { button(words::plain("page-why"), Visit { explains: true, ..here }) }
+            </p>
+        </div>
+    }
+}
