@@ -112,3 +112,12 @@ detector-picture-ignores-old = old: ignored
 detector-picture-new-generation = new generation
 detector-picture-unusual = late (φ = 1)
 detector-picture-false-alarm = false alarm
+detector-picture-focus-observer = What n1 hears of the others
+detector-picture-listens = listens
+detector-picture-heard = What { $observer } has heard: the latest heartbeats
+detector-picture-beat = heard
+detector-picture-no-beat = silence
+detector-picture-unsent = none
+detector-picture-suspected = suspected
+detector-picture-trusted = trusted
+detector-picture-weak-trace-in-observer = the way of heartbeats

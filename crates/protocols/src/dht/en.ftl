@@ -152,3 +152,5 @@ dht-picture-skips = The ring skips { $count ->
 dht-picture-focus = The ring
 dht-picture-focus-lists = The ring, with lists of successors
 dht-picture-focus-positions = The ring, with positions
+dht-picture-was-of = Before { $owner } joined, { $before } did
+dht-picture-newcomer = has joined

@@ -70,16 +70,24 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Dht>) -> Illustration {
     {
         ring.centre.insert(1, Phrase::new("belongs").with("owner", owner));
     }
+    if let [search] = &searches[..]
+        && let Some(change) = change_of_owner(moment, search)
+    {
+        ring.centre.insert(1, change);
+    }
     for search in &searches {
         add_route(moment, search, &mut ring.chords);
     }
     let mut picture = Illustration::default();
+    let newcomer = moment.past.notes(&[note::JOINED]).pop().map(|(_, node, _)| node);
     for (member, node, _) in moment.nodes() {
         let (id, position) = (member.id, |node| u64::from(config.position(node).0));
         let member = node.filter(|node| node.is_member());
         let mut card = Card::default();
         card.tint = Some(member.map_or(Tint::Quiet, |_| tint(id)));
         card.status = node.and_then(|node| status(id, node, &nodes, &searches));
+        let is_new = member.is_some() && newcomer == Some(id);
+        card.status = card.status.or_else(|| is_new.then(|| Phrase::new("newcomer")));
         picture.cards.push(card);
         ring.seats.push((id, position(id)));
         let before =
@@ -190,6 +198,16 @@ fn true_owner(moment: &Illustrated<'_, Dht>, search: &Search) -> Option<NodeId> 
     let members = moment.nodes().filter(|(_, node, _)| node.is_some_and(Node::is_member));
     let distance = |id: &NodeId| key_of(search.text).distance_to(moment.config.position(*id));
     members.map(|(member, ..)| member.id).min_by_key(distance)
+}
+
+/// Whether the node that was found has joined since another one was found for the same item.
+fn change_of_owner(moment: &Illustrated<'_, Dht>, search: &Search) -> Option<Phrase> {
+    let (owner, _) = search.found?;
+    let (joined, ..) = moment.past.notes(&[note::JOINED]).into_iter().rfind(|it| it.1 == owner)?;
+    let mut results = moment.past.notes(&[note::FINDS]).into_iter();
+    let (.., earlier) = results.rfind(|it| it.0 < joined && it.2.args[0] == search.text.into())?;
+    let words = Phrase::new("was-of").with("owner", owner).with("before", earlier.args[1]);
+    (earlier.args[1] != owner.into()).then_some(words)
 }
 
 fn is_wrong(search: &Search, owner: NodeId) -> bool {

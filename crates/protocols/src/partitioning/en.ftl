@@ -216,3 +216,5 @@ partitioning-picture-keys-from = { $count ->
 partitioning-picture-focus = The keys and their servers
 partitioning-picture-focus-list = The list of servers
 partitioning-picture-focus-handover = A new server, along the time
+partitioning-picture-modulo = mod { $servers }
+partitioning-picture-holder = server

@@ -76,7 +76,7 @@ fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
 #[test]
 fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
     let rows = [
-        ("bittorrent", "forty-leechers", "one copy of the file|", ""),
+        ("bittorrent", "forty-leechers", "all have the file|", ""),
         ("partitioning", "hot-key", "an equal share|", "|1 request"),
     ];
     for (protocol, story, start, end) in rows {

@@ -18,3 +18,4 @@ mod shares;
 mod silence_and_waiting;
 mod steps;
 mod traitors;
+mod ways_and_gaps;

@@ -7,9 +7,9 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Column, Grid, Illustrated, Phrase, Tint, Tree};
 use faultline_kernel::{NodeId, ShortText, Value};
 
-/// The table has so many rows for each site, of so many keys.
-const ROWS: u16 = 4;
-const COLUMNS: u16 = 16;
+/// The table has a block for each site, with so many rows of so many keys.
+const ROWS: u16 = 8;
+const COLUMNS: u16 = 8;
 
 fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
     match moment.past.notes(&[note::COMPARES]).pop().map(|(_, site, note)| (site, note.args[0])) {
@@ -109,25 +109,22 @@ pub(super) fn table(moment: &Illustrated<'_, AntiEntropy>, stores: &[&Store], la
     let first = goal.0 - goal.0 % (ROWS * COLUMNS);
     let shown = (keys - first).min(ROWS * COLUMNS);
     let title = Phrase::new("table").with("shown", u32::from(shown));
-    let rows = sites.into_iter().flat_map(|site| (0..ROWS).map(move |row| (site, row)));
-    let name =
-        |(site, row)| (if row == 0 { Phrase::of(site) } else { Phrase::default() }, Some(site));
-    let mut grid = Grid::with_rows(title, rows.clone().map(name).collect());
+    let mut grid = Grid::with_rows(title, (0..ROWS).map(|_| (Phrase::default(), None)).collect());
     grid.key = legend();
     let leaves = merkle_tree::leaf_level(keys);
-    for column in 0..COLUMNS {
-        let cell = |(site, row): (NodeId, u16)| {
-            let key = Key(first + row * COLUMNS + column);
+    for (site, column) in sites.into_iter().flat_map(|it| (0..COLUMNS).map(move |at| (it, at))) {
+        let cell = |row: u16| {
+            let key = Key(first + column * ROWS + row);
             let item = stores[site.index()].get(&key)?;
             let tint = if differs(&key) { Tint::Warning } else { Tint::Good };
-            let text = if key == goal && (differs(&key) || goal != Key(0)) {
-                super::value(item)
-            } else {
-                Phrase::default()
-            };
+            let is_named = key == goal && (differs(&key) || goal != Key(0));
+            let text = if is_named { super::value(item) } else { Phrase::default() };
             Some(Cell::new(text, tint, is_sent(moment, site, (leaves, key.0.into()))))
         };
-        grid.columns.push(Column::new(Phrase::default(), rows.clone().map(cell).collect()));
+        let heading = if column == COLUMNS / 2 { Phrase::of(site) } else { Phrase::default() };
+        let mut boxes = Column::new(heading, (0..ROWS).map(cell).collect());
+        boxes.line_after = (site == sites[0] && column + 1 == COLUMNS).then(Phrase::default);
+        grid.columns.push(boxes);
     }
     grid
 }

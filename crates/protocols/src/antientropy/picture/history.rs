@@ -31,6 +31,10 @@ const CLOCKS_MAX: usize = 4;
 const WINDOW_MAX: Span = Span::millis(6_000);
 /// Without death certificates there are no lifetimes, and less is enough.
 const SHORT_WINDOW: Span = Span::millis(900);
+/// The least that is shown right after a deletion.
+const CLOSE_WINDOW: Span = Span::millis(300);
+/// For so long an exchange counts as one of the latest.
+const LATELY: Span = Span::millis(140);
 
 type Moment<'a> = Illustrated<'a, AntiEntropy>;
 
@@ -58,7 +62,13 @@ pub(super) fn show(
     let shows_all = moment.focus == "exchanges";
     let mut lanes = Lanes::new(moment.members.iter().map(|site| site.id).collect());
     lanes.messages = if shows_all { LaneMessages::All } else { LaneMessages::Only(&["items"]) };
-    let longest = if moment.config.sabotage.no_certificates { SHORT_WINDOW } else { WINDOW_MAX };
+    let deleted = moment.past.notes(&[note::DELETES]).pop().map(|(time, ..)| time);
+    let longest = match deleted {
+        _ if moment.config.sabotage.no_certificates => SHORT_WINDOW,
+        // A new certificate gets a third of the axis.
+        Some(time) => Span(3 * moment.now.since(time).0).clamp(CLOSE_WINDOW, WINDOW_MAX),
+        None => WINDOW_MAX,
+    };
     lanes.window = (!shows_all).then(|| moment.now.since(Time::ZERO).min(longest));
     // A version that brought nothing new is quiet.
     let kept = moment.past.notes(&[note::KEEPS]).into_iter().rev().take(CHANGES_MAX);
@@ -67,9 +77,12 @@ pub(super) fn show(
         .extend(kept.map(|(time, site, _)| LaneArrow::received(site, time, None, Tint::Quiet)));
     let histories = histories(moment, stores, keys, &mut lanes);
     // Once a key is deleted, the way in which its value once spread only distracts.
-    if let Some((deleted, ..)) = moment.past.notes(&[note::DELETES]).pop().filter(|_| !shows_all) {
+    // Where values are swapped for ever, so do all but the latest exchanges.
+    let lately = Time(moment.now.0.saturating_sub(LATELY.0));
+    let swaps = (!moment.past.notes(&[note::TAKES_EARLIER]).is_empty()).then_some(lately);
+    if let Some(begin) = deleted.max(swaps).filter(|_| !shows_all) {
         for arrow in &mut lanes.arrows {
-            arrow.is_hidden = arrow.time < deleted;
+            arrow.is_hidden = arrow.time < begin;
         }
     }
     lanes.arrows.extend(in_flight(moment, keys));

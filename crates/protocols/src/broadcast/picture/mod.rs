@@ -25,7 +25,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     let latest = begin.map_or(&[][..], |begin| &notes[begin..]);
     let mut picture = Illustration::default();
     let figure = match moment.focus {
-        "views" => return views::illustrate(moment),
+        "views" => return views::illustrate(moment, None),
+        "views-n6" => return views::illustrate(moment, Some(NodeId(5))),
+        "views-n9" => return views::illustrate(moment, Some(NodeId(8))),
         "tree" => None,
         "copies" => Some((copies::of_broadcasts(moment, &notes), FigurePlace::Below(27))),
         "deliveries" => Some((copies::delivered(moment, latest.first()), FigurePlace::Right(36))),

@@ -1,18 +1,25 @@
 //! The partial views: the neighbours of each node, and its spares.
 
+use super::super::protocol_info::note;
 use super::super::{Broadcast, Config, Node};
 use super::links;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Tint,
+    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Tint, Trace,
 };
+use faultline_kernel::{NodeId, Value};
 
 /// How many of the first nodes have a row, and how many places of a view a column.
 const ROWS_MAX: usize = 12;
 const PLACES_MAX: u32 = 5;
+/// How many of the latest ends of new links are looked at.
+const REPAIRS_MAX: usize = 32;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
+/// With `other`, only the first node and that one have a row.
+pub(super) fn illustrate(
+    moment: &Illustrated<'_, Broadcast>,
+    other: Option<NodeId>,
+) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.nodes().map(|(_, node, _)| disc(moment.config, node)).collect();
     let mut links = links(moment, &[]);
@@ -20,11 +27,30 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
         link.is_weak = is_down(moment, link.from) || is_down(moment, link.to);
         link.tint = if link.is_weak { Tint::Warning } else { Tint::Good };
     }
+    mark_repairs(moment, &mut links);
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.discs, picture.traces) = (true, Some(links));
-    picture.figure = Some(Figure::Grid(grid(moment)));
-    (picture.figure_place, picture.stage_needed) = (FigurePlace::Right(48), Some([840, 490]));
+    picture.figure = Some(Figure::Grid(grid(moment, other)));
+    (picture.figure_place, picture.stage_needed) = match other {
+        Some(_) => (FigurePlace::Below(28), Some([780, 470])),
+        None => (FigurePlace::Right(48), Some([840, 490])),
+    };
     picture
+}
+
+/// The links that were made since the last crash stand out.
+fn mark_repairs(moment: &Illustrated<'_, Broadcast>, links: &mut [Trace]) {
+    let Some((crashed, _)) = moment.past.crashes().pop() else { return };
+    let notes = moment.past.notes(&[note::LINKS]).into_iter().rev().take(REPAIRS_MAX);
+    for (_, node, made) in notes.take_while(|it| it.0 > crashed) {
+        let Value::Node(peer) = made.args[0] else { continue };
+        let is_it = |it: &&mut Trace| (it.from, it.to) == (node.min(peer), node.max(peer));
+        if let Some(link) = links.iter_mut().find(is_it).filter(|it| !it.is_weak) {
+            (link.tint, link.words) = (Tint::Hue(2), Some(Phrase::new("new-link")));
+        }
+    }
+    // The legend shows the first one.
+    links.sort_by_key(|link| link.words.is_some());
 }
 
 fn is_down(moment: &Illustrated<'_, Broadcast>, node: NodeId) -> bool {
@@ -59,11 +85,12 @@ fn cells(moment: &Illustrated<'_, Broadcast>, node: &Node) -> [Vec<Cell>; 2] {
     [node.active_view.iter().map(|peer| cell(peer.id, true)).collect(), spares]
 }
 
-fn grid(moment: &Illustrated<'_, Broadcast>) -> Grid {
-    let shown = || moment.nodes().take(ROWS_MAX);
+fn grid(moment: &Illustrated<'_, Broadcast>, other: Option<NodeId>) -> Grid {
+    let has_row = |id: NodeId| other.is_none_or(|other| id == NodeId(0) || id == other);
+    let shown = || moment.nodes().filter(|it| has_row(it.0.id)).take(ROWS_MAX);
     let ids: Vec<NodeId> = shown().map(|(member, ..)| member.id).collect();
     let rows: Vec<_> = shown().map(|(_, node, _)| node.map(|it| cells(moment, it))).collect();
-    let mut grid = Grid::new(Phrase::new("views"), &ids);
+    let mut grid = Grid::new(Phrase::new(if other.is_some() { "known" } else { "views" }), &ids);
     let others = moment.config.nodes.saturating_sub(moment.config.active_view + 1).max(1);
     let sizes = [moment.config.active_view, moment.config.passive_view.min(others + 1)];
     for (view, size) in sizes.map(|it| it.min(PLACES_MAX) as usize).into_iter().enumerate() {

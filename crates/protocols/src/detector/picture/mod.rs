@@ -1,6 +1,7 @@
 //! The pictures: how long each node has heard nothing from each other, and the curve of that
 //! silence, or of φ, against the threshold.
 
+mod observer;
 mod watch;
 
 use super::heartbeats::record_interval;
@@ -33,6 +34,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
         "beats-n3" => watch::with_lanes(moment, watched(2)),
         "silences-n2" => watch::with_chart(moment, watched(1)),
         "silences-n3" => watch::with_chart(moment, watched(2)),
+        "observer" => observer::illustrate(moment),
         _ => overview(moment),
     }
 }

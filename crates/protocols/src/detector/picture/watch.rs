@@ -5,8 +5,8 @@ use super::super::{Config, Detector, Peer};
 use super::{OBSERVER, beats, millis, replay};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration, LaneEvent,
-    LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
+    Band, Bar, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration,
+    LaneEvent, LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -88,9 +88,16 @@ pub(super) fn with_lanes(moment: &Illustrated<'_, Detector>, about: NodeId) -> I
     let mut lanes = Lanes::new(Vec::from([about, OBSERVER]));
     (lanes.messages, lanes.sets_others_aside) = (LaneMessages::To(OBSERVER), true);
     lanes.window = Some(window(moment, LANE_INTERVALS));
+    let begin = Time(moment.now.0.saturating_sub(window(moment, LANE_INTERVALS).0));
     for silence in silences(moment, about, LANE_INTERVALS) {
-        lanes.bars.extend(bars(&silence, about, moment.now));
+        lanes.bars.extend(bars(&silence, about, begin, moment.now));
+        lanes.bands.extend(silence.suspected.map(|until| {
+            let mut band = Band::new(silence.from, Phrase::new("timeout"), Tint::Warning);
+            band.until = Some(until);
+            band
+        }));
     }
+    lanes.events.extend(unsent(moment, about));
     let notes = moment.past.notes(&[note::ACCEPTS_OLD, note::IGNORES_OLD, note::HAS_RESTARTED]);
     for (time, _, told) in
         notes.iter().filter(|it| it.1 == OBSERVER && it.2.args[0] == about.into())
@@ -107,6 +114,20 @@ pub(super) fn with_lanes(moment: &Illustrated<'_, Detector>, about: NodeId) -> I
     picture
 }
 
+/// The times at which a node that is down would have sent its next heartbeats.
+fn unsent(moment: &Illustrated<'_, Detector>, about: NodeId) -> Vec<LaneEvent> {
+    let crash = moment.past.crashes().into_iter().rfind(|it| it.1 == about);
+    let crash = crash.filter(|_| moment.storages[about.index()].node.is_none());
+    let Some((crashed, _)) = crash else { return Vec::new() };
+    let beats = beats(moment).swap_remove(about.index());
+    let Some(&(last, _)) = beats.last() else { return Vec::new() };
+    let interval = moment.config.heartbeat_interval.0;
+    let due = (1..=LANE_INTERVALS).map(|count| Time(last.0 + count * interval));
+    let due = due.filter(|time| crashed < *time);
+    let event = |time| LaneEvent::new(about, time, Some(Phrase::new("unsent")), Tint::Warning);
+    due.take_while(|time| *time <= moment.now).map(event).collect()
+}
+
 /// So many intervals, or less while the run is young.
 fn window(moment: &Illustrated<'_, Detector>, intervals: u64) -> Span {
     let whole = intervals * moment.config.heartbeat_interval.0;
@@ -118,12 +139,13 @@ fn duration(span: Span) -> Phrase {
 }
 
 /// A silence as long as it was tolerated, and the suspicion after that.
-fn bars(silence: &Silence, about: NodeId, now: Time) -> impl Iterator<Item = Bar> {
+fn bars(silence: &Silence, about: NodeId, begin: Time, now: Time) -> impl Iterator<Item = Bar> {
     let Silence { from, to, suspected, .. } = *silence;
     let (end, tint) = suspected.map_or((to, Tint::Good), |time| (time, Tint::Warning));
-    // The words of a silence that has only begun would stand beside it.
-    let is_short = end.since(from).0 < silence.timeout.0 / 3;
-    let words = if is_short && end == now { Phrase::default() } else { duration(end.since(from)) };
+    // The words of a silence that has only begun, or is mostly out of sight, would stand beside it.
+    let is_short = end == now && end.since(from).0 < silence.timeout.0 / 3;
+    let is_cut = from < begin && suspected.is_none();
+    let words = if is_short || is_cut { Phrase::default() } else { duration(end.since(from)) };
     let mut tolerated = Bar::new(OBSERVER, from, Cell::new(words, tint, false));
     tolerated.until = Some(end);
     let suspicion = suspected.map(|since| {

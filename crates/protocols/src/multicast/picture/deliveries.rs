@@ -169,7 +169,7 @@ impl Drawing {
         };
         event.words = Some(words);
         if !is_sender && matches!(told.kind, note::NUMBERS | note::PROPOSES | note::AGREES) {
-            let number = Phrase::new("number").with("number", third);
+            let number = Phrase::new("numbered").with("number", third).with("text", text);
             let words = (told.kind == note::NUMBERS).then_some(number);
             arrows.push(LaneArrow::sent(node, time, words, tint));
         }
@@ -184,8 +184,8 @@ impl Drawing {
                 let is_it =
                     |it: &&PastNote| it.2.kind == note::NUMBERS && it.2.args[2] == number.into();
                 let Some((.., told)) = notes.iter().rev().find(is_it) else { continue };
-                let (words, tint) =
-                    (Phrase::new("number").with("number", number), self.tint(told.args[0]));
+                let words = Phrase::new("numbered").with("number", number);
+                let (words, tint) = (words.with("text", told.args[0]), self.tint(told.args[0]));
                 self.lanes.arrows.push(LaneArrow::received(node, arrival.time, Some(words), tint));
             }
         }

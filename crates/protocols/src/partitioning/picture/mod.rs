@@ -276,17 +276,24 @@ impl<'a> Cluster<'a> {
         grid
     }
 
-    /// The server of each key before the last change, and its server after it.
+    /// The server of each key before the last change, and its server after it. Until a key has
+    /// moved, its remainder and its server.
     fn remainders(&self) -> Grid {
-        let rows = ["before", "after"].map(|id| (Phrase::new(id), None));
         let has_moved = self.keys.iter().any(|key| key.moved().is_some());
+        let servers = self.before.servers.len().max(1) as u32;
+        let rows = if has_moved { ["before", "after"] } else { ["modulo", "holder"] };
+        let rows = rows.map(|id| (Phrase::new(id).with("servers", servers), None));
         let mut grid = Grid::with_rows(Phrase::new("remainders"), rows.into());
-        grid = grid.with_key("has-stayed", "has-moved");
+        if has_moved {
+            grid = grid.with_key("has-stayed", "has-moved");
+        }
         let cell =
             |server, filled| Cell::new(Phrase::of(letter(server)), Tint::node(server), filled);
         for key in &self.keys {
             let now = key.holder().map(|server| cell(server, key.moved().is_none()));
-            let cells = [key.before.map(|server| cell(server, true)), now.filter(|_| has_moved)];
+            let before = key.before.map(|server| cell(server, true));
+            let remainder = |it| Cell::new(Phrase::of(key.number % servers), Tint::node(it), false);
+            let cells = if has_moved { [before, now] } else { [key.before.map(remainder), before] };
             grid.columns.push(Column::new(Phrase::of(key.number), cells.into()));
         }
         grid

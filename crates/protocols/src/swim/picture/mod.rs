@@ -4,13 +4,15 @@ mod news;
 mod probes;
 mod timeline;
 
+use super::lifeguard::suspicion_time;
+use super::node_state::Suspicion;
 use super::{Config, Node, Opinion, State, Swim};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
     Phrase, Region, Row, Sign, Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec};
+use faultline_kernel::{NodeId, NodeSpec, Span, Time};
 
 /// Up to this size every member has a column; in a larger group only those in doubt.
 const COLUMNS_MAX: usize = 6;
@@ -24,7 +26,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
     picture.discs = size > COLUMNS_MAX;
-    let cards = moment.nodes().map(|(member, node, _)| card(moment.config, member.id, node));
+    let cards = moment.nodes().zip(moment.clocks);
+    let cards = cards.map(|((it, node, _), clock)| card(moment.config, it.id, node, *clock));
     picture.cards = cards.collect();
     let unanswered = moment.nodes().filter_map(|(member, node, _)| {
         let probe = node?.probe.as_ref().filter(|probe| probe.asked.is_some())?;
@@ -51,7 +54,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
             0
         }
         "lists" if size <= ROWS_MAX => {
-            picture.figure = Some(Figure::Grid(beliefs(moment)));
+            picture.figure = Some(Figure::Grid(lists(moment)));
             (picture.figure_place, picture.stage_needed) =
                 (FigurePlace::Right(46), Some([820, 480]));
             picture.traces = Some(Vec::new());
@@ -111,7 +114,7 @@ fn surround_group(moment: &Illustrated<'_, Swim>, picture: &mut Illustration) {
     picture.regions.push(Region::new(Phrase::new("group"), members, Tint::Good).tight());
 }
 
-fn card(config: &Config, me: NodeId, node: Option<&Node>) -> Card {
+fn card(config: &Config, me: NodeId, node: Option<&Node>, clock: Time) -> Card {
     let mut card = Card::new(Sign::SERVER, None);
     let own = node.map(|node| node.opinion(me)).filter(|own| own.is_member());
     if config.lifeguard {
@@ -122,15 +125,23 @@ fn card(config: &Config, me: NodeId, node: Option<&Node>) -> Card {
     let incarnation = own.map(|own| Content::plain(incarnation(own)));
     card.rows.push(Row::memory("incarnation", incarnation.unwrap_or_default()));
     card.is_filled = node.is_some_and(|node| !node.suspicions.is_empty());
-    card.rows.push(match card.is_filled {
-        true => Row::memory("time-to-refute", Content::Timer),
-        false => Row::blank(),
+    card.rows.push(match node.and_then(|node| Some((node, node.suspicions.first()?))) {
+        Some((node, first)) => time_left(config, node, first, clock),
+        None => Row::blank(),
     });
     let generation = own.map(|own| own.generation).filter(|generation| *generation > 1);
     card.chip = generation.map(|it| (Phrase::new("generation").with("number", it), Tint::Hue(2)));
     card.status = node.and_then(status);
     card.tint = own.is_none().then_some(Tint::Quiet);
     card
+}
+
+/// How long a suspicion may last, and below that how much of this time is left.
+fn time_left(config: &Config, node: &Node, suspicion: &Suspicion, clock: Time) -> Row {
+    let whole = suspicion_time(suspicion, node, config).0;
+    let words = Content::plain(Phrase::of(Span::millis(whole / 1_000)));
+    let left = whole.saturating_sub(clock.since(suspicion.since).0);
+    Row::memory("time-to-refute", words).with_bar(left, whole)
 }
 
 fn status(node: &Node) -> Option<Phrase> {
@@ -187,6 +198,22 @@ fn beliefs(moment: &Illustrated<'_, Swim>) -> Grid {
     }
     let states = [State::Alive, State::Suspect, State::Faulty].into_iter();
     grid.key = states.chain(has_left.then_some(State::Left)).filter_map(look).collect();
+    grid
+}
+
+/// The beliefs of a small group as lists: a member that counts as alive stands there by its name.
+fn lists(moment: &Illustrated<'_, Swim>) -> Grid {
+    let mut grid = beliefs(moment);
+    if moment.members.len() > COLUMNS_MAX {
+        return grid;
+    }
+    grid.title = Phrase::new("lists");
+    for column in &mut grid.columns {
+        for cell in column.cells.iter_mut().flatten().filter(|it| it.tint == Tint::Good) {
+            (cell.text, cell.sign) = (column.heading.clone(), None);
+        }
+    }
+    grid.key.iter_mut().filter(|it| it.tint == Tint::Good).for_each(|it| it.sign = None);
     grid
 }
 

@@ -5,15 +5,17 @@ use super::super::protocol_info::note;
 use super::probes::{self, ACKS, PINGS};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Arrival, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase,
-    Tint,
+    Arrival, Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote,
+    Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many of the latest notes are read.
 const NOTES_MAX: usize = 400;
 /// For how many of the latest doubts a sign of life is looked for.
 const DOUBTS_MAX: usize = 16;
+/// How many protocol periods of a single suspicion are shown.
+const PERIODS_MAX: u64 = 6;
 const KINDS: [u8; 18] = [
     note::ASKS_OTHERS,
     note::REACHED_THROUGH,
@@ -58,8 +60,31 @@ pub(super) fn lanes(moment: &Illustrated<'_, Swim>, members: &[NodeId]) -> Lanes
     lanes.arrows.extend(notes.iter().filter_map(news));
     let events = notes.iter().filter(|it| members.contains(&it.1)).filter_map(event);
     lanes.events = events.collect();
+    if moment.focus == "n3-n4" {
+        show_last_suspicion(moment, &doubts, &mut lanes);
+    }
     lanes.bars.extend(doubts.into_iter().map(|it| it.1));
     lanes
+}
+
+/// Shows the time since the probe before the last suspicion. How long that lasts is the subject, so
+/// equal times get equal widths, and one that has run out says after how long.
+fn show_last_suspicion(moment: &Illustrated<'_, Swim>, doubts: &[(Value, Bar)], lanes: &mut Lanes) {
+    let last = doubts.iter().map(|it| &it.1).rfind(|bar| bar.cell.tint == Tint::Warning);
+    let (since, period) = (last.map_or(Time::ZERO, |bar| bar.from), moment.config.period.0);
+    lanes.window =
+        Some(Span((moment.now.since(since).0 + period * 3 / 2).min(PERIODS_MAX * period)));
+    let is_verdict = |bar: &&Bar| {
+        bar.cell.tint == Tint::Quiet
+            && last.is_some_and(|it| (it.node, it.until) == (bar.node, Some(bar.from)))
+    };
+    lanes.bands.extend(doubts.iter().map(|it| &it.1).find(is_verdict).map(|verdict| {
+        let waited = Span::millis(verdict.from.since(since).0 / 1_000);
+        let words = Phrase::new("unrefuted").with("time", waited);
+        let mut band = Band::new(since, words, Tint::Warning);
+        band.until = Some(verdict.from);
+        band
+    }));
 }
 
 /// The last ping or ack that a member has received from another while it doubted that one.

@@ -1,5 +1,7 @@
 //! The picture: who is sending to whom, and who has which pieces.
 
+mod ways;
+
 use super::config::FIRST_SEED;
 use super::protocol_info::note;
 use super::{BitTorrent, Disk, Message};
@@ -32,13 +34,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
         picture.regions.extend(peer.map(region));
     }
+    match moment.focus {
+        "ways" => ways::through_swarm(moment, &mut picture),
+        "server" => ways::from_server(moment, &mut picture),
+        "trades" => ways::of_trades(moment, &mut picture),
+        _ => {}
+    }
     let peers = config.leechers + 1;
     picture.has_much_traffic = true;
     picture.stage_needed = (peers <= BARS_MAX).then_some([830, 490]);
     picture.figure_place = FigurePlace::Right(match peers {
-        _ if config.free_rider.is_some() => 54,
+        _ if config.free_rider.is_some() => 46,
         ..=BARS_MAX => 46,
-        _ => 42,
+        _ => 46,
     });
     if peers.max(config.pieces) <= GRID_MAX {
         // The count is the title, because on a phone there is no space for both.
@@ -277,6 +285,6 @@ fn progress(moment: &Moment<'_>) -> Chart {
     ]);
     let mut chart = Chart::new(Phrase::new("progress"), series);
     chart.whole = Some(u64::from(moment.config.leechers * moment.config.pieces));
-    chart.levels.push((moment.config.pieces.into(), Phrase::new("one-copy"), Tint::Quiet));
+    chart.levels.extend(chart.whole.map(|whole| (whole, Phrase::new("all-done"), Tint::Quiet)));
     chart
 }

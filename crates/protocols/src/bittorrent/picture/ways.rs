@@ -1,0 +1,105 @@
+//! The ways that pieces have taken: from one server, through the swarm, and past a free rider.
+
+use super::super::config::FIRST_SEED;
+use super::super::protocol_info::INFO;
+use super::{FROM_OTHERS, FROM_SEED, GRID_MAX, Moment, files, under_way, uploads};
+use crate::shared::declare::past_messages::arrived;
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Card, Illustration, Phrase, Region, Structure, Tint, Trace};
+use faultline_kernel::{NodeId, Time};
+
+/// A trade is recent for the time that so many pieces take.
+const RECENT_PIECES: u64 = 8;
+/// The places of a server, and of eight clients around it.
+const STAR: [[u8; 2]; 9] = [[1, 1], [1, 0], [2, 0], [2, 1], [2, 2], [1, 2], [0, 2], [0, 1], [0, 0]];
+
+/// The peers from which one has received a piece since this time.
+fn senders(moment: &Moment<'_>, to: NodeId, since: Time) -> BTreeSet<NodeId> {
+    let pieces = arrived(moment.past, &INFO, to, "piece").into_iter();
+    pieces.filter(|it| it.time >= since).map(|it| it.from).collect()
+}
+
+fn disc(status: &'static str, tint: Tint, is_filled: bool) -> Card {
+    let mut card = Card::default();
+    (card.status, card.tint, card.is_filled) =
+        (Some(Phrase::new(status).with("seed", FIRST_SEED)), Some(tint), is_filled);
+    card
+}
+
+/// The first seed has the colour of its pieces, and each other peer shows how far it is.
+fn progress_discs(moment: &Moment<'_>) -> Vec<Card> {
+    let whole = moment.config.pieces as usize;
+    let look = |(peer, count): (NodeId, usize)| match peer {
+        FIRST_SEED if moment.config.swarm => disc("first-seed", FROM_SEED, true),
+        FIRST_SEED => disc("server", FROM_SEED, true),
+        _ if count == whole => disc("has-file", FROM_OTHERS, true),
+        _ if 2 * count >= whole => disc("has-half", FROM_OTHERS, false),
+        _ => disc("has-little", Tint::Quiet, false),
+    };
+    files(moment).map(|(peer, file)| look((peer, file.pieces.len()))).collect()
+}
+
+/// The pieces on their way; once all have the file, every way that one has taken. Of a large swarm
+/// those are only the ways from the first seed.
+pub(super) fn through_swarm(moment: &Moment<'_>, picture: &mut Illustration) {
+    picture.cards = progress_discs(moment);
+    if files(moment).any(|(_, file)| file.pieces.len() < moment.config.pieces as usize) {
+        return;
+    }
+    let mut ways = Vec::new();
+    for to in moment.members.iter().map(|it| it.id) {
+        for from in senders(moment, to, Time::ZERO) {
+            if from == FIRST_SEED {
+                ways.push(Trace::arrow(from, to, FROM_SEED));
+            } else if moment.config.leechers < GRID_MAX {
+                ways.insert(0, Trace::arrow(from, to, FROM_OTHERS));
+            }
+        }
+    }
+    picture.traces = Some(ways);
+}
+
+/// The pieces on their way, who has to wait meanwhile, and who has got all from the first seed.
+pub(super) fn from_server(moment: &Moment<'_>, picture: &mut Illustration) {
+    picture.cards = progress_discs(moment);
+    if moment.members.len() == STAR.len() {
+        picture.structure = Structure::Places(STAR.into());
+    }
+    let (mut ways, whole) = (uploads(moment), moment.config.pieces);
+    let served: BTreeSet<NodeId> = under_way(moment).map(|it| it.1).collect();
+    for (peer, file) in files(moment).skip(1).filter(|it| !served.contains(&it.0)) {
+        let (mut way, words) = match file.pieces.len() < whole as usize {
+            true => (Trace::line(peer, FIRST_SEED).weak(), Phrase::new("waits")),
+            false if senders(moment, peer, Time::ZERO).into_iter().eq([FIRST_SEED]) => {
+                let words = Phrase::new("all-pieces").with("count", whole);
+                (Trace::arrow(FIRST_SEED, peer, FROM_SEED), words)
+            }
+            false => continue,
+        };
+        way.words = (moment.config.leechers < GRID_MAX).then_some(words);
+        ways.push(way);
+    }
+    picture.traces = Some(ways);
+}
+
+/// The recent trades of the free rider, beside those of the first leecher that is none.
+pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
+    let rider = moment.config.free_rider;
+    let ids = || moment.members.iter().map(|it| it.id);
+    let trader = ids().skip(1).find(|it| Some(*it) != rider);
+    let since = Time(moment.now.0.saturating_sub(RECENT_PIECES * moment.config.piece_time.0));
+    let mut ways = Vec::new();
+    for to in ids() {
+        for from in senders(moment, to, since) {
+            if Some(to) == rider {
+                ways.push(Trace::arrow(from, to, Tint::Warning));
+            } else if trader.is_some_and(|it| it == from || it == to) {
+                ways.insert(0, Trace::arrow(from, to, FROM_OTHERS));
+            }
+        }
+    }
+    picture.traces = Some(ways);
+    let region = |peer| Region::new(Phrase::new("trader"), Vec::from([peer]), FROM_OTHERS);
+    picture.regions.extend(trader.map(region));
+}
