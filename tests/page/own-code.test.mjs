@@ -21,7 +21,7 @@ setInterval(() => {
   for (const peer of node.nodeIds()) node.send(peer, { type: 'gossip', values: [...seen] });
 }, 2000);
 node.main();`;
-const ENDLESS = GOSSIP.replace("  seen.add(req.body.message);", "  for (;;) {}");
+const ENDLESS = GOSSIP.replace("  seen.add(req.body.message);", "  while (seen.size >= 0) {}");
 /** A search, on a machine that does other work too. */
 const SEARCH = { timeout: 60_000 };
 
@@ -57,6 +57,7 @@ test("a broadcast fails under a partition, is mended, and is sent as a link", as
   await user.scope.getByText(/^Log of n\d$/).waitFor();
   await user.button(/^Show where it was lost/).first().click();
   await user.scope.locator(".shown-line", { hasText: "type: 'gossip'" }).waitFor();
+  await user.scope.getByText(/^Faults: /).waitFor();
   assert.deepEqual(await axeViolations(user.page), []);
 
   await write(user, GOSSIP);
@@ -87,7 +88,7 @@ test("an endless loop shows its line, also in the single file in a sandboxed fra
   await write(user, ENDLESS);
   await user.press("Run");
   await verdict(user, "The program has stopped with an error");
-  assert.match(await user.scope.locator(".failed-line").innerText(), /for \(;;\)/);
+  assert.match(await user.scope.locator(".failed-line").innerText(), /while/);
   await user.scope.getByText(/^Cause: .*broadcast/).waitFor();
   await write(user, GOSSIP);
   await user.press("Run");
@@ -101,6 +102,7 @@ test("what is typed is no shortcut, and survives a reload and a stranger's link"
   await write(stranger, GOSSIP);
   await stranger.press("Run");
   const link = await sharedLink(stranger);
+  await stranger.page.close();
 
   const user = await open(t, site, "p=code");
   const { keyboard } = user.page;

@@ -12,7 +12,7 @@ page-code-task-lin-kv = Every node runs this program. Together they must answer 
 page-code-editor = The program of every node. Ctrl+Enter runs it. Escape and then Tab leaves the editor.
 page-code-editor-loading = Loading the editor …
 page-code-editor-missing = The editor could not be loaded. This plain field works too.
-page-code-edit = Code
+page-code-edit = Edit code
 page-code-picture = Picture
 page-code-details = Details
 page-code-changed = You have changed the code. Picture and verdict are those of the last run.
@@ -28,10 +28,15 @@ page-code-holds-unique-ids = No id was given twice.
 page-code-holds-broadcast = Every message reached every node.
 page-code-holds-g-counter = In the end every node read the right sum.
 page-code-holds-lin-kv = A single copy could have given all these answers.
-page-code-no-faults = Now cut a link or crash a node in the picture, or let the page find a run that breaks it.
+page-code-no-faults = Now break it: add faults in the picture, or let the page find some.
 page-code-more-findings = { $count ->
         [one] One more finding
        *[other] { $count } more findings
+    }
+page-code-fault = { $fault } ({ $time }).
+page-code-faults = Faults: { $faults }{ $more ->
+        [0] { "" }
+       *[other] { " " }And { $more } more.
     }
 page-code-cause = Cause: { $event }
 page-code-show = Show it ({ $time })
@@ -48,7 +53,7 @@ page-code-none = None of { $count } runs with random faults broke it. Settings, 
 
 page-code-log = Log of all nodes
 page-code-log-of = Log of { $node }
-page-code-log-empty = Nothing up to this moment. What console.log writes appears here.
+page-code-log-empty = nothing from console.log so far
 
 page-code-foreign = This link or file carries a program. It runs only in the simulation, and cannot reach the network, this page or your files.
 page-code-own-is-kept = Your own code is kept.
@@ -66,3 +71,19 @@ page-code-lines = { $count ->
 page-code-is-open = in the editor
 page-code-delete = Delete
 page-code-delete-now = Delete for good
+
+page-code-reference = Requests and functions
+page-code-requests-echo = A client sends echo, with the field echo. Answer echo_ok with the same field.
+page-code-requests-unique-ids = A client sends generate. Answer generate_ok with the field id.
+page-code-requests-broadcast = Answer topology, which suggests neighbours, with topology_ok; broadcast, which has a message, with broadcast_ok; and read with read_ok and the list messages.
+page-code-requests-g-counter = Answer add, which has a delta, with add_ok; and read with read_ok and the field value.
+page-code-requests-lin-kv = Answer read (key) with read_ok and its value, write (key, value) with write_ok, and cas (key, from, to) with cas_ok. An error has the code 20 if there is no such key, and 22 if its value is not from.
+page-code-call-on = Handles the messages of a type. req.src is the sender, and req.body what it has sent.
+page-code-call-reply = Answers a request. A body is an object with a type.
+page-code-call-send = Sends a message to a node such as 'n1'. It may never arrive.
+page-code-call-rpc = Sends a request, and gives the body of the reply. It throws if that is an error, or has not come in time.
+page-code-call-ids = The name of this node, and those of all nodes. They are known from init on.
+page-code-call-timers = Call a function later, or again and again, in the time of the run.
+page-code-call-disk = The disk holds JSON and survives a crash. Variables do not.
+page-code-call-show = Says what the picture shows of this node.
+page-code-call-main = Starts the node. It is the last line.

@@ -38,13 +38,11 @@ pub(super) fn view(link: &Scope<CodePanel>, props: &Props) -> Html {
     };
     html! {
         <details class="code-log" open=true>
-            <summary>{ title }</summary>
-            <div>
-                <ol>{ for entries.iter().map(row) }</ol>
-                <p class="secondary-text" hidden={!entries.is_empty()}>
-                    { words::plain("page-code-log-empty") }
-                </p>
-            </div>
+            <summary>
+                <span>{ title }</span>
+                if entries.is_empty() { { ": " }{ words::plain("page-code-log-empty") } }
+            </summary>
+            <div hidden={entries.is_empty()}><ol>{ for entries.iter().map(row) }</ol></div>
         </details>
     }
 }

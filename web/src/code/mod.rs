@@ -7,6 +7,7 @@ mod files;
 mod kept;
 mod log;
 mod panel;
+mod reference;
 mod search;
 mod choice;
 mod store;

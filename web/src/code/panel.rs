@@ -3,6 +3,7 @@
 use super::search::Searching;
 use super::verdict::Verdict;
 use super::{HAS_CHANGES, Props, choice, kept};
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::words;
@@ -290,7 +291,11 @@ impl CodePanel {
             _ => code::with_program(session, &self.text),
         });
         self.play(ctx, scenario);
-        self.is_expanded &= self.problem.is_some();
+        if self.is_expanded && self.problem.is_none() {
+            self.is_expanded = false;
+            // On a narrow window the editor and *Run* are hidden now.
+            focus(gloo::utils::document().query_selector(".code-expand").ok().flatten());
+        }
     }
 
     fn play(&mut self, ctx: &Context<Self>, scenario: Result<Scenario, Error>) {

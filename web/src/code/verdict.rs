@@ -3,13 +3,17 @@
 
 use super::panel::{CodePanel, Msg, Visit};
 use super::search::WORK_MS;
-use crate::base::lab::Session;
+use crate::base::lab::{Session, Time};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use faultline_lab::Error;
 use faultline_lab::code::{Checker, Fault, Finding, Report, Validity, Workload};
+use faultline_lab::settings::SettingRow;
 use yew::html::Scope;
 use yew::prelude::*;
+
+/// How many faults the verdict names.
+const FAULTS_NAMED: usize = 2;
 
 /// The verdict, as far as it is known.
 #[derive(Default)]
@@ -21,6 +25,8 @@ pub(super) struct Verdict {
     findings: Vec<(Finding, Option<String>)>,
     /// `None` until the end, and if the run does not get there.
     validity: Option<Validity>,
+    /// What is done to the run, as a sentence.
+    faults: String,
     /// Why the run does not get to its end.
     problem: String,
 }
@@ -34,7 +40,7 @@ impl Verdict {
     pub(super) fn work(&mut self, session: &Session) {
         if self.checker.is_some() || !session.pending() {
             self.problem = self.play(session).err().map(|it| it.to_string()).unwrap_or_default();
-            self.has_ended = self.checker.is_none();
+            (self.has_ended, self.faults) = (self.checker.is_none(), faults(session));
         }
     }
 
@@ -66,13 +72,9 @@ impl Verdict {
         failures.filter_map(|(it, _)| Some((it.line?, &*it.text))).next()
     }
 
-    /// The verdict in words. `has_faults` is whether anything was done to the run.
-    pub(super) fn view(
-        &self,
-        link: &Scope<CodePanel>,
-        workload: Workload,
-        has_faults: bool,
-    ) -> Html {
+    /// The verdict in words.
+    pub(super) fn view(&self, link: &Scope<CodePanel>, workload: Workload) -> Html {
+        let has_faults = !self.faults.is_empty();
         let has_failed = self.first().is_some_and(|it| it.fault == Fault::Failed);
         let (class, word) = match self.validity {
             _ if has_failed => ("invalid", "page-code-failed"),
@@ -88,7 +90,7 @@ impl Verdict {
         html! {
             <div class={classes!("code-verdict", class)} aria-busy={self.is_at_work().to_string()}>
                 <div role="status">
-                    <h3>{ words::plain(word) }</h3>
+                    <h2>{ words::plain(word) }</h2>
                     if class == "valid" {
                         <p>
                             { words::plain(&["page-code-holds-", workload.name()].concat()) }
@@ -98,6 +100,7 @@ impl Verdict {
                     <p hidden={self.problem.is_empty()}>{ &self.problem }</p>
                     { for findings.next() }
                 </div>
+                <p class="secondary-text code-faults" hidden={!has_faults}>{ &self.faults }</p>
                 if self.findings.len() > 1 {
                     <details>
                         <summary>{ words::say("page-code-more-findings", &more) }</summary>
@@ -107,6 +110,19 @@ impl Verdict {
             </div>
         }
     }
+}
+
+/// The first faults of a run, with their times; empty if it has none.
+fn faults(session: &Session) -> String {
+    let say = |row: SettingRow| {
+        let time = words::clock(Time(row.value * 1_000));
+        let fault = row.name.trim_end_matches('.');
+        words::say("page-code-fault", &[("fault", fault.into()), ("time", time.into())])
+    };
+    let rows = session.intervention_settings().into_iter().take(FAULTS_NAMED);
+    let Some(first) = words::join_sentences(rows.map(say).map(Some)) else { return String::new() };
+    let more = session.intervention_count().saturating_sub(FAULTS_NAMED);
+    words::say("page-code-faults", &[("faults", first.into()), ("more", more.into())])
 }
 
 /// Failures of programs first, since all else may follow from them; one for each line.

@@ -3,7 +3,7 @@
 use super::editor::{Editor, Marks, line_in};
 use super::panel::{CodePanel, Msg};
 use super::store::{ENTRIES_MAX, NotKept};
-use super::{Props, files, kept, log};
+use super::{Props, files, kept, log, reference};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
 use crate::base::words;
@@ -18,7 +18,6 @@ use yew::prelude::*;
 impl CodePanel {
     pub(super) fn view_panel(&self, ctx: &Context<Self>) -> Html {
         let (link, props) = (ctx.link(), ctx.props());
-        let has_faults = props.lab.read(Session::intervention_count) > 0;
         let class = classes!(
             "code-panel",
             self.is_expanded.then_some("expanded"),
@@ -42,10 +41,11 @@ impl CodePanel {
                     on_change={link.callback(Msg::Typed)} on_run={link.callback(|()| Msg::Run)} />
                 <div class="code-results">
                     { self.view_search() }
-                    { self.verdict.view(link, self.workload(), has_faults) }
+                    { self.verdict.view(link, self.workload()) }
                     <div>{ log::view_message(link, props) }</div>
                 </div>
                 { log::view(link, props) }
+                { reference::view(self.workload().name()) }
             </section>
         }
     }
