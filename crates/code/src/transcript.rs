@@ -20,7 +20,7 @@ pub(crate) const SET_UP_CLIENT: &str = "c0";
 /// The effort of a call and of a new instance, in events, which take about a microsecond each.
 const CALL_EFFORT: u32 = 40;
 const INSTANCE_EFFORT: u32 = 4_000;
-const FUEL_PER_EVENT: u64 = 250;
+const FUEL_PER_EVENT: u64 = 150;
 /// What an entry and each of its effects count, beside their texts, on every platform.
 const OVERHEAD_BYTES: usize = 100;
 /// The checker parses what clients were told, and that takes up to so many times the space.

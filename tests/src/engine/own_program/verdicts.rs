@@ -2,7 +2,7 @@
 
 use super::nodes::REPLY_LINE;
 use super::{PARTITION, host, open, played, read, scenario, text_of};
-use faultline_lab::code::{self, Checker, Fault, Search, Validity};
+use faultline_lab::code::{self, Checker, Fault, Search, Validity, Workload};
 use faultline_lab::many_runs::ManyRuns;
 use faultline_lab::violation_search::SearchState;
 use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos};
@@ -159,6 +159,25 @@ fn the_search_finds_the_fault_that_breaks_a_program_and_no_more() {
     let found = search(&ids("faults = 'crashes'")).expect("it counts in memory");
     assert!(matches!(found.inputs[..], [_, _]), "{:?}", found.inputs);
     assert_eq!(search(&scenario("broadcast", "gossip", PARTITION)), None);
+}
+
+#[test]
+fn the_programs_to_begin_with_pass_without_faults_and_break_as_their_summaries_hint() {
+    code::set_host_of_thread(faultline_engine::host());
+    for (workload, fault) in [
+        (Workload::Echo, None),
+        (Workload::UniqueIds, Some(Fault::DuplicateId)),
+        (Workload::Broadcast, Some(Fault::Lost)),
+        (Workload::GCounter, Some(Fault::WrongSum)),
+        (Workload::LinKv, Some(Fault::NotLinearizable)),
+    ] {
+        let starter = code::starter(workload).expect("it is sound");
+        let report = played(starter.clone()).1;
+        assert_eq!(report.validity, Validity::Valid, "{}", report.summary);
+        let random = chaos::random_scenario(&starter, 1, starter.default_end());
+        let report = played(random.expect("it has random faults")).1;
+        assert_eq!(report.findings.first().map(|it| it.fault), fault, "{}", report.summary);
+    }
 }
 
 #[test]
