@@ -104,6 +104,30 @@ export function swarms(bench, where) {
   return rows.flatMap(([kind, tickUs]) => swarm(bench, where, kind, tickUs));
 }
 
+/** Nodes in JavaScript: the whole run and the engine alone, in turns; and hostile programs. */
+export function programs(bench, where) {
+  const subject = new bench.Programs();
+  const [firstMs, calls] = time(() => subject.note_calls());
+  const pairs = Array.from({ length: RUNS }, () =>
+    [time(() => subject.whole_run())[0], time(() => subject.engine_alone())[0]]);
+  const median = (of) => percentile(pairs.map(of), 0.5);
+  const starts = Array.from({ length: 200 }, () => time(() => subject.start_node())[0]);
+  const cases = [];
+  for (let played = true; played; ) {
+    const [ms, text] = time(() => subject.play_case(cases.length));
+    cases.push(ms);
+    played = Boolean(text);
+  }
+  subject.free();
+  return {
+    measure: "javascript", where, calls, first_run_ms: round(firstMs, 0),
+    calls_per_s: Math.round((calls / median(([whole]) => whole)) * 1e3),
+    engine_alone_calls_per_s: Math.round((calls / median(([, alone]) => alone)) * 1e3),
+    ratio: round(median(([whole, alone]) => alone / whole), 2),
+    start_ms: round(percentile(starts, 0.5), 2), slowest_failure_ms: round(Math.max(...cases), 0),
+  };
+}
+
 /** Everything, as lines to be printed. */
 export function measure(bench, where) {
   const sizes = [[5, 300_000], [9, 100_000], [25, 20_000], [100, 4_000]];
@@ -113,5 +137,6 @@ export function measure(bench, where) {
     history(bench, where),
     seeks(bench, where),
     ...swarms(bench, where),
+    programs(bench, where),
   ];
 }

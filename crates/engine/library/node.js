@@ -13,7 +13,7 @@ import { timers } from "./timers.js";
 const TIMEOUT_MS = 1000;
 const [TIMED_OUT, NOT_SUPPORTED] = [0, 10];
 /** How many characters the JSON of `show` may have. */
-const SHOWN_MAX = 4000;
+const SHOWN_MAX = 16000;
 
 /** @type {Map<string, Callback>} */
 const handlers = new Map();

@@ -19,6 +19,10 @@ const SPARE_PAGES_MAX: u32 = 64;
 const RESCUE_FUEL: u32 = 1_000_000;
 const RESCUE_STACK_BYTES: u32 = 900_000;
 
+/// QuickJS knows where a function is only when that calls another.
+const OUT_OF_FUEL: &str = "The program computed too long for one event: there may be an endless \
+                           loop at or after the last call that it made.";
+
 const BROKEN: &str = "The engine for JavaScript did not start: memory may be short.";
 
 #[derive(Default)]
@@ -182,8 +186,6 @@ fn limit_reached(js: &mut QuickJs, fuel: Option<u32>) -> Option<String> {
         cause::MEMORY => {
             Some(format!("The program needs more than {} MiB of memory.", MEMORY_BYTES_MAX >> 20))
         }
-        _ => fuel.is_none().then(|| {
-            "The program computed too long for one event: it may be in an endless loop.".to_owned()
-        }),
+        _ => fuel.is_none().then(|| OUT_OF_FUEL.to_owned()),
     }
 }

@@ -3,7 +3,9 @@
 
 use faultline_lab::chaos::chaos;
 use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{HeadlessRun, Scenario, Span, Time, library, library_scenario, protocols};
+use faultline_lab::{
+    HeadlessRun, Scenario, Span, Time, code, library, library_scenario, protocols,
+};
 use faultline_sim::Workload;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -14,6 +16,9 @@ const DEFAULT_END: Time = Time(5_000_000);
 const SEEDS: u64 = 4;
 const CHAOS_END: Time = Time(15_000_000);
 
+/// The run of `examples/own-code.toml`.
+const PROGRAM: &str = "code/example";
+
 /// Every scenario of the library, as `protocol/scenario`.
 #[wasm_bindgen]
 #[must_use]
@@ -21,13 +26,13 @@ pub fn scenarios() -> Vec<String> {
     library().into_iter().map(|row| [row.protocol, row.id].join("/")).collect()
 }
 
-/// Every run whose log is compared: the scenarios, and `protocol/chaos/seed`.
+/// Every run whose log is compared: the scenarios, `protocol/chaos/seed`, and a program.
 #[wasm_bindgen]
 #[must_use]
 pub fn runs() -> Vec<String> {
     let wild = |protocol| (1..=SEEDS).map(move |seed| format!("{protocol}/chaos/{seed}"));
     let wild = protocols().flat_map(|(about, _)| wild(about.id));
-    scenarios().into_iter().chain(wild).collect()
+    [PROGRAM.to_owned()].into_iter().chain(scenarios()).chain(wild).collect()
 }
 
 /// The canonical bytes of a run's log: see `faultline_sim::Log::bytes`; of a swarm, its counts and
@@ -54,6 +59,10 @@ pub fn transcript(id: &str) -> String {
 }
 
 fn scenario(id: &str) -> Scenario {
+    if id == PROGRAM {
+        code::set_host(faultline_engine::host);
+        return crate::own_code::example();
+    }
     let (protocol, scene) = id.split_once('/').expect("an id has two parts");
     match scene.strip_prefix("chaos/") {
         Some(seed) => chaos_scenario(protocol, seed.parse().expect("a seed is a number")),

@@ -4,6 +4,7 @@
 pub mod swarm;
 pub mod minimal_rumour;
 pub mod compared_runs;
+pub mod own_code;
 
 /// The class that scripts speak to: `hostile-messages.test.mjs` sends it whatever there is.
 pub use faultline_wasm::Lab;

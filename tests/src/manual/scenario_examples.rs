@@ -48,6 +48,7 @@ fn every_scenario_among_the_examples_plays() {
     files.retain(|path| path.ends_with(".toml") || path.ends_with(".json"));
     files.retain(|path| FileKind::of(read(path).as_bytes()) != FileKind::Course);
     assert!(!files.is_empty());
+    faultline_lab::code::set_host_of_thread(faultline_engine::host());
     files.iter().for_each(|path| assert_plays(path, &read(path)));
 }
 

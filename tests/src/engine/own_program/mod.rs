@@ -1,6 +1,7 @@
-//! The protocol `code`, with programs in Rust in place of an engine.
+//! The protocol `code`, with programs in Rust in place of an engine, except in `javascript`.
 
 mod failures;
+mod javascript;
 mod nodes;
 mod sessions;
 mod stored;
