@@ -15,7 +15,7 @@ use words::rerun_if_changed;
 
 /// The protocols outside the catalogue, whose runs need more than knobs: the id of each, and its
 /// folder with `en.ftl`, `picture.rs` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
-const GUESTS: [(&str, &str); 1] = [("code", "../code/src")];
+const GUESTS: [(&str, &str); 2] = [("code", "../code/src"), ("recording", "src/recording")];
 
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
@@ -247,7 +247,10 @@ struct ScenarioFile {
 
 /// The scenarios in a folder, in the order of the library.
 fn scenarios(folder: &Path) -> Vec<ScenarioFile> {
-    rerun_if_changed(folder);
+    // Cargo takes a missing folder for one that has always changed.
+    if folder.exists() {
+        rerun_if_changed(folder);
+    }
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "toml"));

@@ -19,6 +19,8 @@ interface Loader {
   /** The whole page as one HTML file, and whether this is such a file. */
   singleFile(): Promise<string>;
   isSingleFile(): boolean;
+  /** The JSON of the recording that a single file carries. Only its loader has this. */
+  recording(): string | undefined;
   /** Reloads with this fragment if a file was missing because the site was updated. */
   reloadIfUpdated(fragment: string): unknown;
   /** How much is kept for offline use; nothing where that cannot be done. `true` asks for all. */

@@ -6,6 +6,10 @@
 /** The file as it was before anything ran: the page replaces its body. */
 const original = /** @type {Element} */ (document.documentElement.cloneNode(true));
 
+/** The recording that it carries. A copy that is saved for another run must not have it. */
+const recording = original.querySelector("#faultline-recording");
+recording?.remove();
+
 /** Each file in gzip and base64. It is unpacked only when it is needed. */
 const files = new Map([...original.querySelectorAll("script[data-file]")]
   .map((element) => [element.getAttribute("data-file"), element]));
@@ -65,4 +69,5 @@ globalThis.faultlineLoader = {
   fragment: () => location.hash || fragment,
   singleFile: async () => `<!doctype html>\n${original.outerHTML}\n`,
   isSingleFile: () => true,
+  recording: () => recording?.textContent ?? undefined,
 };

@@ -83,24 +83,30 @@ pub(crate) fn find(name: &str) -> Result<Course, CliError> {
 
 /// Finds a course, or else a scenario with all its branches. A pipe is read only once.
 pub(crate) fn find_course_or_scenario(name: &str) -> Result<CourseOrScenario, CliError> {
-    let course = |file: Result<CourseFile, Error>| -> Result<_, CliError> {
-        let file = file?;
-        Ok(CourseOrScenario::Course(file.course()?, file.item()))
-    };
     let scenario = |scenario| CourseOrScenario::Scenario(Box::new(scenario));
     if scenario_source::is_file(name) {
-        let read = |bytes: Vec<u8>| match FileKind::of(&bytes) {
-            FileKind::Course => course(CourseFile::from_bytes(&bytes)),
-            _ => scenario_source::from_bytes(&bytes).map(scenario),
-        };
-        let found = scenario_source::read_bytes(name, ScenarioFile::BYTES_MAX).and_then(read);
+        let bytes = scenario_source::read_bytes(name, ScenarioFile::BYTES_MAX);
+        let found = bytes.and_then(|bytes| course_or_scenario_in(&bytes));
         found.map_err(|error| scenario_source::in_file(name, error))
     } else if link::is_course(name) {
-        course(CourseFile::from_link(name))
+        course_of(CourseFile::from_link(name))
     } else {
         let found = scenario_source::scenario_with_branches(name).map(scenario);
         found.or_else(|error| Ok(CourseOrScenario::Course(find(name).map_err(|_| error)?, None)))
     }
+}
+
+/// The same for the content of a file.
+pub(crate) fn course_or_scenario_in(bytes: &[u8]) -> Result<CourseOrScenario, CliError> {
+    match FileKind::of(bytes) {
+        FileKind::Course => course_of(CourseFile::from_bytes(bytes)),
+        _ => Ok(CourseOrScenario::Scenario(Box::new(scenario_source::from_bytes(bytes)?))),
+    }
+}
+
+fn course_of(file: Result<CourseFile, Error>) -> Result<CourseOrScenario, CliError> {
+    let file = file?;
+    Ok(CourseOrScenario::Course(file.course()?, file.item()))
 }
 
 /// Only the page knows the concepts, so a program without it cannot check them.

@@ -12,6 +12,7 @@ mod check;
 mod course;
 mod draw;
 mod grade;
+mod import;
 mod linearize;
 mod link;
 mod list;
@@ -56,8 +57,8 @@ faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 faultline link encode SCENARIO           turn a scenario into a link
 faultline link decode LINK               turn a link into a scenario file
 faultline serve [--port N]               serve the page on this machine
-faultline open SCENARIO [-o FILE.html]   show a scenario or a course in the browser, or write one
-                                         HTML file that does
+faultline open SCENARIO [-o FILE.html]   show a scenario, a course, a recording or a trace in the
+                                         browser, or write one HTML file that does
 faultline course COURSE [--link] [--html FILE] [--scorm FILE]
                                          check and list a course, or write it as a link, as one HTML
                                          file or as a package for a learning platform
@@ -65,6 +66,8 @@ faultline grade COURSE FOLDER [-o FILE]  replay the receipts of students: a row 
 faultline test -w WORKLOAD --bin PROGRAM [options]
                                          test your own program, with Maelstrom's node protocol,
                                          workloads and flags
+faultline import FILE [-o OUT] [--json]  read a log with vector clocks, a history of Jepsen or
+                                         spans, as a recording
 
 SCENARIO is a file (TOML, JSON, or a text with a link), an id such as raft/figure-8-lost, or a link,
 of which the part after the # is enough.
@@ -74,7 +77,7 @@ Exit code: 0 success; 1 a property broke, a history is not linearizable, or a te
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 14] = [
+const COMMANDS: [&str; 15] = [
     "list",
     "run",
     "story",
@@ -88,6 +91,7 @@ const COMMANDS: [&str; 14] = [
     "course",
     "grade",
     "test",
+    "import",
     "help",
 ];
 
@@ -137,6 +141,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("course") => course::main(parser, out),
         Some("grade") => grade::main(parser, out),
         Some("test") => test::main(parser, out),
+        Some("import") => import::main(parser, out),
         Some("help") => match parser.next()? {
             Some(Arg::Value(command)) => {
                 dispatch(&mut Parser::from_args([command, "--help".into()]), out)

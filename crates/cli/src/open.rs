@@ -1,14 +1,15 @@
 //! `faultline open`.
 
-use crate::course::{CourseOrScenario, find_course_or_scenario};
+use crate::course::{CourseOrScenario, course_or_scenario_in, find_course_or_scenario};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::{page, scenario_source, serve};
-use faultline_lab::{Scenario, link};
+use crate::{import, page, scenario_source, serve};
+use faultline_lab::{Scenario, decode_text, link, single_file};
 use faultline_site::Server;
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
 use std::io::Write;
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 const HELP: &str = "\
@@ -16,6 +17,8 @@ faultline open SCENARIO [options]
 
 Shows a scenario, a course or a concept in the browser: serves the page on this machine, prints the
 address and opens it. The variable BROWSER may name the browser's program.
+It also shows a trace that faultline import reads, a recording, or the folder of a test, such as
+store/latest.
 
   --out FILE, -o FILE write one HTML file that has the whole page and opens this, from disk and
                       without a network, and serve nothing; - is the standard output
@@ -30,12 +33,15 @@ Exit code: 0 the file is written; 2 bad input, or the program was built without 
 const SENDING_PAGE: &str = include_str!("sending_page.html");
 
 /// What the page is to open.
+#[derive(Default)]
 struct Opening {
     /// Without `#`.
     fragment: String,
     title: String,
     /// The JSON of a scenario whose link is longer than the page reads.
     too_long: Option<String>,
+    /// The JSON of a recording, which no link carries.
+    recording: Option<String>,
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -62,7 +68,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let mut site = page::site()?;
     let server = serve::listen(Server::LOOPBACK, port)?;
     let mut url = server.url();
-    if opening.fragment.len() <= link::LENGTH_WARNING {
+    if opening.fragment.len() <= link::LENGTH_WARNING && opening.recording.is_none() {
         let mark = if options.is_empty() { "" } else { "?" };
         url.push_str(&format!("{mark}{options}#{}", opening.fragment));
     } else {
@@ -87,16 +93,37 @@ impl Opening {
             let is_id = !id.is_empty() && id.chars().all(|it| it.is_alphanumeric() || it == '-');
             name.contains(['#', '=']) && (is_id || fragment == "map")
         };
+        let of_test = Path::new(name).join("recording.json");
         match link::clean(name).ok().filter(is_concept) {
-            Some(fragment) => Ok(Self { fragment, title: String::new(), too_long: None }),
-            None => match find_course_or_scenario(name)? {
-                CourseOrScenario::Course(course, item) => Ok(Self {
-                    fragment: course.link(item),
-                    title: course.title().to_owned(),
-                    too_long: None,
-                }),
-                CourseOrScenario::Scenario(scenario) => Self::of_scenario(&scenario),
-            },
+            Some(fragment) => Ok(Self { fragment, ..Self::default() }),
+            None if !name.is_empty() && of_test.is_file() => {
+                Self::of_file(&of_test.to_string_lossy())
+            }
+            None if scenario_source::is_file(name) => Self::of_file(name),
+            None => Self::of_found(find_course_or_scenario(name)?),
+        }
+    }
+
+    fn of_file(name: &str) -> Result<Self, CliError> {
+        let in_file = |error| scenario_source::in_file(name, error);
+        let bytes =
+            scenario_source::read_bytes(name, faultline_traces::BYTES_MAX).map_err(in_file)?;
+        let Some(text) = decode_text(&bytes).ok().filter(|it| faultline_traces::recognise(it))
+        else {
+            return Self::of_found(course_or_scenario_in(&bytes).map_err(in_file)?);
+        };
+        let recording = import::import(name, &text, &Default::default())?.recording;
+        let (fragment, json) = ("p=recording".to_owned(), Some(recording.to_json()));
+        Ok(Self { fragment, title: recording.title, too_long: None, recording: json })
+    }
+
+    fn of_found(found: CourseOrScenario) -> Result<Self, CliError> {
+        match found {
+            CourseOrScenario::Course(course, item) => {
+                let (fragment, title) = (course.link(item), course.title().to_owned());
+                Ok(Self { fragment, title, ..Self::default() })
+            }
+            CourseOrScenario::Scenario(scenario) => Self::of_scenario(&scenario),
         }
     }
 
@@ -109,12 +136,14 @@ impl Opening {
             false => link::encode(scenario),
         };
         let too_long = (fragment.len() > link::READ_CHARS_MAX).then(|| scenario.to_json());
-        Ok(Self { fragment, title: scenario.title.clone(), too_long })
+        Ok(Self { fragment, title: scenario.title.clone(), too_long, recording: None })
     }
 
     fn single_file(&self, options: &str) -> Result<String, CliError> {
         let Some(scenario) = &self.too_long else {
-            return page::single_file_with(&self.fragment, options, &self.title);
+            let page = page::single_file_with(&self.fragment, options, &self.title)?;
+            let with_recording = |json: &String| single_file::with_recording(&page, json);
+            return Ok(self.recording.as_ref().and_then(with_recording).unwrap_or(page));
         };
         let page = page::single_file_with("", options, &self.title)?;
         let sent = serde_json::json!({ "page": page, "scenario": scenario, "title": self.title });

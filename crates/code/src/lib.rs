@@ -33,8 +33,10 @@ mod transcript;
 pub use config::{Config, Faults};
 pub use disk::Disk;
 pub use hosts::{has_host, set_host, set_host_of_thread};
+pub use message::NoRequest;
 pub use protocol_info::is_program_text;
 pub use referee::{Judgement, Referee};
+pub use shown::{brief, one_line};
 
 use client::Client;
 use faultline_foreign::Service;
@@ -43,7 +45,7 @@ use faultline_kernel::{
     Cx, Field, NoAnswer, NodeId, NodeSpec, NodeView, Protocol, ProtocolInfo, Value,
 };
 use faultline_sim::{Recipe, SimConfig, World};
-use message::{Envelope, Message, NoRequest, Timer};
+use message::{Envelope, Message, Timer};
 use protocol_info::role;
 use server::Server;
 use std::rc::Rc;

@@ -15,7 +15,8 @@ const ENTRIES_MAX: usize = 16;
 const FIRST_FIELDS: [&str; 5] = ["key", "from", "to", "term", "code"];
 
 /// The type of a message, and as many of its fields as have space. A single one needs no name.
-pub(crate) fn brief(body: &Value) -> String {
+#[must_use]
+pub fn brief(body: &Value) -> String {
     let mut text = shortened(body["type"].as_str().unwrap_or("message"), MESSAGE_CHARS_MAX);
     let fields = content(body);
     for (key, value) in &fields {
@@ -75,7 +76,9 @@ pub(crate) fn shortened(text: &str, chars_max: usize) -> String {
     }
 }
 
-pub(crate) fn one_line(text: &str) -> String {
+/// A text with spaces for its line breaks and other control characters.
+#[must_use]
+pub fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 

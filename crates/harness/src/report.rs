@@ -2,7 +2,6 @@
 
 use crate::clock::seconds;
 use crate::edn::{in_order, to_edn};
-use crate::store::RECORDING_FILE;
 use faultline_foreign::{Validity, Verdict};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -57,8 +56,8 @@ impl Report {
             lines.push("More findings are in results.edn.".to_owned());
         }
         lines.extend(self.remarks.iter().map(|remark| format!("Note: {}", indented(remark))));
-        let (seed, recording) = (self.seed, self.folder.join(RECORDING_FILE));
-        lines.push(format!("The seed was {seed}. The recording is {}", recording.display()));
+        let (seed, folder) = (self.seed, self.folder.display());
+        lines.push(format!("The seed was {seed}. To see the run: faultline open {folder}"));
         lines.push(format!("valid? {}\n", plain(&self.verdict.validity.to_json())));
         lines.join("\n")
     }

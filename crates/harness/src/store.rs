@@ -12,7 +12,6 @@ use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-pub(crate) const RECORDING_FILE: &str = "recording.json";
 const LOGS: &str = "node-logs";
 
 /// The folder of one test.
@@ -57,7 +56,7 @@ impl Folder {
         self.file("results.edn", |file| writeln!(file, "{}", to_edn(&results, 0)))?;
         self.file("results.json", |file| writeln!(file, "{results:#}"))?;
         self.file("history.jsonl", |file| write_history(file, clients, workload))?;
-        self.file(RECORDING_FILE, |file| file.write_all(recording.to_json().as_bytes()))?;
+        self.file("recording.json", |file| file.write_all(recording.to_json().as_bytes()))?;
         for folder in [self.path.parent().unwrap_or(&self.store), &self.store] {
             let latest = folder.join("latest");
             self.make_latest(folder, &latest).map_err(|error| cannot_write(&latest, &error))?;

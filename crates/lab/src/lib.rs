@@ -20,6 +20,7 @@ pub mod course;
 mod search;
 mod export;
 pub mod code;
+pub mod recording;
 mod former_names;
 
 pub use analysis::many_runs;

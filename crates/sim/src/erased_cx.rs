@@ -24,7 +24,10 @@ pub(crate) struct Recorder<'l> {
 
 impl Recorder<'_> {
     /// Counts an event, adds it to the log if there is one, and returns its number.
-    pub(crate) fn record(&mut self, world: &mut Environment, record: Record) -> u32 {
+    pub(crate) fn record(&mut self, world: &mut Environment, mut record: Record) -> u32 {
+        if world.owes_step_start {
+            (record, world.owes_step_start) = (record.as_step_start(), false);
+        }
         if let Some(log) = &mut self.log {
             log.push(record);
         }

@@ -202,7 +202,11 @@ impl World {
         let (kind, about) = self.protocol.timer(entry.about());
         let about = about.map_or(NO_EVENT, |peer| peer.0);
         let record = Record::new(EventKind::Timer, self.state.now, set_by, node, about);
-        let event = recorder.record(&mut self.state, record.with_subkind(kind).as_step_start());
+        self.state.owes_step_start = self.state.has_silent_timers;
+        let event = match self.state.has_silent_timers {
+            true => set_by,
+            false => recorder.record(&mut self.state, record.with_subkind(kind).as_step_start()),
+        };
         self.handle(node, event, recorder, |protocol, effects| {
             protocol.fire_timer(entry.about(), effects)
         });

@@ -67,6 +67,10 @@ pub(crate) struct Environment {
     pub(crate) touched: Option<NodeId>,
     /// Whether the node whose handler runs has asked to crash.
     pub(crate) is_halting: bool,
+    /// Whether a timer that runs out is no event: see [`World::with_silent_timers`].
+    pub(crate) has_silent_timers: bool,
+    /// Whether the next event begins a step, in the place of such a timer.
+    pub(crate) owes_step_start: bool,
 }
 
 /// A cluster and its network at one moment.
@@ -116,6 +120,8 @@ impl World {
             broken: 0,
             touched: None,
             is_halting: false,
+            has_silent_timers: false,
+            owes_step_start: false,
             setup: Rc::new(setup),
             members: members.into(),
         };
@@ -136,6 +142,14 @@ impl World {
             runtime.clock.set_rate(Time::ZERO, TRUE_RATE);
         }
         self.state.update_stable_periods();
+        self
+    }
+
+    /// The same world, in which a timer that runs out is no event. What its handler does has the
+    /// event that set the timer as its cause, and it must do something.
+    #[must_use]
+    pub fn with_silent_timers(mut self) -> Self {
+        self.state.has_silent_timers = true;
         self
     }
 

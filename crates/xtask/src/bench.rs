@@ -17,10 +17,11 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 6] = [
+const BENCHMARKS: [Benchmark; 7] = [
     ("native", native),
     ("growth", growth),
     ("real-time", real_time),
+    ("traces", traces),
     ("node", node),
     ("chromium", chromium),
     ("page", page),
@@ -60,6 +61,11 @@ fn growth() -> Result<()> {
 /// `faultline test` beside a plain harness in Python.
 fn real_time() -> Result<()> {
     run_native("real_time")
+}
+
+/// What ten times the events cost in a trace.
+fn traces() -> Result<()> {
+    run_native("traces")
 }
 
 fn run_native(program: &str) -> Result<()> {

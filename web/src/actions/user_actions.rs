@@ -86,6 +86,12 @@ impl UserAction {
         }
     }
 
+    /// Whether the action needs another course of the run, which a recording does not have.
+    pub(crate) fn changes_run(&self) -> bool {
+        let compares = matches!(self, Self::ShowView(Some(LowerView::Comparison)));
+        compares || (self.intervenes() && !matches!(self, Self::Request(_)))
+    }
+
     /// Whether the action opens a dialog or the chain of causes.
     pub(crate) fn opens_overlay(&self) -> bool {
         matches!(self, Self::ShowDialog(Some(_)) | Self::Explain(Some(_)) | Self::ExplainCurrent)

@@ -8,3 +8,6 @@ pub(crate) use faultline_lab::{
     TaskState, TaskView, Tempo, Time, library, link, load_protocol, missing_protocol,
     protocol_title, read_json,
 };
+
+/// The id of the protocol that plays recordings.
+pub(crate) const RECORDING: &str = faultline_lab::recording::PROTOCOL;

@@ -32,7 +32,7 @@ page-address-full =
 page-only-shows = This page only lets you watch the run, not change it.
 page-and-more = { $count } more are not shown.
 page-file-unreadable = The browser cannot read this file.
-page-file-too-large = This file is too large: a scenario has at most one megabyte.
+page-file-too-large = This file is too large: a trace has at most 256 megabytes, and a scenario one.
 
 # The story
 page-story = Story

@@ -15,6 +15,9 @@ extern "C" {
     #[wasm_bindgen(js_name = isSingleFile)]
     pub(crate) fn is_single_file() -> bool;
 
+    #[wasm_bindgen(js_name = recording)]
+    fn recording_of_single_file() -> Option<String>;
+
     /// How much of the site is kept for offline use: an `OfflineStatus`, if that can be done here.
     #[wasm_bindgen(catch)]
     pub(crate) async fn offline(wants_everything: bool) -> Result<JsValue, JsValue>;
@@ -33,6 +36,11 @@ extern "C" {
 /// A text file of the page, such as `concepts/map.json`.
 pub(crate) async fn fetch_text(name: &str) -> Option<String> {
     text(name).await.ok()?.as_string()
+}
+
+/// The JSON of the recording that the single file carries, if the page is one that does.
+pub(crate) fn recording() -> Option<String> {
+    is_single_file().then(recording_of_single_file).flatten()
 }
 
 /// The whole page as one HTML file.

@@ -5,7 +5,7 @@ use super::help::Help;
 use super::legend::Legend;
 use super::partition::Partition;
 use super::scenario_library::ScenarioLibrary;
-use super::share::Share;
+use super::share::{Share, ShareRecording};
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
@@ -44,6 +44,9 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
     let (lab, send) = (page.lab.clone(), page.send.clone());
     match dialog {
+        Dialog::Share if lab.read(Session::is_recording) => {
+            html! { <ShareRecording {lab} {send} /> }
+        }
         Dialog::Share => html! { <Share key={page.view_version.epoch} {lab} {send} /> },
         Dialog::Help => html! {
             <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}>
@@ -71,6 +74,10 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
 }
 
 fn save(lab: &LabHandle) -> Result<(), String> {
+    if let Some(json) = lab.read(faultline_lab::recording::to_json) {
+        let name = lab.read(|session| local_files::file_name(session.title(), ".recording.json"));
+        return local_files::save(&name, &json).ok_or_else(|| words::plain("page-cannot-save"));
+    }
     let scenario = scenario_to_save(lab)?;
     // A story is about one branch: the others get a file of their own.
     let whole = lab.read(Session::scenario);

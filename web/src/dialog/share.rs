@@ -82,6 +82,23 @@ pub(crate) fn Share(props: &Props) -> Html {
     }
 }
 
+/// The dialog for a recording, which only files carry.
+#[component]
+pub(crate) fn ShareRecording(props: &Props) -> Html {
+    html! {
+        <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
+            <p>{ words::plain("recording-cannot-link") }</p>
+            { file_buttons(&props.send) }
+            <div class="file-row" role="group" aria-label={words::plain("page-share-as")}>
+                <span>{ words::plain("page-share-as") }</span>
+                { picture_button(props, "page-share-png", picture_export::save_png) }
+                { picture_button(props, "page-share-svg", picture_export::save_svg) }
+                { export_button(props, ExportFormat::Csv) }
+            </div>
+        </Modal>
+    }
+}
+
 /// A scenario that opens at its beginning, also if it was opened by a link to a later time.
 pub(crate) fn from_start(scenario: &Scenario) -> Scenario {
     let first_step = scenario.steps.first().map(|step| step.at_us);

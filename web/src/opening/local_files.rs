@@ -3,8 +3,8 @@
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use faultline_lab::ScenarioFile;
 use js_sys::{Array, Uint8Array};
+use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
@@ -13,7 +13,18 @@ use yew::Callback;
 pub(crate) use faultline_lab::export_text::file_name;
 
 /// Larger files are not read, in bytes.
-const FILE_BYTES_MAX: f64 = ScenarioFile::BYTES_MAX as f64;
+const FILE_BYTES_MAX: f64 = faultline_lab::recording::BYTES_MAX as f64;
+
+thread_local! {
+    static LAST_NAME: Cell<String> = const { Cell::new(String::new()) };
+}
+
+/// The name of the file that was read last: a trace has no other title.
+pub(crate) fn last_name() -> String {
+    let name = LAST_NAME.take();
+    LAST_NAME.set(name.clone());
+    name
+}
 
 /// Offers a text for download as a file with this name; `None` if the browser refuses.
 pub(crate) fn save(name: &str, text: &str) -> Option<()> {
@@ -46,8 +57,9 @@ pub(crate) fn read(file: &File, send: Callback<UserAction>) {
     }
     let Ok(reader) = FileReader::new() else { return };
     let ended = {
-        let reader = reader.clone();
+        let (reader, name) = (reader.clone(), file.name());
         Closure::once_into_js(move || {
+            LAST_NAME.set(name);
             // There is nothing if the file has disappeared or may not be read.
             let buffer = reader.result().ok().filter(JsValue::is_object);
             send.emit(buffer.map_or_else(

@@ -11,3 +11,4 @@ mod scenario_files;
 pub(crate) mod scenario_loading;
 pub(crate) mod single_file;
 pub(crate) mod warnings;
+mod traces;

@@ -1,7 +1,10 @@
 //! The reader of scenario files, with TOML and the encodings. A chunk of the program: most readers
 //! open no file.
 
+use crate::actions::scenario_request::Source;
 use crate::browser::chunk::chunk;
+use crate::opening::scenario_loading::Loading;
+use crate::opening::traces;
 use faultline_lab::course::FileKind;
 use faultline_lab::{Error, Scenario, ScenarioFile};
 
@@ -13,6 +16,8 @@ pub(crate) struct ScenarioFilesChunk {
     pub(crate) link: fn(&[u8]) -> Option<String>,
     /// Whether it is a course, a receipt or a reader's progress.
     pub(crate) is_about_courses: fn(&[u8]) -> bool,
+    /// The loading of its trace or recording, if it is one.
+    pub(crate) trace: fn(&Source) -> Option<Loading<'static>>,
 }
 
 static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
@@ -20,6 +25,7 @@ static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
     missing_protocol: |bytes| ScenarioFile::from_bytes(bytes).ok()?.missing_protocol(),
     link: |bytes| ScenarioFile::from_bytes(bytes).ok()?.link().map(str::to_owned),
     is_about_courses: |bytes| !matches!(FileKind::of(bytes), FileKind::Other),
+    trace: traces::load,
 };
 
 chunk!(

@@ -150,8 +150,16 @@ impl ScenarioRequest {
 
 impl Source {
     async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-        if matches!(self, Self::File(_)) && !scenario_files::load().await {
+        let is_file = match self {
+            Self::Link(link) => link.trim_start_matches('#') == "p=recording",
+            source => matches!(source, Self::File(_)),
+        };
+        if is_file && !scenario_files::load().await {
             return LoadOutcome::Unavailable;
+        }
+        let files = scenario_files::loaded().filter(|_| is_file);
+        if let Some(loading) = files.and_then(|files| (files.trace)(self)) {
+            return loading.await;
         }
         if let Some(protocol) = self.missing_protocol()
             && !load_protocol(protocol).await

@@ -9,6 +9,7 @@ pub(crate) mod inspector;
 mod many_runs;
 mod node_group_form;
 pub(crate) mod properties;
+mod recording;
 pub(crate) mod request_form;
 mod question_form;
 mod rule_search;

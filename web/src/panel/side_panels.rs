@@ -9,6 +9,7 @@ use crate::panel::events::Events;
 use crate::panel::held_messages::HeldMessages;
 use crate::panel::inspector::Inspector;
 use crate::panel::properties::Properties;
+use crate::panel::recording::RecordingPanel;
 use crate::panel::request_form::RequestForm;
 use crate::panel::settings::{SettingsProps, settings};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -70,6 +71,7 @@ fn SidePanels(props: &Props) -> Html {
     let settings_shown = settings.is_some().then_some("shown");
     // What waits for each node needs the space.
     let idle = selection.is_none().then_some("idle");
+    let (properties, tab_name) = properties_or_recording(props);
     let column = use_node_ref();
     {
         // On a narrow window all panels scroll in the same place.
@@ -98,7 +100,7 @@ fn SidePanels(props: &Props) -> Html {
                 </div>
                 { request_form(props) }
                 <div class={classes!("panel-slot", "properties", shown(Tab::Properties))}>
-                    <Properties lab={lab.clone()} {view_version} {selection} send={send.clone()} />
+                    { properties }
                 </div>
                 <div class={classes!("panel-slot", "fills-height", "events", shown(Tab::Events))}>
                     { view_buttons(props) }
@@ -107,11 +109,26 @@ fn SidePanels(props: &Props) -> Html {
             </aside>
             <nav class="tabs" aria-label={words::plain("page-panels")}>
                 { tab(props, Tab::Inspector, "inspector", "page-tab-inspector") }
-                { tab(props, Tab::Properties, "properties", "page-properties") }
+                { tab(props, Tab::Properties, "properties", tab_name) }
                 { tab(props, Tab::Events, "events", "page-events") }
                 { for props.editable.then(|| tab(props, Tab::Settings, "", "page-settings")) }
             </nav>
         </>
+    }
+}
+
+/// The panel of the properties, or what a recording has instead, with the id of its name.
+fn properties_or_recording(props: &Props) -> (Html, &'static str) {
+    let Props { view_version, selection, .. } = *props;
+    let (lab, send) = (props.lab.clone(), props.send.clone());
+    match lab.read(Session::is_recording) {
+        true => (
+            html! { <RecordingPanel {lab} {view_version} {selection} {send} /> },
+            "recording-title",
+        ),
+        false => {
+            (html! { <Properties {lab} {view_version} {selection} {send} /> }, "page-properties")
+        }
     }
 }
 
@@ -165,13 +182,15 @@ fn view_buttons(props: &Props) -> Html {
             </button>
         }
     };
+    let is_simulated = !props.lab.read(Session::is_recording);
+    let has_logs = is_simulated && !props.lab.has_program();
     html! {
         <div class="view-buttons" role="group" aria-label={words::plain("page-views")}>
             { button(LowerView::SpaceTime, "page-space-time") }
-            { for (!props.lab.has_program()).then(|| button(LowerView::Logs, "page-logs")) }
+            { for has_logs.then(|| button(LowerView::Logs, "page-logs")) }
             { button(LowerView::Clients, "page-clients") }
-            { button(LowerView::Chart, "page-chart") }
-            { button(LowerView::Comparison, "page-compare") }
+            { for is_simulated.then(|| button(LowerView::Chart, "page-chart")) }
+            { for is_simulated.then(|| button(LowerView::Comparison, "page-compare")) }
             { for props.editable.then(|| run_until(props)) }
         </div>
     }

@@ -48,7 +48,7 @@ pub(crate) fn result() -> Option<StoryResult> {
 /// Its scenario, with the story that is being written about it.
 pub(crate) fn scenario() -> Option<Scenario> {
     match lab() {
-        Some(lab) => scenario_to_save(&lab).ok(),
+        Some(lab) => scenario_to_save(&lab).ok().filter(|_| !lab.read(Session::is_recording)),
         None => SWARM.with_borrow(|swarm| Some(swarm.as_ref()?.0.clone())),
     }
 }

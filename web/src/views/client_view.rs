@@ -6,7 +6,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::{ClientOperation, Linearizability, OperationResult, Party};
+use faultline_lab::{ClientOperation, Linearizability, OperationResult, Party, recording};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -24,8 +24,9 @@ const WIDTH_FIRST: i32 = 240;
 #[component]
 pub(super) fn ClientView(props: &LowerViewProps) -> Html {
     let list = use_node_ref();
-    let (operations, linearizability) =
-        props.lab.read(|session| session.client_operations(OPERATIONS_MAX));
+    let recorded = props.lab.read(|session| recording::client_operations(session, OPERATIONS_MAX));
+    let (operations, linearizability) = recorded
+        .unwrap_or_else(|| props.lab.read(|session| session.client_operations(OPERATIONS_MAX)));
     let now = props.lab.read(|session| session.moment().time);
     let verdict = match &linearizability {
         _ if operations.is_empty() => words::plain("page-client-view-none"),
@@ -36,25 +37,8 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
         Linearizability::Undecided => words::plain("page-client-view-undecided"),
     };
     let is_broken = matches!(linearizability, Linearizability::Broken(_));
-    // A client that does not wait for its answers has a row for each operation at a time.
-    let mut rows: Vec<(String, Vec<&ClientOperation>)> = Vec::new();
-    for operation in &operations {
-        let client = match operation.client {
-            Party::Node(node) => props.lab.read(|session| session.short_name(node)),
-            Party::Client(client) => client.to_string(),
-        };
-        let is_free = |row: &&mut (String, Vec<&ClientOperation>)| {
-            let last = row.1.last().and_then(|last| last.until);
-            row.0 == client && last.is_some_and(|until| until <= operation.from)
-        };
-        match rows.iter_mut().find(is_free) {
-            Some(row) => row.1.push(operation),
-            None => {
-                let place = rows.iter().rposition(|row| row.0 == client);
-                rows.insert(place.map_or(rows.len(), |it| it + 1), (client, vec![operation]));
-            }
-        }
-    }
+    let rows = rows(props, &operations);
+    let has_long_names = rows.iter().any(|row| row.0.len() > "n100".len());
     let first = operations.first().map_or(Time::ZERO, |operation| operation.from);
     // Nothing is to be seen after the last answer.
     let last = operations.iter().map(|operation| operation.until.unwrap_or(now)).max();
@@ -78,13 +62,42 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
             <div class="scrolls" tabindex="0" role="group"
                 aria-label={words::plain("page-clients")}>
                 <p class={classes!("verdict", is_broken.then_some("broken"))}>{ verdict }</p>
-                <ul ref={list.clone()}>{ for rows.iter().enumerate().map(row) }</ul>
+                <ul ref={list.clone()} class={classes!(has_long_names.then_some("long-names"))}>
+                    { for rows.iter().enumerate().map(row) }
+                </ul>
             </div>
             <div class="zoom">
                 { close_button(props.send.reform(|_| UserAction::ShowView(None))) }
             </div>
         </section>
     }
+}
+
+/// The rows with their clients. One that does not wait for its answers has a row for each operation
+/// at a time.
+fn rows<'a>(
+    props: &LowerViewProps,
+    operations: &'a [ClientOperation],
+) -> Vec<(String, Vec<&'a ClientOperation>)> {
+    let mut rows: Vec<(String, Vec<&ClientOperation>)> = Vec::new();
+    for operation in operations {
+        let client = match operation.client {
+            Party::Node(node) => props.lab.read(|session| session.short_name(node)),
+            Party::Client(client) => client.to_string(),
+        };
+        let is_free = |row: &&mut (String, Vec<&ClientOperation>)| {
+            let last = row.1.last().and_then(|last| last.until);
+            row.0 == client && last.is_some_and(|until| until <= operation.from)
+        };
+        match rows.iter_mut().find(is_free) {
+            Some(row) => row.1.push(operation),
+            None => {
+                let place = rows.iter().rposition(|row| row.0 == client);
+                rows.insert(place.map_or(rows.len(), |it| it + 1), (client, vec![operation]));
+            }
+        }
+    }
+    rows
 }
 
 /// An operation for a screen reader.

@@ -198,7 +198,7 @@ impl SpaceTimeDiagram {
             let class = (selected == Some(node)).then_some("selected");
             let node = NodeId(node as u32);
             let (mut id, name) = (props.lab.read(|it| it.short_name(node)), called.of(node));
-            if id != node.to_string() && id.len() > "n100".len() {
+            if id != node.to_string() && id.len() > "n100".len() && gap >= 24.0 {
                 id.clear();
             }
             // A name has no space before its line, and stands above it.

@@ -123,7 +123,11 @@ impl Session {
     }
 }
 
-fn label(function: Option<OpFunction>, key: Option<&Json>, value: Option<&Json>) -> String {
+pub(crate) fn label(
+    function: Option<OpFunction>,
+    key: Option<&Json>,
+    value: Option<&Json>,
+) -> String {
     let key = key.map_or_else(String::new, short);
     let part = |place: usize| value.and_then(|pair| pair.get(place)).map_or_else(none, short);
     match function {
@@ -136,7 +140,7 @@ fn label(function: Option<OpFunction>, key: Option<&Json>, value: Option<&Json>)
     }
 }
 
-fn short(value: &Json) -> String {
+pub(crate) fn short(value: &Json) -> String {
     match value {
         Json::Null => none(),
         Json::String(text) => text.clone(),

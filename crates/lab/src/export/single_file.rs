@@ -4,6 +4,7 @@
 //! which is no script, so that the hashes of its content security policy stay right.
 
 const SLOT_START: &str = r#"<script id="faultline-opens" type="application/json">"#;
+const RECORDING_START: &str = r#"<script id="faultline-recording" type="application/json">"#;
 const SLOT_END: &str = "</script>";
 
 /// What a single file opens. Whatever is empty is as in the site.
@@ -39,6 +40,16 @@ pub fn fill(page: &str, opens: &Opens<'_>) -> Option<String> {
     .map(quoted);
     let json = ["{\"fragment\":", &fragment, ",\"options\":", &options, ",\"title\":", &title, "}"];
     Some([before, SLOT_START, &json.concat(), SLOT_END, after].concat())
+}
+
+/// The single file `page` with the JSON of a recording, which the fragment `p=recording` opens.
+/// `None` if `page` is no such file.
+#[must_use]
+pub fn with_recording(page: &str, json: &str) -> Option<String> {
+    let (before, rest) = page.split_at(page.find(SLOT_START)?);
+    // In JSON the sign occurs only within strings.
+    let json = json.replace('<', "\\u003c");
+    Some([before, RECORDING_START, &json, SLOT_END, rest].concat())
 }
 
 /// A string of JSON in ASCII, with nothing in it that ends its element or begins a comment.

@@ -56,12 +56,22 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, o
     };
     let own = end(node).filter(|own| own.len() == 1 && is_unique(own));
     let (id, ink) = (
-        own.unwrap_or_else(|| run.play.short_name(node.id)),
+        own.unwrap_or_else(|| abbreviated(run.play.short_name(node.id), node)),
         paint.stroke.map_or(Colour::Paper, |_| Colour::Ink),
     );
     if Font::SMALL_BOLD.width(&id) + 4.0 <= width && width >= 28.0 {
         canvas.text(outline.centre(), Align::Middle, &id, Font::SMALL_BOLD, ink);
     }
+}
+
+/// A long name as its first letter and the last two digits, or else as its first three letters.
+fn abbreviated(name: String, node: &SceneNode) -> String {
+    if name.chars().count() <= 4 || name == node.id.to_string() {
+        return name;
+    }
+    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len();
+    let digits = &name[stem.max(name.len() - 2)..];
+    name.chars().take(if digits.is_empty() { 3 } else { 1 }).collect::<String>() + digits
 }
 
 /// Each look that is on the stage, with its word, and the arrow of the traces.

@@ -72,7 +72,7 @@ impl EventFormatter<'_> {
             }
             EventKind::Request => return self.request(record),
             EventKind::ClientTimeout => return self.client_timeout(record),
-            EventKind::Boot => self.boot_message_id(record),
+            EventKind::Boot => self.own(self.boot_message_id(record)),
             EventKind::Deliver => "event-deliver",
             EventKind::Timer => {
                 let timer = self.about.timers[usize::from(record.subkind())].id;
@@ -126,6 +126,11 @@ impl EventFormatter<'_> {
         };
         arguments.push((thing.0, thing.1.into()));
         arguments
+    }
+
+    /// The protocol's own form of a sentence, if it has one.
+    fn own(&self, id: &'static str) -> &'static str {
+        words::id(&[self.about.id, id]).unwrap_or(id)
     }
 
     fn argument(&self, value: Value) -> TextArgument {
@@ -216,7 +221,7 @@ impl EventFormatter<'_> {
                 arguments.push(("other", self.play.names().node(other)));
                 say("event-broken-two", &arguments)
             }
-            _ => say("event-broken", &arguments),
+            _ => say(self.own("event-broken"), &arguments),
         };
         if let Some(detail) = self.play.run.log().detail(event) {
             return [&text, " ", &detail.full()].concat();

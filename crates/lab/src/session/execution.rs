@@ -19,6 +19,11 @@ impl Session {
     /// # Errors
     /// Why the command is impossible. Nothing has changed then.
     pub fn apply(&mut self, command: Command) -> Result<(), Error> {
+        if self.is_recording()
+            && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
+        {
+            return Err(Error::new(words::plain("recording-cannot-branch")));
+        }
         let waiting =
             self.tasks.iter().filter(|task| matches!(task, PlaybackTask::Execute(_))).count();
         if waiting >= WAITING_COMMANDS_MAX {

@@ -213,6 +213,12 @@ impl Session {
         self.protocol() == "code"
     }
 
+    /// Whether it plays a recording, which cannot be changed, and which no link carries.
+    #[must_use]
+    pub fn is_recording(&self) -> bool {
+        self.protocol() == "recording"
+    }
+
     /// The memory of all branches, in bytes.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {

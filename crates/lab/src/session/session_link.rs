@@ -6,9 +6,13 @@ use crate::sources::link;
 
 impl Session {
     /// The end of a link to this moment. A scenario of the library that was not changed is named by
-    /// its id; for all others the link is a record of the whole scenario.
+    /// its id; for all others the link is a record of the whole scenario. That of a
+    /// recording has nothing of it, and says so when it is opened.
     #[must_use]
     pub fn fragment(&self) -> String {
+        if self.is_recording() {
+            return "p=recording".to_owned();
+        }
         let scenario = self.scenario_for_link();
         if scenario.library_id.is_empty() || self.opening {
             return link::encode(&scenario);

@@ -193,7 +193,10 @@ pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
 /// If there is no such protocol, or it has no scenarios.
 pub(crate) fn first_scenario_of(protocol: &str) -> Result<Scenario, Error> {
     let first = scenarios_of(protocol)?.first();
-    let first = first.ok_or_else(|| Error::new(format!("{protocol} has no scenarios yet")))?;
+    let first = first.ok_or_else(|| match words::id(&[protocol, "is-missing"]) {
+        Some(id) => Error::new(words::plain(id)),
+        None => Error::new(format!("{protocol} has no scenarios yet")),
+    })?;
     scenario(protocol, first.id)
 }
 

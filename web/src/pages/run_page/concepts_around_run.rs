@@ -2,6 +2,7 @@
 
 use super::RunPage;
 use crate::actions::course_place;
+use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::concepts::{self, PlaceProps};
 use crate::course;
@@ -48,7 +49,8 @@ impl RunPage {
     /// The options for the run.
     pub(super) fn options_of_run(&self, view_options: &ViewOptions) -> ViewOptions {
         if self.place.is_none() {
-            return view_options.clone();
+            let editable = view_options.editable && !self.lab.read(Session::is_recording);
+            return ViewOptions { editable, ..view_options.clone() };
         }
         let ViewOptions { reduced_motion, editable, .. } = *view_options;
         ViewOptions { editable, ..ViewOptions::parse(IN_A_TEXT, reduced_motion) }

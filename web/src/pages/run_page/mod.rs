@@ -160,6 +160,11 @@ impl Component for RunPage {
             Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
                 self.warn(words::plain("page-only-shows"));
             }
+            Msg::UserAction(action)
+                if action.changes_run() && self.lab.read(Session::is_recording) =>
+            {
+                self.warn(words::plain("recording-cannot-branch"));
+            }
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::OverlayStatus(status) => self.show_chunk_status(status),
             Msg::PartLoaded => self.part_loaded(),

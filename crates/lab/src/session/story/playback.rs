@@ -66,7 +66,7 @@ impl Session {
             let opens_at = moment.map_or(open_us.unwrap_or_default(), |moment| moment.time);
             return self.story.opening_command(opens_at);
         }
-        moment.is_none().then_some(Command::Play)
+        (!self.opens_at_a_moment()).then_some(Command::Play)
     }
 
     /// Whether the scenario names the moment at which it opens, as a link to a moment does.
@@ -74,7 +74,7 @@ impl Session {
     pub fn opens_at_a_moment(&self) -> bool {
         let Scenario { moment, open_us, steps, .. } = &self.scenario;
         let is_within_story = steps.first().is_some_and(|first| *open_us > Some(first.at_us));
-        moment.is_some() || (self.has_story() && is_within_story)
+        moment.is_some() || self.is_recording() || (self.has_story() && is_within_story)
     }
 
     /// Lets the run play without a reader. Each step of its story stays for the time that it takes

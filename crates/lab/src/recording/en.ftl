@@ -1,0 +1,71 @@
+# The texts of the protocol. A key is the protocol, the kind of thing, and its id.
+recording-title = Recording
+recording-about = The nodes do again what a test or a trace has recorded.
+
+recording-class-server = node
+recording-class-client = client
+recording-class-service = service
+recording-role-server = node
+    .meaning = A part of the system that was recorded.
+recording-role-client = client
+    .meaning = A user of the system that was recorded.
+recording-role-service = service
+    .meaning = The nodes of a test may build on it.
+
+recording-message-request = request
+    .meaning = A client sends it.
+recording-message-answer = answer
+    .meaning = It goes to a client.
+recording-message-message = message
+    .meaning = A node sends it to another.
+recording-message-reply = reply
+    .meaning = It answers a message.
+recording-message-error = error
+    .meaning = A reply whose type is error.
+
+recording-timer-due = next step
+recording-field-sent = messages sent
+recording-field-received = messages received
+recording-field-body = content
+
+recording-note-logs = { $node } logs: { $text }
+recording-note-operates = { $node } { $text }
+recording-note-finding = The check finds: { $text }
+recording-reads = reads { $operation }.
+recording-calls = asks for { $operation }.
+recording-done = is told: { $operation }.
+recording-failed = is told that this has failed: { $operation }.
+recording-unknown = does not learn what became of this: { $operation }.
+
+recording-property-valid = The run is valid
+recording-property-valid-says = The check that was made with the recording finds nothing wrong.
+recording-event-boot = { $node } is there from the beginning.
+recording-event-boot-again = { $node } runs again.
+recording-event-broken = The check fails:
+
+## What is said about a recording
+
+recording-summary = { $source ->
+    [test] A test of a program
+    [shiviz] A log with vector clocks
+    [jepsen] A history
+    [opentelemetry] Spans of OpenTelemetry
+    [jaeger] Spans of Jaeger
+    [zipkin] Spans of Zipkin
+   *[other] A recording
+}, with { $nodes ->
+    [1] one node
+   *[other] { $nodes } nodes
+} and { $messages ->
+    [0] no messages
+    [1] one message
+   *[other] { $messages } messages
+}.
+recording-valid = Valid: the check has found nothing wrong.
+recording-invalid = Not valid.
+recording-undecided = The check could not decide.
+recording-untimed = Its times were not measured. They only give the order.
+recording-many-faults = It has too many faults to draw them all. Messages still arrive as they did.
+recording-cannot-branch = A recording has no code, so it cannot branch.
+recording-cannot-link = A link cannot carry a recording, which stays in your browser. To share it, save it and send the file.
+recording-is-missing = a link cannot carry a recording; open the file of the recording

@@ -1,0 +1,107 @@
+//! The protocol `recording`: its nodes do again what a [`Recording`] says, so that all views of a
+//! run show a test or a trace. Nothing in it can be changed, and no link carries it.
+//!
+//! The page calls all this only from chunks, so none of it is in the first load.
+
+pub(crate) mod entry;
+mod script;
+mod faults;
+mod operations;
+mod protocol;
+mod picture;
+#[cfg(test)]
+mod tests;
+
+pub use faultline_foreign::Validity;
+pub use faultline_foreign::recording::{BYTES_MAX, Recording};
+
+use crate::analysis::client_operations::{ClientOperation, Linearizability};
+use crate::catalogue::words::say;
+use crate::scenario::Attachment;
+use crate::{Error, Scenario, Session};
+use faultline_kernel::Time;
+use script::Script;
+use std::sync::Arc;
+
+/// The id of the protocol.
+pub const PROTOCOL: &str = "recording";
+
+/// What a reader should know of a recording.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Summary {
+    /// Where it comes from and what it has, as a sentence.
+    pub text: String,
+    /// Its verdict, if it was checked.
+    pub validity: Option<Validity>,
+    /// What went wrong, each with the time at which the run shows it.
+    pub findings: Vec<(Time, String)>,
+    /// What it lacks.
+    pub remarks: Vec<String>,
+    /// Whether it has operations of clients and no messages.
+    pub is_history: bool,
+}
+
+/// The scenario that plays a recording. It opens at the first finding, or else at the end.
+///
+/// # Errors
+/// If the recording is not sound, or the protocol is not loaded.
+pub fn scenario(recording: Recording) -> Result<Scenario, Error> {
+    recording.check().map_err(Error::new)?;
+    let mut scenario = Scenario::plain(PROTOCOL, 1)?;
+    let (script, inputs) = Script::new(recording);
+    scenario.title = script.recording.title.clone();
+    // It decides how fast the run is played.
+    scenario.network.latency_us = [script.latency.0; 2];
+    (scenario.network.loss_ppm, scenario.network.duplicate_ppm) = (0, 0);
+    scenario.open_us = Some(script.findings.first().map_or(script.end, |finding| finding.0));
+    (scenario.inputs, scenario.attachment) = (inputs, Attachment::new(Arc::new(script)));
+    scenario.checked()
+}
+
+/// What there is to say about the recording of a session, if it plays one.
+#[must_use]
+pub fn summary(session: &Session) -> Option<Summary> {
+    let script = script_of(session.opened_scenario())?;
+    let recording = &script.recording;
+    let counts = [
+        ("source", recording.source.as_str().into()),
+        ("nodes", script.members.len().into()),
+        ("messages", script.message_count.into()),
+    ];
+    let mut remarks = recording.remarks.clone();
+    if !recording.is_timed {
+        remarks.push(say("recording-untimed", &[]));
+    }
+    if script.lacks_faults {
+        remarks.push(say("recording-many-faults", &[]));
+    }
+    Some(Summary {
+        text: say("recording-summary", &counts),
+        validity: recording.verdict.as_ref().map(|verdict| verdict.validity),
+        findings: script.findings.clone(),
+        remarks,
+        is_history: script.message_count == 0 && !script.operations.is_empty(),
+    })
+}
+
+/// As [`Session::client_operations`], if the session plays a recording. The verdict is the
+/// recording's own, and the `event` of an operation only tells it from the others.
+#[must_use]
+pub fn client_operations(
+    session: &Session,
+    most: usize,
+) -> Option<(Vec<ClientOperation>, Linearizability)> {
+    let script = script_of(session.opened_scenario())?;
+    Some(operations::shown(&script, session.moment().time, most))
+}
+
+/// The file of the recording of a session, if it plays one.
+#[must_use]
+pub fn to_json(session: &Session) -> Option<String> {
+    Some(script_of(session.opened_scenario())?.recording.to_json())
+}
+
+fn script_of(scenario: &Scenario) -> Option<Arc<Script>> {
+    scenario.attachment.get()
+}

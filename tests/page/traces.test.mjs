@@ -1,0 +1,46 @@
+// A trace that is dropped on the page plays with its own names, and stays in the browser.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { button, download, drop, visit } from "./course-user.mjs";
+import { axeViolations, launch, servePage } from "./harness.mjs";
+
+const example = (name) => readFileSync(new URL(`../../examples/${name}`, import.meta.url), "utf8");
+
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser.close());
+
+test("a log and a history open as recordings, which neither branch nor become links", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft");
+  const requests = [];
+  page.on("request", (request) => requests.push(request));
+  await button(page, "Share").waitFor();
+  await drop(page, { "order.log": example("order.log") });
+  const [panel, sentence] = [page.locator(".panel.recording"), page.locator(".sentence")];
+  await panel.getByText(/with 3 nodes and 4 messages\..*cannot branch/).waitFor();
+  await sentence.getByText("shop logs: hears that there is no book").waitFor();
+  assert.equal(await button(page, "Crash").isVisible(), false);
+  await button(page.locator(".sentence-bar"), "Why?").click();
+  await page.locator(".cause-chain-place").getByText("store logs: has no copy left").waitFor();
+  await page.keyboard.press("Escape");
+
+  await button(page, "Share").click();
+  await page.getByRole("dialog").getByText("A link cannot carry a recording").waitFor();
+  const saved = await download(page, "Save as a file");
+  assert.equal(JSON.parse(saved.buffer).nodes.length, 3);
+  await page.keyboard.press("Escape");
+
+  await drop(page, { "history.jsonl": example("stale-read.jsonl") });
+  await sentence.getByText("The check fails: No single copy").waitFor();
+  await page.locator(".client-view .verdict.broken").waitFor();
+  assert.equal(await page.locator(".client-view .contradicts").count(), 1);
+  assert.deepEqual(await axeViolations(page), []);
+  assert.deepEqual(requests.filter((it) => it.method() !== "GET" || it.url().includes("?")), []);
+
+  assert.equal(new URL(page.url()).hash, "#p=recording");
+  await page.reload();
+  await page.getByRole("alert").getByText("open the file of the recording").waitFor();
+  assert.deepEqual(pageErrors, []);
+});

@@ -1,0 +1,42 @@
+//! Reads traces and recordings. A chunk of the program, which the reader of files loads when it
+//! meets one. Nothing of them is sent anywhere, or stored.
+
+use crate::actions::scenario_request::Source;
+use crate::base::lab::{RECORDING, load_protocol};
+use crate::browser::chunk::chunk;
+use crate::browser::loader;
+use crate::opening::local_files;
+use crate::opening::scenario_loading::{LoadOutcome, Loading};
+use faultline_lab::{Scenario, decode_text, recording};
+use faultline_traces::Options;
+
+/// Makes the scenario of a text with a title.
+pub(crate) struct TracesChunk {
+    scenario: fn(&str, &str) -> Result<Scenario, String>,
+}
+
+static TRACES: TracesChunk = TracesChunk {
+    scenario: |text, title| {
+        let imported = faultline_traces::import(text, title, &Options::default())?;
+        recording::scenario(imported.recording).map_err(|error| error.to_string())
+    },
+};
+
+chunk!(traces, crate::opening::traces::TRACES, crate::opening::traces::TracesChunk);
+
+/// Loads the trace or the recording in a file; for a link, the one that a single file carries.
+/// `None` if there is none.
+pub(super) fn load(source: &Source) -> Option<Loading<'static>> {
+    let text = match source {
+        Source::File(bytes) => decode_text(bytes).ok().filter(|it| faultline_traces::recognise(it)),
+        _ => loader::recording(),
+    }?;
+    let title = local_files::last_name();
+    Some(Box::pin(async move {
+        let is_loaded = traces::load().await && load_protocol(RECORDING).await;
+        match traces::loaded().filter(|_| is_loaded) {
+            Some(chunk) => LoadOutcome::Scenario(Box::new((chunk.scenario)(&text, &title))),
+            None => LoadOutcome::Unavailable,
+        }
+    }))
+}

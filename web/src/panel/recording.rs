@@ -1,0 +1,52 @@
+//! What is known of a recording: its verdict, its findings, and what it lacks and cannot do.
+//! Its texts come with the protocol.
+
+use super::Props;
+use crate::actions::user_actions::{LowerView, UserAction};
+use crate::base::lab::Command;
+use crate::base::words;
+use faultline_lab::recording::{self, Validity};
+use yew::prelude::*;
+
+/// The panel, in the place of the properties.
+#[component]
+pub(crate) fn RecordingPanel(props: &Props) -> Html {
+    let epoch = props.view_version.epoch;
+    let summary = use_memo(epoch, |_| props.lab.read(recording::summary));
+    let is_history = summary.as_ref().as_ref().is_some_and(|it| it.is_history);
+    let send = props.send.clone();
+    use_effect_with(epoch, move |_| {
+        let view = if is_history { LowerView::Clients } else { LowerView::SpaceTime };
+        send.emit(UserAction::ShowView(Some(view)));
+    });
+    let Some(summary) = &*summary else { return Html::default() };
+    let verdict = summary.validity.map(|validity| {
+        let (class, id) = match validity {
+            Validity::Valid => ("all-hold", "recording-valid"),
+            Validity::Unknown => ("", "recording-undecided"),
+            Validity::Invalid => ("not-valid", "recording-invalid"),
+        };
+        html! { <p {class}>{ words::plain(id) }</p> }
+    });
+    let findings = summary.findings.iter().map(|(time, text)| {
+        let go_there = UserAction::Do(Command::RunTo(*time));
+        let onclick = props.send.reform(move |_: MouseEvent| go_there.clone());
+        html! {
+            <li><button type="button" class="text-button" {onclick}>{ text }</button></li>
+        }
+    });
+    let title = words::plain("recording-title");
+    html! {
+        <section class="panel properties recording" aria-labelledby="recording-title">
+            <h2 id="recording-title">{ &title }</h2>
+            <div class="panel-card" tabindex="0" role="group" aria-label={title.clone()}>
+                <p class="secondary-text">
+                    { &summary.text }{ " " }{ words::plain("recording-cannot-branch") }
+                </p>
+                { for verdict }
+                <ul hidden={summary.findings.is_empty()}>{ for findings }</ul>
+                { for summary.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
+            </div>
+        </section>
+    }
+}
