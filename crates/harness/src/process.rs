@@ -5,11 +5,12 @@ use crate::options::Options;
 use nix::sys::signal::{Signal, killpg};
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, ChildStdin, Command, ExitStatus, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc::{Sender, SyncSender, channel};
+use std::sync::mpsc::{Receiver, Sender, SyncSender, channel};
 use std::thread;
+use std::time::Duration;
 
 /// How many bytes are read from a pipe at once.
 const CHUNK_BYTES: usize = 1 << 16;
@@ -30,10 +31,13 @@ pub(crate) type Chunk = (Source, Vec<u8>);
 pub(crate) struct Process {
     child: Child,
     has_ended: bool,
+    /// Its standard input, if writing there never waits.
+    stdin: Option<Arc<ChildStdin>>,
+    /// To the thread that writes what the pipe does not take at once.
     input: Sender<Vec<u8>>,
-    /// Lines that the thread at its standard input has not been given yet.
+    /// Lines that wait for the next flush.
     batch: Vec<u8>,
-    /// Bytes that it has been given, and the pipe has not taken.
+    /// Bytes that the thread has been given, and the pipe has not taken.
     unwritten: Arc<AtomicUsize>,
 }
 
@@ -69,27 +73,15 @@ impl Process {
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn()?;
-        let pipes = (child.stdin.take(), child.stdout.take(), child.stderr.take());
-        let (input, batches) = channel::<Vec<u8>>();
-        let unwritten = Arc::new(AtomicUsize::new(0));
-        let process = Self {
-            child,
-            has_ended: false,
-            input,
-            batch: Vec::new(),
-            unwritten: unwritten.clone(),
-        };
-        let (Some(mut stdin), Some(stdout), Some(stderr)) = pipes else {
-            return Err(ErrorKind::BrokenPipe.into());
-        };
-        thread::Builder::new().spawn(move || {
-            for batch in batches {
-                if stdin.write_all(&batch).is_err() {
-                    return;
-                }
-                unwritten.fetch_sub(batch.len(), Ordering::Relaxed);
-            }
-        })?;
+        let (stdin, outputs) = (child.stdin.take(), child.stdout.take().zip(child.stderr.take()));
+        let (input, batches) = channel();
+        let (batch, unwritten) = (Vec::new(), Arc::default());
+        let mut process = Self { child, has_ended: false, stdin: None, input, batch, unwritten };
+        let (stdin, (stdout, stderr)) = stdin.zip(outputs).ok_or(ErrorKind::BrokenPipe)?;
+        let stdin = Arc::new(stdin);
+        process.stdin = never_blocks(&stdin).then(|| Arc::clone(&stdin));
+        let unwritten = Arc::clone(&process.unwritten);
+        thread::Builder::new().spawn(move || write_batches(&stdin, &batches, &unwritten))?;
         read_in_thread(stdout, Source { is_stderr: false, ..source }, chunks.clone())?;
         read_in_thread(stderr, Source { is_stderr: true, ..source }, chunks.clone())?;
         Ok(process)
@@ -102,6 +94,13 @@ impl Process {
     }
 
     pub(crate) fn flush(&mut self) {
+        if let Some(mut stdin) = self.stdin.as_deref()
+            && !self.batch.is_empty()
+            && self.unwritten.load(Ordering::Acquire) == 0
+        {
+            let written = stdin.write(&self.batch).unwrap_or(0);
+            self.batch.drain(..written);
+        }
         if !self.batch.is_empty() {
             self.unwritten.fetch_add(self.batch.len(), Ordering::Relaxed);
             // If it has closed its input, the bytes count as unread.
@@ -156,6 +155,36 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         self.end();
+    }
+}
+
+/// Waking a thread for every message would take as long as the message itself.
+#[cfg(unix)]
+fn never_blocks(stdin: &ChildStdin) -> bool {
+    use nix::fcntl::{FcntlArg, OFlag, fcntl};
+    fcntl(stdin, FcntlArg::F_SETFL(OFlag::O_NONBLOCK)).is_ok()
+}
+
+#[cfg(not(unix))]
+fn never_blocks(_: &ChildStdin) -> bool {
+    false
+}
+
+/// Ends when the pipe is closed, or the process is dropped.
+fn write_batches(stdin: &Arc<ChildStdin>, batches: &Receiver<Vec<u8>>, unwritten: &AtomicUsize) {
+    for batch in batches {
+        let mut rest = &batch[..];
+        while !rest.is_empty() {
+            match (&**stdin).write(rest).map_err(|error| error.kind()) {
+                Ok(written) => rest = &rest[written..],
+                Err(ErrorKind::Interrupted) => {}
+                Err(ErrorKind::WouldBlock) if Arc::strong_count(stdin) > 1 => {
+                    thread::sleep(Duration::from_millis(1));
+                }
+                Err(_) => return,
+            }
+        }
+        unwritten.fetch_sub(batch.len(), Ordering::Release);
     }
 }
 

@@ -58,6 +58,9 @@ function handle(message) {
       for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
       write('enough\n', 2);
     }
+    for (let number = 0; mistake === 'large' && me === 'n1' && number < 3; number++) {
+      send('n0', { type: 'bulk', number, pad: 'x'.repeat(300_000) });
+    }
     reply({});
     if (mistake === 'bulk' && me === 'n0') hang();
     return;
@@ -68,6 +71,8 @@ function handle(message) {
   if (body.type === 'gossip') {
     body.seen.forEach((value) => seen.add(value));
     for (const node in body.sums) sums[node] = Math.max(sums[node] ?? 0, body.sums[node]);
+  } else if (body.type === 'bulk') {
+    write(`bulk ${body.number} of ${body.pad.length}\n`, 2);
   } else if (body.type === 'echo') {
     reply({ echo: mistake === 'wrong' ? 'hello' : body.echo });
   } else if (body.type === 'generate' && mistake === 'wide') {

@@ -158,6 +158,12 @@ fn registers_may_be_forwarded_but_not_kept_in_a_weaker_service() {
 }
 
 #[test]
+fn messages_that_are_larger_than_a_pipe_arrive_whole_and_in_order() {
+    let log = test("workload=echo", "large").valid().file("node-logs/n0.log");
+    assert_eq!(log, "n0 is up\nbulk 0 of 300000\nbulk 1 of 300000\nbulk 2 of 300000\n");
+}
+
+#[test]
 fn ids_keep_all_their_digits() {
     test("workload=unique-ids", "wide").valid();
 }
