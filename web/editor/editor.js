@@ -48,6 +48,22 @@ function tabKey() {
   ];
 }
 
+/**
+ * Typing over a selection. Left to itself, Chromium would keep the colour of what it replaces in a
+ * style attribute, and report that the policy forbids that.
+ * @type {(event: InputEvent, view: EditorView) => boolean}
+ */
+function typeOver({ inputType, data }, view) {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  if (inputType !== "insertText" || !data || from === to || state.readOnly) return false;
+  const insert = () =>
+    state.update(state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  const handlers = state.facet(EditorView.inputHandler);
+  if (!handlers.some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+  return true;
+}
+
 class Editor {
   /**
    * @param {HTMLElement} host
@@ -66,6 +82,7 @@ class Editor {
       bracketMatching(), closeBrackets(), javascriptLanguage, looks, marks,
       autocompletion({ override: [completeLibrary, localCompletionSource], icons: false }),
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
+      EditorView.domEventHandlers({ beforeinput: typeOver }),
       // The page opens a file that is dropped.
       EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
       EditorView.updateListener.of(({ docChanged, state }) => {
