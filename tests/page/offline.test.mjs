@@ -68,6 +68,17 @@ test("after one visit a reload, the dialogs and what was opened need no network"
   await user.heading(/Two phases/).waitFor();
 });
 
+test("the editor and the engine are kept once they were opened", async (t) => {
+  const site = await serveChangingSite(t);
+  const user = await PageUser.open(t, browser, site.url, { fragment: "p=code", ...WITH_WORKERS });
+  await waitUntilKept(user.page);
+  await until(async () => (await keptFiles(user.page)).some((name) => name.startsWith("editor")));
+  await disconnect(site, user.page);
+  await user.reload();
+  await user.scope.locator(".cm-content").waitFor();
+  await user.scope.getByRole("heading", { name: "Correct while nothing fails" }).waitFor();
+});
+
 test("on request everything is kept, also of the next release", async (t) => {
   const site = await serveChangingSite(t);
   const user = await PageUser.open(t, browser, site.url, WITH_WORKERS);

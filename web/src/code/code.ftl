@@ -63,7 +63,7 @@ page-code-too-long = The file is too long: a program has at most { $bytes } byte
 page-code-save = Save as .js
 page-code-open = Open a file
 page-code-starter = Starting code
-page-code-kept = This browser keeps what you type. Opening other code does not replace it.
+page-code-kept = This browser keeps what you type. Other code never replaces it.
 page-code-lines = { $count ->
         [one] 1 line
        *[other] { $count } lines

@@ -40,9 +40,9 @@ impl CodePanel {
                     is_read_only={!props.editable} marks={self.marks(props)}
                     on_change={link.callback(Msg::Typed)} on_run={link.callback(|()| Msg::Run)} />
                 <div class="code-results">
+                    <div>{ log::view_message(link, props) }</div>
                     { self.view_search() }
                     { self.verdict.view(link, self.workload()) }
-                    <div>{ log::view_message(link, props) }</div>
                 </div>
                 { log::view(link, props) }
                 { reference::view(self.workload().name()) }
