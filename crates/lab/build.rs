@@ -59,6 +59,7 @@ fn main() {
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     // A course is read without its protocols, also in a build that lacks them.
     write("points.txt", library.entries().iter().map(|it| points(&it.id, &protocols)).collect());
+    write("exercises.txt", exercises(&here.join("../code/src/exercises")));
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
@@ -201,6 +202,15 @@ fn points(protocol: &str, protocols: &Path) -> String {
         format!("{protocol}/{id}\t{}\t{questions}\t{tasks}\n", text_of(text, "title"))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
+}
+
+/// A line for each exercise, with its name and its file as JSON.
+fn exercises(folder: &Path) -> String {
+    let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
+        let json = serde_json::to_string(text).expect("a table of TOML can be written as JSON");
+        format!("{id}\t{json}\n")
+    };
+    scenarios(folder).iter().map(line).collect()
 }
 
 /// A line with the full id of each scenario that is not listed.

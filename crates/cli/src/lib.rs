@@ -11,6 +11,7 @@ pub mod option_values;
 mod check;
 mod course;
 mod draw;
+mod exercise;
 mod grade;
 mod import;
 mod linearize;
@@ -63,6 +64,7 @@ faultline course COURSE [--link] [--html FILE] [--scorm FILE]
                                          check and list a course, or write it as a link, as one HTML
                                          file or as a package for a learning platform
 faultline grade COURSE FOLDER [-o FILE]  replay the receipts of students: a row of CSV for each
+faultline exercise [NAME [FILE.js]]      list the exercises, print one, or check your program
 faultline test -w WORKLOAD --bin PROGRAM [options]
                                          test your own program, with Maelstrom's node protocol,
                                          workloads and flags
@@ -77,7 +79,7 @@ Exit code: 0 success; 1 a property broke, a history is not linearizable, or a te
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 15] = [
+const COMMANDS: [&str; 16] = [
     "list",
     "run",
     "story",
@@ -90,6 +92,7 @@ const COMMANDS: [&str; 15] = [
     "open",
     "course",
     "grade",
+    "exercise",
     "test",
     "import",
     "help",
@@ -140,6 +143,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("open") => open::main(parser, out),
         Some("course") => course::main(parser, out),
         Some("grade") => grade::main(parser, out),
+        Some("exercise") => exercise::main(parser, out),
         Some("test") => test::main(parser, out),
         Some("import") => import::main(parser, out),
         Some("help") => match parser.next()? {

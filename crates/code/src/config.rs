@@ -9,6 +9,11 @@ use serde_json::Value;
 /// After how many steps the check of linearizability gives up. It runs within one step of the run.
 const CHECK_STEPS_MAX: u64 = 500_000;
 
+/// The values of the knob `exercise`. Scenarios store a place in this list, so it only grows at its
+/// end.
+pub const EXERCISE_CHOICES: [&str; 7] =
+    ["none", "echo", "unique-ids", "broadcast", "partitions", "counter", "register"];
+
 /// The knobs of a run, and the services that its program names.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -20,6 +25,8 @@ pub struct Config {
     pub time_limit: Time,
     /// What a search may do.
     pub faults: Faults,
+    /// The exercise that it belongs to, from 0. In one there are no services, and fuel is limited.
+    pub exercise: Option<usize>,
     pub(crate) clients: u32,
     /// How many requests they make in a second, together.
     rate: u64,
@@ -40,7 +47,7 @@ pub struct Faults {
     pub crashes: bool,
 }
 
-const KNOBS: [Knob; 13] = [
+const KNOBS: [Knob; 14] = [
     Knob::count("nodes", 1, 5, NODES_MAX),
     Knob::count("workload", 0, 0, Workload::ALL.len() as u64 - 1),
     Knob::count("clients", 1, 3, 8),
@@ -54,6 +61,7 @@ const KNOBS: [Knob; 13] = [
     Knob::count("messages_per_operation_max", 0, 0, 100_000),
     Knob::millis("stable_latency_max_ms", 0, 0, 60_000),
     Knob::count("faults", 0, 1, 3),
+    Knob::count("exercise", 0, 0, EXERCISE_CHOICES.len() as u64 - 1),
 ];
 
 impl ProtocolConfig for Setup {
@@ -62,6 +70,7 @@ impl ProtocolConfig for Setup {
         ("workload", &Workload::NAMES),
         ("topology", &Topology::NAMES),
         ("faults", &["none", "partitions", "crashes", "all"]),
+        ("exercise", &EXERCISE_CHOICES),
     ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
@@ -95,11 +104,13 @@ impl Config {
         let demand = |id| Some(knob(id)).filter(|value| *value > 0);
         let workload = Workload::ALL[knob("workload") as usize];
         let (topology, key_count) = (Topology::ALL[knob("topology") as usize], knob("key_count"));
+        let exercise = (knob("exercise") as usize).checked_sub(1);
         let config = Self {
             nodes: knob("nodes") as u32,
             requests: Requests { topology, key_count, ..Requests::of(workload) },
             time_limit: Time::ZERO + Span::millis(knob("time_limit_ms")),
             faults: Faults { partitions: knob("faults") & 1 > 0, crashes: knob("faults") & 2 > 0 },
+            exercise,
             clients: knob("clients") as u32,
             rate: knob("rate"),
             rest: Span::millis(knob("rest_ms")),
@@ -114,7 +125,7 @@ impl Config {
                 Workload::Echo => 100,
                 _ => knob("availability_percent"),
             },
-            services: services_in(program),
+            services: if exercise.is_some() { Vec::new() } else { services_in(program) },
         };
         match config.request_count() {
             0 => Err("rate and time_limit_ms leave no time for a request"),

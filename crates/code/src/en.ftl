@@ -72,6 +72,7 @@ code-knob-availability_percent = percent of requests that must succeed
 code-knob-messages_per_operation_max = messages allowed for each request, or 0 for any
 code-knob-stable_latency_max_ms = time allowed until all have a message, or 0 for any
 code-knob-faults = faults that a search tries (0: none, 1: partitions, 2: crashes, 3: all)
+code-knob-exercise = exercise whose rules hold (0: none, 1: echo, 2: unique-ids, 3: broadcast, 4: partitions, 5: counter, 6: register)
 
 ## The picture
 

@@ -28,6 +28,14 @@ pub fn has_host() -> bool {
     MAKE.get().is_some() || HOST.with_borrow(Option::is_some)
 }
 
+/// Starts an instance, and drops it.
+///
+/// # Errors
+/// Why this thread cannot run programs.
+pub fn try_host() -> Result<(), String> {
+    host().ok_or("there is no engine here that could run a program")?.instance().map(drop)
+}
+
 pub(crate) fn host() -> Option<Rc<dyn Host>> {
     if HOST.with_borrow(Option::is_none) {
         HOST.set(Some(MAKE.get()?()));

@@ -30,9 +30,9 @@ mod server;
 mod shown;
 mod transcript;
 
-pub use config::{Config, Faults};
+pub use config::{Config, EXERCISE_CHOICES, Faults};
 pub use disk::Disk;
-pub use hosts::{has_host, set_host, set_host_of_thread};
+pub use hosts::{has_host, set_host, set_host_of_thread, try_host};
 pub use message::NoRequest;
 pub use protocol_info::is_program_text;
 pub use referee::{Judgement, Referee};

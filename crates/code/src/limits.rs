@@ -23,6 +23,8 @@ pub const DELAY_MIN: Span = Span::millis(1);
 pub const RUN_BYTES_MAX: usize = 256 << 20;
 /// The same for all branches and restarts together.
 pub const TRANSCRIPT_BYTES_MAX: usize = 512 << 20;
+/// How much fuel a node may use in an exercise, from its start to its crash. It bounds grading.
+pub const EXERCISE_FUEL_MAX: u64 = 15_000_000;
 /// How many characters of a log entry or of an error are kept.
 pub const TEXT_CHARS_MAX: usize = 2_000;
 /// How many instances of programs are alive in one thread, over all its runs.

@@ -3,7 +3,8 @@
 use crate::Code;
 use crate::disk::{Disk, Write};
 use crate::limits::{
-    LINES_PER_WINDOW_MAX, RUN_BYTES_MAX, TIMEOUTS_PER_WINDOW_MAX, TIMERS_MAX, WINDOW,
+    EXERCISE_FUEL_MAX, LINES_PER_WINDOW_MAX, RUN_BYTES_MAX, TIMEOUTS_PER_WINDOW_MAX, TIMERS_MAX,
+    WINDOW,
 };
 use crate::message::{Envelope, Remark, Timer, send};
 use crate::protocol_info::note;
@@ -34,6 +35,7 @@ pub(crate) struct Server {
     last_sent: Vec<u64>,
     window: Window,
     bytes: usize,
+    fuel: u64,
 }
 
 /// The request of the set-up to which it has not replied yet.
@@ -127,7 +129,15 @@ impl Server {
             );
             return Err(Remark::new(&reason, outcome.acts.iter().find_map(line_of)));
         }
-        outcome.acts.iter().try_for_each(|act| self.carry_out(act, later, cx))
+        self.fuel += outcome.fuel;
+        let is_spent = setup.config.exercise.is_some() && self.fuel > EXERCISE_FUEL_MAX;
+        outcome.acts.iter().try_for_each(|act| self.carry_out(act, later, cx))?;
+        if is_spent {
+            let reason = "Too much work: it has used up the fuel that an exercise allows. \
+                Do its messages go round in circles, or does a timer run very often?";
+            return Err(Remark::new(reason, outcome.acts.iter().find_map(line_of)));
+        }
+        Ok(())
     }
 
     fn carry_out(

@@ -66,6 +66,7 @@ pub(crate) struct Outcome {
     pub(crate) acts: Rc<[Act]>,
     /// What it adds to the transcript.
     pub(crate) bytes: usize,
+    pub(crate) fuel: u64,
 }
 
 struct Entry {
@@ -99,7 +100,7 @@ pub(crate) struct Transcript {
 impl Transcript {
     pub(crate) fn new(host: Rc<dyn Host>, config: Config, program: &str) -> Rc<Self> {
         let root = |place: Place| {
-            let outcome = Outcome { place, acts: Rc::new([]), bytes: 0 };
+            let outcome = Outcome { place, acts: Rc::new([]), bytes: 0, fuel: 0 };
             let (children, cause) = (Vec::new(), Cause::Timer(0));
             Entry { parent: place, children, now: Time::ZERO, cause, outcome }
         };
@@ -125,19 +126,19 @@ impl Transcript {
             // It stays full, so a replay comes here again.
             let megabytes = TRANSCRIPT_BYTES_MAX >> 20;
             let reason = format!("The branches and restarts of this run fill {megabytes} MB.");
-            return Outcome { place, acts: Rc::new([fail(&reason, None)]), bytes: 0 };
+            return Outcome { place, acts: Rc::new([fail(&reason, None)]), bytes: 0, fuel: 0 };
         }
         let next = self.entries.borrow().len();
-        let acts = match self.run(node, place, &self.call_of(now, &cause), next) {
-            Ok(effects) => self.read(effects),
-            Err(why) => vec![fail(&format!("The engine cannot run: {why}"), None)],
+        let (acts, fuel) = match self.run(node, place, &self.call_of(now, &cause), next) {
+            Ok((effects, fuel)) => (self.read(effects), fuel),
+            Err(why) => (vec![fail(&format!("The engine cannot run: {why}"), None)], 0),
         };
         if matches!(acts.last(), Some(Act::Fail(_))) {
             self.live.borrow_mut()[node.index()] = None;
         }
         let bytes = self.bytes_of(&cause, &acts);
         self.bytes.set(self.bytes.get().saturating_add(bytes));
-        let outcome = Outcome { place: next, acts: acts.into(), bytes };
+        let outcome = Outcome { place: next, acts: acts.into(), bytes, fuel };
         let mut entries = self.entries.borrow_mut();
         entries[place].children.push(next);
         let children = Vec::new();
@@ -166,19 +167,19 @@ impl Transcript {
         Call { now_us: now.0, stimulus }
     }
 
-    /// Gives a new call to the server's instance, which then is at `next`.
+    /// Gives a new call to the server's instance, which then is at `next`. Also returns its fuel.
     fn run(
         &self,
         node: NodeId,
         at: Place,
         call: &Call,
         next: Place,
-    ) -> Result<Vec<Effect>, String> {
+    ) -> Result<(Vec<Effect>, u64), String> {
         while self.approach(node, at)? {}
         let mut live = self.live.borrow_mut();
         let live = live[node.index()].as_mut().expect("it has just reached the place");
         (live.place, live.way) = (next, Vec::new());
-        Ok(self.paced(live, call))
+        Ok((self.paced(live, call), live.instance.fuel_used()))
     }
 
     fn paced(&self, live: &mut Live, call: &Call) -> Vec<Effect> {
@@ -273,7 +274,10 @@ impl Transcript {
             Some(to) => Act::Send(to, envelope),
             None if dest == SET_UP_CLIENT => Act::SetUp(envelope),
             None if ServiceKind::named(&dest).is_some() => {
-                let reason = "which is there only if its name stands in quotes in the program";
+                let reason = match self.config.exercise {
+                    Some(_) => "but an exercise has no services",
+                    None => "which is there only if its name stands in quotes in the program",
+                };
                 fail(&format!("No receiver: it sends to {dest}, {reason}."), line)
             }
             None => {

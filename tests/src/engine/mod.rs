@@ -4,6 +4,7 @@
 #[cfg(not(feature = "selection"))]
 mod client_failover;
 mod crash_keeps_only_disk;
+mod exercises;
 #[cfg(not(feature = "selection"))]
 mod network_parts;
 mod own_program;

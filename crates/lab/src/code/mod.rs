@@ -4,11 +4,13 @@
 //! The page calls all this only from chunks, so none of it is in the first load.
 
 pub(crate) mod entry;
+mod exercise;
 mod node_names;
 mod random_faults;
 mod report;
 mod search;
 
+pub use exercise::{CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun};
 pub use faultline_code::limits::PROGRAM_BYTES_MAX;
 pub use faultline_code::{ENGINE, has_host, set_host, set_host_of_thread};
 pub use faultline_foreign::{Fault, Validity, Workload, host};

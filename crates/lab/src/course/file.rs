@@ -5,6 +5,7 @@ use super::{Course, FORMAT, Item, check_item_count, distinct};
 use crate::base::error::quoted;
 use crate::base::read_json::parse;
 use crate::base::typography::find_name;
+use crate::code::Exercise;
 use crate::sources::scenario_file::plain_key;
 use crate::sources::{library, link};
 use crate::{Error, ScenarioFile, decode_text, nearest_first};
@@ -12,7 +13,7 @@ use serde_json::{Map, Value};
 
 const RECORD_PREFIX: &str = "k1=";
 const COURSE_KEYS: [&str; 4] = ["format", "title", "summary", "items"];
-const ITEM_KEYS: [&str; 5] = ["story", "concept", "link", "scenario", "note"];
+const ITEM_KEYS: [&str; 6] = ["story", "concept", "exercise", "link", "scenario", "note"];
 
 /// The courses that come with the program, by their ids in links.
 const READY: [(&str, &str); 1] =
@@ -222,7 +223,8 @@ fn read_item(value: &Value) -> Result<WrittenItem, Error> {
     let item = table(value, &ITEM_KEYS)?;
     let mut sources = item.iter().filter(|(key, _)| *key != "note");
     let (Some((key, value)), None) = (sources.next(), sources.next()) else {
-        return Err(Error::new("an item has exactly one of story, concept, link and scenario"));
+        let keys = "story, concept, exercise, link and scenario";
+        return Err(Error::new(format!("an item has exactly one of {keys}")));
     };
     let source = read_source(key, value).map_err(|error| error.within(key.as_str()))?;
     Ok(WrittenItem { source, note: text(&item, "note")? })
@@ -240,6 +242,7 @@ fn read_source(key: &str, value: &Value) -> Result<Source, Error> {
             let named = Item::named_by_link(text).transpose()?;
             Ok(named.map_or_else(|| Source::Link(text.clone()), Source::Named))
         }
+        ("exercise", Value::String(name)) => Ok(Source::Named(Exercise::named(name)?.into())),
         ("story", Value::String(name)) => Item::story(name).map(Source::Named),
         (_, Value::String(id)) => Item::concept(id).map(Source::Named),
         _ => Err(Error::new("it must be a text in quotation marks")),
@@ -295,6 +298,9 @@ impl Course {
 }
 
 fn source_of(item: &Item) -> (&'static str, Value) {
+    if let Some(exercise) = item.exercise() {
+        return ("exercise", exercise.name().into());
+    }
     match (item.own_scenario(), item.concept_id()) {
         (Some(_), _) => ("link", item.link().into()),
         (None, Some(id)) => ("concept", id.into()),

@@ -26,7 +26,7 @@ pub struct Grade {
     pub max: usize,
     /// How many items are done.
     pub done: usize,
-    /// How many tasks the receipt claims with interventions that do not solve them.
+    /// How many tasks the receipt claims with interventions or programs that do not solve them.
     pub failed: usize,
     /// How many answers and solutions earn nothing because they cannot be checked: most often the
     /// story or its protocol has changed since. The notes say which.
@@ -62,7 +62,7 @@ pub struct ItemGrade {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct SolvedTask {
     pub(super) item: usize,
-    /// Of the task and the interventions.
+    /// Of the task and the interventions, or the program.
     pub(super) digest: u64,
     pub(super) is_timed_by_hand: bool,
 }
@@ -111,7 +111,10 @@ impl Grade {
             let outline = item.outline();
             let mut marking = Marking { grade: self, key, outline, record, events_left };
             marking.note_version();
-            (marking.answers(), marking.tasks())
+            match item.exercise() {
+                Some(exercise) => (Vec::new(), vec![marking.program(exercise)]),
+                None => (marking.answers(), marking.tasks()),
+            }
         });
         let score = answers.iter().chain(&tasks).filter(|it| **it == Some(true)).count();
         let is_done = record.ended

@@ -47,7 +47,8 @@ impl Gradebook {
     /// [`super::KEY_EVENTS_MAX`] and [`super::KEY_SWARM_EVENTS_MAX`] events at most.
     ///
     /// # Errors
-    /// If one of [its protocols](Course::protocols) is not loaded.
+    /// If one of [its protocols](Course::protocols) is not loaded, or it has an exercise and
+    /// there is no engine.
     pub fn new(course: Course) -> Result<Self, Error> {
         let mut budget = Budget::default();
         let keys = course.items().iter().map(|item| AnswerKey::of(item, &mut budget));
@@ -62,7 +63,7 @@ impl Gradebook {
     }
 
     /// Grades the receipt in a file, or adds the file to those that are [refused](Self::refused).
-    /// It plays [`super::RECEIPT_EVENTS_MAX`] events at most.
+    /// It plays [`super::RECEIPT_EVENTS_MAX`] events at most, and the check of each exercise.
     pub fn add(&mut self, file: &str, bytes: &[u8]) {
         if self.grades.len() >= RECEIPTS_MAX {
             return self.refuse(file, &format!("{RECEIPTS_MAX} receipts are graded at most"));

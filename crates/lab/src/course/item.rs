@@ -1,10 +1,12 @@
-//! An item of a course: a story of the library, a concept page, or a scenario of the lecturer.
+//! An item of a course: a story of the library, a concept page, an exercise, or a scenario of the
+//! lecturer.
 
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
 use super::outline::Outline;
 use crate::base::error::quoted;
 use crate::base::typography::is_same_name;
 use crate::catalogue::protocol_catalogue;
+use crate::code::Exercise;
 use crate::sources::{library, link};
 use crate::{Error, Scenario, nearest_first};
 
@@ -35,6 +37,8 @@ pub enum ItemKind {
     Concept,
     /// A scenario that the course carries.
     Own,
+    /// An exercise, whose one task is to write a program.
+    Exercise,
 }
 
 /// For each story of the library a line with its name, its title, its questions and its tasks.
@@ -57,13 +61,22 @@ impl Outline {
     }
 }
 
+impl From<Exercise> for Item {
+    fn from(exercise: Exercise) -> Self {
+        Self::new(ItemKind::Exercise, exercise.key(), exercise.title())
+    }
+}
+
 impl Item {
     /// The story of the library that is called like `raft/first-leader`. Its protocol need not be
-    /// loaded.
+    /// loaded. The scenario of an exercise stands for the exercise.
     ///
     /// # Errors
     /// If there is no such story.
     pub fn story(name: &str) -> Result<Self, Error> {
+        if let Some(exercise) = Exercise::all().find(|it| is_same_name(&it.key(), name)) {
+            return Ok(exercise.into());
+        }
         let exact = listed_stories().find(|(key, _)| *key == name);
         let found = exact.or_else(|| listed_stories().find(|(key, _)| is_same_name(key, name)));
         let Some((key, rest)) = found else {
@@ -211,6 +224,12 @@ impl Item {
         self.key.strip_prefix(CONCEPT_PREFIX)
     }
 
+    /// Its exercise, if it is one.
+    #[must_use]
+    pub fn exercise(&self) -> Option<Exercise> {
+        (self.kind == ItemKind::Exercise).then(|| Exercise::named(&self.key).ok()).flatten()
+    }
+
     /// The protocol of its scenario, if it has one.
     #[must_use]
     pub fn protocol(&self) -> Option<&'static str> {
@@ -228,7 +247,7 @@ impl Item {
     /// How many tasks it has.
     #[must_use]
     pub fn tasks(&self) -> usize {
-        self.outline.tasks.len()
+        self.outline.tasks.len() + usize::from(self.kind == ItemKind::Exercise)
     }
 
     /// One for each question and each task.
@@ -260,7 +279,7 @@ impl Item {
     /// If its protocol is not loaded.
     pub fn scenario(&self) -> Result<Option<Scenario>, Error> {
         match self.kind {
-            ItemKind::Story => library::find(&self.key).map(Some),
+            ItemKind::Story | ItemKind::Exercise => library::find(&self.key).map(Some),
             ItemKind::Concept | ItemKind::Own => Ok(self.own.as_deref().cloned()),
         }
     }

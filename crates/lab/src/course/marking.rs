@@ -10,9 +10,13 @@ use super::outline::{Outline, of_text};
 use super::record::{Record, StoredSolution};
 use super::{Grade, TASK_EVENTS_MAX};
 use crate::Scenario;
+use crate::code::{CheckResult, Exercise, ExerciseCheck};
+use crate::export_text::shortened;
 
 /// How many solutions to tasks that a story no longer has are tried on those that it has.
 const EARLIER_SOLUTIONS_MAX: usize = 4;
+/// How many characters of a finding a note has. A program can write its own.
+const FINDING_CHARS_MAX: usize = 300;
 
 /// The marking of the next item of a grade.
 pub(super) struct Marking<'a> {
@@ -95,6 +99,36 @@ impl Marking<'_> {
         }
         self.unmatched(earlier.len(), "solution", "the story has changed in the task or its run.");
         marks
+    }
+
+    /// Whether the program that is stored for an exercise passes its check; `None` if there is
+    /// none, or it is unmatched.
+    pub(super) fn program(&mut self, exercise: Exercise) -> Option<bool> {
+        let (stored, item) = (self.record.program.as_ref()?, self.item());
+        if stored.text.is_empty() {
+            self.unmatched(1, "solution", "the receipt has no program for it.");
+            return None;
+        }
+        let reason = match ExerciseCheck::begin(exercise, &stored.text)
+            .and_then(|mut it| it.finish())
+        {
+            Ok(CheckResult::Passed) => {
+                let digest = of_text(&format!("{item} {}", stored.text));
+                self.grade.solved.push(SolvedTask { item, digest, is_timed_by_hand: false });
+                return Some(true);
+            }
+            Ok(CheckResult::Failed(run)) => {
+                format!("Run {}: {}", run.number, shortened(&run.finding.text, FINDING_CHARS_MAX))
+            }
+            Err(error) => format!("It cannot be checked: {error}."),
+        };
+        if ![0, exercise.version()].contains(&stored.version) {
+            self.unmatched(1, "solution", &format!("the exercise has changed. {reason}"));
+            return None;
+        }
+        self.grade.failed += 1;
+        self.grade.notes.push(format!("The program of item {} fails. {reason}", item + 1));
+        Some(false)
     }
 
     /// Whether the solution that is stored for a task holds; `None` if it is unmatched.

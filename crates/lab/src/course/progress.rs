@@ -1,10 +1,11 @@
 //! What a student has done, in all courses and in the library, and how a course stands by it.
 
 use super::envelope::{self, Contents, JSON_BYTES_MAX};
-use super::record::{Origin, Record, StoredSolution};
+use super::record::{Origin, Record, StoredProgram, StoredSolution};
 use super::{Course, Item, StoryResult};
 use crate::Error;
 use crate::base::read_json::read;
+use crate::code::Exercise;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -12,6 +13,8 @@ use std::collections::BTreeMap;
 pub const COMPACT_CHARS_MAX: usize = 4_096;
 /// What is left of the JSON for the results, beside the other keys of a receipt.
 const RESULTS_BYTES_MAX: usize = JSON_BYTES_MAX - 4_096;
+/// About how many bytes an intervention takes, to compare a solution with a program.
+const INTERVENTION_BYTES: usize = 60;
 
 /// What a student has done, by the [keys](Item::key) of items.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -108,6 +111,21 @@ impl Progress {
         record != Record::default() && self.add(&result.key, &record, Origin::Reader)
     }
 
+    /// Notes that a program has passed the check of an exercise, and returns whether that was new.
+    /// It takes the place of an earlier one.
+    pub fn note_passed(&mut self, exercise: Exercise, program: &str) -> bool {
+        let program = Some(StoredProgram { version: exercise.version(), text: program.to_owned() });
+        let record = Record { ended: true, program, ..Record::default() };
+        self.add(&exercise.key(), &record, Origin::Reader)
+    }
+
+    /// The program that has passed the check of an exercise last, if it was kept.
+    #[must_use]
+    pub fn program(&self, exercise: Exercise) -> Option<&str> {
+        let stored = self.results.get(&exercise.key())?.program.as_ref()?;
+        Some(stored.text.as_str()).filter(|text| !text.is_empty())
+    }
+
     /// Notes that an item was opened, and returns whether that was new. A concept page, or a run
     /// without a story, is done by that.
     pub fn note_opened(&mut self, item: &Item) -> bool {
@@ -159,6 +177,12 @@ impl Progress {
                 Some(None) => lost += 1,
                 None => {}
             }
+        }
+        let version = item.exercise().map(Exercise::version);
+        match record.program.as_ref().filter(|program| Some(program.version) == version) {
+            Some(program) if program.text.is_empty() => lost += 1,
+            Some(_) => solved += 1,
+            None => {}
         }
         let answered = answers().count();
         ItemStanding {
@@ -225,7 +249,7 @@ impl Progress {
         self.clone().shrunk(&|it| it.to_json().len() <= RESULTS_BYTES_MAX)
     }
 
-    /// Drops the interventions of the longest solutions until the record fits, or has no more.
+    /// Drops the longest solutions and programs until the record fits, or has no more.
     fn shrunk(mut self, fits: &dyn Fn(&Self) -> bool) -> Self {
         let mut count = 1;
         while !fits(&self) && (0..count).all(|_| self.drop_longest_solution()) {
@@ -235,6 +259,14 @@ impl Progress {
     }
 
     fn drop_longest_solution(&mut self) -> bool {
+        let solutions = self.results.values().flat_map(|it| it.solutions.values());
+        let bytes = solutions.map(StoredSolution::len).max().unwrap_or(0) * INTERVENTION_BYTES;
+        let programs = self.results.values_mut().filter_map(|it| it.program.as_mut());
+        let longest = programs.max_by_key(|program| program.text.len());
+        if let Some(program) = longest.filter(|program| program.text.len() > bytes) {
+            program.text.clear();
+            return true;
+        }
         let all = self.results.values_mut().flat_map(|it| it.solutions.values_mut());
         let longest = all.max_by_key(|solution| solution.len());
         longest.is_some_and(|solution: &mut StoredSolution| std::mem::take(solution).len() > 0)

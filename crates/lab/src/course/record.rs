@@ -24,6 +24,19 @@ pub(super) struct Record {
     pub(super) answers: BTreeMap<String, StoredAnswer>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) solutions: BTreeMap<String, StoredSolution>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) program: Option<StoredProgram>,
+}
+
+/// The program that has passed the check of an exercise.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct StoredProgram {
+    /// That of the exercise.
+    pub(super) version: u32,
+    /// Empty if it could not be kept.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub(super) text: String,
 }
 
 /// A first answer, by [its number](super::identity::StoryIdentity::numbers).
@@ -155,6 +168,11 @@ impl Record {
             if other.len() > 0 && (is_of_reader || worth(other) > worth(own)) {
                 own.clone_from(other);
             }
+        }
+        let worth = |it: &StoredProgram| (!it.text.is_empty(), it.version);
+        let (own, other) = (self.program.as_ref(), other.program.as_ref());
+        if other.is_some() && (is_of_reader || other.map(worth) > own.map(worth)) {
+            self.program = other.cloned();
         }
     }
 

@@ -1,0 +1,95 @@
+//! `faultline exercise`.
+
+use crate::option_values::text;
+use crate::out::{CliError, ExitStatus, Out, unexpected};
+use crate::scenario_source;
+use faultline_lab::code::{CheckResult, Exercise, ExerciseCheck, FailedRun, PROGRAM_BYTES_MAX};
+use faultline_lab::export_text::plain_line;
+use faultline_lab::link;
+use lexopt::{Arg, Parser, ValueExt};
+
+const HELP: &str = "\
+faultline exercise                       list the exercises
+faultline exercise NAME [--hint]         print the text of one
+faultline exercise NAME --code           print the code to begin with
+faultline exercise NAME FILE [options]   check a program in JavaScript; - is the standard input
+
+The check plays the same runs as Check in the page, up to the first that fails. That run is printed
+as the end of a link, which faultline open and faultline run take.
+
+  --out FILE, -o FILE write the run that fails to a scenario file instead
+
+Exit code: 0 success; 1 the program fails a run; 2 bad input.
+";
+
+pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
+    let (mut name, mut file, mut run_file) = (None, None, None);
+    let (mut with_hint, mut only_code) = (false, false);
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
+            Arg::Long("hint") => with_hint = true,
+            Arg::Long("code") => only_code = true,
+            Arg::Long("out") | Arg::Short('o') => run_file = Some(text(parser)?),
+            Arg::Value(value) if name.is_none() => name = Some(value.string()?),
+            Arg::Value(value) if file.is_none() => file = Some(value.string()?),
+            other => return Err(unexpected(other, HELP)),
+        }
+    }
+    if [with_hint, only_code, file.is_some()].into_iter().filter(|it| *it).count() > 1 {
+        return Err(CliError::bad_input("give only one of --hint, --code and a file"));
+    }
+    match (name.as_deref().map(Exercise::named).transpose()?, file) {
+        (Some(exercise), Some(file)) => return check(exercise, &file, run_file.as_deref(), out),
+        _ if run_file.is_some() => return Err(CliError::missing("a program", "exercise")),
+        (Some(exercise), None) if only_code => out.write(&exercise.scenario()?.program)?,
+        (Some(exercise), None) => describe(exercise, with_hint, out)?,
+        (None, _) if with_hint || only_code => return Err(CliError::missing("a name", "exercise")),
+        (None, _) => {
+            for exercise in Exercise::all() {
+                out.line(&format!("{:<11} {}", exercise.name(), exercise.scenario()?.summary))?;
+            }
+        }
+    }
+    Ok(ExitStatus::Success)
+}
+
+fn describe(exercise: Exercise, with_hint: bool, out: &mut Out) -> Result<(), CliError> {
+    let text = exercise.text();
+    out.line(&format!("{}\n\n{}\n", exercise.title(), text.task))?;
+    for [request, reply] in &text.messages {
+        out.line(&format!("  {request} → {reply}"))?;
+    }
+    if with_hint { out.line(&format!("\n{}", text.hint)) } else { Ok(()) }
+}
+
+fn check(
+    exercise: Exercise,
+    file: &str,
+    run_file: Option<&str>,
+    out: &mut Out,
+) -> Result<ExitStatus, CliError> {
+    let program = scenario_source::read(file, PROGRAM_BYTES_MAX)?.replace("\r\n", "\n");
+    let path = |name: &str| std::fs::canonicalize(name).ok();
+    if run_file.and_then(path).is_some_and(|it| Some(it) == path(file)) {
+        return Err(CliError::bad_input(format!("{file}: it has the program; name another file")));
+    }
+    let mut check = ExerciseCheck::begin(exercise, &program)?;
+    let (result, count) = (check.finish()?, check.runs().len());
+    for (number, run) in (1..).zip(&check.runs()[..check.passed()]) {
+        out.line(&format!("Run {number} of {count} passes. {}", run.summary))?;
+    }
+    let CheckResult::Failed(failed) = result else {
+        out.line(&format!("Solved: {}", exercise.title()))?;
+        return Ok(ExitStatus::Success);
+    };
+    let FailedRun { number, scenario, finding, .. } = *failed;
+    out.line(&format!("Run {number} of {count} fails. {}", scenario.summary))?;
+    out.line(&plain_line(&finding.text))?;
+    match run_file.filter(|it| *it != "-") {
+        Some(name) => std::fs::write(name, scenario.to_json() + "\n")
+            .map_err(|error| CliError::bad_input(format!("{name}: cannot be written: {error}")))?,
+        None => out.line(&format!("#{}", link::encode(&scenario)))?,
+    }
+    Ok(ExitStatus::Broken)
+}
