@@ -1,7 +1,7 @@
 //! Which program goes with which workload.
 
 use crate::base::lab::{Scenario, Session};
-use faultline_lab::code::{self, Workload};
+use faultline_lab::code::{self, Exercise, Workload};
 use faultline_lab::{Error, library_scenario};
 
 /// The knob that says which faults the search tries.
@@ -10,6 +10,17 @@ const FAULTS: &str = "faults";
 /// The starting code of a workload.
 pub(super) fn starter(workload: Workload) -> String {
     code::starter(workload).map(|scenario| scenario.program).unwrap_or_default()
+}
+
+/// The starting code of an exercise, or else of a workload.
+pub(super) fn start_of(exercise: Option<Exercise>, workload: Workload) -> String {
+    exercise.and_then(|it| it.scenario().ok()).map_or_else(|| starter(workload), |it| it.program)
+}
+
+/// The workload and the exercise of a program that is kept under this subject.
+pub(super) fn of_subject(subject: &str) -> (Option<Workload>, Option<Exercise>) {
+    let exercise = Exercise::all().find(|it| it.scene() == subject);
+    (exercise.map(Exercise::workload).or_else(|| Workload::named(subject).ok()), exercise)
 }
 
 /// The run with another workload, and with the kinds of faults that are worth trying for it.

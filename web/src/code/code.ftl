@@ -51,6 +51,19 @@ page-code-searching = Trying runs with random faults …
 page-code-shrinking = One has failed. Removing the faults that it does not need …
 page-code-none = None of { $count } runs with random faults broke it. Settings, under Details, has more kinds of faults.
 
+page-code-exercises = Exercises
+page-code-task = Your task
+page-code-request = Request
+page-code-reply = Reply
+page-code-hint = Hint
+page-code-solved = Solved
+page-code-check = Check
+page-code-stop-check = Stop the check
+page-code-check-run = Checking run { $run } of { $count }. { $what }
+page-code-check-fails = Not solved yet: your program fails run { $run } of { $count }, which is shown now. { $what }
+page-code-check-passed = Solved: your program passes every run of the check.
+page-code-next = Next exercise: { $title }
+
 page-code-log = Log of all nodes
 page-code-log-of = Log of { $node }
 page-code-log-empty = nothing from console.log so far

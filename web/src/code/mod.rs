@@ -3,6 +3,7 @@
 //! All of it is the chunk `code_panel`. This file is the border: the pages call nothing else.
 
 mod editor;
+mod exercise;
 mod files;
 mod kept;
 mod log;

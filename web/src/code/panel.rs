@@ -1,5 +1,6 @@
 //! The state of the panel, and what the user does with it.
 
+use super::exercise::Checking;
 use super::search::Searching;
 use super::verdict::Verdict;
 use super::{HAS_CHANGES, Props, choice, kept};
@@ -8,7 +9,8 @@ use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::words;
 use crate::opening::{host_results, local_files};
-use faultline_lab::code::{self, Finding, Workload};
+use crate::state::progress;
+use faultline_lab::code::{self, Exercise, Finding, Workload};
 use faultline_lab::{Error, Moment};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -27,6 +29,10 @@ pub(super) struct CodePanel {
     /// The program of the run, and its workload.
     pub(super) running: Rc<str>,
     pub(super) workload: Option<Workload>,
+    /// The exercise that the run belongs to, and its check.
+    pub(super) exercise: Option<Exercise>,
+    pub(super) checking: Checking,
+    pub(super) shows_exercises: bool,
     /// Whether the program came with a link or a file, and that is still said.
     pub(super) is_foreign: bool,
     pub(super) verdict: Verdict,
@@ -74,6 +80,9 @@ pub(super) enum Msg {
     Run,
     /// Begins the search, or stops it.
     Search,
+    /// Begins the check of the exercise, or stops it.
+    Check,
+    ShowExercises(bool),
     /// It is time for the next slice of work.
     Work,
     Visit(Visit),
@@ -124,6 +133,7 @@ impl Component for CodePanel {
             Msg::Typed(text) if *text == *self.text => return false,
             Msg::Typed(text) => {
                 (self.text, self.led_to, self.is_foreign) = (text.into(), None, false);
+                self.checking = Checking::Idle;
                 self.keep();
             }
             Msg::Run => self.run(ctx, None),
@@ -137,6 +147,8 @@ impl Component for CodePanel {
                     self.search = Searching::Asked;
                 }
             }
+            Msg::Check => self.check(ctx),
+            Msg::ShowExercises(shown) => self.shows_exercises = shown,
             Msg::Work => self.work(ctx),
             Msg::Visit(visit) => self.visit(ctx, visit),
             Msg::GoToLine(line) => {
@@ -155,7 +167,7 @@ impl Component for CodePanel {
             }
             Msg::CloseNotice => self.is_foreign = false,
             Msg::Save => {
-                let saved = local_files::save(&[self.subject(), ".js"].concat(), &self.text);
+                let saved = local_files::save(&(self.subject() + ".js"), &self.text);
                 self.problem = saved.is_none().then(|| words::plain("page-cannot-save"));
             }
             Msg::OpenFile(Ok(text)) => self.open_file(ctx, text),
@@ -163,7 +175,7 @@ impl Component for CodePanel {
             Msg::OpenKept(id) => self.open_kept(ctx, &id),
             Msg::BeginAnew => {
                 kept::begin_anew();
-                self.replace_text(ctx, choice::starter(self.workload()), None);
+                self.replace_text(ctx, choice::start_of(self.exercise, self.workload()), None);
             }
             Msg::Delete(id) if self.deleting.as_ref() == Some(&id) => {
                 kept::change(|store| store.delete(&id));
@@ -179,7 +191,10 @@ impl Component for CodePanel {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         HAS_CHANGES.set(self.has_changes());
-        let has_work = self.verdict.is_at_work() || self.search.is_at_work() || self.goal.is_some();
+        let has_work = self.verdict.is_at_work()
+            || self.search.is_at_work()
+            || self.checking.is_at_work()
+            || self.goal.is_some();
         if has_work && self.next_slice.is_none() {
             let link = ctx.link().clone();
             let wait_ms = if ctx.props().lab.read(Session::pending) { FRAME_MS } else { 0 };
@@ -199,12 +214,12 @@ impl CodePanel {
     }
 
     /// What the program is kept under.
-    fn subject(&self) -> &str {
-        self.workload().name()
+    fn subject(&self) -> String {
+        self.exercise.map_or_else(|| self.workload().name().to_owned(), Exercise::scene)
     }
 
     fn keep(&self) {
-        kept::change(|store| store.write(self.subject(), &self.text, &self.running));
+        kept::change(|store| store.write(&self.subject(), &self.text, &self.running));
     }
 
     /// Checks the run anew if it is another one, or has other faults.
@@ -218,7 +233,7 @@ impl CodePanel {
             }
             let had_changes = self.has_changes();
             self.running = code::program(session).unwrap_or_default().into();
-            self.workload = code::workload(session);
+            (self.workload, self.exercise) = (code::workload(session), Exercise::of(session));
             (self.verdict, self.goal, self.led_to) = (Verdict::default(), None, None);
             if !matches!(self.search, Searching::Asked) {
                 self.search = Searching::Idle;
@@ -238,9 +253,12 @@ impl CodePanel {
         // A page around this one can read the run, so there only the user runs what was kept.
         let is_framed = host_results::host().is_some();
         // The plain link leads to this workload, and stands for all of them.
-        let is_any = !is_framed && self.workload() == Workload::Broadcast;
+        let is_any =
+            !is_framed && self.exercise.is_none() && self.workload() == Workload::Broadcast;
         let fits = |it: &str| it == self.subject() || is_any && Workload::named(it).is_ok();
-        match is_start.then(|| kept::open_latest(fits)).flatten() {
+        // Progress may have come from another browser, with the program that has passed.
+        let passed = || Some((self.subject(), progress::current().program(self.exercise?)?.into()));
+        match is_start.then(|| kept::open_latest(fits).or_else(passed)).flatten() {
             Some((_, text)) if is_framed => self.text = text.into(),
             Some((subject, text)) => self.replace_text(ctx, text, Workload::named(&subject).ok()),
             None => self.text = kept::open_for(&self.running).map_or(self.text.clone(), Rc::from),
@@ -271,7 +289,12 @@ impl CodePanel {
         if let Some((_, entry)) = entry
             && let Some(text) = kept::change(|store| store.open(id))
         {
-            self.replace_text(ctx, text, Workload::named(&entry.subject).ok());
+            let (workload, exercise) = choice::of_subject(&entry.subject);
+            // What was written for an exercise stays with it, and elsewhere a copy is changed.
+            if exercise != self.exercise {
+                kept::begin_anew();
+            }
+            self.replace_text(ctx, text, workload);
         }
     }
 
@@ -287,7 +310,9 @@ impl CodePanel {
     /// Plays the text of the editor from the start, under the same faults.
     fn run(&mut self, ctx: &Context<Self>, workload: Option<Workload>) {
         let scenario = ctx.props().lab.read(|session| match workload {
-            Some(other) if Some(other) != self.workload => choice::with_workload(session, other),
+            Some(other) if self.exercise.is_none() && Some(other) != self.workload => {
+                choice::with_workload(session, other)
+            }
             _ => code::with_program(session, &self.text),
         });
         self.play(ctx, scenario);
@@ -305,6 +330,7 @@ impl CodePanel {
             scenario.check().map(|()| scenario)
         });
         (self.problem, self.search, self.shows_finding) = (None, Searching::Idle, false);
+        self.checking = Checking::Idle;
         match from_start {
             Ok(scenario) => {
                 ctx.props().send.emit(UserAction::PlayInstead(Box::new(scenario)));
@@ -314,7 +340,21 @@ impl CodePanel {
         }
     }
 
-    /// One slice: of the way to a moment, else of the verdict, else of the search.
+    /// The picture then has the program that is checked, and stands still.
+    fn check(&mut self, ctx: &Context<Self>) {
+        if std::mem::take(&mut self.checking).is_at_work() {
+            return;
+        }
+        if self.has_changes() {
+            self.run(ctx, None);
+        }
+        if let Some(exercise) = self.exercise.filter(|_| self.problem.is_none()) {
+            ctx.props().send.emit(UserAction::Do(Command::Pause));
+            self.checking = Checking::begin(exercise, &self.text);
+        }
+    }
+
+    /// One slice: of the way to a moment, else of the verdict, else of the check or the search.
     fn work(&mut self, ctx: &Context<Self>) {
         let Props { lab, send, .. } = ctx.props();
         self.next_slice = None;
@@ -327,7 +367,10 @@ impl CodePanel {
                 self.goal = self.verdict.first().map(Visit::of);
                 self.goal.into_iter().for_each(|visit| self.visit(ctx, visit));
             }
-        } else if let Some(found) = lab.read(|session| self.search.work(session)) {
+        } else if let Some(found) = match self.exercise {
+            Some(exercise) => self.checking.work(exercise),
+            None => lab.read(|session| self.search.work(session)),
+        } {
             self.shows_finding = true;
             send.emit(UserAction::Do(Command::Pause));
             send.emit(UserAction::PlayInstead(found));

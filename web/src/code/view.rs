@@ -3,13 +3,14 @@
 use super::editor::{Editor, Marks, line_in};
 use super::panel::{CodePanel, Msg};
 use super::store::{ENTRIES_MAX, NotKept};
-use super::{Props, files, kept, log, reference};
+use super::{Props, exercise, files, kept, log, reference};
+use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::code::{self, Search, Workload};
+use faultline_lab::code::{self, Exercise, Search, Workload};
 use faultline_lab::settings::{Setting, SettingRow};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -25,13 +26,21 @@ impl CodePanel {
         );
         let files = self.shows_files.then(|| files::view(link, self.deleting.as_deref()));
         let task = words::plain(&["page-code-task-", self.workload().name()].concat());
+        // A course has its own way on.
+        let next = self.exercise.filter(|_| !course_place::is_in_item());
+        let next = next.and_then(|it| Exercise::all().nth(it.number()));
         html! {
             <section {class} aria-label={words::plain("page-own-code")}
                 ondrop={props.editable.then(|| files::on_drop(link))}>
                 <div class="code-story">{ props.story.clone() }</div>
                 <div class="code-head">
                     { for props.editable.then(|| self.view_choices(ctx)) }
-                    <p class="code-task">{ task }</p>
+                    if self.shows_exercises { <exercise::List send={props.send.clone()} /> }
+                    if let Some(exercise) = self.exercise {
+                        <exercise::Task {exercise} />
+                    } else {
+                        <p class="code-task">{ task }</p>
+                    }
                     { for files }
                 </div>
                 { self.view_notices(ctx) }
@@ -41,6 +50,7 @@ impl CodePanel {
                     on_change={link.callback(Msg::Typed)} on_run={link.callback(|()| Msg::Run)} />
                 <div class="code-results">
                     <div>{ log::view_message(link, props) }</div>
+                    { self.checking.view(next, &props.send) }
                     { self.view_search() }
                     { self.verdict.view(link, self.workload()) }
                 </div>
@@ -67,7 +77,7 @@ impl CodePanel {
         Marks { shown: line.and_then(place), event, failed }
     }
 
-    /// The workload, the number of nodes, and the button for files.
+    /// The workload, the number of nodes, and the buttons for exercises and files.
     fn view_choices(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let workload = link.batch_callback(|event: Event| {
@@ -81,13 +91,16 @@ impl CodePanel {
         let shown = self.shows_files;
         html! {
             <div class="code-row">
-                <label>
-                    { words::plain("page-code-workload") }
-                    <select key={self.workload().name()} onchange={workload}>
-                        { for Workload::ALL.iter().map(option) }
-                    </select>
-                </label>
-                { for nodes.map(|row| view_nodes(link, &row)) }
+                if self.exercise.is_none() {
+                    <label>
+                        { words::plain("page-code-workload") }
+                        <select key={self.workload().name()} onchange={workload}>
+                            { for Workload::ALL.iter().map(option) }
+                        </select>
+                    </label>
+                    { for nodes.map(|row| view_nodes(link, &row)) }
+                }
+                { exercise::list_button(link, self.shows_exercises) }
                 <button type="button" class="at-end" aria-expanded={shown.to_string()}
                     onclick={link.callback(move |_| Msg::ShowFiles(!shown))}>
                     { words::plain("page-code-files") }
@@ -135,7 +148,13 @@ impl CodePanel {
         let (link, Props { editable, details, send, .. }) = (ctx.link(), ctx.props());
         let (is_expanded, has_details) = (self.is_expanded, *details == Some(true));
         let expand = if is_expanded { "page-code-picture" } else { "page-code-edit" };
-        let search = if self.search.is_at_work() { "page-code-stop" } else { "page-code-search" };
+        // Random faults may be worse than those that an exercise names.
+        let (search, ask): (_, fn(MouseEvent) -> Msg) = match self.exercise {
+            Some(_) if self.checking.is_at_work() => ("page-code-stop-check", |_| Msg::Check),
+            Some(_) => ("page-code-check", |_| Msg::Check),
+            None if self.search.is_at_work() => ("page-code-stop", |_| Msg::Search),
+            None => ("page-code-search", |_| Msg::Search),
+        };
         html! {
             <div class="code-row code-buttons">
                 <button type="button" class="code-expand"
@@ -148,7 +167,7 @@ impl CodePanel {
                     <kbd aria-hidden="true">{ "Ctrl Enter" }</kbd>
                 </button>
                 <button type="button" class="code-search" hidden={!editable}
-                    onclick={link.callback(|_| Msg::Search)}>{ words::plain(search) }</button>
+                    onclick={link.callback(ask)}>{ words::plain(search) }</button>
                 <button type="button" class="at-end code-details" hidden={details.is_none()}
                     aria-pressed={has_details.to_string()}
                     onclick={send.reform(move |_| UserAction::ShowDetails(!has_details))}>

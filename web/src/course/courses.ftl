@@ -93,7 +93,7 @@ page-course-is-copy = Another tab has changed this course, so this one goes on a
 page-course-preview = Preview
 page-course-title = Title
 page-course-summary = Summary
-page-course-empty = There are no items yet. Find a story or a concept to add.
+page-course-empty = There are no items yet. Find a story, a concept or an exercise to add.
 page-course-incomplete = A course needs a title and at least one item.
 page-course-unfinished = The course cannot be used yet: { $reason }
 page-course-placed = “{ $title }” is item { $place } of { $count }.
@@ -108,7 +108,9 @@ page-course-item-note = Note for students: { $title }
 page-course-note = A note for students, if you like
 page-course-add = Add from the library
 page-course-search = Find a story or a concept
-page-course-nothing-found = No story or concept has these words.
+page-course-nothing-found = No story, concept or exercise has these words.
+page-course-exercise = Exercise in JavaScript
+page-course-exercise-about = Students write the code of a node, and grading checks it again.
 page-course-add-item = Add:
 page-course-added = Added:
 page-course-add-own = Add your own story
@@ -160,6 +162,6 @@ page-grades-score = Points
 page-grades-notes = Notes
 page-grades-not-done = Open
 page-grades-about =
-    Every task is played again with the student’s interventions, and counts only if they solve it.
+    Every task is played again with the student’s interventions or program, and counts only if that solves it.
     A receipt does not prove who did the work: the right answers are in the page, and a solution can
     be copied. Nothing is uploaded, and the table is gone when this tab closes.

@@ -13,7 +13,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{link, load_protocol};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
-use crate::browser::page_url;
+use crate::browser::{engine, page_url};
 use crate::concepts::visits;
 use crate::glossary;
 use crate::opening::host_results;
@@ -142,6 +142,9 @@ async fn load_for(screen: &Screen) -> Result<(), Problem> {
         Screen::Grades(open, _) => {
             available(course_tools::load().await)?;
             load_protocols(open.protocols()).await?;
+            if open.protocols().contains(&faultline_lab::code::PROTOCOL) {
+                available(engine::load().await.is_ok())?;
+            }
         }
     }
     Ok(())

@@ -99,6 +99,9 @@ pub(super) fn item_title(item: &Item) -> String {
 
 /// What kind of item it is, and what there is to do in it.
 pub(super) fn item_details(item: &Item) -> String {
+    if item.exercise().is_some() {
+        return words::plain("page-course-exercise");
+    }
     let concept = item.concept_id().map(|_| words::plain("page-concept"));
     let kind = concept.or_else(|| item.protocol().map(protocol_title));
     [Vec::from_iter(kind), work(item.questions(), item.tasks())].concat().join(" · ")

@@ -1,4 +1,4 @@
-//! Finds the stories of the library and the pages of concepts that a course can have.
+//! Finds the stories, the pages of concepts and the exercises that a course can have.
 
 use crate::base::lab::{library, protocol_title};
 use crate::base::words;
@@ -6,6 +6,7 @@ use crate::course::parts::{card, item_details, typed};
 use crate::dialog::command_palette::story_summaries;
 use crate::glossary;
 use faultline_concepts::search::{Query, Searchable};
+use faultline_lab::code::Exercise;
 use faultline_lab::course::Item;
 use faultline_lab::is_listed;
 use wasm_bindgen_futures::spawn_local;
@@ -44,7 +45,12 @@ fn candidates() -> (Vec<Candidate>, Vec<Searchable>) {
                 Searchable::new(&protocol_title(row.protocol), &row.title, &row.summary, "");
             Some((Candidate { item, title: row.title, summary: row.summary }, words))
         });
-    concepts.chain(stories).unzip()
+    let exercises = Exercise::all().map(|exercise| {
+        let (title, summary) = (exercise.title(), words::plain("page-course-exercise-about"));
+        let words = Searchable::new(&words::plain("page-course-exercise"), title, &summary, "");
+        (Candidate { item: exercise.into(), title: title.to_owned(), summary }, words)
+    });
+    concepts.chain(stories).chain(exercises).unzip()
 }
 
 /// A text field and what matches its text. Enter adds the first that the course lacks.
