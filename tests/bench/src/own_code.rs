@@ -37,7 +37,7 @@ impl Instance for Noting<(Box<dyn Instance>, usize)> {
     }
 }
 
-/// The example with five nodes and a hundred requests a second, and the cases of the engine.
+/// A broadcast among five nodes at a hundred requests a second, and the cases of the engine.
 #[wasm_bindgen]
 pub struct Programs {
     host: Rc<dyn Host>,
@@ -95,6 +95,10 @@ impl Programs {
 fn play(host: Rc<dyn Host>) {
     code::set_host_of_thread(host);
     let mut scenario = example();
+    // Writing and showing all messages for each event would hide what the simulator costs.
+    let is_light = |line: &&str| !line.contains("disk.set") && !line.contains("node.show");
+    scenario.program = scenario.program.split_inclusive('\n').filter(is_light).collect();
+    scenario.inputs.clear();
     scenario.config.extend([("nodes".to_owned(), 5), ("rate".to_owned(), 100)]);
     let mut session = Session::open(scenario).expect("a sound scenario");
     session.apply(Command::RunTo(code::end(&session))).expect("a run can be played");
