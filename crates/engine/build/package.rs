@@ -41,9 +41,8 @@ pub(crate) fn quickjs(out: &Path) -> Result<Option<Vec<u8>>> {
 
 fn advice() -> String {
     format!(
-        "The build could not get the npm package {PACKAGE}. Build anew (after `cargo clean -p \
-         faultline-engine`, with the build's profile) where npm reaches its registry, or with the \
-         path of that package's quickjs.wasm in {VARIABLE}."
+        "The npm package {PACKAGE} could not be fetched. Build afresh where npm works, or with \
+         the path of its quickjs.wasm in {VARIABLE}."
     )
 }
 

@@ -85,5 +85,5 @@ fn property(object: &JsValue, name: &str) -> JsValue {
 
 fn refusal(error: JsValue) -> String {
     let message = property(&error, "message").as_string().unwrap_or_default();
-    format!("The browser did not start the engine for JavaScript: {message}")
+    format!("the browser did not start the engine for JavaScript: {message}")
 }

@@ -23,7 +23,7 @@ const RESCUE_STACK_BYTES: u32 = 900_000;
 const OUT_OF_FUEL: &str = "The program computed too long for one event: there may be an endless \
                            loop at or after the last call that it made.";
 
-const BROKEN: &str = "The engine for JavaScript did not start: memory may be short.";
+const BROKEN: &str = "the engine for JavaScript did not start: memory may be short";
 
 #[derive(Default)]
 pub(crate) struct Engine(OnceCell<Rc<Shared>>);

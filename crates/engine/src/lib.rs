@@ -32,6 +32,6 @@ pub fn host() -> Rc<dyn Host> {
 /// The module, unless the build could not get QuickJS.
 fn module() -> Result<&'static [u8], String> {
     const MISSING: &str =
-        concat!("This build of Faultline has no engine for JavaScript. ", env!("QUICKJS_ADVICE"));
+        concat!("this build has no engine for JavaScript. ", env!("QUICKJS_ADVICE"));
     if MODULE.is_empty() { Err(MISSING.to_owned()) } else { Ok(MODULE) }
 }

@@ -25,7 +25,7 @@ impl Machine {
         let mut store = Store::new(module.engine(), ());
         let instance = Instance::new(&mut store, module, &[]).map_err(|it| it.to_string())?;
         let run = instance.get_typed_func(&store, "run").map_err(|it| it.to_string())?;
-        let memory = instance.get_memory(&store, "memory").ok_or("The engine has no memory.")?;
+        let memory = instance.get_memory(&store, "memory").ok_or("the engine has no memory")?;
         Ok(Self { store, memory, run })
     }
 

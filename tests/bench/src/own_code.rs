@@ -80,7 +80,9 @@ impl Programs {
 
     /// Starts the first node of the run once more.
     pub fn start_node(&self) {
-        self.host.instance().expect("the engine starts").call(&self.calls.borrow()[0][0]);
+        let calls = self.calls.borrow();
+        let start = calls.iter().flatten().next().expect("the calls were noted");
+        self.host.instance().expect("the engine starts").call(start);
     }
 
     /// The part of `cases.golden` for the case with this place; `None` after the last.

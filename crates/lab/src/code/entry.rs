@@ -58,6 +58,8 @@ fn world(scenario: &Scenario, start: WorldConfig<'_>) -> Result<World, Error> {
         disk.as_ref().and_then(|disk| disk.downcast_ref::<Disk>()).cloned().unwrap_or_default()
     };
     let disks = start.disks.iter().map(disk).collect();
+    // A run would blame the program for it.
+    faultline_code::try_host().map_err(Error::new)?;
     faultline_code::world(config, &scenario.program, start.setup, disks).ok_or_else(|| {
         Error::new("the scenario has a program, and there is no engine here that could run it")
     })

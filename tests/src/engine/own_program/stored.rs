@@ -62,6 +62,19 @@ fn without_an_engine_a_link_is_read_but_not_opened() {
 }
 
 #[test]
+fn an_engine_that_cannot_start_is_no_failure_of_the_program() {
+    struct Missing;
+    impl code::host::Host for Missing {
+        fn instance(&self) -> Result<Box<dyn code::host::Instance>, String> {
+            Err("its module is missing".to_owned())
+        }
+    }
+    code::set_host_of_thread(std::rc::Rc::new(Missing));
+    let opened = Session::open(scenario("echo", "echo", "")).map(drop);
+    assert_eq!(opened.map_err(|it| it.to_string()), Err("its module is missing".to_owned()));
+}
+
+#[test]
 fn the_example_of_the_manual_is_sound_and_its_table_has_every_knob() {
     host();
     let manual = include_str!("../../../../docs/scenarios.md");
