@@ -34,6 +34,7 @@ recording-note-finding = The check finds: { $text }
 recording-reads = reads { $operation }.
 recording-calls = asks for { $operation }.
 recording-done = is told: { $operation }.
+recording-unread = cannot read { $operation }.
 recording-failed = is told that this has failed: { $operation }.
 recording-unknown = does not learn what became of this: { $operation }.
 

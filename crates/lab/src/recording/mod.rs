@@ -19,6 +19,7 @@ use crate::analysis::client_operations::{ClientOperation, Linearizability};
 use crate::catalogue::words::say;
 use crate::scenario::Attachment;
 use crate::{Error, Scenario, Session};
+use faultline_foreign::recording::Class;
 use faultline_kernel::Time;
 use script::Script;
 use std::sync::Arc;
@@ -64,9 +65,10 @@ pub fn scenario(recording: Recording) -> Result<Scenario, Error> {
 pub fn summary(session: &Session) -> Option<Summary> {
     let script = script_of(session.opened_scenario())?;
     let recording = &script.recording;
+    let servers = recording.nodes.iter().filter(|node| node.class == Class::Server).count();
     let counts = [
         ("source", recording.source.as_str().into()),
-        ("nodes", script.members.len().into()),
+        ("nodes", if servers > 0 { servers } else { recording.nodes.len() }.into()),
         ("messages", script.message_count.into()),
     ];
     let mut remarks = recording.remarks.clone();

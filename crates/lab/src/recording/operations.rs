@@ -50,9 +50,7 @@ impl Operations {
                     "append" => OpFunction::Append,
                     _ => OpFunction::Read,
                 };
-                // A history of one register names none.
-                let usual = Value::from("x");
-                let key = line.get("key").filter(|key| !key.is_null()).unwrap_or(&usual);
+                let key = &key_of(line);
                 let call = label(Some(function), Some(key), line.get("value"));
                 let place = self.all.len() as u32;
                 self.all.push(Operation {
@@ -95,10 +93,20 @@ impl Operations {
             None if operation.is_read => "recording-reads",
             None => "recording-calls",
             Some(OperationResult::Done) => "recording-done",
+            Some(_) if operation.is_read => "recording-unread",
             Some(OperationResult::Failed) => "recording-failed",
             Some(_) => "recording-unknown",
         };
         say(id, &[("operation", self.label(place, has_ended).into())])
+    }
+}
+
+/// A history of one register names no key, and a bare number would be taken for a value.
+fn key_of(line: &Value) -> Value {
+    match &line["key"] {
+        Value::Null => "x".into(),
+        Value::Number(number) => format!("k{number}").into(),
+        key => key.clone(),
     }
 }
 

@@ -1,5 +1,7 @@
 use super::*;
 use crate::{Command, Input, NodeId, OperationResult};
+use faultline_foreign::recording::TIME_US_MAX;
+use faultline_kernel::{KeyedRng, RngPurpose};
 use serde_json::{Value, json};
 
 fn opened(nodes: &[(&str, &str)], events: Vec<Value>, verdict: Value) -> Session {
@@ -70,7 +72,7 @@ fn it_opens_at_its_first_finding_with_its_own_names_and_causes() {
     let why: Vec<_> = session.why(session.event_count() - 2).iter().map(|it| it.time.0).collect();
     assert_eq!(why, [40, 31, 21, 11, 10, 0]);
     let summary = summary(&session).expect("it plays one");
-    assert_eq!(summary.text, "A test of a program, with 4 nodes and 4 messages.");
+    assert_eq!(summary.text, "A test of a program, with 3 nodes and 4 messages.");
 }
 
 #[test]
@@ -186,4 +188,44 @@ fn the_most_nodes_with_any_names_are_drawn() {
     names.sort();
     names.dedup();
     assert_eq!((names.len(), session.scene().nodes.len()), (256, 256));
+}
+
+#[test]
+fn any_sound_recording_plays_to_its_end_and_back() {
+    for seed in 0..150 {
+        let mut rng = KeyedRng::new(seed, RngPurpose::Choose, &[]);
+        let mut at_us = if seed % 5 == 0 { TIME_US_MAX - 100 } else { 0 };
+        let mut event = |_| {
+            at_us += rng.below(3);
+            let (ends, after) = ([rng.below_u32(4), rng.below_u32(4)], rng.below(9));
+            let kind = ["invoke", "ok", "info"][after as usize % 3];
+            match rng.below(10) as usize {
+                0 => json!({ "at_us": at_us, "do": "cut", "links": [ends] }),
+                1 => json!({
+                    "at_us": at_us, "do": "operation", "node": ends[0], "line": { "type": kind },
+                }),
+                it @ 2..7 => {
+                    act(at_us, ["log", "crash", "restart", "pause", "resume"][it - 2], ends[0])
+                }
+                _ => send(at_us, ends, "", Some(at_us + after).filter(|_| after > 0)),
+            }
+        };
+        let events = (0..40).map(&mut event).collect();
+        let found_us = [0, at_us.saturating_sub(9), u64::MAX][seed as usize % 3];
+        let mut session = opened(&NODES, events, invalid("not-linearizable", found_us, "a"));
+        session.apply(Command::RunTo(Time(TIME_US_MAX))).expect("it can be played");
+        while session.work(100_000) {}
+        assert!(session.ended(), "{seed}");
+        let all = told(&session);
+        while session.event_count() > 0 {
+            let before = session.event_count();
+            assert!(
+                !session.why(before - 1).is_empty() && client_operations(&session, 9).is_some()
+            );
+            session.apply(Command::StepBack).expect("there is a step");
+            assert!(session.event_count() < before, "{seed}");
+        }
+        session.apply(Command::End).expect("it was played");
+        assert_eq!(told(&session), all, "{seed}");
+    }
 }
