@@ -27,6 +27,7 @@ The results, the logs of the nodes and a recording are left in store/latest.
   --nemesis-interval S
                       the mean time between the beginnings and ends of a kind of fault (10)
   --availability F    the fraction of the requests that must succeed, or total (0)
+  --request-count N   stop asking after so many requests, if the time limit has not come
   --rest S            the time between the end of the faults and the final reads (10)
   --timeout S         how long a client waits (5; in lin-kv ten latencies, at least 1)
   --init-timeout S    how long a node may take to answer init, and topology (10)

@@ -17,7 +17,8 @@ fn empty_folder(name: &str) -> PathBuf {
 }
 
 fn test(store: &Path, flags: &str, mistake: &str) -> CommandOutput {
-    let usual = "test --node-count 2 --time-limit 0.5 --rate 200 --timeout 30 --bin node";
+    let usual =
+        "test --node-count 2 --request-count 60 --rate 500 --timeout 30 --seed 1 --bin node";
     let mut arguments: Vec<&str> = usual.split(' ').chain(flags.split(' ')).collect();
     arguments.extend(["--store", store.to_str().expect("it is text"), "--", NODE, mistake]);
     faultline(&arguments)
@@ -36,10 +37,10 @@ fn a_valid_test_exits_with_0_and_its_history_is_linearizable() {
 #[test]
 fn a_test_that_is_not_valid_or_unknown_exits_with_1() {
     let store = empty_folder("invalid");
-    let said = test(&store, "-w echo --time-limit 60", "nonsense");
+    let said = test(&store, "-w echo", "nonsense");
     assert!(said.stdout.contains(r"got a \u001b[31mrequest"), "{}", said.stdout);
     assert!(said.code == 1 && said.stdout.ends_with("valid? false\n"), "{}", said.stdout);
-    let said = test(&store, "-w echo --rate 0", "");
+    let said = test(&store, "-w echo --rate 0 --time-limit 0.1", "");
     assert!(said.code == 1 && said.stdout.ends_with("valid? unknown\n"), "{}", said.stdout);
     let latest = fs::read_to_string(store.join("latest/results.edn")).expect("it is written");
     assert!(latest.ends_with(":valid? :unknown}\n"), "{latest}");

@@ -46,6 +46,7 @@ pub struct Options {
     /// A number of clients, and whether it is for each node.
     concurrency: (u64, bool),
     pub(crate) time_limit_us: u64,
+    pub(crate) request_count: u64,
     /// Requests a second.
     pub(crate) rate: f64,
     pub(crate) latency_us: u64,
@@ -82,6 +83,7 @@ impl Default for Options {
             node_count: 5,
             concurrency: (1, true),
             time_limit_us: 60_000_000,
+            request_count: u64::MAX,
             rate: 5.0,
             latency_us: 0,
             distribution: Distribution::Constant,
@@ -137,6 +139,7 @@ impl Options {
             "nemesis" => self.faults = faults(&value()?)?,
             "nemesis-interval" => self.fault_interval_us = seconds(&value()?, 0.01)?,
             "availability" => self.availability_ppm = availability(&value()?)?,
+            "request-count" => self.request_count = whole(&value()?, 1..=u64::MAX)?,
             "rest" => self.rest_us = seconds(&value()?, 0.0)?,
             "timeout" => self.timeout_us = Some(seconds(&value()?, 0.001)?),
             "init-timeout" => self.init_timeout_us = seconds(&value()?, 0.001)?,

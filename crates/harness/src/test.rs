@@ -149,17 +149,18 @@ impl<'a, 'b> Test<'a, 'b> {
         Ok(())
     }
 
-    /// Requests and faults, until the time limit. Then all faults end.
+    /// Requests and faults, until the time limit or the last request. Then all faults end.
     fn play_workload(&mut self) -> Result<(), Stop> {
         let Options { rate, time_limit_us, seed, .. } = *self.options;
         let start_us = self.clock.now_us();
         let (end_us, mut nemesis) =
             (start_us + time_limit_us, Nemesis::new(self.options, start_us));
+        let has_more = |it: &Self| (it.clients.history.len() as u64) < it.options.request_count;
         // With fractions, which high rates need. At the rate 0 the time never comes.
         let mut next_us = if rate > 0.0 { start_us as f64 } else { f64::INFINITY };
         loop {
             let now_us = self.clock.now_us();
-            if now_us >= end_us {
+            if now_us >= end_us || !has_more(self) {
                 break;
             }
             if self.clients.is_history_full() {
@@ -171,7 +172,7 @@ impl<'a, 'b> Test<'a, 'b> {
                 self.apply(change)?;
             }
             next_us = next_us.max(now_us.saturating_sub(OVERDUE_US_MAX) as f64);
-            while next_us <= now_us as f64 && self.clients.has_idle() {
+            while next_us <= now_us as f64 && self.clients.has_idle() && has_more(self) {
                 let client = self.clients.take_idle(|count| self.rng.below(count));
                 self.ask(client, self.requests.nth(seed, self.clients.history.len() as u64))?;
                 next_us += fraction(&mut self.rng) * 2e6 / rate;

@@ -86,10 +86,10 @@ function handle(message) {
   } else if (body.type === 'broadcast' || body.type === 'add') {
     if (body.type === 'add') sums[me] = (sums[me] ?? 0) + body.delta;
     else seen.add(body.message);
-    reply({});
     const news = { type: 'gossip', seen: [body.message] };
     if (mistake === 'once') others().forEach((to) => send(to, news));
     else if (mistake !== 'wrong') gossip();
+    reply({});
   } else if (!('key' in body)) {
     reply({ messages: [...seen], value: Object.values(sums).reduce((a, b) => a + b, 0) });
   } else if (mistake === 'wrong' || (mistake === 'forward' && me === 'n0')) {

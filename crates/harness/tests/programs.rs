@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 const USUAL: &str =
-    "node-count=2 time-limit=0.4 rate=300 rest=0.3 timeout=30 init-timeout=60 seed=1";
+    "node-count=2 request-count=200 rate=1000 rest=0.1 timeout=30 init-timeout=60 seed=1";
 
 /// A test, with the lines that it has logged and its recording.
 struct Tested {
@@ -46,6 +46,15 @@ fn test(flags: &str, mistake: &str) -> Tested {
     Tested { report, log, recording }
 }
 
+/// A test mostly waits, so these cases run at the same time.
+fn at_once<T: Send, const N: usize>(cases: [T; N], each: impl Fn(T) + Sync) {
+    std::thread::scope(|scope| {
+        for case in cases {
+            scope.spawn(|| each(case));
+        }
+    });
+}
+
 impl Tested {
     fn valid(self) -> Self {
         assert!(self.report.is_valid(), "{}", self.report.to_text());
@@ -75,16 +84,17 @@ impl Tested {
 
 #[test]
 fn every_checker_passes_a_right_node_and_catches_a_wrong_one() {
-    for (workload, fault) in [
+    let faults = [
         ("echo", Fault::WrongEcho),
         ("unique-ids", Fault::DuplicateId),
         ("broadcast", Fault::Lost),
         ("g-counter", Fault::WrongSum),
         ("lin-kv", Fault::NotLinearizable),
-    ] {
+    ];
+    at_once(faults, |(workload, fault)| {
         test(&format!("workload={workload} availability=total"), "").valid();
         test(&format!("workload={workload}"), "wrong").finding(fault);
-    }
+    });
 }
 
 #[test]
@@ -115,7 +125,7 @@ fn figures_files_and_recording_agree() {
 #[test]
 fn a_partition_loses_what_is_sent_only_once() {
     // With this interval the only partition lasts to the end.
-    let flags = "workload=broadcast nemesis=partition nemesis-interval=3600 time-limit=1";
+    let flags = "workload=broadcast nemesis=partition nemesis-interval=3600 time-limit=1 rate=100";
     let once = test(flags, "once");
     assert!(once.finding(Fault::Lost).starts_with("At the end n"));
     assert_eq!(once.count(|it| matches!(it, Action::Cut { .. })), 2);
@@ -129,19 +139,28 @@ fn a_partition_loses_what_is_sent_only_once() {
 
 #[test]
 fn a_killed_node_starts_again_without_its_memory() {
-    let flags = "node-count=1 nemesis=kill nemesis-interval=3600 time-limit=1 timeout=2";
-    let tested = test(&format!("workload=broadcast {flags}"), "");
-    tested.finding(Fault::Lost);
-    assert_eq!(tested.file("node-logs/n0.log").matches("is up\nneighbours").count(), 2);
-    let echo = test(&format!("workload=echo {flags}"), "").valid();
-    assert_eq!(echo.figure("/stats/info-count"), 1.0, "the fault excuses it");
-    test(&format!("workload=echo {flags} availability=total"), "").finding(Fault::Unavailable);
+    let flags = "node-count=1 nemesis=kill nemesis-interval=3600 time-limit=1 rate=100 timeout=2";
+    let (broadcast, echo) =
+        (format!("workload=broadcast {flags}"), format!("workload=echo {flags}"));
+    std::thread::scope(|scope| {
+        scope.spawn(|| {
+            let tested = test(&broadcast, "");
+            tested.finding(Fault::Lost);
+            assert_eq!(tested.file("node-logs/n0.log").matches("is up\nneighbours").count(), 2);
+        });
+        scope.spawn(|| {
+            let excused = test(&echo, "").valid();
+            assert_eq!(excused.figure("/stats/info-count"), 1.0);
+        });
+        test(&format!("{echo} availability=total"), "").finding(Fault::Unavailable);
+    });
 }
 
 #[cfg(unix)]
 #[test]
 fn a_paused_node_answers_when_it_goes_on() {
-    let flags = "workload=echo node-count=1 nemesis=pause nemesis-interval=3600 time-limit=1";
+    let flags =
+        "workload=echo node-count=1 nemesis=pause nemesis-interval=3600 time-limit=1 rate=100";
     let tested = test(&format!("{flags} availability=total"), "").valid();
     let events = &tested.recording.events;
     let resume = events.iter().position(|it| matches!(it.action, Action::Resume { .. }));
@@ -154,7 +173,7 @@ fn registers_may_be_forwarded_but_not_kept_in_a_weaker_service() {
     let tested = test("workload=lin-kv key-count=2", "forward").valid();
     let halves = tested.count(|it| matches!(it, Action::Operation { .. }));
     assert_eq!(halves as f64, 2.0 * tested.figure("/stats/count"));
-    test("workload=lin-kv rate=2000", "service lww-kv").finding(Fault::NotLinearizable);
+    test("workload=lin-kv", "service lww-kv").finding(Fault::NotLinearizable);
 }
 
 #[test]
@@ -188,25 +207,26 @@ fn a_node_that_misbehaves_is_named_with_its_line() {
         ),
         ("close", "n1 has closed its standard output"),
     ] {
-        let tested = test("workload=echo time-limit=60", mistake);
+        let tested = test("workload=echo request-count=99999", mistake);
         let text = tested.finding(Fault::Failed);
         assert!(text.contains(said), "{mistake}: {text}");
     }
-    let tested = test("workload=echo time-limit=60 latency=60000", "bulk");
+    let tested = test("workload=echo request-count=99999 latency=60000", "bulk");
     assert!(tested.finding(Fault::Failed).starts_with("n1 floods the network"));
 }
 
 #[test]
 fn a_node_that_does_not_answer_init_is_told_why() {
-    for (mistake, said) in [
+    let mistakes = [
         ("no-newline", "It has not ended this line: {"),
         ("no-in-reply-to", "Line 1 of n0's output goes to a client, but has no msg_id"),
-    ] {
+    ];
+    at_once(mistakes, |(mistake, said)| {
         let tested = test("workload=echo node-count=1 init-timeout=3", mistake);
         let text = tested.finding(Fault::Failed);
         assert!(text.starts_with("n0 has not answered init within 3.000 s: {"), "{text}");
         assert!(text.contains(said), "{text}");
-    }
+    });
 }
 
 #[test]

@@ -114,6 +114,7 @@ impl Test<'_, '_> {
     /// Figures such as `msgs-per-op` depend on the rate.
     fn remark_on_rate(&self) -> Option<String> {
         let wanted = (self.options.rate * self.options.time_limit_us as f64 / 1e6) as usize;
+        let wanted = wanted.min(self.options.request_count.try_into().unwrap_or(usize::MAX));
         let made = self.clients.history.iter().filter(|it| !it.is_final).count();
         (made + 20 < wanted / 4 * 3).then(|| {
             format!(
