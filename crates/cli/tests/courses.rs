@@ -1,4 +1,4 @@
-//! `faultline course` and `faultline grade`, with the stored course of `tests/courses/`.
+//! `faultline course`, `grade` and `exercise`, with the stored courses of `tests/courses/`.
 
 mod common;
 
@@ -138,4 +138,26 @@ fn a_program_with_the_page_writes_packages_and_checks_concepts() {
     assert!(zip.starts_with(b"PK\x03\x04") && zip[30..].starts_with(b"imsmanifest.xml"));
     let refused = String::from_utf8_lossy(&course(&["t.toml"]).stderr).into_owned();
     assert!(refused.contains("no concept “qourum”; there are quorum"), "{refused}");
+}
+
+#[test]
+fn the_programs_in_a_stored_receipt_are_checked_again() {
+    let files = ["exercises.toml", "exercises-receipt.txt"].map(|it| format!("{STORED}/{it}"));
+    let said = faultline(&["grade", &files[0], &files[1]]);
+    assert!(said.code == 1 && said.stdout.contains("\"Eve\",1,2,1,2,1,0,1,0,"), "{}", said.stdout);
+    assert!(said.stdout.contains("The program of item 2 fails. Run 2: n1 gives the id"));
+}
+
+#[test]
+fn a_program_is_checked_against_an_exercise_and_the_run_that_it_fails_is_a_link() {
+    let start = faultline(&["exercise", "echo", "--code"]).stdout;
+    let said = faultline_with(&["exercise", "echo", "-"], start.as_bytes());
+    let lines: Vec<&str> = said.stdout.lines().collect();
+    assert_eq!((said.code, lines[0]), (1, "Run 1 of 2 fails. There are no faults."));
+    assert!(faultline(&["run", lines[2]]).stdout.contains(lines[1]));
+    let mended = format!("\u{feff}{}", start.replace("'hello'", "req.body.echo"));
+    let said = faultline_with(&["exercise", "echo", "-"], mended.replace('\n', "\r\n").as_bytes());
+    assert!(said.code == 0 && said.stdout.ends_with("Solved: Echo\n"), "{}", said.stdout);
+    let said = faultline(&["exercise", "ping"]);
+    assert!(said.code == 2 && said.stderr.contains("there are echo, "), "{}", said.stderr);
 }
