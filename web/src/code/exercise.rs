@@ -152,23 +152,27 @@ pub(super) fn Task(&TaskProps { exercise }: &TaskProps) -> Html {
     };
     let titles = ["page-code-request", "page-code-reply"].map(words::plain);
     html! {
-        <details class="code-exercise" open=true>
-            <summary>
-                { words::plain("page-code-task") }{ " " }
-                { solved_mark(is_solved(&progress, exercise)) }
-            </summary>
-            <div role="region" tabindex="0" aria-label={words::plain("page-code-task")}>
-                { paragraphs(&text.task) }
-                <table>
-                    <tr>{ for titles.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
-                    { for text.messages.iter().map(message) }
-                </table>
-                <details>
-                    <summary>{ words::plain("page-code-hint") }</summary>
+        <>
+            <details class="code-exercise" open=true>
+                <summary>
+                    { words::plain("page-code-task") }{ " " }
+                    { solved_mark(is_solved(&progress, exercise)) }
+                </summary>
+                <div role="region" tabindex="0" aria-label={words::plain("page-code-task")}>
+                    { paragraphs(&text.task) }
+                    <table>
+                        <tr>{ for titles.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
+                        { for text.messages.iter().map(message) }
+                    </table>
+                </div>
+            </details>
+            <details class="code-exercise">
+                <summary>{ words::plain("page-code-hint") }</summary>
+                <div role="region" tabindex="0" aria-label={words::plain("page-code-hint")}>
                     { paragraphs(&text.hint) }
-                </details>
-            </div>
-        </details>
+                </div>
+            </details>
+        </>
     }
 }
 
