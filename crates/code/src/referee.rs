@@ -202,12 +202,13 @@ impl Case<'_> {
     fn excuse(&self) -> Option<String> {
         let (cluster, config) = (self.cluster, &self.cluster.config.config);
         let latest = config.time_limit + Span(config.rest.0 / 2);
+        let seconds = format!("{}.{}", latest.0 / 1_000_000, latest.0 / 100_000 % 10);
         let down = (0..config.nodes).map(NodeId).find(|node| cluster.node(*node).is_none());
         match (down, cluster.stable_period) {
             (Some(node), _) => Some(format!("{} is down at the end.", config.name(node))),
-            (None, None) => Some(format!("a fault lasts to the end. End it before {latest} s.")),
+            (None, None) => Some(format!("a fault lasts to the end. End it before {seconds} s.")),
             (None, Some(calm)) if calm.since > latest => {
-                Some(format!("the faults end too late. End them before {latest} s."))
+                Some(format!("the faults end too late. End them before {seconds} s."))
             }
             (None, Some(calm)) if calm.max_delay.0 * u64::from(config.nodes) > config.rest.0 => {
                 Some("the rest is too short for so slow a network.".to_owned())
