@@ -165,6 +165,22 @@ pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Option<Pi
     Some(session.picture(LAPTOP))
 }
 
+#[test]
+fn in_lanes_a_violation_points_at_the_time_at_which_it_happened() {
+    let Some(picture) = picture_at("locks", "lost-update", 465_000) else { return };
+    let ring = shapes(&picture).find_map(|it| match it {
+        (Subject::InFigure(_), Shape::Box(ring, _, paint)) => {
+            paint.stroke.is_some_and(|it| it.0 == Colour::Violation).then_some(*ring)
+        }
+        _ => None,
+    });
+    let ring = ring.expect("a ring marks the time").grown(4.0);
+    assert!(shapes(&picture).any(|it| match it {
+        (Subject::Violation, Shape::Path(points, _)) => ring.nearest_to(points[0]) == points[0],
+        _ => false,
+    }));
+}
+
 #[cfg(not(feature = "selection"))]
 mod contents {
     use super::*;
@@ -205,6 +221,6 @@ mod contents {
             texts(&picture, |it| it == Subject::Violation).join(" ")
         };
         assert_eq!(named(0), "");
-        assert_eq!(named(84_900), "Does not hold: “Election safety”");
+        assert_eq!(named(84_900), "Guarantee broken “Election safety”");
     }
 }

@@ -47,17 +47,18 @@ struct Callout {
     waiting: usize,
 }
 
-/// Says which property broke last, at the node where it did.
+/// Says that a property broke, at the node where it did, and with `is_named` which one.
 pub(super) fn draw_violation(
     canvas: &mut Canvas,
     run: &ViewOfRun<'_>,
     nodes: &Arrangement,
     event: u32,
+    is_named: bool,
 ) {
     let Some(record) = run.play.run.log().get(event) else { return };
     let Some(node) = record.node_id() else { return };
     let property = run.about.properties[usize::from(record.subkind())].id;
-    let callout = Callout {
+    let mut callout = Callout {
         subject: Subject::Violation,
         node,
         sign: icondata_lu::LuTriangleAlert.data,
@@ -67,6 +68,9 @@ pub(super) fn draw_violation(
         is_told: false,
         waiting: 0,
     };
+    if !is_named {
+        callout.text.clear();
+    }
     callout.draw(canvas, nodes);
 }
 

@@ -17,7 +17,7 @@ picture-messages = { $count ->
 }
 picture-votes = votes
 picture-count = { $count } of { $whole }
-picture-violated = Does not hold:
+picture-violated = Guarantee broken
 picture-client = Client { $client }
 picture-client-asks = { $client }: { $request }
 picture-waits = { $others ->
@@ -43,6 +43,7 @@ picture-site = { $away ->
 ## Lanes
 
 picture-cut = cut
+picture-link-cut = link cut
 picture-request = request
 picture-operation = { $request } → { $result }
 picture-open-operation = { $request } …

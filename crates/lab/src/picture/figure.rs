@@ -38,8 +38,8 @@ pub(crate) trait Drawn {
 /// The nodes of a figure that is the whole stage.
 pub(crate) struct FigureStage {
     pub(super) nodes: Arrangement,
-    /// Whether the figure has drawn nodes, messages, cuts and partitions. Otherwise these are drawn
-    /// as in a graph, over the figure.
+    /// Whether the figure has drawn nodes, messages, cuts, partitions and the violation. Otherwise
+    /// these are drawn as in a graph, over the figure.
     pub(super) is_complete: bool,
 }
 

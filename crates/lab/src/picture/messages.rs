@@ -111,8 +111,10 @@ fn draw_on_way(
 ) -> bool {
     let Flight { route, progress, end, .. } = flight;
     let (size, length) = (label_size(flight, text), route.length().max(1.0));
+    // Beyond the place of its loss, a message would seem to have got through.
+    let last = if flight.fate == Fate::Lost { progress } else { end };
     let mut places = SHIFTS_ALONG.iter().flat_map(|along| {
-        let centre = route.at((progress + along / length).min(*end));
+        let centre = route.at((progress + along / length).min(*last));
         SHIFTS_DOWN.map(|down| Rect::around(centre + Point::new(0.0, down), size).moved_into(area))
     });
     // The head of the arrow stays in sight.

@@ -140,8 +140,8 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
     }
     regions::name(&mut canvas, &labels, nodes.area);
     premise(&mut canvas, true);
-    if let Some(event) = run.violation {
-        callouts::draw_violation(&mut canvas, run, &nodes, event);
+    if let Some(event) = run.violation.filter(|_| !is_complete) {
+        callouts::draw_violation(&mut canvas, run, &nodes, event, true);
     }
     if !(run.illustration.has_quiet_clients && pointing.passes_over_clients()) {
         callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());

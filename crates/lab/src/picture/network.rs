@@ -46,7 +46,9 @@ pub(super) fn draw(
             continue;
         }
         let route = Route::between(nodes, from.index(), to.index());
-        draw_cut(canvas, link, &route.0, route.at(0.5));
+        let is_stopped =
+            |it: &Flight| it.joins(from, to) && (it.fate == Fate::Lost || it.end < 1.0);
+        draw_cut(canvas, link, &route.0, route.at(0.5), flights.iter().any(is_stopped));
     }
     walls
 }
@@ -94,12 +96,20 @@ pub(super) fn cut_direction(link: &CutLink) -> (NodeId, NodeId) {
     if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) }
 }
 
-/// A dashed way with a cross. If only one direction is cut, it is an arrow.
-pub(super) fn draw_cut(canvas: &mut Canvas, link: &CutLink, way: &[Point], cross: Point) {
+/// A dashed way with a cross. If only one direction is cut, it is an arrow. Where a message runs
+/// into the cross, the way is faint: the message's own line says it.
+pub(super) fn draw_cut(
+    canvas: &mut Canvas,
+    link: &CutLink,
+    way: &[Point],
+    cross: Point,
+    stops_message: bool,
+) {
     let (from, to) = cut_direction(link);
-    let paint = Paint::line(Colour::Warning, 1.5).dashed_if(true);
+    let colour = if stops_message { Colour::Rule } else { Colour::Warning };
+    let paint = Paint::line(colour, 1.5).dashed_if(!stops_message);
     canvas.begin(Subject::Link(from, to));
-    match link.cut_forth == link.cut_back {
+    match stops_message || link.cut_forth == link.cut_back {
         true => canvas.path(way, paint),
         false => canvas.arrow(way, paint),
     }

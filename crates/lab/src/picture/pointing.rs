@@ -236,7 +236,18 @@ fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
             let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
             let rect = Rect::at(first, last - first);
             let is_figure = rect.size().y > FIGURE_HEIGHT_MIN && subject == Subject::Figure;
-            if is_figure || has_red_ring(&canvas.picture.marks[spot.mark], spot.rect) {
+            let mark = &mut canvas.picture.marks[spot.mark];
+            let is_red = has_red_ring(mark, spot.rect);
+            // A node has one ring: its red one, or else that around the row that is pointed at.
+            if let (Subject::Node(_), Some(Shape::Box(_, _, paint))) = (subject, mark.shapes.last())
+                && let Paint { fill: None, stroke: Some((Colour::Violation, _)), .. } = paint
+            {
+                if is_red {
+                    continue;
+                }
+                mark.shapes.pop();
+            }
+            if is_figure || is_red {
                 halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, OUTLINE_WIDTH)));
                 first_halo = first_halo.min(spot.mark);
             } else if let Subject::Message(_) | Subject::Link(..) = subject {

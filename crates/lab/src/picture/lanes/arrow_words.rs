@@ -13,6 +13,8 @@ use crate::picture::shapes::{Colour, Paint, Shape, Subject};
 const ALL_WORDED_MAX: usize = 2;
 /// How far words may be from their message in flight, as shares of its arrow.
 const SHIFTS: [f32; 11] = [0.0, 0.08, -0.08, 0.16, -0.16, 0.25, -0.25, 0.35, 0.45, 0.55, 0.65];
+/// At a step they go further back, to a place that no other arrow crosses.
+const SHIFTS_BACK: [f32; 7] = [-0.32, -0.39, -0.46, -0.53, -0.6, -0.67, -0.74];
 /// Where on a past arrow its words may stand, beside the middles between lanes.
 const SHARES: [f32; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85];
 /// For how many past arrows a place is looked for, and how many arrows may say the same.
@@ -68,6 +70,16 @@ fn is_said_near(canvas: &Canvas, words: &str, point: Point) -> bool {
     )
 }
 
+fn is_off_lanes(diagram: &Diagram<'_>, rect: Rect) -> bool {
+    diagram.rows.lines().all(|y| y < rect.top - 2.0 || y > rect.bottom + 2.0)
+}
+
+/// Whether no lane and no arrow but this one passes through a place.
+fn is_alone_on(diagram: &Diagram<'_>, way: &Way<'_>, ways: &[Way<'_>], rect: Rect) -> bool {
+    let mut others = ways.iter().filter(|it| !std::ptr::eq(*it, way));
+    is_off_lanes(diagram, rect) && others.all(|it| !rect.is_crossed(it.ends[0], it.ends[1]))
+}
+
 /// The words of the messages in flight: on their arrows, or beside them, or else their letters.
 /// Beside a graph, which has these, they are treated as past arrows are.
 pub(super) fn write_flying(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
@@ -100,7 +112,11 @@ pub(super) fn write_flying(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[W
             let on_way = SHIFTS.map(|shift| start.towards(end, (share + shift).clamp(0.0, last)));
             let aside = [0.0, 0.4, -0.4].map(|it| Point::new(it * size.x, 0.0));
             let centres = aside.into_iter().flat_map(|aside| on_way.map(|it| it + aside));
-            Some((diagram.place(canvas, size, centres)?, text, font))
+            let back = SHIFTS_BACK.map(|shift| start.towards(end, (share + shift).max(0.15)));
+            let is_clear =
+                |centre: &Point| is_alone_on(diagram, way, ways, Rect::around(*centre, size));
+            let clear = on_way.into_iter().chain(back).filter(|_| diagram.run.is_pointed_at());
+            Some((diagram.place(canvas, size, clear.filter(is_clear).chain(centres))?, text, font))
         });
         if let Some(pill) = placed {
             canvas.begin(subject);
@@ -114,7 +130,7 @@ pub(super) fn write_flying(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[W
 fn cost(way: &Way<'_>, ways: &[Way<'_>], rect: Rect, strangers_max: usize) -> Option<f32> {
     let middle = Rect::around(rect.centre(), Point::default()).grown(MISLEADING / 2.0);
     let is_centred = middle.is_crossed(way.ends[0], way.ends[1]);
-    let (mut strangers, mut alike) = (0, 0);
+    let (mut strangers, mut siblings, mut alike) = (0, 0, 0);
     for other @ &Way { ends: [start, end], .. } in ways {
         if rect.grown(5.0).contains(end) {
             return None;
@@ -123,7 +139,7 @@ fn cost(way: &Way<'_>, ways: &[Way<'_>], rect: Rect, strangers_max: usize) -> Op
             continue;
         }
         if !other.words.is_empty() && other.words.first() == way.words.first() {
-            alike += 1;
+            *(if are_siblings(way, other) { &mut siblings } else { &mut alike }) += 1;
         } else if other.colour == way.colour
             && (!is_centred || middle.grown(MISLEADING / 2.0).is_crossed(start, end))
         {
@@ -132,7 +148,11 @@ fn cost(way: &Way<'_>, ways: &[Way<'_>], rect: Rect, strangers_max: usize) -> Op
             strangers += 1;
         }
     }
-    let cost = 3.0 * float(strangers) - float(alike.min(3)) + if is_centred { 0.0 } else { 2.0 };
+    let cost = 4.0 * float(strangers) + 2.5 * float(alike.min(1)) - float(siblings.min(3));
+    // Where it cannot keep off other arrows, it is nearer to its sender.
+    let [start, end] = way.ends;
+    let share = (rect.centre() - start).length() / (end - start).length().max(1.0);
+    let cost = cost + if strangers > 0 { share } else { 0.0 } + if is_centred { 0.0 } else { 2.0 };
     (strangers <= strangers_max).then_some(cost)
 }
 
@@ -151,8 +171,7 @@ fn best_place(
     let aside = size.x / 2.0 - 6.0;
     let centres = on_way.flat_map(|it| [0.0, -aside, aside].map(|x| it + Point::new(x, 0.0)));
     let is_free = |rect: &Rect| {
-        let is_off_lanes = rows.lines().all(|y| y < rect.top - 2.0 || y > rect.bottom + 2.0);
-        is_off_lanes && rows.area.encloses(*rect) && canvas.is_free(*rect)
+        is_off_lanes(diagram, *rect) && rows.area.encloses(*rect) && canvas.is_free(*rect)
     };
     let places = centres.map(|centre| Rect::around(centre, size)).filter(is_free);
     let costs = places.filter_map(|rect| Some((cost(way, ways, rect, strangers_max)?, rect)));
@@ -175,23 +194,33 @@ pub(super) fn write_past(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way
                 1 => (0, 2),
                 _ => (if way.is_routine() { 0 } else { REPEATS_MAX - 1 }, 0),
             };
-            if same > same_max || written.iter().any(|it| are_siblings(it, way)) {
+            // The same words on another link are news, as when a message is passed on.
+            let is_on_link = |it: &&Way<'_>| it.link == way.link && it.words[0] == way.words[0];
+            let is_news = round == 2
+                && !way.is_routine()
+                && same <= REPEATS_MAX
+                && !written.iter().any(is_on_link);
+            if (same > same_max && !is_news) || written.iter().any(|it| are_siblings(it, way)) {
                 continue;
             }
             let (large, small) = (diagram.rows.font(), Font::SMALL_BOLD);
             let is_shorter = |it: &&String| small.width(it) <= small.width(&way.words[0]);
             let others = way.words.iter().filter(is_shorter).map(|words| (words, small));
-            let mut forms =
+            let forms =
                 (large != small).then_some((&way.words[0], large)).into_iter().chain(others);
-            let placed = forms.find_map(|(text, font)| {
-                let rect =
-                    best_place(canvas, diagram, (way, ways), size(text, font), strangers_max)?;
+            // Small type that no other arrow crosses is better than large type that one does.
+            let clear = forms.clone().filter(|it| strangers_max > 0 && *it.0 == way.words[0]);
+            let mut tries = clear.map(|it| (it, 0)).chain(forms.map(|it| (it, strangers_max)));
+            let placed = tries.find_map(|((text, font), strangers)| {
+                let rect = best_place(canvas, diagram, (way, ways), size(text, font), strangers)?;
                 Some((rect, text.as_str(), font))
             });
             let is_new = |pill: &(Rect, &str, Font)| {
+                let mut others = ways.iter().filter(|it| !are_siblings(it, way));
                 round < 2
                     || way.is_pointed(diagram.run)
-                    || !is_said_near(canvas, pill.1, pill.0.centre())
+                    || !(is_said_near(canvas, pill.1, pill.0.centre())
+                        || others.any(|it| pill.0.is_crossed(it.ends[0], it.ends[1])))
             };
             if let Some(pill) = placed.filter(is_new) {
                 canvas.begin(if way.kind.is_some() { way.link } else { Subject::Figure });

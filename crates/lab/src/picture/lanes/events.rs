@@ -15,6 +15,8 @@ use faultline_kernel::{NodeId, Time};
 use faultline_sim::MarkLevel;
 
 pub(super) const DOT_RADIUS: f32 = 6.0;
+/// The ring where a property broke.
+pub(super) const RING_RADIUS: f32 = 9.0;
 const CRASH_RADIUS: f32 = 9.5;
 /// How far words may stand to the side of their dot, in their own widths.
 const SHIFTS: [f32; 5] = [0.0, -0.25, 0.25, -0.5, 0.5];
@@ -106,12 +108,17 @@ pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let broken = diagram.past.marks.iter().filter(|mark| mark.kind == Some(MarkLevel::Broken));
     for mark in broken {
         let point = diagram.at(mark.node, mark.time);
-        if let Some(point) = point.filter(|it| it.x >= diagram.rows.area.left + 9.0) {
+        if let Some(point) = point.filter(|it| it.x >= diagram.rows.area.left + RING_RADIUS) {
             canvas.begin(Subject::InFigure(mark.node));
-            canvas.disc(point, 9.0, Paint::line(Colour::Violation, 2.5));
-            canvas.taken.push(Rect::around(point, Point::new(14.0, 14.0)));
+            canvas.disc(point, RING_RADIUS, Paint::line(Colour::Violation, 2.5));
+            canvas.taken.push(ring_space(point));
         }
     }
+}
+
+/// The space that the ring of a violation takes.
+pub(super) fn ring_space(centre: Point) -> Rect {
+    Rect::around(centre, Point::new(14.0, 14.0))
 }
 
 /// The side of its lane, -1 for above, on which fewer of an event's own arrows are.

@@ -1,9 +1,11 @@
 //! The lines of the lanes, which show crashes and pauses, and the faults of the network.
 
-use super::{Diagram, EVENTS_MAX, periods};
-use crate::base::scene::Condition;
+use super::arrows::Way;
+use super::{Diagram, EVENTS_MAX, draw_note, note_size, periods};
+use crate::base::scene::{Condition, CutLink};
 use crate::catalogue::words::plain;
 use crate::picture::canvas::{Canvas, pill_size};
+use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::network;
 use crate::picture::shapes::{Colour, Paint, Subject};
@@ -119,6 +121,7 @@ struct Partition {
     ends: [f32; 2],
     /// The side of the node of each lane.
     sides: Vec<usize>,
+    lasts: bool,
 }
 
 /// The side of a node in the partition that holds at a time.
@@ -163,7 +166,7 @@ fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
             false => side_at(diagram, *from, *node),
         };
         let ends = [left, if lasts { rows.area.right } else { right }];
-        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect() })
+        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect(), lasts })
     };
     let most = if rows.nodes.is_empty() { 0 } else { EVENTS_MAX };
     diagram.past.partitions.iter().enumerate().take(most).filter_map(partition).collect()
@@ -179,47 +182,68 @@ impl Partition {
     }
 }
 
-/// For as long as a partition lasts, each side has its colour, and walls stand between them.
+/// For as long as a partition lasts, each side has its colour, and walls stand between them. One
+/// that has healed is grey, with thin walls.
 pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let rows = &diagram.rows;
     for partition in partitions(diagram) {
         let [left, right] = partition.ends;
         canvas.begin(Subject::Partition);
         for (row, side) in partition.sides.iter().enumerate() {
-            let corner = Point::new(left, rows.middle(row) - rows.pitch / 2.0);
-            let strip = Rect::at(corner, Point::new(right - left, rows.pitch));
-            canvas.boxed(strip, 0.0, Paint::faint(network::side_colour(*side)));
+            let [top, bottom] = rows.strip(row);
+            let colour = if partition.lasts { network::side_colour(*side) } else { Colour::Quiet };
+            canvas.boxed(Rect { left, top, right, bottom }, 0.0, Paint::faint(colour));
         }
         for wall in partition.walls(diagram) {
-            canvas.path(wall, Paint::line(Colour::Warning, 4.0));
+            canvas
+                .path(wall, Paint::line(Colour::Warning, if partition.lasts { 4.0 } else { 1.8 }));
         }
     }
 }
 
-/// Each cut link as a dashed line with a cross, from the right edge on, as many as have space. If
-/// only one direction is cut, it is an arrow.
-pub(super) fn draw_cut_links(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+/// Each cut link with its ends and its cross, from the right edge on, as many as have space.
+fn cut_links<'a>(diagram: &Diagram<'a>) -> Vec<(&'a CutLink, [Point; 2], Point)> {
     let rows = &diagram.rows;
     let count = if diagram.is_alone { (rows.area.size().x / CUT_PITCH) as usize / 2 } else { 0 };
-    for (place, link) in diagram.run.scene.cut_links.iter().enumerate().take(count) {
+    let placed = |(place, link): (usize, &'a CutLink)| {
         let (from, to) = network::cut_direction(link);
-        let (Some(start), Some(end)) = (rows.y(from), rows.y(to)) else { continue };
+        let (start, end) = (rows.y(from)?, rows.y(to)?);
         let at = |y| Point::new(rows.area.right - (float(place) + 0.8) * CUT_PITCH, y);
-        network::draw_cut(
-            canvas,
-            link,
-            &[at(start), at(end)],
-            at(start.min(end) + rows.pitch / 2.0),
-        );
+        Some((link, [at(start), at(end)], at(start.min(end) + rows.pitch / 2.0)))
+    };
+    diagram.run.scene.cut_links.iter().enumerate().take(count).filter_map(placed).collect()
+}
+
+/// Each cut link as a dashed line with a cross. If only one direction is cut, it is an arrow.
+pub(super) fn draw_cut_links(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for (link, ends, cross) in cut_links(diagram) {
+        network::draw_cut(canvas, link, &ends, cross, false);
     }
 }
 
-/// Names pauses and partitions, where there is space.
-pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
-    let mut name = |subject, word: &str, centres: Vec<Point>| {
+/// Says beside one of their crosses what the cut links are.
+fn name_cut_links(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let (word, font) = (plain("picture-link-cut"), Font::SMALL_BOLD);
+    let size = note_size(&word, font);
+    let off = size * 0.5 + Point::new(11.0, 11.0);
+    let placed = cut_links(diagram).into_iter().find_map(|(link, _, cross)| {
+        let sides = [(-off.x, 0.0), (0.0, -off.y), (0.0, off.y)];
+        let centres = sides.map(|(x, y)| cross + Point::new(x, y));
+        Some((network::cut_direction(link), diagram.place(canvas, size, centres)?))
+    });
+    if let Some(((from, to), rect)) = placed {
+        canvas.begin(Subject::Link(from, to));
+        draw_note(canvas, rect, &word, font, Colour::Warning);
+    }
+}
+
+/// Names pauses, partitions and cut links, where there is space.
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
+    let filled = Paint::area(Colour::Warning);
+    let mut name = |subject, word: &str, centres: Vec<Point>, paint| {
         if let Some(rect) = diagram.place(canvas, pill_size(word), centres) {
             canvas.begin(subject);
-            canvas.pill(rect, word, Paint::area(Colour::Warning));
+            canvas.pill(rect, word, paint);
             canvas.taken.push(rect);
         }
     };
@@ -230,16 +254,29 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             [rect.centre().y, rect.top - 5.0, rect.bottom + 5.0, rect.top - 13.0].map(|y| {
                 [0.5, 0.25, 0.75, 0.1, 0.9].map(|it| Point::new(rect.left + it * rect.size().x, y))
             });
-        name(Subject::InFigure(line.node), &paused, centres.concat());
+        name(Subject::InFigure(line.node), &paused, centres.concat(), filled);
     }
     let word = plain("picture-partition");
     // Between the lanes of clients alone there is nothing to name.
     for partition in partitions(diagram).into_iter().filter(|_| !diagram.rows.nodes.is_empty()) {
-        let walls = partition.walls(diagram).into_iter();
-        let on_walls =
-            walls.flat_map(|[start, end]| [1.0, 0.5, 0.1].map(|it| start.towards(end, it)));
-        let [left, right] = partition.ends;
+        let ([left, right], size) = (partition.ends, pill_size(&word));
+        // The word stays within the time of the partition, if that is wide enough.
+        let inset = Point::new((size.x / 2.0 + 2.0).min((right - left) / 2.0), 0.0);
+        let mut shares = [1.0, 0.75, 0.5, 0.25, 0.0];
+        if !partition.lasts {
+            shares.reverse();
+        }
+        let along =
+            |[start, end]: [Point; 2]| shares.map(|it| (start + inset).towards(end - inset, it));
+        let on_walls: Vec<Point> = partition.walls(diagram).into_iter().flat_map(along).collect();
+        let is_clear = |centre: &&Point| {
+            let rect = Rect::around(**centre, size).grown(6.0);
+            ways.iter().all(|way| !rect.is_crossed(way.ends[0], way.ends[1]))
+        };
         let above = Point::new(f32::midpoint(left, right), diagram.rows.area.top);
-        name(Subject::Partition, &word, on_walls.chain([above]).collect());
+        let centres = on_walls.iter().filter(is_clear).chain(&on_walls).chain([&above]);
+        let paint = if partition.lasts { filled } else { Paint::outline(Colour::Warning, 1.0) };
+        name(Subject::Partition, &word, centres.copied().collect(), paint);
     }
+    name_cut_links(canvas, diagram);
 }

@@ -1,6 +1,6 @@
 //! What stands before each lane: the node itself, or beside a graph only its name.
 
-use super::{Rows, clients};
+use super::{Rows, clients, violation};
 use crate::base::scene::{Condition, SceneNode};
 use crate::picture::arrangement::{Arrangement, Detail};
 use crate::picture::canvas::{Align, Canvas};
@@ -49,13 +49,16 @@ pub(super) fn draw_cards(
     rows: &Rows,
 ) -> f32 {
     let nodes = &run.scene.nodes;
-    let contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
+    let mut contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
+    if violation::is_past(run) {
+        contents.iter_mut().for_each(|node| node.is_witness = false);
+    }
     let is_wanted = lanes.has_wide_cards && rows.area.size().x >= WIDE_CARDS_FROM;
     let wide = CARD_WIDTHS.iter().find(|it| is_wanted || rows.area.size().x >= it.0);
     let wide = wide.map_or(0.0, |it| it.1);
     let with_lanes = || rows.nodes.iter().map(|it| (&nodes[it.index()], &contents[it.index()]));
     let fits = |detail: &Detail| {
-        with_lanes().all(|(_, node)| cards::size(node, *detail).y + GAP <= rows.pitch)
+        with_lanes().all(|(_, node)| cards::size(node, *detail).y + GAP <= rows.pitch - rows.trim)
     };
     let detail = (0..=ROWS_MAX).rev().map(|count| Detail::Card(wide, count)).find(fits);
     let size = |node: &NodeContents| {

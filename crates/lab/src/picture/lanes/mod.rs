@@ -17,6 +17,7 @@ mod rows;
 mod scale;
 mod step;
 mod table;
+mod violation;
 
 use super::arrangement::{Arrangement, Detail};
 use super::canvas::{Align, Canvas};
@@ -83,14 +84,18 @@ impl Drawn for Lanes {
         let left = heads::draw_cards(canvas, run, self, &rows);
         let diagram = Diagram::new(run, self, rows.right_of(left), true);
         diagram.draw(canvas);
-        // Clients and violations belong to the present, so they stand at that point of a lane.
+        // Clients belong to the present, so they stand at that point of a lane.
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
         let on_lane = |node| Rect::around(present(node), Point::new(8.0, 8.0));
         let outlines = all().map(|node| aside.outline(node).unwrap_or_else(|| on_lane(node)));
         // Where the future has space for them, they cover nothing of the past.
         let future = Rect { left: diagram.axis.x(diagram.now) + 8.0, ..area };
-        let area = if future.size().x >= CALLOUT_WIDTH { future } else { area };
-        let nodes = Arrangement { detail: Detail::Disc(4.0), outlines: outlines.collect(), area };
+        let nodes = Arrangement {
+            detail: Detail::Disc(4.0),
+            outlines: outlines.collect(),
+            area: if future.size().x >= CALLOUT_WIDTH { future } else { area },
+        };
+        violation::draw(canvas, &diagram, &nodes, area);
         Some(FigureStage { nodes, is_complete: true })
     }
 
@@ -224,7 +229,7 @@ impl<'a> Diagram<'a> {
         let too_short = periods::write_in_bars(canvas, self, &bars);
         self.write_states(canvas, &too_short, &arrows);
         arrow_words::write_flying(canvas, self, &arrows);
-        faults::write(canvas, self);
+        faults::write(canvas, self, &arrows);
         arrow_words::write_past(canvas, self, &arrows);
     }
 

@@ -14,6 +14,9 @@ use faultline_sim::ClientId;
 /// The most height that the lane of a node gets, and that of a client.
 const PITCH_MAX: f32 = 170.0;
 const CLIENT_PITCH_MAX: f32 = 60.0;
+/// The height that two lanes keep above and below them. What they have beyond it goes between them,
+/// where their arrows are.
+const OUTER_HEIGHT: f32 = 62.0;
 /// The sizes of words, each with the least pitch and the least width at which it is used.
 const FONT_SIZES: [(f32, f32, f32); 2] = [(14.0, 56.0, 440.0), (13.0, 42.0, 340.0)];
 
@@ -24,6 +27,8 @@ pub(super) struct Rows {
     /// The height of the lane of a node, and of that of a client.
     pub(super) pitch: f32,
     pub(super) client_pitch: f32,
+    /// How much less than half a pitch there is above the first lane and below the last, together.
+    pub(super) trim: f32,
     /// How many clients have a lane, and how many of these are above the nodes.
     clients: usize,
     clients_above: usize,
@@ -56,10 +61,13 @@ impl Rows {
             canvas.taken.push(Rect { bottom: area.top + BAND - 4.0, ..area });
             area.top += BAND;
         }
+        let is_pair = nodes.len() == 2 && clients == 0;
+        let gain = if is_pair { (pitch - 2.0 * OUTER_HEIGHT).max(0.0) } else { 0.0 };
+        let (pitch, trim) = (pitch + gain, 2.0 * gain);
         let clients_above = clients.min(lanes.clients_above.into());
         let active = clients_at(run.play.run.log(), run.scene.moment.events);
         let active = active.iter().map(|it| it.id).collect();
-        Self { nodes, area, pitch, client_pitch, clients, clients_above, active }
+        Self { nodes, area, pitch, client_pitch, trim, clients, clients_above, active }
     }
 
     pub(super) fn right_of(self, left: f32) -> Self {
@@ -75,7 +83,13 @@ impl Rows {
     /// The height of the line of a node, by its place among the nodes.
     pub(super) fn middle(&self, row: usize) -> f32 {
         let above = float(self.clients_above) * self.client_pitch;
-        self.area.top + BAND + above + (float(row) + 0.5) * self.pitch
+        self.area.top + BAND + above + (float(row) + 0.5) * self.pitch - self.trim / 2.0
+    }
+
+    /// The top and the bottom of what belongs to the lane of a node, by its place among the nodes.
+    pub(super) fn strip(&self, row: usize) -> [f32; 2] {
+        let (middle, half) = (self.middle(row), self.pitch / 2.0);
+        [(middle - half).max(self.area.top + BAND), (middle + half).min(self.area.bottom - BAND)]
     }
 
     pub(super) fn y(&self, node: NodeId) -> Option<f32> {
