@@ -144,3 +144,14 @@ fn a_piece_that_does_not_come_is_an_arrow_from_the_peer_that_was_asked() {
     let Some(picture) = picture_at("bittorrent", "last-piece", 1_600_000) else { return };
     assert_eq!(on_link(&picture, 9, 7), ["piece 2: late"]);
 }
+
+#[test]
+fn a_swarm_at_rest_shows_what_it_lacks_or_how_the_last_piece_spread() {
+    let said = |time_us, words| {
+        let picture = picture_at("bittorrent", "random-pieces", time_us)?;
+        Some(texts(&picture, |_| true).iter().filter(|it| **it == words).count())
+    };
+    let Some(stuck) = said(2_450_000, "all lack piece 8") else { return };
+    assert_eq!((stuck, said(3_020_000, "all lack piece 8")), (1, Some(0)));
+    assert!(said(3_020_000, "piece 8") > Some(3));
+}

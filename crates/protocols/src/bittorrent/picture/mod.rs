@@ -38,16 +38,14 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "ways" => ways::through_swarm(moment, &mut picture),
         "server" => ways::from_server(moment, &mut picture),
         "trades" => ways::of_trades(moment, &mut picture),
+        "copies" => ways::of_last_piece(moment, &mut picture),
+        _ if config.skip_hash => ways::of_damage(moment, &mut picture),
         _ => {}
     }
     let peers = config.leechers + 1;
     picture.has_much_traffic = true;
     picture.stage_needed = (peers <= BARS_MAX).then_some([830, 490]);
-    picture.figure_place = FigurePlace::Right(match peers {
-        _ if config.free_rider.is_some() => 46,
-        ..=BARS_MAX => 46,
-        _ => 46,
-    });
+    picture.figure_place = FigurePlace::Right(46);
     if peers.max(config.pieces) <= GRID_MAX {
         // The count is the title, because on a phone there is no space for both.
         picture.figure = Some(Figure::Grid(pieces(moment)));

@@ -1,13 +1,16 @@
 //! The ways that pieces have taken: from one server, through the swarm, and past a free rider.
 
+use super::super::Disk;
 use super::super::config::FIRST_SEED;
-use super::super::protocol_info::INFO;
+use super::super::protocol_info::{INFO, note};
 use super::{FROM_OTHERS, FROM_SEED, GRID_MAX, Moment, files, under_way, uploads};
 use crate::shared::declare::past_messages::arrived;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Card, Illustration, Phrase, Region, Structure, Tint, Trace};
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::illustration::{
+    Card, Illustration, PastNote, Phrase, Region, Structure, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// A trade is recent for the time that so many pieces take.
 const RECENT_PIECES: u64 = 8;
@@ -41,10 +44,14 @@ fn progress_discs(moment: &Moment<'_>) -> Vec<Card> {
 }
 
 /// The pieces on their way; once all have the file, every way that one has taken. Of a large swarm
-/// those are only the ways from the first seed.
+/// those are only the ways of the piece that arrived last.
 pub(super) fn through_swarm(moment: &Moment<'_>, picture: &mut Illustration) {
     picture.cards = progress_discs(moment);
     if files(moment).any(|(_, file)| file.pieces.len() < moment.config.pieces as usize) {
+        return;
+    }
+    if moment.config.leechers >= GRID_MAX {
+        picture.traces = Some(last_piece(moment));
         return;
     }
     let mut ways = Vec::new();
@@ -52,12 +59,68 @@ pub(super) fn through_swarm(moment: &Moment<'_>, picture: &mut Illustration) {
         for from in senders(moment, to, Time::ZERO) {
             if from == FIRST_SEED {
                 ways.push(Trace::arrow(from, to, FROM_SEED));
-            } else if moment.config.leechers < GRID_MAX {
+            } else {
                 ways.insert(0, Trace::arrow(from, to, FROM_OTHERS));
             }
         }
     }
     picture.traces = Some(ways);
+}
+
+/// From whom each peer has got the piece that arrived last.
+fn last_piece(moment: &Moment<'_>) -> Vec<Trace> {
+    let notes = moment.past.notes(&[note::HAS_PIECE]);
+    let Some(piece) = notes.last().map(|it| it.2.args[0]) else { return Vec::new() };
+    let way = |&(time, to, _): &PastNote| {
+        let pieces = arrived(moment.past, &INFO, to, "piece");
+        let from = pieces.iter().find(|it| it.time == time)?.from;
+        let tint = if from == FIRST_SEED { FROM_SEED } else { FROM_OTHERS };
+        let mut way = Trace::arrow(from, to, tint);
+        let words = Phrase::new("piece").with("piece", piece);
+        way.words = (moment.config.leechers < GRID_MAX).then_some(words);
+        Some(way)
+    };
+    // The legend shows the first one, and the first seed is usually the earliest sender.
+    let latest = notes.iter().rev().filter(|it| it.2.args[0] == piece);
+    latest.take(moment.members.len()).filter_map(way).collect()
+}
+
+/// Once all have the file, how the last piece has spread. If they are stuck, what they all lack.
+pub(super) fn of_last_piece(moment: &Moment<'_>, picture: &mut Illustration) {
+    let whole = moment.config.pieces;
+    if files(moment).all(|(_, file)| file.pieces.len() >= whole as usize) {
+        picture.traces = Some(last_piece(moment));
+    } else if under_way(moment).next().is_none()
+        && moment.storages[FIRST_SEED.index()].node.is_none()
+    {
+        let leechers = || files(moment).skip(1);
+        let lacking = (1..=whole).find(|piece| leechers().all(|it| !it.1.pieces.contains(piece)));
+        picture.regions.extend(lacking.map(|piece| {
+            let name = Phrase::new("all-lack").with("piece", piece);
+            Region::new(name, leechers().map(|it| it.0).collect(), Tint::Warning).tight()
+        }));
+    }
+}
+
+/// Who has a damaged piece; and once all have the file, from whom they have got those.
+pub(super) fn of_damage(moment: &Moment<'_>, picture: &mut Illustration) {
+    let is_whole = |file: &Disk| file.pieces.len() >= moment.config.pieces as usize;
+    let look = |(_, file): (NodeId, &Disk)| match file.damaged.is_empty() {
+        true => disc("is-intact", FROM_OTHERS, false),
+        false => disc("has-damage", Tint::Warning, true),
+    };
+    picture.cards = files(moment).map(look).collect();
+    if !files(moment).all(|it| is_whole(it.1)) {
+        return;
+    }
+    let way = |(_, to, keeps): PastNote| {
+        let Value::Node(from) = keeps.args[1] else { return None };
+        Some((from, to))
+    };
+    let ways: BTreeSet<_> =
+        moment.past.notes(&[note::KEEPS_DAMAGED]).into_iter().filter_map(way).collect();
+    let arrow = |(from, to)| Trace::arrow(from, to, Tint::Warning);
+    picture.traces = Some(ways.into_iter().map(arrow).collect());
 }
 
 /// The pieces on their way, who has to wait meanwhile, and who has got all from the first seed.
@@ -100,6 +163,16 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
         }
     }
     picture.traces = Some(ways);
+    // On a phone discs and regions have no names, so the legend says which is the free rider.
+    let look = |(peer, file): (NodeId, &Disk)| {
+        let is_whole = file.pieces.len() >= moment.config.pieces as usize;
+        match is_whole {
+            _ if Some(peer) == rider => disc("free-rider", Tint::Warning, true),
+            true => disc("seed", FROM_OTHERS, true),
+            false => disc("leecher", FROM_OTHERS, false),
+        }
+    };
+    picture.cards = files(moment).map(look).collect();
     let region = |peer| Region::new(Phrase::new("trader"), Vec::from([peer]), FROM_OTHERS);
     picture.regions.extend(trader.map(region));
 }
