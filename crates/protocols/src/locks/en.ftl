@@ -143,10 +143,7 @@ locks-picture-holder = holder
 locks-picture-free = lock is free
 locks-picture-last-token = last token
 locks-picture-keeps = keeps the number
-locks-picture-has-lost = { $count ->
-    [1] 1 addition is lost
-   *[other] { $count } additions lost
-}
+locks-picture-should-be = { $value }, should be { $right }
 locks-picture-number = number
 locks-picture-highest-token = highest token
 locks-picture-wants-lock = wants the lock

@@ -112,3 +112,11 @@ fn there_is_no_cut_until_all_servers_are_counted() {
     let Some(picture) = picture_at("globalsnapshot", "counting", 326_000) else { return };
     assert_eq!([count(&picture, "says $100"), count(&picture, "cut")], [2, 0]);
 }
+
+#[test]
+fn a_store_that_has_lost_an_addition_says_what_its_number_should_be() {
+    for (story, times) in [("lost-update", 1), ("compare-and-set", 0)] {
+        let Some(picture) = picture_at("locks", story, 158_000) else { return };
+        assert_eq!(count(&picture, "11, should be 12"), times, "{story}");
+    }
+}

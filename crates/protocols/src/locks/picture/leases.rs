@@ -79,6 +79,14 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
     let crashes = latest(moment.past.crashes());
     let blocked = blocked(&lanes, &notes, &crashes);
     end_at(&mut lanes.bars, &added.chain(crashes).collect::<Vec<_>>());
+    if config.compare_and_set {
+        // Without a lock there is nothing left to hold once the store has taken the write.
+        let writer = |(time, _, told): &PastNote| {
+            let Value::Node(worker) = told.args[1] else { return None };
+            (told.kind == note::STORES).then_some((*time, worker))
+        };
+        end_at(&mut lanes.bars, &notes.iter().filter_map(writer).collect::<Vec<_>>());
+    }
     // A client that has given up hears no answer.
     for (member, ..) in moment.nodes().filter(|it| it.0.id > STORE && task(it.1).is_none()) {
         let is_stored =

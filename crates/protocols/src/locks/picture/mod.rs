@@ -60,8 +60,12 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
             card.status = Some(match record.additions.saturating_sub(record.value) {
                 0 if config.sabotage.ignore_tokens => Phrase::new("checks-nothing"),
                 0 => Phrase::new("keeps"),
-                lost => Phrase::new("has-lost").with("count", lost),
+                _ => Phrase::new("should-be")
+                    .with("value", record.value)
+                    .with("right", record.additions),
             });
+            card.tint = (record.additions > record.value).then_some(Tint::Warning);
+            card.is_filled = card.tint.is_some();
             card.rows.push(Row::disk("number", Content::plain(Phrase::of(record.value))));
             card.rows.push(Row::disk("highest-token", token(record.highest_token)));
             card.rows.truncate(if config.compare_and_set { 1 } else { 2 });
