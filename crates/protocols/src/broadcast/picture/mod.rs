@@ -26,6 +26,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
     let mut picture = Illustration::default();
     let figure = match moment.focus {
         "views" => return views::illustrate(moment, None),
+        "views-n3" => return views::illustrate(moment, Some(NodeId(2))),
         "views-n6" => return views::illustrate(moment, Some(NodeId(5))),
         "views-n9" => return views::illustrate(moment, Some(NodeId(8))),
         "tree" => None,
