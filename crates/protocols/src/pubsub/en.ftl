@@ -29,7 +29,7 @@ pubsub-message-subscribed = confirmation
 pubsub-message-publish = event
     .article = an
     .meaning = Something has happened. The broker is to pass it on.
-    .short = { $topic } ({ $event })
+    .short = Event { $event }: { $topic }
 pubsub-message-stored = acknowledgement
     .article = an
     .meaning = The broker has stored the event.
@@ -37,7 +37,7 @@ pubsub-message-stored = acknowledgement
 pubsub-message-deliver = event
     .article = an
     .meaning = Something has happened of which the subscriber wants to hear.
-    .short = { $topic } ({ $event })
+    .short = Event { $event }
 pubsub-message-acknowledge = acknowledgement
     .article = an
     .meaning = The subscriber has processed the event.
@@ -173,6 +173,10 @@ pubsub-picture-sends-once = has no queues
 pubsub-picture-passes-on = passes events
 pubsub-picture-retained = retained
 pubsub-picture-mails = sends emails
+pubsub-picture-has-mailed = { $count ->
+    [one] sent 1 email
+   *[other] sent { $count } emails
+    }
 pubsub-picture-packs = packs parcels
 pubsub-picture-counts = counts sales
 pubsub-picture-works = does event { $event }
@@ -190,7 +194,7 @@ pubsub-picture-keeps = keeps event { $event }
 pubsub-picture-does-not-retain = event { $event } is not retained
 pubsub-picture-retains = retains event { $event }, the price
 pubsub-picture-knows = number { $event } on disk
-pubsub-picture-knows-in-memory = number { $event } in memory
+pubsub-picture-knows-in-memory = { $event } in memory
 pubsub-picture-sends-email = sends an email
 pubsub-picture-sends-another = a second email
 pubsub-picture-processes = processes it

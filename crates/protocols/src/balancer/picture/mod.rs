@@ -47,6 +47,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     picture.traces = Some(traces(config, balancer, draw));
     let is_listed = config.servers <= ROWS_MAX;
     picture.has_much_traffic = true;
+    // These grids already have a cell for each request.
+    picture.has_quiet_clients = is_listed && matches!(moment.focus, "queues" | "passes");
     if moment.focus == "checks" && config.servers <= COLUMN_MAX {
         picture.cards.iter_mut().for_each(|card| card.rows.clear());
         picture.figure = Some(Figure::Lanes(checks::lanes(moment)));

@@ -30,6 +30,7 @@ type Moment<'a> = Illustrated<'a, StoreAndForward>;
 
 pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
+    lanes.filled_width = if is_alone { 40 } else { 0 };
     // What the sender is told matters where that may be wrong.
     let sabotage = moment.config.sabotage;
     lanes.clients_above = u8::from(is_alone && (sabotage.delete_early || sabotage.accept_early));
@@ -79,7 +80,7 @@ fn kept(moment: &Moment<'_>, server: NodeId, notes: &[&PastNote]) -> Vec<Bar> {
         }
         if is_queued || until > Some(from) {
             let (words, tint) = match is_bounce {
-                true => (Phrase::default(), Tint::Warning),
+                true => (Phrase::new("bounce"), Tint::Warning),
                 false => (Phrase::new("stores"), Tint::Hue(1)),
             };
             bars.push(bar(server, from, until, Cell::new(words, tint, true)));

@@ -150,6 +150,7 @@ fn subscriber_card(
             Phrase::new("needs").with("work", moment.config.work_of(member.id))
         }
         Some(event) => event_phrase("works", event.number.into()),
+        None if focus == Focus::First => counted("has-mailed", processed.len()),
         None => Phrase::new(job),
     });
     card.rows = match focus {
@@ -163,7 +164,9 @@ fn subscriber_card(
             let record = &moment.storages[BROKER.index()].disk.broker;
             vec![Row::disk("queue", queue_of(record, member.id))]
         }
-        Focus::Usual | Focus::Deliveries | Focus::First | Focus::Last => {
+        // A row on disk would seem to be the numbers, whose place the lane shows.
+        Focus::First => vec![],
+        Focus::Usual | Focus::Deliveries | Focus::Last => {
             vec![Row::disk("done", log(processed, number, |it| cell(*it, processed.len(), true)))]
         }
     };
