@@ -518,6 +518,7 @@ raft-picture-says-no = no
 raft-picture-waits = must wait
 raft-picture-ignores = ignores { $it }
 raft-picture-has-lease = leader with a lease
+raft-picture-heartbeat = heartbeat
 raft-picture-lease-over = lease over
 raft-picture-promise = elects no other
 raft-picture-takes-snapshot = snapshot up to { $it }

@@ -204,6 +204,16 @@ fn a_log_says_what_became_of_a_repeated_request() {
 }
 
 #[test]
+fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
+    for time_us in [244_518, 371_000] {
+        let Some(picture) = picture_at("multipaxos", "stale-accept", time_us) else { return };
+        let all = texts(&picture, |_| true);
+        let has = |words| all.iter().any(|it| it.replace('\u{a0}', " ") == words);
+        assert!(has("Accept x=1, ballot 1") && !has("lost"), "at {time_us}: {all:?}");
+    }
+}
+
+#[test]
 fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
     let Some(fast) = picture_at("multipaxos", "lease-fast-clocks", 310_000) else { return };
     assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "bound to n1")[0][1]);

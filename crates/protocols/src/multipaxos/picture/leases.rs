@@ -14,34 +14,37 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
-/// The least time that is shown, and the most in leases; half of that among many servers.
+/// The least time that is shown, and the most in leases.
 const WINDOW_MIN: Span = Span::millis(100);
 const LEASES_SHOWN: u64 = 4;
 /// How many of the latest leaderships have their leases drawn.
 const LEADERSHIPS_MAX: usize = 8;
-/// Among more servers, the heartbeats would hide the bars.
+/// Among more servers, a Prepare and the marks of waiting would hide the bars.
 const ARROWS_SERVERS_MAX: u32 = 3;
-/// Up to so many servers, those that have arrived are still drawn.
+/// Up to so many servers, the heartbeats that have arrived are drawn: each renews a lease.
 const ARRIVED_SERVERS_MAX: u32 = 5;
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(servers(moment));
     let length = moment.config.lease.unwrap_or(moment.config.election_timeout.max);
     let is_few = moment.config.servers <= ARROWS_SERVERS_MAX;
-    let shown = if is_few { LEASES_SHOWN } else { LEASES_SHOWN / 2 };
-    lanes.window = Some(Span(moment.now.0.min(length.0.saturating_mul(shown))).max(WINDOW_MIN));
-    lanes.messages = if is_few { LaneMessages::Only(&["heartbeat"]) } else { LaneMessages::None };
+    let shown = length.0.saturating_mul(LEASES_SHOWN);
+    lanes.window = Some(Span(moment.now.0.min(shown)).max(WINDOW_MIN));
+    lanes.messages = LaneMessages::None;
     lanes.bars = timeline::leaderships(moment, false);
     lanes.events = events(moment);
-    if !is_few && moment.config.servers <= ARRIVED_SERVERS_MAX {
+    if moment.config.servers <= ARRIVED_SERVERS_MAX {
         for node in servers(moment) {
-            let heard = |time| LaneArrow::received(node, time, None, Tint::Plain).stressed();
-            let heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
-            lanes.arrows.extend(heartbeats.iter().map(|it| heard(it.0)));
+            let mut words = Some(Phrase::new("heartbeat"));
+            for (time, ..) in latest(arrivals(moment, node, &["heartbeat"])) {
+                // The first that is shown stands for all.
+                let words = words.take_if(|_| moment.now.since(time).0 < shown);
+                lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain).stressed());
+            }
         }
     }
     // The latest ballot after the first is the one that a lease has to hold back.
-    let challenge = notes(moment, &[note::PREPARES]).pop();
+    let challenge = notes(moment, &[note::PREPARES]).pop().filter(|_| is_few);
     if let Some((time, node, told)) = challenge.filter(|it| it.2.args[0] != Value::Number(1)) {
         let words = Phrase::new("prepare").with("ballot", told.args[0]);
         lanes.arrows.push(LaneArrow::sent(node, time, Some(words), Tint::node(node)).stressed());

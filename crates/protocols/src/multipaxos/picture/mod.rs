@@ -67,16 +67,14 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             return picture;
         }
         Focus::Ballots => {
-            picture.stage_needed = Some([900, 500]);
+            picture.stage_needed = Some(if servers <= 3 { [820, 460] } else { [900, 500] });
             timeline::ballots(moment)
         }
-        Focus::Rounds => {
-            picture.has_quiet_clients = true;
-            rounds::lanes(moment)
-        }
+        Focus::Rounds => rounds::lanes(moment),
         Focus::Leases => leases::lanes(moment),
         Focus::Clients => timeline::clients(moment),
     };
+    picture.has_quiet_clients = focus != Focus::Clients;
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     picture
 }

@@ -1,5 +1,6 @@
 //! Along the time: whose ballot ends whose, and what clients are told.
 
+use super::super::Message;
 use super::super::protocol_info::note;
 use super::{Moment, arrivals, logs, notes, servers, tint_of};
 use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, overlaps, switch};
@@ -81,7 +82,36 @@ pub(super) fn ballots(moment: &Moment<'_>) -> Lanes {
     lanes.bars.retain(|bar| bar.until.is_none_or(|until| until.since(bar.from).0 > 1));
     hide_old_challenges(&mut lanes);
     add_commands(moment, &mut lanes);
+    hide_those_to_the_crashed(moment, &mut lanes);
+    name_accepts_in_flight(moment, &mut lanes);
     lanes
+}
+
+/// An Accept that is overtaken shows its ballot while it is on its way.
+fn name_accepts_in_flight(moment: &Moment<'_>, lanes: &mut Lanes) {
+    for (from, to, message) in moment.in_flight.iter() {
+        if let Message::Accept { vote, .. } = message {
+            let command = vote.command.value();
+            let words = proposal(command, vote.ballot.into());
+            lanes.arrows.push(LaneArrow::in_flight(*from, *to, Some(words), tint_of(command)));
+        }
+    }
+}
+
+fn proposal(command: Value, ballot: Value) -> Phrase {
+    Phrase::new("proposal-in").with("command", command).with("ballot", ballot)
+}
+
+/// What was sent to a server that is still down would only cross the other lanes.
+fn hide_those_to_the_crashed(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let crashes = latest(moment.past.crashes());
+    for (member, ..) in moment.nodes().filter(|it| it.1.is_none()) {
+        let Some((since, _)) = crashes.iter().rfind(|it| it.1 == member.id) else { continue };
+        let later = lanes.arrows.iter().filter(|it| it.peer.is_none() && it.time >= *since);
+        let hidden: Vec<LaneArrow> =
+            later.map(|it| it.clone().with_peer(member.id).hidden()).collect();
+        lanes.arrows.extend(hidden);
+    }
 }
 
 /// In a long duel, the Prepare from one rival to the other is drawn only for the latest ballots.
@@ -106,7 +136,7 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
         let [first, second, third, _] = told.args;
         let (words, tint) = match told.kind {
             note::PROPOSES => {
-                let words = Phrase::new("proposal").with("command", first);
+                let words = proposal(first, third);
                 lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint_of(first)));
                 continue;
             }

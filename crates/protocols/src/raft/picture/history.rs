@@ -94,7 +94,8 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
         lanes.bands = progress(moment, &lanes.events);
         lanes.bars.splice(0..0, followers(moment));
     } else if moment.config.read_mode == ReadMode::Lease {
-        lanes.messages = LaneMessages::Only(&["heartbeat", "request-vote"]);
+        lanes.messages = LaneMessages::Only(&["request-vote"]);
+        lanes.arrows.extend(leases::heartbeats(moment));
         lanes.window = Some(Span(LEASE_TIMEOUTS * moment.config.election_timeout.min.0));
         leases::add(moment, &mut lanes.bars);
     } else if moment.config.sabotage.stale_reads {

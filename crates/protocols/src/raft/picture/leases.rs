@@ -5,9 +5,10 @@ use super::super::protocol_info::{INFO, note};
 use super::super::quorum::ServerSet;
 use super::super::{Leader, Node};
 use super::Moment;
+use crate::shared::declare::lane_bars::latest;
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Bar, Cell, Phrase, Tint};
+use faultline_kernel::illustration::{Arrival, Bar, Cell, LaneArrow, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// The kinds of message by which a leader is heard.
@@ -31,6 +32,19 @@ pub(super) fn add(moment: &Moment<'_>, bars: &mut Vec<Bar>) {
         let over = Cell::new(Phrase::new("lease-over"), Tint::Warning, false);
         bars.extend(until.map(|until| Bar::new(me, until, over)));
     }
+}
+
+/// The heartbeats that have arrived, since only those renew a promise.
+pub(super) fn heartbeats(moment: &Moment<'_>) -> Vec<LaneArrow> {
+    let mut arrows = Vec::new();
+    for me in moment.members.iter().map(|member| member.id) {
+        let heard = latest(of_leaders(moment, me, &moment.past.arrivals(me)));
+        for arrival in heard.iter().filter(|it| is_of(it, &["heartbeat"])) {
+            let words = Some(Phrase::new("heartbeat"));
+            arrows.push(LaneArrow::received(me, arrival.time, words, Tint::Plain).stressed());
+        }
+    }
+    arrows
 }
 
 fn is_of(arrival: &Arrival, ids: &[&str]) -> bool {
