@@ -111,11 +111,23 @@ fn a_wrong_log_is_refused_with_its_line() {
         (LOG, r"(?=a)(?<host>a)(?<clock>b)(?<event>c)", "cannot be used"),
         (LOG, r"(?<host>(a{99}){99})(?<clock>b)(?<event>c)", "cannot be used"),
         (&"a".repeat(5_000), r"(?<host>(a*)*b)(?<clock>b)(?<event>c)", "matches no entry"),
+        (&"x".repeat(4 << 20), r"(?<host>.{0,400})(?<clock>@)(?<event>x)", "take too long"),
         (&one_line, r"(?<host>a) (?<clock>{.*?})(?<event>.*z)?", "a line of its own"),
     ] {
         let error = error(text, &with_expression(expression));
         assert!(error.contains(cause), "{error}");
     }
+}
+
+#[test]
+fn a_log_whose_messages_would_fill_the_memory_is_refused() {
+    let first = (0..130).map(|n| format!("h{n} {{\"h{n}\":1}}\n{}\n", "x".repeat(4_096)));
+    let second = (0..130).map(|n| {
+        let counts = (0..130).map(|of| format!("\"h{of}\":{}", 1 + u8::from(of == n)));
+        format!("h{n} {{{}}}\nhears all\n", counts.collect::<Vec<_>>().join(","))
+    });
+    let error = error(&first.chain(second).collect::<String>(), &Options::default());
+    assert!(error.starts_with("with its messages the log has more than"), "{error}");
 }
 
 /// A front end calls a database, whose clock is wrong by so much. The id, the parent, the service,

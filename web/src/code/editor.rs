@@ -7,6 +7,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
+type Listener = Closure<dyn Fn(JsValue)>;
+
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = faultlineLoader, js_name = editor)]
@@ -55,7 +57,7 @@ pub(super) struct Props {
 pub(super) struct Editor {
     host: NodeRef,
     /// With the function through which it tells of changes.
-    open: Option<(FaultlineEditor, Closure<dyn Fn(JsValue)>)>,
+    open: Option<(FaultlineEditor, Listener)>,
     is_plain: bool,
     /// The edition, the marks and the number of visits that it has been told.
     told: (Option<u32>, Marks, u32),

@@ -13,7 +13,7 @@ pub(crate) trait Playable {
 
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     fn go_on(&mut self, command: Command, through: bool) -> Result<(), String> {
-        let plays_through = through && command == Command::Play;
+        let plays_through = through && matches!(command, Command::Play);
         let outcome = if plays_through { self.play_through() } else { self.apply(command) };
         outcome.map_err(|error| error.to_string())
     }

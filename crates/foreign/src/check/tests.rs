@@ -40,7 +40,7 @@ fn read<'a>(node: &'a str, field: &str, value: Value) -> (&'a str, Value, Value)
     (node, json!({ "type": "read", "key": 0 }), json!({ "type": "read_ok", field: value }))
 }
 
-fn unanswered<'a>((node, request, _): (&'a str, Value, Value)) -> (&'a str, Value, Value) {
+fn unanswered((node, request, _): (&str, Value, Value)) -> (&str, Value, Value) {
     (node, request, Value::Null)
 }
 

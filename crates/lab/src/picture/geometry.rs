@@ -20,8 +20,18 @@ impl Point {
 
     /// The direction at a share of a full turn, clockwise from the top.
     pub(super) fn at_turn(share: f32) -> Self {
-        let angle = share * std::f32::consts::TAU;
-        Self::new(libm::sinf(angle), -libm::cosf(angle))
+        use std::f64::consts::TAU;
+        let angle = f64::from(share * std::f32::consts::TAU);
+        let angle = angle - TAU * f64::from((angle / TAU) as i32);
+        // Taylor's series. A library's sine brings its way with huge angles into the first load.
+        let (mut sine, mut cosine, mut term) = (0.0, 0.0, 1.0);
+        for power in (0..48).step_by(2) {
+            cosine += term;
+            term *= angle / f64::from(power + 1);
+            sine += term;
+            term *= -angle / f64::from(power + 2);
+        }
+        Self::new(sine as f32, -cosine as f32)
     }
 
     /// The dot product.
@@ -186,4 +196,19 @@ impl Rect {
 #[expect(clippy::cast_precision_loss, reason = "a position in a picture")]
 pub(super) fn float(number: impl TryInto<u64>) -> f32 {
     number.try_into().unwrap_or(0) as f32
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_direction_has_the_sine_and_cosine_of_its_angle() {
+        for step in -720_i16..=1_080 {
+            let share = f32::from(step) / 360.0;
+            let (point, angle) = (Point::at_turn(share), share * std::f32::consts::TAU);
+            assert!((point.x - libm::sinf(angle)).abs() < 1e-7, "{share}");
+            assert!((point.y + libm::cosf(angle)).abs() < 1e-7, "{share}");
+        }
+    }
 }

@@ -104,7 +104,12 @@ impl Staging {
     /// Removes the names and places of nodes that do not exist any more.
     pub(super) fn drop_missing_nodes(&mut self, members: usize) {
         for table in [&mut self.names, &mut self.places] {
-            table.retain(|id, _| NodeId::parse(id).is_some_and(|node| node.index() < members));
+            // Not `retain`, which would put the rebalancing of trees into the page's first load.
+            for (id, value) in std::mem::take(table) {
+                if NodeId::parse(&id).is_some_and(|node| node.index() < members) {
+                    table.insert(id, value);
+                }
+            }
         }
     }
 

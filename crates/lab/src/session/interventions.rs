@@ -50,7 +50,8 @@ impl Session {
         let Some(place) = self.branch_index(branch) else {
             return true;
         };
-        let recorded = *command != Command::Redo || self.replay_branch_to(place, moment, budget);
+        let recorded =
+            !matches!(command, Command::Redo) || self.replay_branch_to(place, moment, budget);
         recorded && self.branch_runs[place].play.run.replay_to(moment.events, budget)
     }
 

@@ -2,8 +2,8 @@
 
 use super::{HistoryFile, LineCounter, error};
 use faultline_check::{HistoryError, HistoryLine};
+use serde::de::IgnoredAny;
 use serde_json::Deserializer;
-use serde_json::value::RawValue;
 
 /// Reads an object from each line.
 pub(super) fn read_lines(text: &str, file: &mut HistoryFile) -> Result<(), HistoryError> {
@@ -47,17 +47,18 @@ fn read_object<'t>(
     file: &mut HistoryFile,
 ) -> Result<&'t str, HistoryError> {
     let first_line = lines.line_of(rest);
-    let mut objects = Deserializer::from_str(rest).into_iter::<&RawValue>();
+    // Not `RawValue`: its feature would put the printing of floats into the page's first load.
+    let mut objects = Deserializer::from_str(rest).into_iter::<IgnoredAny>();
     let object = objects.next().ok_or_else(|| error(first_line, "an entry is missing"))?;
-    let object = object.map_err(|wrong| {
+    object.map_err(|wrong| {
         let below = u32::try_from(wrong.line().saturating_sub(1)).unwrap_or(u32::MAX);
         let message = wrong.to_string();
         let what = message.rsplit_once(" at line ").map_or(&*message, |(what, _)| what);
         error(first_line.saturating_add(below), what)
     })?;
-    let content = HistoryLine::parse(first_line, object.get());
+    let (object, rest) = rest.split_at(objects.byte_offset());
+    let content = HistoryLine::parse(first_line, object);
     let content = content.map_err(|wrong| error(first_line, wrong.what))?;
-    let rest = &rest[objects.byte_offset()..];
     file.push(lines.line_of(rest), content)?;
     Ok(rest.trim_start())
 }

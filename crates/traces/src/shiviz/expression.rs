@@ -6,12 +6,14 @@ use regex_lite::{Regex, RegexBuilder};
 
 /// How many bytes an expression may have.
 const BYTES_MAX: usize = 1_000;
-/// How many bytes it may take when it is compiled. The time of a search grows with that.
+/// How many bytes it may take when it is compiled.
 const COMPILED_BYTES_MAX: usize = 50_000;
+/// The time of a search grows with that size times the length of the log, which may be this much.
+const WORK_MAX: u64 = 40_000_000_000;
 
 /// An expression that finds the entries of a log.
-pub(super) fn for_entries(source: &str) -> Result<Regex, String> {
-    let expression = compile(source)?;
+pub(super) fn for_entries(source: &str, log_bytes: usize) -> Result<Regex, String> {
+    let expression = compile(source, log_bytes)?;
     let has = |group: &&str| expression.capture_names().any(|name| name == Some(group));
     match ["host", "clock", "event"].into_iter().find(|group| !has(group)) {
         Some(group) => Err(format!("the expression lacks the group (?<{group}>…)")),
@@ -19,13 +21,17 @@ pub(super) fn for_entries(source: &str) -> Result<Regex, String> {
     }
 }
 
-pub(super) fn compile(source: &str) -> Result<Regex, String> {
+pub(super) fn compile(source: &str, log_bytes: usize) -> Result<Regex, String> {
     if source.len() > BYTES_MAX {
         return Err(format!("an expression has at most {BYTES_MAX} bytes"));
     }
     let mut builder = RegexBuilder::new(&translate(source));
+    let refuse = |why: String| format!("the expression {} cannot be used: {why}", excerpt(source));
     let built = builder.multi_line(true).size_limit(COMPILED_BYTES_MAX).build();
-    built.map_err(|error| format!("the expression {} cannot be used: {error}", excerpt(source)))
+    built.map_err(|error| refuse(error.to_string()))?;
+    let allowed = (WORK_MAX / (log_bytes as u64 + 1)).min(COMPILED_BYTES_MAX as u64);
+    let built = builder.size_limit(allowed as usize).build();
+    built.map_err(|_| refuse(format!("it would take too long in a log of {log_bytes} bytes")))
 }
 
 /// Escapes what JavaScript takes literally: a brace that counts nothing, and some signs in a class.

@@ -4,10 +4,14 @@
 //! unless another such sender already knew of that count.
 
 use super::entries::{Entries, Entry};
-use faultline_foreign::recording::{Action, Event, Recording, TEXT_BYTES_MAX, shortened};
+use faultline_foreign::recording::{
+    Action, EVENTS_MAX, Event, Recording, TEXT_BYTES_MAX, shortened,
+};
 
 /// The time from an entry to the next one that follows from it.
 const STEP_US: u64 = 10_000;
+/// How many bytes the texts of all messages may have.
+const SENT_BYTES_MAX: u64 = 64 << 20;
 
 pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<(), String> {
     let Entries { hosts, mut list, skipped_lines } = entries;
@@ -31,6 +35,16 @@ pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<
     for (entry, at_us) in list.iter().zip(times.iter().copied()) {
         let action = Action::Log { node: entry.host, text: text(entry) };
         recording.events.push(Event { at_us, action });
+    }
+    // Each receiver gets a copy of its sender's text.
+    let sent = || senders.iter().flatten().map(|it| list[*it].text.len().min(TEXT_BYTES_MAX));
+    if list.len() + sent().count() > EVENTS_MAX
+        || sent().map(|it| it as u64).sum::<u64>() > SENT_BYTES_MAX
+    {
+        return Err(format!(
+            "with its messages the log has more than {EVENTS_MAX} events, or they have more than \
+             {SENT_BYTES_MAX} bytes"
+        ));
     }
     for (receiver, senders) in senders.iter().enumerate() {
         // An event has one cause, so several messages arrive one after the other.

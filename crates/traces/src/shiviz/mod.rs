@@ -46,9 +46,10 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let (own_expression, own_delimiter, log) = split_header(&text);
     let source = options.expression.as_deref().or(own_expression);
-    let expression = source.filter(|it| !USUAL.contains(it)).map(expression::for_entries);
-    let expression = expression.transpose()?;
-    let delimiter = options.delimiter.as_deref().or(own_delimiter).map(expression::compile);
+    let expression = source.filter(|it| !USUAL.contains(it));
+    let expression = expression.map(|it| expression::for_entries(it, text.len())).transpose()?;
+    let delimiter = options.delimiter.as_deref().or(own_delimiter);
+    let delimiter = delimiter.map(|it| expression::compile(it, text.len()));
     let runs = split_runs(log, delimiter.transpose()?.as_ref());
     let run = runs[chosen_run(options.run, runs.len())?];
     let entries = match &expression {

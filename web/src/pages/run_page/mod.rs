@@ -305,7 +305,7 @@ impl RunPage {
     }
 
     fn command(&mut self, command: Command) {
-        if command == Command::ReturnToStory && self.lab.shows_changed_run() {
+        if matches!(command, Command::ReturnToStory) && self.lab.shows_changed_run() {
             return self.show_other_run();
         }
         // The answer to *Why?* was about another moment.

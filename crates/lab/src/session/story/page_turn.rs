@@ -30,7 +30,7 @@ impl PageTurn {
         step: usize,
         story: &mut StoryProgress,
     ) -> bool {
-        let passes = waits && self.command == Command::Continue;
+        let passes = waits && matches!(self.command, Command::Continue);
         if passes {
             story.pass_question(step);
         }
