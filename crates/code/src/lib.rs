@@ -27,6 +27,7 @@ mod picture;
 mod protocol_info;
 mod referee;
 mod server;
+mod service;
 mod shown;
 mod transcript;
 
@@ -39,15 +40,15 @@ pub use referee::{Judgement, Referee};
 pub use shown::{brief, one_line};
 
 use client::Client;
-use faultline_foreign::Service;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
     Cx, Field, NoAnswer, NodeId, NodeSpec, NodeView, Protocol, ProtocolInfo, Value,
 };
 use faultline_sim::{Recipe, SimConfig, World};
-use message::{Envelope, Message, Timer};
+use message::{Message, Timer};
 use protocol_info::role;
 use server::Server;
+use service::RunningService;
 use std::rc::Rc;
 use transcript::Transcript;
 
@@ -78,8 +79,7 @@ pub struct Node(Member);
 enum Member {
     Server(Server),
     Client(Client),
-    /// With the number of its replies. Snapshots share it until it changes.
-    Service(Rc<Service>, u64),
+    Service(RunningService),
 }
 
 /// The world of a program at its start; `None` if no host was registered.
@@ -107,7 +107,7 @@ impl Protocol for Code {
     fn boot(disk: &Disk, member: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
         let config = &cx.config().config;
         Node(match config.service(member.id) {
-            Some(kind) => Member::Service(Rc::new(Service::new(kind)), 0),
+            Some(kind) => Member::Service(RunningService::new(kind)),
             None if config.is_client(member.id) => Member::Client(Client::boot(cx)),
             None => Member::Server(Server::boot(disk, cx)),
         })
@@ -117,20 +117,14 @@ impl Protocol for Code {
         match &mut node.0 {
             Member::Server(server) => server.on_message(from, message.envelope, cx),
             Member::Client(client) => client.on_reply(message.envelope, cx),
-            Member::Service(service, replies) => {
-                let request = message.envelope.parsed();
-                let reply = Rc::make_mut(service).handle(&request, &mut |n| cx.choose(n));
-                // A program may pass on a message under the name of its first sender.
-                let to = cx.config().config.member(&reply.dest).unwrap_or(from);
-                *replies += 1;
-                message::send(to, Envelope::of(&reply), false, cx);
-            }
+            Member::Service(service) => service.on_message(from, &message.envelope, cx),
         }
     }
 
     fn on_timer(node: &mut Node, timer: Timer, cx: &mut impl Cx<Self>) {
         match (&mut node.0, timer) {
             (Member::Server(server), Timer::Program(number)) => server.on_timer(number, cx),
+            (Member::Server(server), Timer::Next) => server.on_early(cx),
             (Member::Client(client), _) => client.on_timer(timer, cx),
             _ => {}
         }
@@ -145,7 +139,7 @@ impl Protocol for Code {
             Member::Server(server) if server.is_ready() => role::RUNNING,
             Member::Server(_) => role::STARTING,
             Member::Client(_) => role::CLIENT,
-            Member::Service(..) => role::SERVICE,
+            Member::Service(_) => role::SERVICE,
         }
     }
 
@@ -159,7 +153,7 @@ impl Protocol for Code {
                 Field::memory("ended", keys(client.ended.len())),
                 Field::memory("open", keys(client.open.len())),
             ],
-            Some(Member::Service(_, replies)) => vec![Field::memory("sent", *replies)],
+            Some(Member::Service(service)) => vec![Field::memory("sent", service.replies)],
             None => vec![Field::disk("keys", keys(disk.len()))],
         };
         NodeView { role: node.map_or(role::RUNNING, Self::role), fields, ..NodeView::default() }

@@ -23,6 +23,8 @@ pub const DELAY_MIN: Span = Span::millis(1);
 pub const RUN_BYTES_MAX: usize = 256 << 20;
 /// The same for all branches and restarts together.
 pub const TRANSCRIPT_BYTES_MAX: usize = 512 << 20;
+/// How many bytes the replies of a service may take. Beyond it, it refuses every request.
+pub const SERVICE_REPLY_BYTES_MAX: usize = 32 << 20;
 /// How much fuel a node may use in an exercise, from its start to its crash. It bounds grading.
 pub const EXERCISE_FUEL_MAX: u64 = 15_000_000;
 /// How many characters of a log entry or of an error are kept.

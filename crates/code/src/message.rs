@@ -56,7 +56,7 @@ pub enum Timer {
     Program(u32),
     /// A client has waited long enough for the request with this number.
     Timeout(u32),
-    /// Its next request is due.
+    /// Its next request is due; at a server, the next one that has waited for the set-up.
     Next,
     /// The time limit, the final reads, or the end.
     Phase,

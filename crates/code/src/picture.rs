@@ -46,7 +46,7 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, Code>) -> Illustration {
     for (member, node, disk) in moment.nodes() {
         let mut card = match node.map(|node| &node.0) {
             Some(Member::Client(client)) => client_card(client),
-            Some(Member::Service(service, _)) => service_card(service),
+            Some(Member::Service(service)) => service_card(&service.data),
             _ if member.id.0 >= config.nodes => Card::default(),
             _ => server_card(&holdings, member.id, node.is_some(), disk),
         };

@@ -12,7 +12,6 @@ use crate::client::Asked;
 use crate::message::Remark;
 use crate::protocol_info::property;
 use crate::{Code, Config, Member, Node};
-use faultline_foreign::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use faultline_foreign::{Fault, Finding, Operation, Validity, Verdict, check, excerpt};
 use faultline_kernel::{ClusterState, Detail, NodeId, PropertyChecker, Span, Time, Violations};
 use std::hash::{Hash, Hasher};
@@ -82,7 +81,7 @@ impl Referee {
         }
         let sent = match cluster.node(changed).map(|node| &node.0) {
             Some(Member::Server(server)) => server.sent,
-            Some(Member::Service(_, replies)) => *replies,
+            Some(Member::Service(service)) => service.replies,
             Some(Member::Client(_)) | None => 0,
         };
         let before = std::mem::replace(&mut self.watched[changed.index()].sent, sent);
@@ -91,7 +90,7 @@ impl Referee {
         if let Some(asked) = last.filter(|it| it.reply.is_none() && it.ended == Some(cluster.now))
             && self.watched[asked.node.index()].unreachable.is_none_or(|time| time < asked.at)
             && let Some(server) = cluster.node(asked.node).and_then(Node::server)
-            && server.unanswered.contains(&(asked.number + 1))
+            && server.unanswered.contains(&(asked.client, asked.number + 1))
         {
             self.ignored.push(asked.number);
         }
@@ -188,7 +187,7 @@ impl Case<'_> {
             }
             // No request of some kind has succeeded, and nothing stood in the way.
             (Fault::Undecided, Some(place))
-                if is_available && self.was_easy() && !is_served(&self.history[place]) =>
+                if is_available && self.was_easy() && !self.history[place].is_served() =>
             {
                 finding.fault = Fault::Unavailable;
                 finding.text += &self.lacks_set_up(place);
@@ -232,7 +231,7 @@ impl Case<'_> {
         let counts =
             |place: &usize| self.history[*place].reply.is_some() || self.is_ignored[*place];
         let counted = (0..self.history.len()).filter(counts);
-        let mut failed = counted.clone().filter(|place| !is_served(&self.history[*place]));
+        let mut failed = counted.clone().filter(|place| !self.history[*place].is_served());
         let (count, failures) = (counted.count() as u64, failed.clone().count() as u64);
         let needed = (count * self.cluster.config.config.availability_percent).div_ceil(100);
         let place = failed.next().filter(|_| count - failures < needed)?;
@@ -279,10 +278,4 @@ impl Case<'_> {
         let (at_us, node) = (self.history[place].last_us(), Some(self.history[place].node.clone()));
         Finding { fault, text, at_us, node, operation: Some(place), contradicts: None }
     }
-}
-
-/// Whether the server has done what was asked. To find no key, or another value, is a result too.
-fn is_served(operation: &Operation) -> bool {
-    let code = operation.error_code().filter(|_| operation.request.get("key").is_some());
-    operation.result().is_some() || matches!(code, Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED))
 }

@@ -10,9 +10,13 @@ use crate::message::{Envelope, Remark, Timer, send};
 use crate::protocol_info::note;
 use crate::transcript::{Act, Cause, Place, SET_UP_CLIENT};
 use faultline_foreign::{Message as Parsed, excerpt};
-use faultline_kernel::{Cx, Detail, NodeId, Note, Time};
+use faultline_kernel::{Cx, Detail, NodeId, Note, Span, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
+
+/// The time between the requests that have waited for the set-up. Each is an event of its own, so
+/// that no event takes more than a few calls.
+const EARLY_GAP: Span = Span(10);
 
 /// The memory of a server. That of its program is a place in the transcript.
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
@@ -23,12 +27,12 @@ pub(crate) struct Server {
     pub(crate) shown: Option<Rc<str>>,
     /// Its last reply to a client that had more than a type.
     pub(crate) told: Option<Rc<Envelope>>,
-    /// The `msg_id` of each request of a client that it has received and not answered.
-    pub(crate) unanswered: Vec<u64>,
+    /// The client and the `msg_id` of each request that it has received and not answered.
+    pub(crate) unanswered: Vec<(NodeId, u64)>,
     /// How many messages it has sent to servers and services.
     pub(crate) sent: u64,
     /// Requests that have come before it was ready.
-    early: Vec<Rc<Envelope>>,
+    early: VecDeque<Rc<Envelope>>,
     /// The numbers of the timers that are set, in order.
     timers: Vec<u32>,
     /// The fingerprint of its last message to each member.
@@ -80,9 +84,9 @@ impl Server {
 
     pub(crate) fn on_message(&mut self, from: NodeId, it: Rc<Envelope>, cx: &mut impl Cx<Code>) {
         if cx.config().config.is_client(from) {
-            self.unanswered.extend(it.msg_id);
+            self.unanswered.extend(it.msg_id.map(|id| (from, id)));
             if !self.is_ready() {
-                return self.early.push(it);
+                return self.early.push_back(it);
             }
         }
         self.handle([Cause::Line(it)], cx);
@@ -91,6 +95,20 @@ impl Server {
     pub(crate) fn on_timer(&mut self, number: u32, cx: &mut impl Cx<Code>) {
         self.forget_timer(number);
         self.handle([Cause::Timer(number)], cx);
+    }
+
+    /// Passes on the first of the requests that have come before it was ready.
+    pub(crate) fn on_early(&mut self, cx: &mut impl Cx<Code>) {
+        if let Some(request) = self.early.pop_front() {
+            self.wait_for_early(cx);
+            self.handle([Cause::Line(request)], cx);
+        }
+    }
+
+    fn wait_for_early(&self, cx: &mut impl Cx<Code>) {
+        if !self.early.is_empty() {
+            cx.set_timer(Timer::Next, EARLY_GAP);
+        }
     }
 
     /// Makes these calls and those of the set-up that follow from them, or crashes.
@@ -187,7 +205,8 @@ impl Server {
         if !cx.config().config.is_client(to) {
             self.sent += 1;
         } else {
-            self.unanswered.retain(|id| Some(*id) != envelope.in_reply_to);
+            self.unanswered
+                .retain(|(client, id)| (*client, Some(*id)) != (to, envelope.in_reply_to));
             if envelope.has_content && !envelope.is_error {
                 self.told = Some(envelope.clone());
             }
@@ -224,7 +243,7 @@ impl Server {
             }
             None => {
                 self.stage = Stage::Ready;
-                later.extend(self.early.drain(..).map(Cause::Line));
+                self.wait_for_early(cx);
             }
         }
         Ok(())

@@ -24,7 +24,7 @@ const FUEL_PER_EVENT: u64 = 150;
 /// What an entry and each of its effects count, beside their texts, on every platform.
 const OVERHEAD_BYTES: usize = 100;
 /// The checker parses what clients were told, and that takes up to so many times the space.
-const PARSED_TIMES: usize = 16;
+pub(crate) const PARSED_TIMES: usize = 16;
 /// No timer runs longer: more than a run lasts, and far from an overflow.
 const TIMER_US_MAX: u64 = 1 << 40;
 

@@ -63,6 +63,18 @@ impl Operation {
         self.reply.as_ref().filter(|reply| kind_of(reply).strip_suffix("_ok") == Some(self.kind()))
     }
 
+    /// Whether the node has done what was asked. That a read or a cas finds no key, or a cas
+    /// another value, is a result too.
+    #[must_use]
+    pub fn is_served(&self) -> bool {
+        let is_result = matches!(
+            (self.kind(), self.error_code()),
+            ("read" | "cas", Some(error_code::KEY_DOES_NOT_EXIST))
+                | ("cas", Some(error_code::PRECONDITION_FAILED))
+        );
+        self.result().is_some() || (is_result && self.request.get("key").is_some())
+    }
+
     /// The last moment that is known of it.
     #[must_use]
     pub fn last_us(&self) -> u64 {

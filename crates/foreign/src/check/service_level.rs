@@ -1,7 +1,6 @@
 //! What holds for every workload: how many requests succeed, and at the cost of how many messages.
 
 use super::{Check, Demands};
-use crate::message::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use crate::message::excerpt;
 use crate::operation::{Operation, Outcome};
 use crate::verdict::Fault;
@@ -19,7 +18,7 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u
         check.report(Fault::Undecided, "No client has asked for anything.".to_owned());
     }
     for (kind, operations) in &by_kind {
-        if !operations.iter().any(|it| is_served(it)) {
+        if !operations.iter().any(|it| it.is_served()) {
             works = false;
             let first = history.iter().position(|it| it.kind() == *kind).unwrap_or(0);
             let text = format!("No {kind} has succeeded. {}", why_not(&history[first]));
@@ -44,13 +43,6 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u
     }
 }
 
-/// Whether the node has done what was asked. To find no key, or another value, is a result too.
-fn is_served(operation: &Operation) -> bool {
-    let is_result =
-        matches!(operation.error_code(), Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED));
-    operation.result().is_some() || (is_result && operation.request.get("key").is_some())
-}
-
 fn why_not(operation: &Operation) -> String {
     let Operation { node, client, reply, .. } = operation;
     match reply {
@@ -71,9 +63,9 @@ fn counts(operations: &[&Operation]) -> Value {
 
 fn check_availability(check: &mut Check<'_>, demanded_ppm: u32) {
     let history = check.history;
-    let (count, served) = (history.len(), history.iter().filter(|it| is_served(it)).count());
+    let (count, served) = (history.len(), history.iter().filter(|it| it.is_served()).count());
     let is_enough = served as u64 * 1_000_000 >= count as u64 * u64::from(demanded_ppm);
-    if let Some(first) = history.iter().position(|it| !is_served(it)).filter(|_| !is_enough) {
+    if let Some(first) = history.iter().position(|it| !it.is_served()).filter(|_| !is_enough) {
         let needed = (count as u64 * u64::from(demanded_ppm)).div_ceil(1_000_000);
         let why = why_not(&history[first]);
         let text = format!("Of {count} requests {served} have succeeded, and {needed} must. {why}");

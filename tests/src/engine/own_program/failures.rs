@@ -1,7 +1,7 @@
 //! Whatever a program does wrong is an event, and ends as a crash of its node.
 
 use super::nodes::{FAILURE_LINE, LOG_LINE, SEND_LINE};
-use super::{apply, host, played, read, scenario, text_of};
+use super::{apply, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Fault, Validity};
 use faultline_lab::picture::Point;
 use faultline_lab::{Command, Condition, Input, Session, Span, drawing};
@@ -34,6 +34,43 @@ fn errors_nonsense_and_floods_crash_the_node_with_their_reason() {
         let broken = session.properties().remove(0).broken.expect("a program has failed");
         assert!(broken.text.contains(reason) && broken.moment == first.moment, "{broken:?}");
     }
+}
+
+#[test]
+fn requests_that_have_waited_for_the_set_up_do_not_all_run_in_one_step() {
+    let host = host();
+    let knobs = "nodes = 1\nrate = 400\ntime_limit_ms = 600";
+    let scenario = read("echo", "late", "", knobs).expect("it is sound");
+    let mut session = open(scenario.clone());
+    for _ in 0..600 {
+        let before = host.calls.get();
+        apply(&mut session, Command::StepForward);
+        assert!(host.calls.get() - before <= 2, "{} calls", host.calls.get() - before);
+    }
+    assert!(host.calls.get() > 100, "the steps have reached the requests");
+    assert_eq!(played(scenario).1.validity, Validity::Valid);
+}
+
+/// The last two replies that a node gets from a service, after so many reads of 1 MB under a name.
+fn last_replies(src: &str, count: u32) -> Vec<String> {
+    host();
+    let program = format!("greedy 'lin-kv' {src} {count}");
+    let knobs = "nodes = 1\nrate = 1\ntime_limit_ms = 1000";
+    let (session, _) = played(read("echo", &program, "", knobs).expect("it is sound"));
+    code::log(&session, None, 2).into_iter().map(|entry| entry.text.to_string()).collect()
+}
+
+#[test]
+fn a_service_refuses_once_its_replies_fill_their_memory() {
+    let refusal = "the replies of this service fill its 32 MB";
+    assert_eq!(last_replies("n0", 3), ["read_ok", "read_ok"]);
+    assert_eq!(last_replies("n0", 100), [refusal, refusal]);
+    assert_eq!(last_replies("c1", 3), ["write_ok", refusal], "a client's replies count more");
+}
+
+#[test]
+fn a_service_does_not_answer_itself() {
+    assert_eq!(last_replies("lin-kv", 1), ["read_ok", "read_ok"]);
 }
 
 fn drawn(session: &Session) -> String {

@@ -25,6 +25,8 @@ pub(super) struct RustHost {
 struct Node {
     host: RustHost,
     program: String,
+    /// The words of its text.
+    words: Vec<String>,
     name: String,
     peers: Vec<String>,
     seen: BTreeSet<u64>,
@@ -32,6 +34,8 @@ struct Node {
     registers: BTreeMap<String, Value>,
     /// The requests that were passed on to a service, by the number of that message.
     passed_on: BTreeMap<u64, Value>,
+    /// The request that it answers late.
+    init: Option<Value>,
     effects: Vec<Effect>,
 }
 
@@ -68,6 +72,7 @@ impl Instance for Node {
 impl Node {
     fn start(&mut self, program: &str, disk: &[(String, String)]) {
         program.split(' ').next().unwrap_or_default().clone_into(&mut self.program);
+        self.words = program.split(' ').map(str::to_owned).collect();
         if let Some((_, seen)) = disk.first() {
             self.seen = serde_json::from_str(seen).expect("it wrote a list");
         }
@@ -77,6 +82,12 @@ impl Node {
     }
 
     fn on_timer(&mut self, timer: u32) {
+        if let Some(init) = self.init.take() {
+            return self.reply(&init, json!({}));
+        }
+        if self.program == "greedy" {
+            return self.send("lin-kv", &json!({ "type": "read", "key": 1 }));
+        }
         if self.program == "timer-bomb" {
             let set = |timer| Effect::SetTimer { timer, after_us: 0 };
             return self.effects.extend([set(2 * timer + 1), set(2 * timer + 2)]);
@@ -90,6 +101,11 @@ impl Node {
         let kind = body["type"].as_str().expect("it has a type");
         match (&*self.program.clone(), kind) {
             ("deaf", _) | ("silent", "echo" | "broadcast") => {}
+            ("late", "init") => {
+                self.name = body["node_id"].as_str().expect("a name").to_owned();
+                self.init = Some(message.clone());
+                self.effects.push(Effect::SetTimer { timer: 0, after_us: 500_000 });
+            }
             (_, "init") => {
                 self.name = body["node_id"].as_str().expect("a name").to_owned();
                 self.peers = serde_json::from_value(body["node_ids"].clone()).expect("names");
@@ -109,8 +125,28 @@ impl Node {
             ("storm", _) => self.tell_all(&json!({ "type": "storm" })),
             ("narcissus", _) => (0..2).for_each(|_| self.send(&self.name.clone(), body)),
             ("hoarder", _) => self.effects.push(Effect::Show("x".repeat(9 << 20))),
+            ("greedy", _) => self.read_much(kind, body),
             ("proxy", _) => self.pass_on(message),
             _ => self.serve(kind, message),
+        }
+    }
+
+    /// Writes a large value, reads it under the name and as often as its text says, and later once
+    /// more. It logs the replies.
+    fn read_much(&mut self, kind: &str, body: &Value) {
+        if kind == "echo" {
+            let write = json!({ "type": "write", "key": 1, "value": "x".repeat(1_000_000) });
+            return self.send("lin-kv", &write);
+        }
+        let text = body["text"].as_str().unwrap_or(kind).to_owned();
+        self.effects.push(Effect::Log { text, line: None });
+        if kind == "write_ok" {
+            let body = json!({ "type": "read", "key": 1 });
+            let line = json!({ "src": self.words[2], "dest": "lin-kv", "body": body }).to_string();
+            for _ in 0..self.words[3].parse().expect("it is a number") {
+                self.write(line.clone(), SEND_LINE);
+            }
+            self.effects.push(Effect::SetTimer { timer: 0, after_us: GOSSIP_US });
         }
     }
 
