@@ -44,3 +44,14 @@ test("a log and a history open as recordings, which neither branch nor become li
   await page.getByRole("alert").getByText("open the file of the recording").waitFor();
   assert.deepEqual(pageErrors, []);
 });
+
+test("a scenario with something like a vector clock opens as a scenario", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft");
+  await button(page, "Share").waitFor();
+  const keys = '"format": 1, "protocol": "raft", "version": 1, "seed": 1, "config": {"servers": 3}';
+  await drop(page, { "noted.json": `// note\n{${keys}, "title": "With a note"}` });
+  await page.getByText("With a note").first().waitFor();
+  await drop(page, { "damaged.toml": `protocol = "raft"\ntitle = '{"n1":2}'\nseed = = 1` });
+  await page.getByRole("alert").getByText(/line 3, column/).waitFor();
+  assert.deepEqual(pageErrors, []);
+});

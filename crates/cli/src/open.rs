@@ -4,6 +4,7 @@ use crate::course::{CourseOrScenario, course_or_scenario_in, find_course_or_scen
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{import, page, scenario_source, serve};
+use faultline_lab::course::FileKind;
 use faultline_lab::{Scenario, decode_text, link, single_file};
 use faultline_site::Server;
 use lexopt::{Arg, Parser, ValueExt};
@@ -108,8 +109,8 @@ impl Opening {
         let in_file = |error| scenario_source::in_file(name, error);
         let bytes =
             scenario_source::read_bytes(name, faultline_traces::BYTES_MAX).map_err(in_file)?;
-        let Some(text) = decode_text(&bytes).ok().filter(|it| faultline_traces::recognise(it))
-        else {
+        let is_trace = |it: &String| faultline_traces::recognise(it) && !FileKind::is_own(&bytes);
+        let Some(text) = decode_text(&bytes).ok().filter(is_trace) else {
             return Self::of_found(course_or_scenario_in(&bytes).map_err(in_file)?);
         };
         let recording = import::import(name, &text, &Default::default())?.recording;

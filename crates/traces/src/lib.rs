@@ -52,7 +52,8 @@ enum Format {
     Log,
 }
 
-/// Whether a text seems to be a recording or a trace.
+/// Whether a text seems to be a recording or a trace. A scenario with something like a vector clock
+/// in its texts does too, so a caller that takes both has to rule that out.
 #[must_use]
 pub fn recognise(text: &str) -> bool {
     format_of(text).is_some()

@@ -7,6 +7,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
+use faultline_lab::course::FileKind;
 use faultline_lab::{Scenario, decode_text, recording};
 use faultline_traces::Options;
 
@@ -28,7 +29,9 @@ chunk!(traces, crate::opening::traces::TRACES, crate::opening::traces::TracesChu
 /// `None` if there is none.
 pub(super) fn load(source: &Source) -> Option<Loading<'static>> {
     let text = match source {
-        Source::File(bytes) => decode_text(bytes).ok().filter(|it| faultline_traces::recognise(it)),
+        Source::File(bytes) => decode_text(bytes)
+            .ok()
+            .filter(|it| faultline_traces::recognise(it) && !FileKind::is_own(bytes)),
         _ => loader::recording(),
     }?;
     let title = local_files::last_name();

@@ -55,6 +55,13 @@ impl FileKind {
             None => Self::Other,
         }
     }
+
+    /// Whether a file is a scenario, a course, a receipt or progress, be it a damaged one. Such a
+    /// file is no trace of another tool, whatever its texts look like.
+    #[must_use]
+    pub fn is_own(bytes: &[u8]) -> bool {
+        ScenarioFile::is_meant(bytes) || !matches!(Self::of(bytes), Self::Other)
+    }
 }
 
 /// A course that was parsed. In the page the protocols of its own stories have to be loaded before

@@ -119,6 +119,20 @@ impl ScenarioFile {
         read.map_err(|error| self.with_position(error))
     }
 
+    /// Whether a file is a scenario or has a link to one, or was meant as one and is damaged.
+    pub(crate) fn is_meant(bytes: &[u8]) -> bool {
+        let Ok(file) = Self::from_bytes(bytes) else {
+            return decode_text(bytes).is_ok_and(|text| has_key_of_protocol(&text));
+        };
+        let keys = file.value().and_then(Value::as_object).into_iter().flatten();
+        let mut keys = keys.map(|(key, _)| plain_key(key));
+        match file.parsed {
+            Some((Syntax::Toml, _)) => keys.next().is_some(),
+            Some((Syntax::Json, _)) => keys.any(|key| key == "protocol"),
+            None => file.missing_protocol().is_some() || file.scenario().is_ok(),
+        }
+    }
+
     /// A scenario that is a part of another file, which knows its position.
     pub(crate) fn of_value(value: Value) -> Self {
         Self { text: String::new(), parsed: Some((Syntax::Json, value)) }
@@ -163,6 +177,21 @@ fn has_keys_of_toml(text: &str) -> bool {
         line.trim_start().starts_with("[[")
             || key.is_some_and(|key| ["protocol", "version", "title"].contains(&&*key))
     })
+}
+
+/// Whether a text that cannot be parsed has the key `protocol`. One that begins as strict JSON does
+/// not count: it may be lines of JSON, which can have any key.
+fn has_key_of_protocol(text: &str) -> bool {
+    let has_it = |ends: &[char], sign: char| {
+        let mut keys = text.split(ends).filter_map(|part| part.split_once(sign));
+        keys.any(|(key, _)| plain_key(&key.replace(['"', '\''], "")) == "protocol")
+    };
+    let rest = text.trim_start().strip_prefix('{');
+    match punctuation::start(text).starts_with('{') {
+        true if rest.is_some_and(|rest| rest.trim_start().starts_with('"')) => false,
+        true => has_it(&['\n', '\r', '{', ','], ':'),
+        false => has_it(&['\n', '\r'], '='),
+    }
 }
 
 /// Adds the line to an error that ends as in `at line 3 column 11`.
