@@ -55,6 +55,44 @@ test("a check opens the run that fails, and a pass is remembered", async (t) => 
   assert.deepEqual(pageErrors, []);
 });
 
+/** @type {(page: Page, title: string, code: string) => Promise<void>} */
+async function openExercise(page, title, code) {
+  await button(page, "Exercises").click();
+  await button(page, title).click();
+  await editor(page).getByText(code).waitFor();
+}
+
+test("a program from the progress is the newest, and overwrites no other code", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=code");
+  await openExercise(page, "Unique ids", "generate_ok");
+  await check(page, `${IDS} // older`, /^Solved: your program/);
+  await page.evaluate(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (key.startsWith("faultline-progress")) throw new DOMException("", "QuotaExceededError");
+      setItem.call(this, key, value);
+    };
+  });
+  await openExercise(page, "Echo", "echo_ok");
+  await openExercise(page, "Unique ids", "// older");
+  await check(page, `${IDS} // newer`, /^Solved: your program/);
+  await openExercise(page, "Echo", "echo_ok");
+  // As in another browser, to which only the progress was brought.
+  await page.evaluate(() => Object.keys(localStorage)
+    .filter((key) => !key.startsWith("faultline-progress"))
+    .forEach((key) => localStorage.removeItem(key)));
+  await editor(page).click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.insertText("// my echo");
+
+  await openExercise(page, "Unique ids", "// newer");
+  await editor(page).click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.insertText(" and changed");
+  await openExercise(page, "Echo", "// my echo");
+  assert.deepEqual(pageErrors, []);
+});
+
 test("an exercise is set as homework, and grading checks the program again", async (t) => {
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "courses");

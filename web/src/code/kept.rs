@@ -46,10 +46,11 @@ pub(super) fn open_for(program: &str) -> Option<String> {
 }
 
 /// Opens the program that was worked on last, in this tab or else in any, among those whose subject
-/// fits. Returns its subject and its text.
+/// fits. Returns its subject and its text. If there is none, no entry stays open.
 pub(super) fn open_latest(fits: impl Fn(&str) -> bool) -> Option<(String, String)> {
     let own = load_setting(StorageKey::OpenProgram);
     change(|store| {
+        store.close();
         let mut entries = store.entries();
         entries.retain(|(_, entry)| fits(&entry.subject));
         let place = entries.iter().position(|(id, _)| Some(id) == own.as_ref());

@@ -65,8 +65,12 @@ impl Record {
             }
             self.stored = (texts, all);
         }
-        let mut all = self.stored.1.clone();
-        all.merge(&self.unsaved);
+        if self.unsaved.is_empty() {
+            return self.stored.1.clone();
+        }
+        // Of two programs that have passed, the one that could not be stored is the newer one.
+        let mut all = self.unsaved.clone();
+        all.merge(&self.stored.1);
         all
     }
 
