@@ -121,6 +121,8 @@ fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
             }));
         }
     }
+    grid.rows.resize(ROWS_MAX, (Phrase::default(), None));
+    grid.columns.iter_mut().for_each(|column| column.cells.resize(ROWS_MAX, None));
     grid
 }
 
