@@ -148,7 +148,8 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     if let Some(folder) = &*built {
         return Ok(folder.clone());
     }
-    let compiled = build::compile(BENCH_PACKAGE, |cargo| {
+    // The build of the unit tests ends on one core, and this one has the other meanwhile.
+    let compiled = build::compile(shell::patient_command("cargo"), BENCH_PACKAGE, |cargo| {
         cargo.arg("--lib");
         if !with_binaryen {
             // With the page's features, all below the lab is taken from the page's build. The page

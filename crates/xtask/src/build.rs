@@ -111,7 +111,7 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
     // Linking the page keeps one core busy for a minute: the other one compiles wasm-bindgen.
     let compiled = std::thread::scope(|scope| {
         let tools = scope.spawn(build_tools);
-        let compiled = compile(PAGE, |cargo| {
+        let compiled = compile(shell::command("cargo"), PAGE, |cargo| {
             cargo.args(["--bin", PAGE, "--features", "chunks"]);
         });
         tools.join().expect("it does not panic")?;
@@ -133,9 +133,12 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
 }
 
 /// Compiles one of our packages to WebAssembly, as the page is; gives the file.
-pub(crate) fn compile(package: &str, arguments: impl FnOnce(&mut Command)) -> Result<PathBuf> {
+pub(crate) fn compile(
+    mut cargo: Command,
+    package: &str,
+    arguments: impl FnOnce(&mut Command),
+) -> Result<PathBuf> {
     eprintln!("Compiling {package} to WebAssembly (one to three minutes)");
-    let mut cargo = shell::command("cargo");
     cargo.args(["build", "--profile", "web", "--target", setup::WASM_TARGET]);
     arguments(cargo.args(["--package", package]));
     // With its output: a progress bar, or what the compiler has to say.

@@ -25,6 +25,16 @@ pub(crate) fn command(program: &str) -> Command {
     command
 }
 
+/// The same for work that can wait: where `nice` exists, it gets only the time that is left over.
+pub(crate) fn patient_command(program: &str) -> Command {
+    if stdout_of(command("nice").args(["-n", "19", "true"])).is_err() {
+        return command(program);
+    }
+    let mut nice = command("nice");
+    nice.args(["-n", "19", program]);
+    nice
+}
+
 fn path_with_tools() -> OsString {
     let mut folders = vec![paths::tools().join("bin")];
     folders.extend(std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()));

@@ -5,6 +5,7 @@ use crate::{
     shell, tidy,
 };
 use anyhow::{Context, Result};
+use faultline_catalogue::SELECTION_VARIABLE;
 use std::io::{BufRead, BufReader};
 use std::process::{Command, ExitCode, Stdio};
 use std::thread::{self, JoinHandle};
@@ -172,13 +173,16 @@ fn lint() -> Result<TestCounts> {
         "-D",
         "warnings",
     ]))?;
-    count.add(run_check(shell::command("cargo").args([
+    // The protocols are the same for every target, and have just been linted. One that is in the
+    // first load and one in a chunk show both kinds of code that is generated for them.
+    let mut for_page = shell::command("cargo");
+    count.add(run_check(for_page.env(SELECTION_VARIABLE, "raft,echo").args([
         "clippy",
         "--quiet",
         "--package",
         "faultline-web",
         "--features",
-        "chunks",
+        "chunks,faultline-lab/selection",
         "--target",
         setup::WASM_TARGET,
         "--",
