@@ -35,7 +35,7 @@ async function putTogether(page) {
   await button(page, "Preview").click();
   await page.getByRole("alert").getByText("needs a title and at least one item").waitFor();
   await page.getByLabel("Title", { exact: true }).fill("Week 3 <b>");
-  const search = page.getByRole("searchbox", { name: "Find a story, a concept" });
+  const search = page.getByRole("searchbox", { name: "Find a story" });
   for (const words of ["the first leader", "two phases", "ten thousand sites", "gossip"]) {
     await search.fill(words);
     await search.press("Enter");

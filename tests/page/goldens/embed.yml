@@ -20,10 +20,17 @@
     - combobox "Picture":
       - option "Servers and logs" [selected]
       - option "What clients see"
+      - option "The copies"
+      - option "The latest write over time"
+      - option "Terms over time"
+      - option "The logs, without terms"
       - option "A new server catches up"
       - option "How long requests take"
+      - option "The end of a lease"
       - option "The logs, large"
       - option "The lists of voters"
+      - option "Commits over time"
+      - option "One service"
       - option "Snapshots over time"
       - option "Leaders and leases over time"
       - option "Who voted for whom"
