@@ -116,6 +116,8 @@ test("what is typed is no shortcut, and survives a reload and a stranger's link"
   const mine = () => editor(user).getByText("// will it work?").waitFor();
   await user.reload();
   await mine();
+  // Until then the history has the plain link, which leads to the code that was written last.
+  await user.page.waitForURL(/#s1=/);
 
   await user.page.evaluate((hash) => { location.hash = hash; }, link.split("#")[1]);
   await user.button("Your own code is kept.").waitFor();
