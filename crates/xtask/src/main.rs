@@ -68,7 +68,7 @@ cargo xtask <command>
   setup                  install what is missing, and nothing else
 
 Stages of test: tidy format lint unit release no-std protocol wasm page browser.
-Benchmarks: native growth node chromium page.
+Benchmarks: native growth real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask install.
 ";
