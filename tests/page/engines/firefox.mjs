@@ -81,7 +81,10 @@ async function connect(cleanUps, address, onEvent) {
 /** Starts Firefox, and returns what `Tab` needs of a browser. Only loopback bypasses the proxy. */
 export async function launchFirefox(cleanUps, { proxy, errors, size }) {
   const send = await connect(cleanUps, await start(cleanUps, proxy), ({ level, text }) => {
-    if (["error", "warn"].includes(level)) errors.push(text);
+    // Leaving a page cancels its requests, and Firefox may report one after the next page has
+    // loaded. A file that a page really misses makes that page say so.
+    const isCancelled = text?.includes("A ServiceWorker intercepted the request");
+    if (["error", "warn"].includes(level) && !isCancelled) errors.push(text);
   });
   await send("session.new", { capabilities: {} });
   await send("session.subscribe", { events: ["log.entryAdded"] });

@@ -105,12 +105,8 @@ export class Tab {
 
   /** Loads a page anew, also if only its fragment differs. */
   async goto(url) {
-    const before = this.#errors.length;
     await this.#browser.goto("about:blank");
     await this.#browser.goto(url);
-    // Leaving a page cancels its requests. Firefox reports one that a service worker had begun.
-    const isCancelled = (error) => error.includes("A ServiceWorker intercepted the request");
-    this.#errors.push(...this.#errors.splice(before).filter((error) => !isCancelled(error)));
   }
 
   /** From now on acts in the frame with this index, or with `null` in the page again. */
