@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 /// A space-time diagram up to the present moment. Messages, crashes and pauses come from the run.
 ///
-/// The axis gives each event space and shortens idle times. It is linear with a `window`, or with
-/// neither messages nor clients.
+/// The axis gives each event space and shortens idle times. It is linear with `is_to_scale`, with
+/// a `window`, or with neither messages nor clients.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Lanes {
@@ -41,6 +41,12 @@ pub struct Lanes {
     pub cut: Vec<(NodeId, Time)>,
     /// With this, only so much of the latest time is shown. Otherwise as much as can be read.
     pub window: Option<Span>,
+    /// With this, what happened earlier is left out.
+    pub since: Option<Time>,
+    /// Whether equal times have equal widths, even where a step then has little space.
+    pub is_to_scale: bool,
+    /// Whether each operation of a client says how long it took.
+    pub times_operations: bool,
 }
 
 impl Lanes {
@@ -179,13 +185,21 @@ pub struct Bar {
     pub until: Option<Time>,
     /// Its words and its look.
     pub cell: Cell,
+    /// Whether it says how long it lasted, and is the wider the longer that was.
+    pub is_timed: bool,
 }
 
 impl Bar {
     /// A state that still lasts.
     #[must_use]
     pub fn new(node: NodeId, from: Time, cell: Cell) -> Self {
-        Self { node, from, until: None, cell }
+        Self { node, from, until: None, cell, is_timed: false }
+    }
+
+    /// The same, with its duration.
+    #[must_use]
+    pub fn timed(self) -> Self {
+        Self { is_timed: true, ..self }
     }
 }
 
