@@ -20,6 +20,8 @@ const PATTERN_MAX: usize = 20;
 pub(crate) struct Direction<'a> {
     pub(super) scenario: &'a Scenario,
     is_told: bool,
+    /// Whether the run is that of its story, whose steps say where to look.
+    pub(super) is_followed: bool,
     pub(super) pointer: Option<&'a Pointer>,
 }
 
@@ -27,7 +29,10 @@ impl<'a> Direction<'a> {
     /// `is_told` says whether the story is told, and `time` where it is, unless it was left.
     pub(crate) fn new(scenario: &'a Scenario, is_told: bool, time: Option<Time>) -> Self {
         let step = scenario.steps.iter().rposition(|step| Some(step.at_us) == time);
-        Self { scenario, is_told, pointer: step.and_then(|step| scenario.pointer(step)) }
+        let pointer = step.and_then(|step| scenario.pointer(step));
+        let is_ahead = |time| scenario.steps.last().is_some_and(|last| time <= last.at_us);
+        let is_followed = pointer.is_some() || (is_told && time.is_some_and(is_ahead));
+        Self { scenario, is_told, is_followed, pointer }
     }
 
     /// A small stage keeps a band at its lower edge free throughout a story that has words, so that

@@ -140,7 +140,7 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
     }
     regions::name(&mut canvas, &labels, nodes.area);
     premise(&mut canvas, true);
-    if let Some(event) = run.violation.filter(|_| !is_complete) {
+    if let Some(event) = run.violation.filter(|_| !is_complete && !run.has_banner()) {
         callouts::draw_violation(&mut canvas, run, &nodes, event, true);
     }
     if !(run.illustration.has_quiet_clients && pointing.passes_over_clients()) {
@@ -155,6 +155,9 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
         (parts.name_traces)(&mut canvas, run, &nodes, &pointed);
     }
     pointing.light(&mut canvas);
+    if run.has_banner() {
+        pointing::banner::draw(&mut canvas, run);
+    }
     canvas.picture
 }
 

@@ -67,7 +67,7 @@ impl NodeContents {
             status: vec![plain(node.role_word)],
             colour: role_colour(node.role.shape),
             is_filled: false,
-            is_witness: node.witness && run.violation.is_some(),
+            is_witness: node.witness && run.violation.is_some() && !run.has_banner(),
             lines: Vec::new(),
         };
         match run.illustration.cards.get(node.id.index()) {

@@ -4,6 +4,8 @@
 //! Targets are looked for among the marks that were drawn, by their subjects and texts. So every
 //! figure can be pointed at without knowing of it.
 
+pub(super) mod banner;
+mod free_space;
 mod targets;
 mod words;
 
@@ -29,8 +31,6 @@ const OUTLINE_WIDTH: f32 = 2.5;
 const HALO_WIDTH: f32 = 6.0;
 /// How many messages in flight are looked at.
 const LIT_MESSAGES_MAX: usize = 200;
-/// A higher part of a figure gets a pale outline, which leaves its contents the first thing to see.
-const FIGURE_HEIGHT_MIN: f32 = 120.0;
 
 /// The pointer of a moment. Without one it draws nothing.
 pub(super) struct Pointing<'a> {
@@ -95,8 +95,18 @@ impl<'a> Pointing<'a> {
     pub(super) fn draw_words(&self, canvas: &mut Canvas) {
         if let Some(text) = self.words {
             let finder = self.finder(canvas);
-            let spots: Vec<_> = self.targets.iter().flat_map(|it| finder.nearest(*it).0).collect();
-            words::draw(canvas, text, &spots);
+            let (mut spots, mut first) = (Vec::new(), 0);
+            for target in &self.targets {
+                spots.extend(finder.nearest(*target).0);
+                first = if first == 0 { spots.len() } else { first };
+            }
+            // The words stand by an outline that has a part of the first target in it.
+            let merged = finder.merged(spots.clone());
+            let mut aims = merged.clone();
+            aims.retain(|aim| {
+                spots[..first].iter().any(|it| it.mark == aim.mark && aim.rect.encloses(it.rect))
+            });
+            words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some());
         }
     }
 
@@ -134,9 +144,12 @@ impl<'a> Pointing<'a> {
                 Subject::Link(..) | Subject::Message(_) => has_lanes && !is_at_message,
                 _ => has_lanes,
             };
-            mark.is_dimmed = !(is_story || self.stays_lit(mark.subject, &lit, &nodes));
+            mark.is_dimmed |= !(is_story || self.stays_lit(mark.subject, &lit, &nodes));
         }
-        draw_outlines(canvas, &spots);
+        spots.retain(|spot| !spot.is_whole || self.words.is_none());
+        let spots = self.finder(canvas).merged(spots);
+        let colour = if self.run.is_violation_new() { Colour::Violation } else { Colour::Pointer };
+        draw_outlines(canvas, &spots, colour);
         let marks = std::mem::take(&mut canvas.picture.marks);
         for mark in marks {
             canvas.picture.marks.extend(ground_of(&mark));
@@ -147,7 +160,9 @@ impl<'a> Pointing<'a> {
     fn finder<'b>(&'b self, canvas: &'b Canvas) -> Finder<'b> {
         let has_lanes = matches!(self.run.illustration.figure, Some(Figure::Lanes(_)));
         let (scene, figure) = (self.run.scene, self.figure.clone());
-        Finder { picture: &canvas.picture, scene, figure, has_lanes }
+        let is_table =
+            matches!(self.run.illustration.figure, Some(Figure::Grid(_) | Figure::Bars(_)));
+        Finder { picture: &canvas.picture, scene, figure, has_lanes, is_table }
     }
 
     /// The nodes without which these things cannot be understood.
@@ -214,18 +229,8 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
 }
 
-/// Whether the line of a violation is what this outline would lie around.
-fn has_red_ring(mark: &Mark, outline: Rect) -> bool {
-    mark.shapes.iter().any(|shape| match shape {
-        Shape::Box(ring, _, Paint { stroke: Some((Colour::Violation, _)), .. }) => {
-            outline.encloses(*ring)
-        }
-        _ => false,
-    })
-}
-
 /// Outlines lie over everything, and the halo of a line or a message lies under it.
-fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
+fn draw_outlines(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
     let stage = Rect::at(Point::default(), canvas.picture.size).grown(-1.5);
     let mut halos = Vec::new();
     canvas.begin(Subject::Pointer);
@@ -235,26 +240,19 @@ fn draw_outlines(canvas: &mut Canvas, spots: &[Spot]) {
         if let Some(radius) = spot.radius {
             let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
             let rect = Rect::at(first, last - first);
-            let is_figure = rect.size().y > FIGURE_HEIGHT_MIN && subject == Subject::Figure;
-            let mark = &mut canvas.picture.marks[spot.mark];
-            let is_red = has_red_ring(mark, spot.rect);
-            // A node has one ring: its red one, or else that around the row that is pointed at.
-            if let (Subject::Node(_), Some(Shape::Box(_, _, paint))) = (subject, mark.shapes.last())
-                && let Paint { fill: None, stroke: Some((Colour::Violation, _)), .. } = paint
-            {
-                if is_red {
-                    continue;
-                }
-                mark.shapes.pop();
-            }
-            if is_figure || is_red {
+            // A thing has one outline, which is red if its own was.
+            let shapes = &mut canvas.picture.marks[spot.mark].shapes;
+            let count = shapes.len();
+            shapes.retain(|it| !targets::is_red_ring(it));
+            let colour = if shapes.len() < count { Colour::Violation } else { colour };
+            if spot.is_whole {
                 halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, OUTLINE_WIDTH)));
                 first_halo = first_halo.min(spot.mark);
             } else if let Subject::Message(_) | Subject::Link(..) = subject {
                 halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, HALO_WIDTH)));
                 first_halo = first_halo.min(spot.mark);
             } else {
-                canvas.boxed(rect, radius, Paint::line(Colour::Pointer, OUTLINE_WIDTH));
+                canvas.boxed(rect, radius, Paint::line(colour, OUTLINE_WIDTH));
             }
             continue;
         }

@@ -41,6 +41,19 @@ impl<'a> ViewOfRun<'a> {
         self.direction.is_some_and(|it| it.pointer.is_some())
     }
 
+    /// Whether a violation is only a banner, since the steps of a story mark what shows it.
+    pub(super) fn has_banner(&self) -> bool {
+        self.direction.is_some_and(|it| it.is_followed)
+    }
+
+    /// Whether there is a violation that no earlier step has shown.
+    pub(super) fn is_violation_new(&self) -> bool {
+        let steps = self.direction.map_or(&[][..], |it| &it.scenario.steps);
+        self.violation.and_then(|event| self.play.run.log().get(event)).is_some_and(|record| {
+            !steps.iter().any(|step| (record.time..self.scene.moment.time).contains(&step.at_us))
+        })
+    }
+
     /// Whether the properties were promised for what a node did at a time.
     pub(super) fn is_promised(&self, time: Time, node: Option<NodeId>) -> bool {
         !node.is_some_and(|node| self.illustration.unpromised.contains(&(time, node)))

@@ -6,6 +6,7 @@ mod copies;
 mod epidemics;
 mod figures;
 mod lanes;
+mod marks;
 mod order;
 mod other_runs;
 mod paxos;

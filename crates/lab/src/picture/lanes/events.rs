@@ -106,7 +106,7 @@ pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         canvas.taken.push(Rect::around(point, Point::default()).grown(event.radius()));
     }
     let broken = diagram.past.marks.iter().filter(|mark| mark.kind == Some(MarkLevel::Broken));
-    for mark in broken {
+    for mark in broken.filter(|_| !diagram.run.has_banner()) {
         let point = diagram.at(mark.node, mark.time);
         if let Some(point) = point.filter(|it| it.x >= diagram.rows.area.left + RING_RADIUS) {
             canvas.begin(Subject::InFigure(mark.node));

@@ -23,7 +23,9 @@ pub(super) fn points_at(run: &ViewOfRun<'_>, [from, to]: [NodeId; 2], words: &st
 /// Whether a violation or a client may have to stand right of the line "now".
 pub(super) fn has_callouts(run: &ViewOfRun<'_>, lanes: &Lanes) -> bool {
     let story = run.direction.filter(|it| it.has_story()).map(|it| it.scenario);
-    let Some(story) = story.filter(|_| run.violation.is_none()) else { return true };
+    let Some(story) = story.filter(|_| run.violation.is_none() || run.has_banner()) else {
+        return true;
+    };
     let mut targets =
         (0..story.steps.len()).filter_map(|it| story.pointer(it)).flat_map(|it| it.targets());
     let has_no_lane = |part| match part {

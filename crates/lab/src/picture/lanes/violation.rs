@@ -26,7 +26,9 @@ pub(super) fn is_past(run: &ViewOfRun<'_>) -> bool {
 /// has the places of the nodes, of which those without a lane keep theirs.
 pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>, present: &Arrangement, area: Rect) {
     let run = diagram.run;
-    let (Some(event), Some(time)) = (run.violation, time(run)) else { return };
+    let (Some(event), Some(time)) = (run.violation.filter(|_| !run.has_banner()), time(run)) else {
+        return;
+    };
     // What has left the picture is where the lanes begin.
     let x = diagram.axis.x(time).max(diagram.rows.area.left + RING_RADIUS);
     let then = |(node, outline): (NodeId, &Rect)| {

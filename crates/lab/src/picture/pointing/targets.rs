@@ -10,6 +10,8 @@ use std::ops::Range;
 
 /// The space between a thing and its outline.
 const GAP: f32 = 3.5;
+/// Outlines that are in line and nearer to each other than this become one.
+const MERGED_GAP: f32 = 7.0;
 /// A higher box around a text is not its cell or its pill, and a higher part of a figure is no row.
 const CELL_HEIGHT_MAX: f32 = 64.0;
 const ROW_HEIGHT_MAX: f32 = 120.0;
@@ -27,6 +29,14 @@ pub(super) struct Spot {
     pub(super) rect: Rect,
     /// The radius of the outline's corners. With `None` it is the lines of the mark.
     pub(super) radius: Option<f32>,
+    /// Whether it is a whole figure, which is lit and needs no outline.
+    pub(super) is_whole: bool,
+}
+
+impl Spot {
+    fn new(mark: usize, rect: Rect, radius: f32) -> Self {
+        Self { mark, rect, radius: Some(radius), is_whole: false }
+    }
 }
 
 pub(super) struct Finder<'a> {
@@ -36,6 +46,8 @@ pub(super) struct Finder<'a> {
     pub(super) figure: Range<usize>,
     /// Whether that is the lanes, whose marks are about the past, too.
     pub(super) has_lanes: bool,
+    /// Whether it has rows or columns, for which their names stand.
+    pub(super) is_table: bool,
 }
 
 /// Whether a way is one of those between these ends.
@@ -54,6 +66,53 @@ impl Finder<'_> {
         }
         spots.truncate(SPOTS_MAX);
         (spots, is_exact)
+    }
+
+    /// These places with one outline for each block of neighbours: rows first, then columns.
+    pub(super) fn merged(&self, mut spots: Vec<Spot>) -> Vec<Spot> {
+        let is_boxed = |spot: &Spot| {
+            let subject = self.picture.marks[spot.mark].subject;
+            let is_way = matches!(subject, Subject::Message(_) | Subject::Link(..));
+            spot.radius.is_some() && !spot.is_whole && !is_way
+        };
+        for is_across in [true, false] {
+            let mut next = 0;
+            while let Some(&one) = spots.get(next) {
+                let is_beside = |other: &Spot| {
+                    let (one, other, both) = (one.rect, other.rect, one.rect.joined(other.rect));
+                    let spare = both.size() * 2.0 - one.size() - other.size();
+                    let is_in_line = if is_across { spare.y } else { spare.x } < MERGED_GAP;
+                    is_in_line && one.gap_to(other) < MERGED_GAP
+                };
+                let mut before = spots[..next].iter();
+                match before.position(|it| is_boxed(it) && is_boxed(&one) && is_beside(it)) {
+                    Some(first) => {
+                        spots[first].rect = spots[first].rect.joined(one.rect);
+                        spots.remove(next);
+                        next = first;
+                    }
+                    None => next += 1,
+                }
+            }
+        }
+        spots
+    }
+
+    fn shapes_of_figure(&self) -> impl Iterator<Item = &Shape> {
+        self.picture.marks[self.figure.clone()].iter().flat_map(|mark| &mark.shapes)
+    }
+
+    /// An outline around a box. It keeps to the middle of the gap to a neighbour.
+    fn padded(&self, mark: usize, rect: Rect, radius: f32) -> Spot {
+        let mut gap = GAP + 1.0;
+        for shape in self.shapes_of_figure() {
+            if let Shape::Box(other, ..) = shape
+                && other.gap_to(rect) >= 0.0
+            {
+                gap = gap.min(other.gap_to(rect) / 2.0).max(GAP - 1.0);
+            }
+        }
+        Spot::new(mark, rect.grown(gap), radius + gap)
     }
 
     /// The indices of the marks that are wanted.
@@ -79,7 +138,8 @@ impl Finder<'_> {
             Part::Figure(None) => {
                 let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
                 let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
-                self.around(&marks).into_iter().collect()
+                let whole = |it: Spot| Spot { is_whole: it.rect.size().y > ROW_HEIGHT_MAX, ..it };
+                self.around(&marks).map(whole).into_iter().collect()
             }
             Part::Figure(Some(node)) => {
                 let marks = self.marks(&|it| it.subject == Subject::InFigure(node));
@@ -162,29 +222,30 @@ impl Finder<'_> {
     /// The largest box of a mark, or else the middle of its first line.
     fn thing(&self, mark: usize) -> Option<Spot> {
         let shapes = &self.picture.marks[mark].shapes;
-        let boxes = shapes.iter().filter_map(|shape| around_box(mark, shape));
+        let boxes = shapes.iter().filter_map(as_box);
         let line = |shape: &Shape| {
             let Shape::Path(points, _) = shape else { return None };
             let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
             let rect = Rect::around(ends.0.towards(ends.1, 0.5), Point::default());
-            Some(Spot { mark, rect, radius: None })
+            Some(Spot { mark, rect, radius: None, is_whole: false })
         };
-        let largest = boxes.max_by(|one, other| one.rect.size().x.total_cmp(&other.rect.size().x));
-        largest.or_else(|| shapes.iter().find_map(line))
+        let largest = boxes.max_by(|one, other| one.0.size().x.total_cmp(&other.0.size().x));
+        largest.map(|it| self.padded(mark, it.0, it.1)).or_else(|| shapes.iter().find_map(line))
     }
 
     /// One outline around these marks, which takes in the texts that it would cross.
     fn around(&self, marks: &[usize]) -> Option<Spot> {
         let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
+        let shapes = shapes.filter(|shape| !is_rule(shape));
         let mut rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
-        for shape in self.picture.marks[self.figure.clone()].iter().flat_map(|it| &it.shapes) {
+        for shape in self.shapes_of_figure() {
             if let Shape::Text(text, ..) = shape
                 && text.gap_to(rect) < 0.0
             {
                 rect = rect.joined(text.grown(1.5));
             }
         }
-        Some(Spot { mark: marks[0], rect, radius: Some(6.0) })
+        Some(Spot::new(marks[0], widened(rect), 6.0))
     }
 
     fn text(&self, part: Part, text: &str) -> Vec<Spot> {
@@ -236,7 +297,7 @@ impl Finder<'_> {
         {
             if text.bottom < card.top + HEADING_HEIGHT {
                 let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card }.grown(1.5);
-                return Spot { mark, rect, radius: Some(CORNER_RADIUS + 1.5) };
+                return Spot::new(mark, rect, CORNER_RADIUS + 1.5);
             }
             let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
             let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
@@ -246,26 +307,70 @@ impl Finder<'_> {
                 _ => false,
             };
             let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
-            return Spot { mark, rect: Rect { bottom, ..rect }, radius: Some(5.0) };
+            return Spot::new(mark, Rect { bottom, ..rect }, 5.0);
         }
-        let mut boxes = shapes.iter().rev().filter_map(|shape| around_box(mark, shape));
-        let cell = boxes.find(|it| it.rect.encloses(text) && it.rect.size().y <= CELL_HEIGHT_MAX);
-        cell.unwrap_or(Spot { mark, rect: text.grown(GAP - 0.5), radius: Some(5.0) })
+        let is_cell = |it: &(Rect, f32)| {
+            // The ground of a label is no larger than its text.
+            it.0.grown(1.0).encloses(text)
+                && (text.size().y + 1.0..=CELL_HEIGHT_MAX).contains(&it.0.size().y)
+        };
+        match shapes.iter().rev().filter_map(as_box).find(is_cell) {
+            Some((cell, radius)) => self.padded(mark, cell, radius),
+            None => Spot::new(mark, widened(self.named_by(mark, text).grown(GAP - 1.0)), 6.0),
+        }
+    }
+
+    /// A text, with the row or the column of which it is the name.
+    fn named_by(&self, mark: usize, text: Rect) -> Rect {
+        let mut whole = text;
+        for shape in
+            self.shapes_of_figure().filter(|_| self.is_table && self.figure.contains(&mark))
+        {
+            let is_box = as_box(shape).is_some();
+            let Some(cell) = bounds(shape).filter(|_| is_box || is_slot(shape)) else { continue };
+            let off = cell.centre() - text.centre();
+            let is_in_row = is_box && off.y.abs() < 0.5 && off.x > 0.0;
+            let is_in_column = off.x.abs() < 0.5 && off.y > 0.0;
+            if (is_in_row || is_in_column) && cell.size().y > text.size().y + 1.0 {
+                whole = whole.joined(cell);
+            }
+        }
+        whole
     }
 }
 
-fn around_box(mark: usize, shape: &Shape) -> Option<Spot> {
-    let Shape::Box(rect, radius, _) = shape else { return None };
-    // Cells stand closer together than nodes.
-    let gap = if rect.size().y > CELL_HEIGHT_MAX / 2.0 { GAP + 1.0 } else { GAP - 1.0 };
-    Some(Spot { mark, rect: rect.grown(gap), radius: Some(radius + gap) })
+/// Letters need more space beside them than above.
+fn widened(rect: Rect) -> Rect {
+    Rect { left: rect.left - 2.5, right: rect.right + 2.5, ..rect }
 }
 
-/// The space that a shape takes, unless it only divides others.
-fn bounds(shape: &Shape) -> Option<Rect> {
+fn as_box(shape: &Shape) -> Option<(Rect, f32)> {
+    let Shape::Box(rect, radius, _) = shape else { return None };
+    (!is_red_ring(shape)).then_some((*rect, *radius))
+}
+
+pub(super) fn is_red_ring(shape: &Shape) -> bool {
+    matches!(shape, Shape::Box(.., Paint { fill: None, stroke: Some((Colour::Violation, _)), .. }))
+}
+
+/// Whether a shape only divides others.
+fn is_rule(shape: &Shape) -> bool {
+    matches!(shape, Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }))
+}
+
+/// Whether a shape is an empty cell of a grid, or the track of a bar.
+pub(super) fn is_slot(shape: &Shape) -> bool {
+    matches!(shape, Shape::Path(points, paint) if match points[..] {
+        [first, _, _, _, last] => first == last && is_rule(shape),
+        [_, _, _, _] => *paint == Paint::faint(Colour::Quiet),
+        _ => false,
+    })
+}
+
+/// The space that a shape takes.
+pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
     match shape {
         Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
-        Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }) => None,
         Shape::Path(points, _) => {
             points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
         }

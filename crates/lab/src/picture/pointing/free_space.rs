@@ -1,0 +1,134 @@
+//! Finds the place for a box at which it hides least, and its line crosses least.
+
+use super::targets::{Spot, bounds, is_slot};
+use crate::picture::MARGIN;
+use crate::picture::canvas::Canvas;
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Picture, Shape};
+
+/// The free space around a box.
+pub(super) const CLEARANCE: f32 = 3.0;
+/// At so many places across and down a box is tried.
+const PLACES: [u8; 2] = [40, 50];
+/// What it costs, in pixels of distance, to hide a line or an empty cell, to lead the box's own
+/// line over a thing or across another line, and to stand nearer to either than `CROWDED`.
+const HIDING_COST: f32 = 170.0;
+const SLOT_COST: f32 = 110.0;
+const CROSSING_COST: f32 = 190.0;
+const CUTTING_COST: f32 = 45.0;
+const CROWDING_COST: f32 = 14.0;
+const CROWDED: f32 = 11.0;
+/// How much a line counts that only divides.
+const RULE_WEIGHT: f32 = 0.3;
+/// How many lines of a picture are looked at.
+const SEGMENTS_MAX: usize = 800;
+
+/// The line from a box to what it is about, if it has one.
+pub(super) type Leader = Option<[Point; 2]>;
+
+/// What is in the picture already.
+pub(super) struct Obstacles {
+    stage: Rect,
+    /// What a box must not cover.
+    solid: Vec<Rect>,
+    /// Empty cells, in which it would be read as their content.
+    slots: Vec<Rect>,
+    /// The lines, and how much each counts.
+    segments: Vec<([Point; 2], f32)>,
+}
+
+impl Obstacles {
+    pub(super) fn of(canvas: &Canvas, spots: &[Spot]) -> Self {
+        let Picture { marks, size, .. } = &canvas.picture;
+        let (mut solid, mut slots, mut segments) = (canvas.taken.clone(), Vec::new(), Vec::new());
+        let is_large = |rect: &Rect| rect.size().x * rect.size().y > size.x * size.y / 8.0;
+        for spot in spots.iter().filter(|spot| !is_large(&spot.rect)) {
+            // The middle of a line is where its words will stand.
+            solid.push(spot.rect.grown(if spot.radius.is_none() { 12.0 } else { 0.0 }));
+        }
+        for shape in marks.iter().flat_map(|mark| &mark.shapes) {
+            let mut add = |points: &[Point], weight: f32| {
+                segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
+            };
+            let Some(rect) = bounds(shape) else { continue };
+            match shape {
+                _ if is_slot(shape) => slots.push(rect),
+                Shape::Box(_, _, paint)
+                    if is_large(&rect) || (paint.is_faint && rect.size().y > 64.0) =>
+                {
+                    let [one, two, three, four] = rect.corners();
+                    add(&[one, two, three, four, one], paint.stroke.map_or(RULE_WEIGHT, |_| 1.0));
+                }
+                // The head of an arrow is solid.
+                Shape::Path(points, paint)
+                    if paint.fill.is_none() || rect.size().length() > 24.0 =>
+                {
+                    if let Some((colour, _)) = paint.stroke {
+                        add(points, if colour == Colour::Rule { RULE_WEIGHT } else { 1.0 });
+                    }
+                }
+                // What is within a card adds nothing to it.
+                _ if solid.iter().any(|known| known.encloses(rect)) => {}
+                _ => solid.push(rect),
+            }
+        }
+        segments.truncate(SEGMENTS_MAX);
+        Self { stage: Rect::at(Point::default(), *size).grown(-MARGIN), solid, slots, segments }
+    }
+
+    /// The place for a box of this size that costs least, if that is less than `limit`, which then
+    /// becomes its cost. `wish` gives what a place costs in an empty picture, and its line.
+    pub(super) fn best_place(
+        &self,
+        size: Point,
+        limit: &mut f32,
+        wish: &dyn Fn(Rect) -> (f32, Leader),
+    ) -> Option<Rect> {
+        let (spare, mut best) = (self.stage.size() - size, None);
+        for down in (0..=PLACES[1]).filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
+            for across in (0..=PLACES[0]).rev() {
+                let x = self.stage.left + spare.x * f32::from(across) / f32::from(PLACES[0]);
+                let y = self.stage.top + spare.y * f32::from(down) / f32::from(PLACES[1]);
+                let rect = Rect::at(Point::new(x, y), size);
+                let (cost, line) = wish(rect);
+                if cost < *limit
+                    && let Some(more) = self.cost(rect, line)
+                    && cost + more < *limit
+                {
+                    (*limit, best) = (cost + more, Some(rect));
+                }
+            }
+        }
+        best
+    }
+
+    /// What a place costs for what is there; `None` if it is not free.
+    fn cost(&self, rect: Rect, line: Leader) -> Option<f32> {
+        // The line may enter the side of a card, to reach its row.
+        let line = line.map(|[from, to]| [from, to + (from - to).unit() * 6.0]);
+        let mut cost = 0.0;
+        for solid in &self.solid {
+            let gap = solid.gap_to(rect);
+            if gap < CLEARANCE {
+                return None;
+            }
+            cost += if gap < CROWDED { CROWDING_COST } else { 0.0 };
+            if line.is_some_and(|[from, to]| solid.is_crossed(from, to)) {
+                cost += CROSSING_COST;
+            }
+        }
+        let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
+        let parts = |line, [one, other]: [Point; 2]| side(line, one) * side(line, other) < 0.0;
+        let (close, near, mut lines) = (rect.grown(CLEARANCE), rect.grown(CROWDED), 0.0);
+        for &(ends @ [from, to], weight) in &self.segments {
+            if near.is_crossed(from, to) {
+                lines += weight * if close.is_crossed(from, to) { HIDING_COST } else { CROWDED };
+            }
+            if line.is_some_and(|line| parts(line, ends) && parts(ends, line)) {
+                lines += weight * CUTTING_COST;
+            }
+        }
+        let is_in_slot = self.slots.iter().any(|slot| slot.gap_to(rect) < CLEARANCE);
+        Some(cost + lines + if is_in_slot { SLOT_COST } else { 0.0 })
+    }
+}
