@@ -163,13 +163,22 @@ pub struct LaneEvent {
     pub words: Option<Phrase>,
     /// Cells side by side, such as the entries of a vector clock.
     pub stamp: Vec<Cell>,
+    /// Whether its dot has a cross, as for a message that is refused or ignored.
+    pub is_refusal: bool,
 }
 
 impl LaneEvent {
     /// A dot with these words.
     #[must_use]
     pub fn new(node: NodeId, time: Time, words: Option<Phrase>, tint: Tint) -> Self {
-        Self { node, time, tint, words, stamp: Vec::new() }
+        Self { node, time, tint, words, stamp: Vec::new(), is_refusal: false }
+    }
+
+    /// The same with a cross in its dot.
+    #[must_use]
+    pub fn refusal(mut self) -> Self {
+        self.is_refusal = true;
+        self
     }
 }
 

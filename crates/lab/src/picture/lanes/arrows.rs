@@ -1,16 +1,18 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
-use super::events::DOT_RADIUS;
+use super::arrow_bows::keep_apart;
+use super::arrow_lines::CROSS;
 use super::{ARROWS_MAX, Diagram, faults, latest, periods, shows_kind, step};
 use crate::base::scene::{MessageState, SceneMessage};
 use crate::catalogue::words::word;
 use crate::picture::canvas::Canvas;
 use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::message_words::{of_sending, words_and_colour};
-use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::shapes::{Colour, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{Arrow, ArrowEnd};
+use crate::scenario::story::pointer::{Part, Target};
 use faultline_kernel::illustration::{LaneArrow, Lanes};
 use faultline_kernel::{ExchangeRole, MessageKind, NodeId, Time};
 use faultline_sim::FlightView;
@@ -23,8 +25,12 @@ const SHORT_OF_LANE: f32 = 26.0;
 const HELD_AT: f32 = 0.6;
 /// With more messages in flight than these, all are dots.
 const WORDED_MAX: usize = 40;
-/// The widths of arrows, each with the most arrows that are drawn so wide.
-const WIDTHS: [(usize, f32); 3] = [(16, 2.2), (40, 1.7), (usize::MAX, 1.3)];
+/// At a step, an arrow in flight reaches at least this share of the way into the future.
+const AHEAD_MIN: f32 = 0.4;
+/// How much of an arrow that was sent before the left edge must be in sight, unless a step means it.
+const IN_SIGHT_MIN: f32 = 110.0;
+/// Of how many straight lines a bowed arrow consists.
+const BOW_LINES: u8 = 10;
 
 /// An arrow in its place.
 pub(super) struct Way<'a> {
@@ -36,6 +42,13 @@ pub(super) struct Way<'a> {
     /// The kind of its message. What clients ask and are told has none.
     pub(super) kind: Option<&'a MessageKind>,
     pub(super) state: State<'a>,
+    /// How far its middle is beside the straight line.
+    pub(super) bow: f32,
+    /// Whether it was sent before the left edge, where it begins on the lane of its sender.
+    pub(super) is_cut_off: bool,
+    /// Whether the step points at it, and whether it had ended at the step before.
+    pub(super) is_pointed: bool,
+    pub(super) is_old: bool,
 }
 
 pub(super) enum State<'a> {
@@ -44,11 +57,12 @@ pub(super) enum State<'a> {
         has_own_words: bool,
     },
     Lost,
-    /// It has come this share of its way. Without an arrow it is a dot on a faint line.
+    /// It has come as far as the line "now". Without an arrow it is a dot on a faint line.
     Flying {
         message: &'a SceneMessage,
-        share: f32,
+        now: f32,
         has_arrow: bool,
+        has_dot: bool,
         subject: Subject,
     },
 }
@@ -56,19 +70,102 @@ pub(super) enum State<'a> {
 impl<'a> Way<'a> {
     /// An arrow without words.
     pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
-        Self { link, ends, colour, words: Vec::new(), kind: None, state }
+        let (is_cut_off, is_pointed, is_old) = (false, false, false);
+        let (words, kind, bow) = (Vec::new(), None, 0.0);
+        Self { link, ends, colour, words, kind, state, bow, is_cut_off, is_pointed, is_old }
     }
 
-    /// The middle of its head.
+    pub(super) fn length(&self) -> f32 {
+        (self.ends[1] - self.ends[0]).length().max(1.0)
+    }
+
+    /// Its point at a share of its way.
+    pub(super) fn at(&self, share: f32) -> Point {
+        let [start, end] = self.ends;
+        let aside = self.bow * 4.0 * share * (1.0 - share) / self.length();
+        start.towards(end, share) + (end - start).turned() * aside
+    }
+
+    fn lines_between(&self, [from, to]: [f32; 2]) -> impl Iterator<Item = [Point; 2]> {
+        let count = if self.bow == 0.0 { 1 } else { BOW_LINES };
+        let at = move |step: u8| self.at(from + (to - from) * f32::from(step) / f32::from(count));
+        (0..count).map(move |step| [at(step), at(step + 1)])
+    }
+
+    /// The straight lines of which it consists.
+    pub(super) fn lines(&self) -> impl Iterator<Item = [Point; 2]> {
+        self.lines_between([0.0, 1.0])
+    }
+
+    /// Its path between two shares of its way.
+    pub(super) fn points(&self, shares: [f32; 2]) -> Vec<Point> {
+        self.lines_between(shares).map(|line| line[0]).chain([self.at(shares[1])]).collect()
+    }
+
+    pub(super) fn crosses(&self, rect: Rect) -> bool {
+        rect.grown(self.bow.abs()).is_crossed(self.ends[0], self.ends[1])
+            && (self.bow == 0.0 || self.lines().any(|[from, to]| rect.is_crossed(from, to)))
+    }
+
+    /// How many lanes of others it has passed at a share of its way.
+    pub(super) fn lanes_passed(&self, diagram: &Diagram<'_>, share: f32) -> usize {
+        let (from, to) = (self.ends[0].y, self.at(share).y);
+        let between = from.min(to) + 2.0..from.max(to) - 2.0;
+        diagram.rows.lines().filter(|y| between.contains(y)).count()
+    }
+
+    /// The share of its way that its message has come.
+    pub(super) fn share_come(&self) -> f32 {
+        let State::Flying { now, .. } = self.state else { return 1.0 };
+        let halve = |share: f32, step: u8| {
+            share + (1.0 / f32::from(4_u16 << step)).copysign(now - self.at(share).x)
+        };
+        (0..11).fold(0.5, halve)
+    }
+
+    /// Its head or its cross.
     pub(super) fn head(&self) -> Rect {
-        let [start, tip] = self.ends;
-        Rect::around(tip + (start - tip).unit() * 7.0, Point::new(2.0, 2.0))
+        match self.state {
+            State::Lost => Rect::around(self.ends[1], Point::default()).grown(CROSS),
+            _ => Rect::around(self.at(1.0 - 7.0 / self.length()), Point::new(6.0, 6.0)),
+        }
     }
 
-    /// Whether the step points at it.
-    pub(super) fn is_pointed(&self, run: &ViewOfRun<'_>) -> bool {
-        let Subject::Link(from, to) = self.link else { return false };
-        step::points_at(run, [from, to], self.words.first().map_or("", String::as_str))
+    /// Whether its message is a dot. At a step, when nothing moves, an arrow needs none.
+    pub(super) fn has_dot(&self) -> bool {
+        matches!(self.state, State::Flying { has_dot: true, .. })
+    }
+
+    /// Its message if that is in flight, or else its link.
+    pub(super) fn subject(&self) -> Subject {
+        if let State::Flying { subject, .. } = self.state { subject } else { self.link }
+    }
+
+    /// Begins a mark of it, which recedes if it is old.
+    pub(super) fn begin(&self, canvas: &mut Canvas, subject: Subject) {
+        canvas.begin(subject);
+        if let Some(mark) = canvas.picture.marks.last_mut() {
+            mark.is_dimmed = self.is_old;
+        }
+    }
+
+    /// Those of its words by which a target names it.
+    pub(super) fn words_named_by(&self, (part, text): Target<'_>) -> Option<&String> {
+        let text = text?.replace('\u{a0}', " ");
+        let is_on_link = matches!(self.subject(), Subject::Link(..) | Subject::Client(_));
+        self.words.iter().find(|words| {
+            let words = words.replace('\u{a0}', " ");
+            match (part, self.link) {
+                (Part::Way(ends), Subject::Link(from, to)) => {
+                    joins(ends, [from, to]) && words.contains(&text)
+                }
+                (Part::Figure(Some(node)), Subject::Link(from, _)) => {
+                    is_on_link && node == from && words == text
+                }
+                (Part::Figure(None), _) => is_on_link && words == text,
+                _ => false,
+            }
+        })
     }
 
     pub(super) fn is_routine(&self) -> bool {
@@ -78,6 +175,10 @@ impl<'a> Way<'a> {
     pub(super) fn is_request(&self) -> bool {
         self.kind.is_some_and(|kind| kind.exchange_role == ExchangeRole::Request)
     }
+}
+
+fn joins(ends: [Option<NodeId>; 2], [from, to]: [NodeId; 2]) -> bool {
+    ends[0].is_none_or(|end| end == from) && ends[1].is_none_or(|end| end == to)
 }
 
 /// What the protocol says of a message.
@@ -119,12 +220,52 @@ pub(super) fn past_words(run: &ViewOfRun<'_>, lanes: &Lanes, arrow: &Arrow) -> S
     words.unwrap_or_else(|| kind_words(run, arrow))
 }
 
-/// The arrows that are in sight: the past ones, and then those in flight.
-pub(super) fn of<'a>(diagram: &Diagram<'a>) -> Vec<Way<'a>> {
+/// The arrows that are in sight: the past ones, those in flight, and then these of clients.
+pub(super) fn of<'a>(
+    diagram: &Diagram<'a>,
+    of_clients: impl Iterator<Item = Way<'a>>,
+) -> Vec<Way<'a>> {
     let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
     let flights = diagram.run.play.messages();
-    past.chain(messages.filter_map(|message| flying(diagram, message, &flights))).collect()
+    let flying = messages.filter_map(|message| flying(diagram, message, &flights));
+    let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
+    mark_step(diagram, &mut ways);
+    let left = diagram.rows.area.left;
+    ways.retain(|way| {
+        let is_meant = way.is_pointed || matches!(way.state, State::Flying { .. });
+        !way.is_cut_off || is_meant || (!way.is_old && way.ends[1].x > left + IN_SIGHT_MIN)
+    });
+    keep_apart(diagram, &mut ways);
+    ways
+}
+
+/// Finds the arrows that the step points at, and if any is new, those of the steps before it.
+fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
+    let Some((story, pointer)) = diagram.run.direction.and_then(|it| Some((it, it.pointer?)))
+    else {
+        return;
+    };
+    let mut later = Vec::new();
+    for way in ways.iter_mut().rev() {
+        let is_latest = !later.contains(&way.link);
+        later.extend(is_latest.then_some(way.link));
+        way.is_pointed = pointer.targets().any(|target| match (target, way.link) {
+            ((Part::Way(ends), None), Subject::Link(from, to)) => {
+                is_latest && joins(ends, [from, to])
+            }
+            _ => way.words_named_by(target).is_some(),
+        });
+    }
+    let mut steps = story.scenario.steps.iter().rev();
+    let Some(before) = steps.find(|it| it.at_us < diagram.now) else { return };
+    let is_old = |way: &Way<'_>| {
+        let is_flying = matches!(way.state, State::Flying { .. });
+        !is_flying && !way.is_pointed && way.ends[1].x <= diagram.axis.x(before.at_us)
+    };
+    if !ways.iter().all(|way| is_old(way) || way.is_routine()) {
+        ways.iter_mut().for_each(|way| way.is_old = is_old(way));
+    }
 }
 
 /// How far ahead a message arrives, from 0 to 1. It grows with the time that is left, and not with
@@ -142,12 +283,12 @@ fn anchor(diagram: &Diagram<'_>, node: NodeId, time: Time, peer: NodeId) -> Opti
     Some(point + Point::new(0.0, side * periods::reach(diagram, node, time)))
 }
 
-/// The part of a line that is right of the left edge.
-fn clipped(diagram: &Diagram<'_>, start: Point, end: Point) -> Option<[Point; 2]> {
+/// An arrow that begins no further left than the lanes do, if it ends in sight.
+fn in_sight<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Option<Way<'a>> {
     let left = diagram.rows.area.left;
-    let hidden = ((left - start.x) / (end.x - start.x).max(0.001)).max(0.0);
-    let start = start.towards(end, hidden);
-    (end.x > left + 4.0).then_some([start, end])
+    way.is_cut_off = way.ends[0].x < left;
+    way.ends[0].x = way.ends[0].x.max(left);
+    (way.ends[1].x > left + 4.0).then_some(way)
 }
 
 /// Where a message was lost: at the wall of a partition, before its receiver, or between two lanes.
@@ -157,8 +298,8 @@ fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Opti
     let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
     let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
     let way = match faults::wall_between(diagram, time, [arrow.from, arrow.to]) {
-        Some(wall) => (wall - start).abs() - 7.0,
-        None if share > 0.9 => whole - periods::half_height(diagram) - 3.0,
+        Some(wall) => (wall - start).abs() - CROSS - 4.0,
+        None if share > 0.9 => whole - periods::half_height(diagram) - CROSS,
         None => ((whole * share / rows.pitch).floor() + 0.5) * rows.pitch,
     };
     Some(Point::new(aim.x, start + way * side))
@@ -171,13 +312,15 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
         ArrowEnd::UnderWay(_) => return None,
         ArrowEnd::Arrived(time) => {
             let end = anchor(diagram, arrow.to, time, arrow.from)?;
-            let has_dot = diagram.events.iter().any(|it| it.node == arrow.to && it.time == time);
-            let is_bare = has_dot && periods::reach(diagram, arrow.to, time) < DOT_RADIUS;
-            end + (start - end).unit() * if is_bare { DOT_RADIUS } else { 1.0 }
+            let dots = diagram.events.iter().filter(|it| it.node == arrow.to && it.time == time);
+            let reach = periods::reach(diagram, arrow.to, time);
+            end + (start - end).unit() * dots.map(|it| it.radius() - reach).fold(1.0, f32::max)
         }
         ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
     };
-    let ends = clipped(diagram, start, end)?;
+    if end.x <= diagram.rows.area.left {
+        return None;
+    }
     let own = described(run, lanes, arrow);
     let (said, colour) = of_sending(run, arrow.event).unzip();
     // Ink is left to the messages in flight, so that the present stands out.
@@ -191,7 +334,8 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
         _ => State::Arrived { has_own_words: own.is_some() },
     };
     let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
-    Some(Way { link, ends, colour, words, kind: Some(arrow.kind), state })
+    let way = Way::new(link, [start, end], colour, state);
+    in_sight(diagram, Way { words, kind: Some(arrow.kind), ..way })
 }
 
 fn flying<'a>(
@@ -217,12 +361,11 @@ fn flying<'a>(
         true => 1.0 - message.progress * HELD_AT,
         false => share_ahead(diagram, flights.iter().find(|it| it.name == name)?),
     };
+    let reach = if run.is_pointed_at() { AHEAD_MIN + (1.0 - AHEAD_MIN) * reach } else { reach };
     let start = anchor(diagram, name.from, name.sent_us, name.to)?;
     let present = diagram.at(name.to, diagram.now)?;
     let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * reach;
     let short = (diagram.rows.pitch / 4.0).min(SHORT_OF_LANE).copysign(start.y - present.y) * reach;
-    let [start, end] = clipped(diagram, start, present + Point::new(ahead, short))?;
-    let share = (present.x - start.x) / (end.x - start.x).max(0.001);
     let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
     let (words, colour) = match is_worded {
         true => words_and_colour(run, message),
@@ -234,67 +377,9 @@ fn flying<'a>(
     // Beside a graph, the message itself is there.
     let link = Subject::Link(name.from, name.to);
     let subject = if diagram.is_alone { Subject::Message(name) } else { link };
-    let state = State::Flying { message, share, has_arrow, subject };
-    let (colour, words) = (own.unwrap_or(colour), words.into_iter().collect());
-    Some(Way { link, ends: [start, end], colour, words, kind: Some(message.kind), state })
-}
-
-/// A line whose head grows with its width.
-fn draw_arrow(canvas: &mut Canvas, [start, tip]: [Point; 2], colour: Colour, paint: Paint) {
-    let (back, width) = ((start - tip).unit(), paint.stroke.map_or(1.0, |it| it.1));
-    let length = 6.0 + 2.8 * width;
-    let (base, wing) = (tip + back * length, back.turned() * length * 0.42);
-    canvas.path([start, tip + back * (length / 2.0)], paint);
-    canvas.path([tip, base + wing, base - wing], Paint::area(colour));
-}
-
-/// The latest arrows come first: a step that points at a link means the first of its marks.
-pub(super) fn draw_ways(canvas: &mut Canvas, ways: &[Way<'_>]) {
-    let news = ways.iter().filter(|way| !way.is_routine()).count();
-    let wide = WIDTHS.iter().find(|it| news <= it.0).map_or(1.0, |it| it.1);
-    let thin = if ways.len() <= WIDTHS[0].0 { 1.7 } else { 1.2 };
-    for way @ &Way { link, ends: ends @ [start, end], colour, ref state, .. } in ways.iter().rev() {
-        let is_quiet = way.is_routine() || colour == Colour::Quiet;
-        let line = Paint::line(colour, if is_quiet { thin } else { wide });
-        match state {
-            State::Arrived { .. } => {
-                canvas.begin(link);
-                draw_arrow(canvas, ends, colour, line);
-            }
-            State::Lost => {
-                canvas.begin(link);
-                canvas.path(ends, line.dashed_if(true));
-                for arm in [Point::new(5.0, 5.0), Point::new(5.0, -5.0)] {
-                    canvas.path([end - arm, end + arm], Paint::line(Colour::Warning, 2.8));
-                }
-            }
-            State::Flying { share, has_arrow: true, subject, .. } => {
-                let here = start.towards(end, *share);
-                canvas.begin(link);
-                canvas.path([start, here], line);
-                if (end - here).length() > 14.0 {
-                    canvas.begin(*subject);
-                    draw_arrow(
-                        canvas,
-                        [here, end],
-                        colour,
-                        Paint::line(colour, 1.3).dashed_if(true),
-                    );
-                }
-            }
-            State::Flying { .. } => {
-                canvas.begin(link);
-                canvas.path(ends, Paint::line(Colour::Rule, 1.0));
-            }
-        }
-    }
-}
-
-pub(super) fn draw_dots(canvas: &mut Canvas, ways: &[Way<'_>]) {
-    for Way { ends: [start, end], colour, state, .. } in ways {
-        if let State::Flying { share, subject, .. } = state {
-            canvas.begin(*subject);
-            canvas.disc(start.towards(*end, *share), 3.5, Paint::area(*colour));
-        }
-    }
+    let has_dot = !(has_arrow && run.is_pointed_at());
+    let state = State::Flying { message, now: present.x, has_arrow, has_dot, subject };
+    let ends = [start, present + Point::new(ahead, short)];
+    let way = Way::new(link, ends, own.unwrap_or(colour), state);
+    in_sight(diagram, Way { words: words.into_iter().collect(), kind: Some(message.kind), ..way })
 }

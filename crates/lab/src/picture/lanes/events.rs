@@ -6,7 +6,7 @@ use crate::catalogue::words::plain;
 use crate::picture::canvas::{Align, Canvas};
 use crate::picture::cells::{CELL_HEIGHT, SmallBox};
 use crate::picture::font::Font;
-use crate::picture::geometry::{Point, Rect};
+use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use crate::run::space_time::{ArrowEnd, EventMark, SpaceTime};
@@ -19,7 +19,12 @@ pub(super) const DOT_RADIUS: f32 = 6.0;
 pub(super) const RING_RADIUS: f32 = 9.0;
 const CRASH_RADIUS: f32 = 9.5;
 /// How far words may stand to the side of their dot, in their own widths.
-const SHIFTS: [f32; 5] = [0.0, -0.25, 0.25, -0.5, 0.5];
+const SHIFTS: [f32; 9] = [0.0, -0.2, 0.2, -0.38, 0.38, -0.52, 0.52, -0.68, 0.68];
+/// What it costs if an arrow crosses a label, and what a place costs that is further from the dot,
+/// or on the lane.
+const CROSSED: f32 = 10.0;
+const FURTHER: f32 = 7.0;
+const ON_LANE: f32 = 24.0;
 
 /// An event in words and colours.
 #[derive(Clone)]
@@ -31,6 +36,7 @@ pub(super) struct Event {
     colour: Colour,
     font: Font,
     is_crash: bool,
+    is_refusal: bool,
 }
 
 impl Event {
@@ -39,8 +45,8 @@ impl Event {
         self.size(true).x
     }
 
-    fn radius(&self) -> f32 {
-        if self.is_crash { CRASH_RADIUS } else { DOT_RADIUS }
+    pub(super) fn radius(&self) -> f32 {
+        if self.is_crash || self.is_refusal { CRASH_RADIUS } else { DOT_RADIUS }
     }
 
     fn parts(&self) -> [Point; 2] {
@@ -72,6 +78,7 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Ev
         colour: colour_of(event.tint).unwrap_or(Colour::Ink),
         font: Font::SMALL_BOLD,
         is_crash: false,
+        is_refusal: event.is_refusal,
     };
     let crash = |mark: &EventMark| Event {
         node: mark.node,
@@ -81,6 +88,7 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Ev
         colour: Colour::Warning,
         font: Font::SMALL_BOLD,
         is_crash: true,
+        is_refusal: false,
     };
     let crashes = past.marks.iter().rev().filter(|mark| mark.is_crash).take(EVENTS_MAX).map(crash);
     let all: Vec<Event> =
@@ -102,6 +110,11 @@ pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         canvas.disc(point, event.radius(), paint);
         if event.is_crash {
             canvas.sign(point, 15.0, icondata_lu::LuX.data, Colour::Paper);
+        } else if event.is_refusal {
+            canvas.disc(point, CRASH_RADIUS - 1.0, Paint::outline(event.colour, 1.4));
+            for arm in [Point::new(3.8, 3.8), Point::new(3.8, -3.8)] {
+                canvas.path([point - arm, point + arm], Paint::line(event.colour, 2.6));
+            }
         }
         canvas.taken.push(Rect::around(point, Point::default()).grown(event.radius()));
     }
@@ -133,47 +146,71 @@ fn quiet_side(diagram: &Diagram<'_>, event: &Event, y: f32) -> f32 {
     (sides.sum::<f32>() + outwards).signum()
 }
 
-/// The stamps and words, those of the latest events first.
-pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
-    for (event, point) in in_sight(diagram).rev().filter(|it| it.0.width() > 0.0) {
-        let event = &Event { font, ..event.clone() };
-        let side = quiet_side(diagram, event, point.y);
-        let reach = periods::reach(diagram, event.node, event.time);
-        let near = reach.max(event.radius()).max(8.0) + 2.5;
-        let place = |(distance, is_stacked): (f32, bool)| {
+/// The places that a label may have, each with whether it is stacked, and with its cost.
+fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, f32)> {
+    let quiet = quiet_side(diagram, event, dot.y);
+    let reach = periods::reach(diagram, event.node, event.time);
+    let near = reach.max(event.radius()).max(8.0) + 3.5;
+    let mut places = Vec::new();
+    for (distance, cost) in [(near, 0.0), (near + event.font.size + 9.0, FURTHER)] {
+        for (is_stacked, cost) in [(true, cost), (false, cost + 2.5)] {
             let size = event.size(is_stacked);
             // Nearer to another lane, they would seem to belong there.
-            let is_near = distance + size.y / 2.0 <= (diagram.rows.pitch * 0.55).max(22.0);
-            let centres = [side, -side].into_iter().filter(|_| is_near).flat_map(|side| {
-                SHIFTS.map(|it| point + Point::new(it * size.x, side * (distance + size.y / 2.0)))
-            });
-            Some((diagram.place(canvas, size, centres)?, is_stacked))
-        };
-        let tiers = [near, near + event.font.size + 9.0].map(|it| [(it, true), (it, false)]);
-        let on_lane = || {
-            let size = event.size(false);
-            let beside = [1.0, -1.0].map(|it| point + Point::new(it * (size.x / 2.0 + 12.0), 0.0));
-            Some((diagram.place(canvas, size, beside)?, false))
-        };
-        match tiers.into_iter().flatten().find_map(place).or_else(on_lane) {
-            Some((rect, is_stacked)) => draw_label(canvas, event, point, rect, is_stacked),
+            if distance + size.y / 2.0 > (diagram.rows.pitch * 0.55).max(23.0) {
+                continue;
+            }
+            for (side, cost) in [(quiet, cost), (-quiet, cost + 1.0)] {
+                places.extend(SHIFTS.map(|shift| {
+                    let off = Point::new(shift * size.x, side * (distance + size.y / 2.0));
+                    (Rect::around(dot + off, size), is_stacked, cost + 10.0 * shift * shift)
+                }));
+            }
+        }
+    }
+    let size = event.size(false);
+    let beside = |side: f32| Rect::around(dot + Point::new(side * (size.x / 2.0 + 12.0), 0.0), size);
+    places.extend([1.0, -1.0].map(|side| (beside(side), false, ON_LANE)));
+    places
+}
+
+/// The stamps and words, those of the latest events first, each where the fewest arrows are.
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
+    let area = diagram.rows.area;
+    for (event, point) in in_sight(diagram).rev().filter(|it| it.0.width() > 0.0) {
+        let (event, mut best) = (&Event { font, ..event.clone() }, None);
+        for (rect, is_stacked, cost) in places(diagram, event, point) {
+            let rect = rect.moved_into(area);
+            let is_better = |cost| best.is_none_or(|(best, _, _)| cost < best);
+            if is_better(cost) && rect.size().x <= area.size().x && canvas.is_free(rect) {
+                let parts = parts_in(event, point, rect, is_stacked);
+                let parts = parts.iter().filter(|it| it.size().x > 0.0);
+                let crossings: usize = parts.map(|it| diagram.crossings(*it)).sum();
+                let cost = cost + CROSSED * float(crossings);
+                best = if is_better(cost) { Some((cost, rect, is_stacked)) } else { best };
+            }
+        }
+        match best {
+            Some((_, rect, is_stacked)) => draw_label(canvas, event, point, rect, is_stacked),
             // Words that are about to leave the picture may go a little earlier.
-            None if point.x < diagram.rows.area.left + event.width() => {}
+            None if point.x < area.left + event.width() => {}
             None => canvas.picture.left_out.push(super::table::event_words(event)),
         }
     }
 }
 
-/// The stamp is next to the dot, and the words beyond it.
-fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_stacked: bool) {
-    let ([stamp, words], centre) = (event.parts(), rect.centre());
-    let [to_stamp, to_words] = [stamp, words].map(|part| (rect.size() - part) * 0.5);
-    let [stamp_at, words_at] = if is_stacked {
-        let outwards = Point::new(0.0, (centre.y - dot.y).signum());
-        [centre - outwards * to_stamp.y, centre + outwards * to_words.y]
-    } else {
-        [centre + Point::new(to_stamp.x, 0.0), centre - Point::new(to_words.x, 0.0)]
+/// Where the stamp and the words of a label are. The stamp is next to the dot.
+fn parts_in(event: &Event, dot: Point, rect: Rect, is_stacked: bool) -> [Rect; 2] {
+    let [stamp, words] = event.parts();
+    let (centre, away) = (rect.centre(), rect.centre() - dot);
+    let [stamp_at, words_at] = match is_stacked {
+        true => [dot, centre + Point::new(0.0, rect.size().y.copysign(away.y))],
+        false => [-1.0, 1.0].map(|it| centre + Point::new(it * rect.size().x.copysign(away.x - 1.0), 0.0)),
     };
+    [Rect::around(stamp_at, stamp), Rect::around(words_at, words)].map(|it| it.moved_into(rect))
+}
+
+fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_stacked: bool) {
+    let [stamp, words] = parts_in(event, dot, rect, is_stacked);
     canvas.begin(Subject::InFigure(event.node));
     let edge = rect.grown(-4.0).nearest_to(dot);
     let start = dot + (edge - dot).unit() * event.radius();
@@ -184,12 +221,12 @@ fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_sta
         colour => (Colour::Paper, colour),
     };
     canvas.boxed(rect, 4.0, Paint::area(ground));
-    let mut corner = stamp_at - stamp * 0.5;
+    let mut corner = stamp.corners()[0];
     for cell in &event.stamp {
         let rect = Rect::at(corner, cell.size());
         cell.draw(canvas, rect);
         corner.x = rect.right + 1.0;
     }
-    canvas.text(words_at, Align::Middle, &event.words, event.font, ink);
+    canvas.text(words.centre(), Align::Middle, &event.words, event.font, ink);
     canvas.taken.push(rect);
 }

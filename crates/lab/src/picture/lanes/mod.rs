@@ -2,8 +2,11 @@
 //! ordering of events", 1978). Right of the line "now" are the messages in flight and the clients.
 //!
 //! All lines and areas are drawn first. Then the texts take the free places, the most important
-//! ones first.
+//! ones first. The arrows lie on top of all but their own words.
 
+mod arrow_bows;
+mod arrow_lines;
+mod arrow_places;
 mod arrow_words;
 mod arrows;
 mod aside;
@@ -38,11 +41,14 @@ use faultline_kernel::{MessageKind, NodeId, Time};
 use faultline_sim::MarkLevel;
 use periods::{DrawnBar, Period};
 use rows::Rows;
+use std::cell::OnceCell;
 
 /// How many events of the log are read, and how many things of each kind are drawn: the latest.
 const LOOKBACK: u32 = 3_000;
 const ARROWS_MAX: usize = 160;
 const EVENTS_MAX: usize = 60;
+/// A place that more arrows cross is no worse.
+const CROSSINGS_MAX: usize = 4;
 /// The height of the title, of the line for the words of bands, and of the axis.
 const BAND: f32 = 18.0;
 /// The least distance between lanes, and the one that arrows need beside a graph.
@@ -170,6 +176,8 @@ struct Diagram<'a> {
     bars: Vec<Period>,
     bands: Vec<Period>,
     operations: Vec<Operation>,
+    /// The straight lines of the arrows, once these have their places.
+    lines: OnceCell<Vec<[Point; 2]>>,
     /// Whether it is the whole stage.
     is_alone: bool,
 }
@@ -208,7 +216,7 @@ impl<'a> Diagram<'a> {
             None if has_arrows => Axis::elastic(&knots, now, latency, ends),
             window => Axis::linear(&knots, now, window, latency, ends),
         };
-        Self { run, lanes, rows, axis, from, now, past, events, bars, bands, operations, is_alone }
+        Self { run, lanes, rows, axis, from, now, past, events, bars, bands, operations, lines: OnceCell::new(), is_alone }
     }
 
     fn draw(&self, canvas: &mut Canvas) {
@@ -217,20 +225,22 @@ impl<'a> Diagram<'a> {
         faults::draw_partitions(canvas, self);
         axis::draw(canvas, self);
         faults::draw_lines(canvas, self);
-        let (mut arrows, operations) = (arrows::of(self), clients::in_sight(self));
-        arrows.extend(operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
-        arrows::draw_ways(canvas, &arrows);
+        let operations = clients::in_sight(self);
+        let arrows = arrows::of(self, operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
+        self.lines.get_or_init(|| arrows.iter().flat_map(Way::lines).collect());
         let mut bars = periods::draw_bars(canvas, self);
         bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
         periods::draw_cut(canvas, self);
+        let first_upper = canvas.picture.marks.len();
         faults::draw_cut_links(canvas, self);
-        arrows::draw_dots(canvas, &arrows);
+        arrow_lines::draw_dots(canvas, &arrows);
         events::draw_dots(canvas, self);
+        let upper = first_upper..canvas.picture.marks.len();
         let too_short = periods::write_in_bars(canvas, self, &bars);
         self.write_states(canvas, &too_short, &arrows);
-        arrow_words::write_flying(canvas, self, &arrows);
+        arrow_lines::draw(canvas, self, &arrows, upper);
         faults::write(canvas, self, &arrows);
-        arrow_words::write_past(canvas, self, &arrows);
+        arrow_words::write(canvas, self, &arrows);
     }
 
     /// The words of events, short bars and bands. If one of them has no space, they may hide the
@@ -271,7 +281,14 @@ impl<'a> Diagram<'a> {
         (right > self.rows.area.left).then(|| [left.max(self.rows.area.left), right.max(left)])
     }
 
-    /// The first free place around one of these points, moved into the area.
+    /// How many arrows pass through a place or touch it.
+    fn crossings(&self, rect: Rect) -> usize {
+        let (lines, rect) = (self.lines.get().into_iter().flatten(), rect.grown(2.0));
+        lines.filter(|[from, to]| rect.is_crossed(*from, *to)).take(CROSSINGS_MAX).count()
+    }
+
+    /// The first of the free places around these points that the fewest arrows cross, moved into
+    /// the area.
     fn place(
         &self,
         canvas: &Canvas,
@@ -279,8 +296,9 @@ impl<'a> Diagram<'a> {
         centres: impl IntoIterator<Item = Point>,
     ) -> Option<Rect> {
         let area = self.rows.area;
-        let mut places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
-        places.find(|rect| size.x <= area.size().x && canvas.is_free(*rect))
+        let places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
+        let free = places.filter(|rect| size.x <= area.size().x && canvas.is_free(*rect));
+        free.min_by_key(|rect| self.crossings(*rect))
     }
 }
 

@@ -1,0 +1,76 @@
+//! The arrows of lanes: on top, apart, with their words clear of heads, and pale when they are old.
+
+use crate::library::pictures::{go_to, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::Scenario;
+use faultline_lab::picture::{Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use serde_json::json;
+
+/// Posts of n1 at 20 ms and of n3 at 120 ms, at a step at this time; an earlier step lies between.
+fn two_posts(time_us: u64) -> Option<Picture> {
+    faultline_lab::words::id(&["clocks", "title"])?;
+    let post = |at_us: u64, node: &str, post: &str| {
+        json!({ "at_us": at_us, "do": "request", "node": node, "request": { "post": post } })
+    };
+    let step = |at_us: u64| json!({ "at_us": at_us, "text": "Look.", "point": { "on": ["n2"] } });
+    let scenario = json!({
+        "format": 1, "protocol": "clocks", "version": 2, "seed": 1,
+        "inputs": [post(20_000, "n1", "Hi"), post(120_000, "n3", "Bye")],
+        "steps": [step(100_000), step(time_us)],
+    });
+    let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
+    session.tell_story();
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(Point::new(900.0, 520.0)))
+}
+
+/// The tip of the head of an arrow.
+fn tip(mark: &Mark) -> Option<Point> {
+    let is_arrow = matches!(mark.subject, Subject::Link(..) | Subject::Message(_));
+    mark.shapes.iter().filter(|_| is_arrow).find_map(|shape| match shape {
+        Shape::Path(points, Paint { fill: Some(_), .. }) => Some(points[0]),
+        _ => None,
+    })
+}
+
+fn words(mark: &Mark) -> impl Iterator<Item = Rect> {
+    mark.shapes.iter().filter_map(|shape| match shape {
+        Shape::Text(rect, ..) => Some(*rect),
+        _ => None,
+    })
+}
+
+#[test]
+fn arrows_lie_on_the_labels_of_events_and_no_words_on_a_head() {
+    let Some(picture) = two_posts(200_000) else { return };
+    let is_label = |it: &Mark| matches!(it.subject, Subject::InFigure(_)) && words(it).count() > 0;
+    let last_label = picture.marks.iter().rposition(is_label).expect("posts have labels");
+    assert!(picture.marks[..last_label].iter().all(|it| tip(it).is_none()));
+    let tips: Vec<Point> = picture.marks.iter().filter_map(tip).collect();
+    assert!(tips.len() >= 2);
+    for rect in picture.marks.iter().flat_map(words) {
+        assert!(tips.iter().all(|tip| rect.nearest_to(*tip) != *tip), "{rect:?}");
+    }
+}
+
+#[test]
+fn the_arrows_of_an_earlier_step_recede() {
+    let Some(picture) = two_posts(200_000) else { return };
+    let arrows: Vec<&Mark> = picture.marks.iter().filter(|it| tip(it).is_some()).collect();
+    assert!(arrows.iter().any(|it| it.is_dimmed) && arrows.iter().any(|it| !it.is_dimmed));
+    for arrow in arrows {
+        assert_eq!(arrow.is_dimmed, matches!(arrow.subject, Subject::Link(NodeId(0), _)));
+    }
+}
+
+#[test]
+fn a_fan_in_flight_is_solid_and_then_dashed_and_has_at_most_one_pill() {
+    let Some(picture) = two_posts(121_000) else { return };
+    let is_message = |it: Subject| matches!(it, Subject::Message(_));
+    let arrows = picture.marks.iter().filter(|it| is_message(it.subject) && tip(it).is_some());
+    let is_dashed = |it: &Shape| matches!(it, Shape::Path(_, Paint { is_dashed: true, .. }));
+    let forms = arrows.map(|it| [is_dashed(&it.shapes[0]), it.shapes.iter().any(is_dashed)]);
+    assert_eq!(forms.collect::<Vec<_>>(), [[false, true]; 2]);
+    assert!(texts(&picture, is_message).len() <= 1);
+}
