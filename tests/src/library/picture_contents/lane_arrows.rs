@@ -11,7 +11,8 @@ use serde_json::json;
 fn two_posts(time_us: u64) -> Option<Picture> {
     faultline_lab::words::id(&["clocks", "title"])?;
     let post = |at_us: u64, node: &str, post: &str| {
-        json!({ "at_us": at_us, "do": "request", "node": node, "request": { "post": post } })
+        let request = json!({ "post": post });
+        json!({ "at_us": at_us, "do": "request", "node": node, "request": request })
     };
     let step = |at_us: u64| json!({ "at_us": at_us, "text": "Look.", "point": { "on": ["n2"] } });
     let scenario = json!({

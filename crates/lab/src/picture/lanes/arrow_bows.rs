@@ -61,7 +61,7 @@ fn crowding(way: &Way<'_>, along: &[&Way<'_>], points: &[Point]) -> f32 {
     along.iter().map(lack).sum::<f32>() + 2.0 * near.sum::<f32>()
 }
 
-/// The bow with which an arrow is clearest of these points and of the arrows that have their places.
+/// The bow with which an arrow is clearest of these points and of the arrows that are in place.
 /// It comes no nearer to those that have none yet.
 fn best_bow(area: Rect, way: &Way<'_>, others: [&[&Way<'_>]; 2], points: &[Point]) -> f32 {
     let [start, end] = way.ends;

@@ -80,7 +80,10 @@ fn draw_way(canvas: &mut Canvas, way: &Way<'_>, width: f32, texts: &[Rect]) -> V
         State::Arrived { .. } => draw_head(canvas, way, width),
         State::Lost => draw_cross(canvas, way.ends[1], Paint::line(Colour::Warning, 3.4)),
         State::Flying { .. } if (1.0 - come) * length < 14.0 && way.has_dot() => {}
-        State::Flying { .. } => {
+        State::Flying { subject, has_dot, .. } => {
+            if has_dot {
+                canvas.begin(subject);
+            }
             let clear = stretches(way, [come, last], texts).into_iter().filter(|it| it.1);
             clear.for_each(|it| canvas.path(it.0, dashed));
             draw_head(canvas, way, width.min(1.8));

@@ -129,7 +129,8 @@ pub(super) fn write<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'a>, ways: &'a
         };
         for way in ways.iter().rev().filter(is_due).take(TRIES_MAX) {
             let is_flying = matches!(way.state, State::Flying { .. }) && diagram.is_alone;
-            let has_just_left = is_flying && diagram.axis.x(diagram.now) - way.ends[0].x < JUST_LEFT;
+            let has_just_left =
+                is_flying && diagram.axis.x(diagram.now) - way.ends[0].x < JUST_LEFT;
             let is_said = |it: &&Way<'_>| it.words[0] == way.words[0];
             let limit = match written.iter().any(is_said) {
                 _ if written.iter().any(|it| are_siblings(it, way)) => continue,
@@ -139,7 +140,8 @@ pub(super) fn write<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'a>, ways: &'a
                 }
                 _ => continue,
             };
-            if has_just_left && !way.is_pointed && is_said_near(canvas, &way.words[0], way.ends[0]) {
+            if has_just_left && !way.is_pointed && is_said_near(canvas, &way.words[0], way.ends[0])
+            {
                 continue;
             }
             let is_of_fan = |it: &&Way<'_>| {

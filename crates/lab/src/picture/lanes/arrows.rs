@@ -27,7 +27,7 @@ const HELD_AT: f32 = 0.6;
 const WORDED_MAX: usize = 40;
 /// At a step, an arrow in flight reaches at least this share of the way into the future.
 const AHEAD_MIN: f32 = 0.4;
-/// How much of an arrow that was sent before the left edge must be in sight, unless a step means it.
+/// How much of an arrow that was sent before the left edge must be in sight, if no step means it.
 const IN_SIGHT_MIN: f32 = 110.0;
 /// Of how many straight lines a bowed arrow consists.
 const BOW_LINES: u8 = 10;

@@ -168,7 +168,8 @@ fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, 
         }
     }
     let size = event.size(false);
-    let beside = |side: f32| Rect::around(dot + Point::new(side * (size.x / 2.0 + 12.0), 0.0), size);
+    let beside =
+        |side: f32| Rect::around(dot + Point::new(side * (size.x / 2.0 + 12.0), 0.0), size);
     places.extend([1.0, -1.0].map(|side| (beside(side), false, ON_LANE)));
     places
 }
@@ -204,7 +205,8 @@ fn parts_in(event: &Event, dot: Point, rect: Rect, is_stacked: bool) -> [Rect; 2
     let (centre, away) = (rect.centre(), rect.centre() - dot);
     let [stamp_at, words_at] = match is_stacked {
         true => [dot, centre + Point::new(0.0, rect.size().y.copysign(away.y))],
-        false => [-1.0, 1.0].map(|it| centre + Point::new(it * rect.size().x.copysign(away.x - 1.0), 0.0)),
+        false => [-1.0, 1.0]
+            .map(|it| centre + Point::new(it * rect.size().x.copysign(away.x - 1.0), 0.0)),
     };
     [Rect::around(stamp_at, stamp), Rect::around(words_at, words)].map(|it| it.moved_into(rect))
 }

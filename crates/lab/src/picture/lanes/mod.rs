@@ -216,7 +216,21 @@ impl<'a> Diagram<'a> {
             None if has_arrows => Axis::elastic(&knots, now, latency, ends),
             window => Axis::linear(&knots, now, window, latency, ends),
         };
-        Self { run, lanes, rows, axis, from, now, past, events, bars, bands, operations, lines: OnceCell::new(), is_alone }
+        Self {
+            run,
+            lanes,
+            rows,
+            axis,
+            from,
+            now,
+            past,
+            events,
+            bars,
+            bands,
+            operations,
+            lines: OnceCell::new(),
+            is_alone,
+        }
     }
 
     fn draw(&self, canvas: &mut Canvas) {
@@ -226,7 +240,8 @@ impl<'a> Diagram<'a> {
         axis::draw(canvas, self);
         faults::draw_lines(canvas, self);
         let operations = clients::in_sight(self);
-        let arrows = arrows::of(self, operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
+        let arrows =
+            arrows::of(self, operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
         self.lines.get_or_init(|| arrows.iter().flat_map(Way::lines).collect());
         let mut bars = periods::draw_bars(canvas, self);
         bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
