@@ -12,7 +12,7 @@ const ISOLATED = {
 };
 const endings = [];
 const t = { after: (ending) => endings.push(ending) };
-const browser = await launch();
+const browser = await launch({ isMeasured: true });
 try {
   const here = fileURLToPath(new URL(".", import.meta.url));
   const site = await serveFolders(t, { "/module/": resolve(folder), "/": here }, ISOLATED);

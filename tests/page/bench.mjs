@@ -185,7 +185,7 @@ async function jumps(browser, site, t, servers, seconds) {
 
 const cleanups = [];
 const t = { after: (cleanup) => cleanups.push(cleanup) };
-const browser = await launch();
+const browser = await launch({ isMeasured: true });
 try {
   const site = await servePage(t);
   await transferred(browser, t);

@@ -27,6 +27,16 @@ const FLAGS = [
   // Chromium refuses to run its own sandbox as root, as most containers do.
   "--no-sandbox",
 ];
+/**
+ * A page of a test lives for seconds: optimising its scripts and collecting its garbage often cost
+ * more than they gain. With these a test takes a tenth less processor time.
+ */
+const THRIFTY_FLAGS = [
+  "--js-flags=--max-optimized-bytecode-size=0,--no-maglev,--min-semi-space-size=32",
+  "--in-process-gpu",
+  // It replaces the list of Playwright, which has the first.
+  "--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2",
+];
 
 /** Whether `cargo xtask nightly` runs the tests. Then the long ones are not cut short. */
 export const NIGHTLY = Boolean(process.env.FAULTLINE_NIGHTLY);
@@ -90,10 +100,11 @@ export function serveHost(t, html) {
   });
 }
 
-/** Starts a headless Chromium. */
-export function launch() {
+/** Starts a headless Chromium. One that is measured runs as a reader's does. */
+export function launch({ isMeasured = false } = {}) {
   const executablePath = process.env.CHROMIUM || "/usr/bin/chromium";
-  return chromium.launch({ executablePath, args: FLAGS, chromiumSandbox: false });
+  const args = isMeasured ? FLAGS : [...FLAGS, ...THRIFTY_FLAGS];
+  return chromium.launch({ executablePath, args, chromiumSandbox: false });
 }
 
 /**

@@ -6,6 +6,7 @@ use crate::shell;
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::Mutex;
 
 /// Chromium without its windows. With it the tests of the page take half the time.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
@@ -16,23 +17,33 @@ const CHROMIUM_PROGRAMS: [&str; 5] =
 const INSTALL_HINT: &str = "run `sudo apt-get update && sudo apt-get install --yes chromium`, \
                     or let CHROMIUM name one that is there";
 
-/// Returns a Chromium: the one that `CHROMIUM` names, one on the path, or Debian's, installed now.
-pub(crate) fn find_or_install() -> Result<PathBuf> {
+/// The Chromium that `CHROMIUM` names, or one on the path. None if Debian's can be installed.
+pub(crate) fn find_or_check_installable() -> Result<Option<PathBuf>> {
     if let Some(named) = std::env::var_os("CHROMIUM").filter(|name| !name.is_empty()) {
         let named = PathBuf::from(named);
         if named.is_file() {
-            return Ok(named);
+            return Ok(Some(named));
         }
         bail!("CHROMIUM names {}, which is not a file", named.display());
     }
     if let Some(found) = on_path() {
-        return Ok(found);
+        return Ok(Some(found));
     }
     if !has_apt() {
         bail!("Chromium is missing: install it, or let CHROMIUM name one that is there");
     }
     if !is_root() {
         bail!("Chromium is missing: {INSTALL_HINT}");
+    }
+    Ok(None)
+}
+
+/// Returns a Chromium that is there, or Debian's, installed now. A call waits for earlier ones.
+pub(crate) fn find_or_install() -> Result<PathBuf> {
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _turn = INSTALLING.lock();
+    if let Some(found) = find_or_check_installable()? {
+        return Ok(found);
     }
     install(run)?;
     // Not every distribution has it, and the tests pass without.

@@ -12,6 +12,7 @@ mod bench;
 mod browser;
 mod build;
 mod chunk_loader;
+mod compiler_wrapper;
 mod fuzz;
 mod refused_env_vars;
 mod released_programs;
@@ -67,7 +68,7 @@ cargo xtask <command>
   catalogue              declare the modules of the protocols after a change to catalogue.toml
   setup                  install what is missing, and nothing else
 
-Stages of test: tidy format lint unit release no-std protocol wasm page browser.
+Stages of test: tidy format lint no-std unit release protocol wasm page browser.
 Benchmarks: native growth real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask install.
@@ -90,6 +91,9 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         return Ok(ExitCode::FAILURE);
     };
     match command.as_str() {
+        rustc if compiler_wrapper::is_compiler(rustc) => {
+            return compiler_wrapper::compile(rustc, rest);
+        }
         "setup" => setup::install_all()?,
         "build" => build::run(flag(rest, "--debug-names")?)?,
         "serve" => serve::run(port(rest)?)?,

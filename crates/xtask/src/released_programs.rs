@@ -68,7 +68,7 @@ fn rustc(libraries: &BTreeMap<String, PathBuf>) -> Command {
 /// The files of our libraries and of [`FOREIGN_CRATES`], by their names.
 fn libraries() -> Result<BTreeMap<String, PathBuf>> {
     let mut cargo = test::cargo_as_for_tests("test");
-    cargo.args(["--exclude", test::PROTOCOLS, "--quiet", "--no-run", "--message-format=json"]);
+    cargo.args(["--quiet", "--no-run", "--message-format=json"]);
     let built: Vec<_> = shell::stdout_of(&mut cargo)?.lines().filter_map(library).collect();
     // Build scripts have a `serde` of their own. A library names the files that it was built with.
     let mut used = String::new();

@@ -1,8 +1,8 @@
 //! `cargo xtask test`: runs every check and counts what passed.
 
 use crate::{
-    bench, browser, build, new_protocol_check, paths, refused_env_vars, released_programs, setup,
-    shell, tidy,
+    bench, browser, build, compiler_wrapper, new_protocol_check, paths, refused_env_vars,
+    released_programs, setup, shell, tidy,
 };
 use anyhow::{Context, Result};
 use faultline_catalogue::SELECTION_VARIABLE;
@@ -48,14 +48,14 @@ impl TestCounts {
 /// A stage: its name, a description, and a function that receives the test filters.
 type Stage = (&'static str, &'static str, fn(&[String]) -> Result<TestCounts>);
 
-/// The quickest stages come first.
+/// The quickest stages come first, and those that use one processor run beside the page's build.
 const STAGES: [Stage; 10] = [
     ("tidy", "rules for the repository", |_| tidy::check()),
     ("format", "cargo fmt", |_| format()),
     ("lint", "clippy, natively and for the page; JavaScript and Python", |_| lint()),
+    ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
     ("unit", "unit tests, goldens and laws", unit),
     ("release", "programs that were written against a release", |_| released_programs::check()),
-    ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
     ("protocol", "adding a protocol takes one folder and one entry", |_| {
         new_protocol_check::check()
     }),
@@ -121,11 +121,15 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
     setup::install_for_tests()?;
     // Checked now, so that a missing browser is reported before ten minutes of other tests.
     if NEED_CHROMIUM.iter().any(|name| wanted(name)) {
-        browser::find_or_install()?;
-    }
-    // They are installed while the other stages run.
-    if wanted("browser") {
-        thread::spawn(browser::others::variables);
+        browser::find_or_check_installable()?;
+        // They are installed while the other stages run, one after the other, as apt-get wants.
+        let wants_others = wanted("browser");
+        thread::spawn(move || {
+            if browser::find_or_install().is_ok() && wants_others {
+                // What fails here is reported by the stage.
+                let _ = browser::others::variables();
+            }
+        });
     }
     let mut early = None;
     let mut total = TestCounts::default();
@@ -198,24 +202,16 @@ fn lint() -> Result<TestCounts> {
 pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
     let mut cargo = shell::command("cargo");
     cargo.args([command, "--profile", "test", "--workspace", "--exclude", build::BINDGEN]);
+    compiler_wrapper::put_between(&mut cargo);
     cargo
 }
-
-/// The package whose unit tests are compiled apart from the others.
-pub(crate) const PROTOCOLS: &str = "faultline-protocols";
 
 fn unit(filters: &[String]) -> Result<TestCounts> {
     // Tested as the page's build compiles it, so that its dependencies are compiled once.
     let mut bindgen = build::cargo_for_tools("test");
     bindgen.args(["--bin", build::BINDGEN]);
-    // Their unit tests take a second, and optimising them a minute.
-    let mut protocols = shell::command("cargo");
-    protocols.args(["test", "--profile", "dev", "--lib", "--package", PROTOCOLS]);
-    protocols.arg(format!("--config=profile.dev.package.{PROTOCOLS}.debug=false"));
-    let mut others = cargo_as_for_tests("test");
-    others.args(["--exclude", PROTOCOLS]);
     let mut count = TestCounts::default();
-    for mut cargo in [protocols, others, bindgen] {
+    for mut cargo in [cargo_as_for_tests("test"), bindgen] {
         cargo.args(["--no-fail-fast", "--"]).args(filters);
         count.add(run_and_count(&mut cargo, parse_cargo_summary)?);
     }

@@ -1,0 +1,58 @@
+//! Has the unit tests of our libraries compiled without optimisation.
+//!
+//! A library is compiled twice for the tests: as it is, for the laws and goldens that replay millions
+//! of events, and with its own unit tests, which take seconds. Optimising the second takes minutes,
+//! and a profile of cargo cannot tell the two apart. So cargo calls xtask in the place of rustc.
+
+use crate::shell;
+use anyhow::Result;
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
+use std::sync::OnceLock;
+
+/// Lets this command of cargo compile the crates of the workspace through xtask.
+pub(crate) fn put_between(cargo: &mut Command) {
+    static XTASK: OnceLock<Option<PathBuf>> = OnceLock::new();
+    if let Some(xtask) = XTASK.get_or_init(|| std::env::current_exe().ok()) {
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask);
+    }
+}
+
+/// Whether the first argument of xtask is the compiler, as it is when cargo calls it.
+pub(crate) fn is_compiler(argument: &str) -> bool {
+    Path::new(argument).file_stem().is_some_and(|name| name == "rustc")
+}
+
+/// Runs the compiler.
+pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
+    let mut compiler = Command::new(rustc);
+    compiler.args(arguments);
+    if compiles_unit_tests(arguments) {
+        // Of two levels the last one counts.
+        compiler.args(["-C", "opt-level=0", "-C", "codegen-units=16"]);
+    }
+    let code = shell::run(&mut compiler)?.code().and_then(|code| u8::try_from(code).ok());
+    Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
+}
+
+fn compiles_unit_tests(arguments: &[String]) -> bool {
+    arguments.iter().any(|argument| argument == "--test")
+        && arguments.iter().any(|argument| Path::new(argument).ends_with("src/lib.rs"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_library_with_its_own_tests_is_left_unoptimised() {
+        let is_left = |line: &str| {
+            compiles_unit_tests(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())
+        };
+        assert!(is_left("crates/lab/src/lib.rs --test -C opt-level=1"));
+        assert!(!is_left("crates/lab/src/lib.rs --crate-type lib -C opt-level=1"));
+        assert!(!is_left("crates/check/tests/oracle.rs --test -C opt-level=2"));
+        assert!(is_compiler("/opt/rust/bin/rustc") && is_compiler("rustc.exe"));
+        assert!(!is_compiler("test"));
+    }
+}
