@@ -14,9 +14,14 @@ impl Clock {
         Self { started: Instant::now(), last_us: 0 }
     }
 
+    /// The time, for what is not recorded.
+    pub(crate) fn elapsed_us(&self) -> u64 {
+        self.started.elapsed().as_micros() as u64
+    }
+
     /// No two readings are equal, so the times of a recording also give its order.
     pub(crate) fn now_us(&mut self) -> u64 {
-        self.last_us = (self.started.elapsed().as_micros() as u64).max(self.last_us + 1);
+        self.last_us = self.elapsed_us().max(self.last_us + 1);
         self.last_us
     }
 }

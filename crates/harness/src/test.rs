@@ -28,6 +28,9 @@ use std::time::Duration;
 const CHUNKS_WAITING_MAX: usize = 64;
 /// How often signals and ended processes are looked for.
 const WATCH_INTERVAL_US: u64 = 20_000;
+/// How long the test looks for output before it sleeps: a quick node answers in less time than a
+/// thread takes to wake.
+const AWAKE_US: u64 = 100;
 /// Requests that are overdue by more than this are not made up for.
 const OVERDUE_US_MAX: u64 = 250_000;
 
@@ -198,8 +201,7 @@ impl<'a, 'b> Test<'a, 'b> {
         self.nodes.iter_mut().filter_map(|node| node.process.as_mut()).for_each(|it| it.flush());
         let timeout_us = self.clients.next_timeout().map_or(u64::MAX, |(_, time)| time);
         let until_us = until_us.min(timeout_us).min(self.network.next_us()).min(self.next_watch_us);
-        let wait = Duration::from_micros(until_us.saturating_sub(self.clock.now_us()));
-        if let Ok(chunk) = self.chunks.1.recv_timeout(wait) {
+        if let Some(chunk) = self.next_chunk(until_us) {
             self.read(chunk)?;
             // A reply that is there already must not count as late.
             for _ in 0..CHUNKS_WAITING_MAX {
@@ -217,6 +219,19 @@ impl<'a, 'b> Test<'a, 'b> {
             self.watch()?;
         }
         Ok(())
+    }
+
+    /// What a node writes next, unless this time comes first.
+    fn next_chunk(&self, until_us: u64) -> Option<Chunk> {
+        let awake_until_us = until_us.min(self.clock.elapsed_us() + AWAKE_US);
+        while self.clock.elapsed_us() < awake_until_us {
+            if let Ok(chunk) = self.chunks.1.try_recv() {
+                return Some(chunk);
+            }
+            std::thread::yield_now();
+        }
+        let wait = Duration::from_micros(until_us.saturating_sub(self.clock.elapsed_us()));
+        self.chunks.1.recv_timeout(wait).ok()
     }
 
     fn ask(&mut self, client: usize, request: Value) -> Result<usize, Stop> {
