@@ -21,6 +21,9 @@ const overlap = (a, b) =>
 const moment = () => [...document.querySelectorAll(".node-button, .sentence, .clock")]
   .map((it) => it.getAttribute("aria-label") ?? it.textContent);
 
+const nodeLabels = () =>
+  [...document.querySelectorAll(".node-button")].map((it) => it.getAttribute("aria-label"));
+
 async function goToTheQuestion(tab) {
   await tab.until(() => {
     const isAsked = document.querySelector(".current .answer:enabled") !== null;
@@ -70,6 +73,15 @@ async function opensASharedLink({ tab, site, shared }) {
   assert.deepEqual(await tab.evaluate(moment), shared.moment);
   // A link has a digest of its events, and the page would say that they differ.
   assert.equal(await tab.evaluate(() => document.querySelector(".banner")?.innerText ?? ""), "");
+}
+
+async function runsASharedProgram({ tab, site, shared }) {
+  await tab.goto(`${site}?autoplay=0#${shared.program.fragment}`);
+  await tab.waitFor("h2, h3", "Wrong in this run");
+  await tab.waitFor(".cm-content", "broadcast");
+  await tab.waitFor(".node-button");
+  assert.deepEqual(await tab.evaluate(nodeLabels), shared.program.nodes);
+  await tab.screenshot("program");
 }
 
 async function readsAConcept({ tab, site }) {
@@ -165,6 +177,7 @@ const STAGES = {
   "a story plays to its question, which is answered": followsAStory,
   "a node is crashed, and Why? tells the cause": crashesANodeAndAsksWhy,
   "a link that Chromium has shared gives the same run": opensASharedLink,
+  "so does one with a program, whose fault is found again": runsASharedProgram,
   "a concept has its text beside its run": readsAConcept,
   "a million nodes leave their chart in sight": playsASwarm,
   "a sandboxed frame loads another protocol for its host": (journey) =>
@@ -175,6 +188,16 @@ const STAGES = {
   "the single file runs from disk, also in the element": opensFromDisk,
   "title, tools and question fit into frames": fitsFrames,
 };
+
+/** Finds a run in which the starting code fails, and returns its link and what its nodes show. */
+async function shareProgram(t, browser, site) {
+  const user = await PageUser.open(t, browser, site, { story: true, fragment: "p=code" });
+  await user.press("Find a run that breaks it");
+  await user.scope.getByRole("heading", { name: "Wrong in this run" }).waitFor({ timeout: 60_000 });
+  await user.waitUntilStill();
+  const link = await user.link({ atThisMoment: true });
+  return { fragment: link.split("#")[1], nodes: await user.page.evaluate(nodeLabels) };
+}
 
 /** Changes a run of Paxos in Chromium, and returns its link and what it shows. */
 async function share(t) {
@@ -190,7 +213,9 @@ async function share(t) {
     for (let step = 0; step < 6; step += 1) await user.press("One step forward");
     await user.waitUntilStill();
     const link = await user.link({ atThisMoment: true });
-    return { fragment: link.split("#")[1], moment: await user.page.evaluate(moment) };
+    const shown = await user.page.evaluate(moment);
+    const program = await shareProgram(t, browser, site);
+    return { fragment: link.split("#")[1], moment: shown, program };
   } finally {
     await browser.close();
   }

@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import {
   axeViolations, launch, openMonitoredPage, serveHost, servePage,
 } from "./harness.mjs";
+import { drop } from "./course-user.mjs";
 import { PageUser } from "./page-object.mjs";
 
 const GOSSIP = `const node = require('faultline');
@@ -75,6 +76,27 @@ test("a broadcast fails under a partition, is mended, and is sent as a link", as
   assert.ok(theirs.some((event) => event.includes("<b>got</b>")));
   assert.deepEqual(theirs, ours.slice(0, theirs.length));
   assert.deepEqual([user.pageErrors, other.pageErrors], [[], []]);
+});
+
+test("a program that is dropped on the picture runs, or is told where to go", async (t) => {
+  const user = await open(t, await servePage(t), "");
+  await drop(user.page, { "gossip.js": GOSSIP });
+  await user.scope.getByText("it is a program: open “Your own code”").waitFor();
+  await user.scope.getByRole("link", { name: "Your own code" }).click();
+  await verdict(user, "Correct while nothing fails");
+  await drop(user.page, { "endless.js": ENDLESS });
+  await verdict(user, "The program has stopped with an error");
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("on a phone an exercise begins with its task", async (t) => {
+  const [fragment, viewport] = ["p=code&scene=exercise-unique-ids", { width: 390, height: 844 }];
+  const site = await servePage(t);
+  const { page } = await openMonitoredPage(t, browser, [site], { viewport });
+  await page.goto(`${site}#${fragment}`);
+  await page.getByText("No two answers may have the same id").waitFor();
+  await page.locator(".code-expand").click();
+  await page.locator(".node-button").first().waitFor();
 });
 
 test("an endless loop shows its line, also in the single file in a sandboxed frame", async (t) => {

@@ -76,7 +76,7 @@ code-knob-exercise = exercise whose rules hold (0: none, 1: echo, 2: unique-ids,
 
 ## The picture
 
-code-picture-told = told a client
+code-picture-told = its last reply
 code-picture-asks = asks { $node }
 code-picture-failed = { $line ->
     [none] failed

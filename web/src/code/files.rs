@@ -4,17 +4,17 @@ use super::kept;
 use super::panel::{CodePanel, Msg};
 use super::store::Entry;
 use crate::base::words;
+use crate::opening::local_files::is_program;
 use faultline_lab::code::PROGRAM_BYTES_MAX;
 use faultline_lab::decode_text;
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Uint8Array;
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, HtmlInputElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The endings of files with a program.
-const ENDINGS: [&str; 3] = [".js", ".mjs", ".cjs"];
 /// How many bytes a character may take in a file.
 const BYTES_PER_CHARACTER: usize = 4;
 
@@ -81,13 +81,13 @@ fn view_entry(link: &Scope<CodePanel>, id: &str, entry: &Entry, is_open: bool, a
     }
 }
 
-/// Opens a program that is dropped on the panel. Any other file is left to the page.
-pub(super) fn on_drop(link: &Scope<CodePanel>) -> Callback<DragEvent> {
+/// Opens a program that is dropped anywhere in the window. Any other file is left to the page.
+pub(super) fn listen_for_drops(link: &Scope<CodePanel>) -> EventListener {
     let link = link.clone();
-    Callback::from(move |event: DragEvent| {
-        let file = event.data_transfer().and_then(|data| data.files()?.get(0));
-        let is_program = |file: &File| ENDINGS.iter().any(|it| file.name().ends_with(it));
-        if let Some(file) = file.filter(is_program) {
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    EventListener::new_with_options(&gloo::utils::window(), "drop", options, move |event| {
+        let file = event.dyn_ref::<DragEvent>().and_then(|it| it.data_transfer()?.files()?.get(0));
+        if let Some(file) = file.filter(|file| is_program(&file.name())) {
             event.prevent_default();
             event.stop_propagation();
             open_file(&link, file);

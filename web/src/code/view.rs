@@ -30,8 +30,7 @@ impl CodePanel {
         let next = self.exercise.filter(|_| !course_place::is_in_item());
         let next = next.and_then(|it| Exercise::all().nth(it.number()));
         html! {
-            <section {class} aria-label={words::plain("page-own-code")}
-                ondrop={props.editable.then(|| files::on_drop(link))}>
+            <section {class} aria-label={words::plain("page-own-code")}>
                 <div class="code-story">{ props.story.clone() }</div>
                 <div class="code-head">
                     { for props.editable.then(|| self.view_choices(ctx)) }

@@ -26,6 +26,11 @@ pub(crate) fn last_name() -> String {
     name
 }
 
+/// Whether a file with this name has JavaScript.
+pub(crate) fn is_program(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| matches!(ending, "js" | "mjs" | "cjs"))
+}
+
 /// Offers a text for download as a file with this name; `None` if the browser refuses.
 pub(crate) fn save(name: &str, text: &str) -> Option<()> {
     let parts = Array::of1(&JsValue::from_str(text));
