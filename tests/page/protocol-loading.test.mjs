@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { deflateRawSync } from "node:zlib";
 import { launch, servePage, openMonitoredPage } from "./harness.mjs";
 import { openStory, scenarioFragment } from "./page-object.mjs";
 import { ADDRESS_MS, controlClock, holdChunk, holdTimers } from "./timing.mjs";
@@ -28,8 +29,10 @@ async function open(t, address = "?autoplay=0") {
   return { site, page, pageErrors, files };
 }
 
-const PAGE_CHUNKS =
-  ["dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer"];
+const PAGE_CHUNKS = [
+  "dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer",
+  "link_reader",
+];
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
   files.filter((name) => !/^(shared|chunk_)/.test(name) && !PAGE_CHUNKS.includes(name));
@@ -61,6 +64,18 @@ test("a link loads the protocol that it names, and another one in the address to
   await heading(page, /Echo/).waitFor();
   assert.ok(await isSamePage(page));
   assert.deepEqual(pageErrors, []);
+});
+
+test("a record loads what unpacks it, and a message says if that fails", async (t) => {
+  const changes = deflateRawSync(JSON.stringify({ version: 3, title: "My own election" }));
+  const address = `#s1=${changes.toString("base64url")}&p=raft&scene=learner`;
+  const { site, page, files } = await open(t, address);
+  await heading(page, /My own election/).waitFor();
+  assert.ok(files.includes("link_reader"), `${files}`);
+  const other = await openMonitoredPage(t, browser, [site]);
+  await other.page.route(/\/link_reader-/, (route) => route.abort());
+  await other.page.goto(site + address);
+  await other.page.getByRole("alert").filter({ hasText: "You may be offline" }).waitFor();
 });
 
 test("another figure of the first protocol is loaded when it is chosen or linked", async (t) => {

@@ -14,6 +14,8 @@ macro_rules! chunk {
 
                 #[wasm_split($module, fallible)]
                 fn fetch() -> Result<&'static $type, SplitLoaderError> {
+                    // Whatever a chunk does with a link, it can read it.
+                    faultline_lab::link::enable_records();
                     Ok(&$table)
                 }
 

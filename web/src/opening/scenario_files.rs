@@ -4,13 +4,13 @@
 use crate::actions::scenario_request::Source;
 use crate::browser::chunk::chunk;
 use crate::opening::scenario_loading::Loading;
-use crate::opening::traces;
+use crate::opening::{local_files, traces};
 use faultline_lab::course::FileKind;
-use faultline_lab::{Error, Scenario, ScenarioFile};
+use faultline_lab::{Scenario, ScenarioFile};
 
 /// What the page wants to know about the bytes of a file.
 pub(crate) struct ScenarioFilesChunk {
-    pub(crate) scenario: fn(&[u8]) -> Result<Scenario, Error>,
+    pub(crate) scenario: fn(&[u8]) -> Result<Scenario, String>,
     pub(crate) missing_protocol: fn(&[u8]) -> Option<&'static str>,
     /// Its text, if that has a link.
     pub(crate) link: fn(&[u8]) -> Option<String>,
@@ -21,12 +21,21 @@ pub(crate) struct ScenarioFilesChunk {
 }
 
 static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
-    scenario: |bytes| ScenarioFile::from_bytes(bytes)?.scenario(),
+    scenario,
     missing_protocol: |bytes| ScenarioFile::from_bytes(bytes).ok()?.missing_protocol(),
     link: |bytes| ScenarioFile::from_bytes(bytes).ok()?.link().map(str::to_owned),
     is_about_courses: |bytes| !matches!(FileKind::of(bytes), FileKind::Other),
     trace: traces::load,
 };
+
+fn scenario(bytes: &[u8]) -> Result<Scenario, String> {
+    ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()).map_err(|error| {
+        match local_files::is_program(&local_files::last_name()) {
+            true => "it is a program: open “Your own code”, and drop it there".to_owned(),
+            false => error.to_string(),
+        }
+    })
+}
 
 chunk!(
     scenario_files,

@@ -6,6 +6,7 @@ use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
 use crate::base::words;
+use crate::browser::chunk::chunk;
 use crate::browser::page_url;
 use crate::concepts::{self, Fetched};
 use crate::opening::link_writing::link_writer;
@@ -17,6 +18,11 @@ use std::cell::Cell;
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+/// This chunk has only what every chunk brings: the unpacking of records.
+static LINK_READER: () = ();
+
+chunk!(link_reader, crate::opening::scenario_loading::LINK_READER, ());
 
 /// Loading is shown if it takes longer than this, in milliseconds.
 pub(crate) const SLOW_MS: u32 = 200;
@@ -150,6 +156,12 @@ impl ScenarioRequest {
 
 impl Source {
     async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
+        if let Self::Link(text) = self
+            && link::waits_for_records(text)
+            && !link_reader::load().await
+        {
+            return LoadOutcome::Unavailable;
+        }
         let is_file = match self {
             Self::Link(link) => link.trim_start_matches('#') == "p=recording",
             source => matches!(source, Self::File(_)),
@@ -204,7 +216,7 @@ impl Source {
         match self {
             Self::Link(fragment) => link::decode(fragment),
             Self::File(bytes) => match scenario_files::loaded() {
-                Some(files) => (files.scenario)(bytes),
+                Some(files) => return (files.scenario)(bytes),
                 None => return Err(words::plain("page-file-unreadable")),
             },
             // Its scenario is known only after its text is fetched.

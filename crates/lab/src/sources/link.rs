@@ -27,6 +27,7 @@ use faultline_kernel::Time;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde_json::{Map, Value};
+use std::sync::OnceLock;
 
 // What commit 2356e37d calls them, for programs that were written against it.
 #[doc(hidden)]
@@ -89,8 +90,8 @@ pub(crate) fn protocol_of(fragment: &str) -> Option<String> {
     }
     // The `p=` after a record is the first thing that is lost when a link is cut.
     let in_record = match fragment.strip_prefix(RECORD_PREFIX) {
-        Some(record) => protocol_of_json(&unpack(record).ok()?),
-        None => None,
+        Some(record) if inflater().is_some() => protocol_of_json(&unpack(record).ok()?),
+        _ => None,
     };
     in_record.or_else(|| parameter(fragment, "p=").map(str::to_owned))
 }
@@ -226,8 +227,31 @@ fn decode_record(record: &str) -> Result<Scenario, Error> {
 /// The text in a record, which other parameters may follow.
 pub(crate) fn unpack(record: &str) -> Result<String, Error> {
     let record = record.split_once('&').map_or(record, |(record, _)| record);
+    let inflate = inflater().ok_or_else(|| Error::new("what unpacks it is not loaded"))?;
     // A record that begins with `3D` looks like quoted-printable, and has lost that.
     inflate(record).or_else(|error| inflate(&["3D", record].concat()).map_err(|_| error))
+}
+
+type Inflate = fn(&str) -> Result<String, Error>;
+
+static INFLATER: OnceLock<Inflate> = OnceLock::new();
+
+/// Makes records readable in a program with chunks, whose first load has no code for them: every
+/// chunk calls this when it arrives. In other programs they always are.
+#[doc(hidden)]
+pub fn enable_records() {
+    INFLATER.get_or_init(|| inflate);
+}
+
+/// Whether reading this text needs [`enable_records`].
+#[doc(hidden)]
+#[must_use]
+pub fn waits_for_records(text: &str) -> bool {
+    inflater().is_none() && !clean(text).is_ok_and(|it| !it.starts_with(RECORD_PREFIX))
+}
+
+fn inflater() -> Option<Inflate> {
+    if cfg!(feature = "chunks") { INFLATER.get().copied() } else { Some(inflate) }
 }
 
 fn inflate(record: &str) -> Result<String, Error> {
