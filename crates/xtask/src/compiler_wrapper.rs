@@ -1,7 +1,7 @@
 //! Has the unit tests of our libraries compiled without optimisation.
 //!
-//! A library is compiled twice for the tests: as it is, for the laws and goldens that replay millions
-//! of events, and with its own unit tests, which take seconds. Optimising the second takes minutes,
+//! A library is compiled twice for the tests: for the laws and goldens, which replay millions of
+//! events, and with its own unit tests, which take seconds. Optimising the second takes minutes,
 //! and a profile of cargo cannot tell the two apart. So cargo calls xtask in the place of rustc.
 
 use crate::shell;

@@ -157,6 +157,7 @@ impl ScenarioRequest {
 impl Source {
     async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
         if let Self::Link(text) = self
+            && link_reader::loaded().is_none()
             && link::waits_for_records(text)
             && !link_reader::load().await
         {
