@@ -63,9 +63,11 @@ fn real_time() -> Result<()> {
     run_native("real_time")
 }
 
-/// What ten times the events cost in a trace.
+/// What ten times the events cost in a trace, and how long the page takes to show one.
 fn traces() -> Result<()> {
-    run_native("traces")
+    run_native("traces")?;
+    build::ensure_built(false)?;
+    run_for_page("bench-traces.mjs")
 }
 
 fn run_native(program: &str) -> Result<()> {
@@ -176,9 +178,12 @@ fn page() -> Result<()> {
         });
         println!("{line}");
     }
-    let script = paths::page_tests().join("bench.mjs");
+    run_for_page("bench.mjs")
+}
+
+fn run_for_page(script: &str) -> Result<()> {
     let mut command = shell::command("node");
-    command.arg(script).env("CHROMIUM", browser::find_or_install()?);
+    command.arg(paths::page_tests().join(script)).env("CHROMIUM", browser::find_or_install()?);
     run_or_fail("the page's benchmark", &mut command)
 }
 
