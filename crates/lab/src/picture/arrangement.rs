@@ -45,6 +45,8 @@ const TIER_NODES_MAX: usize = 8;
 /// The least gap between the nodes of one tier, and the one that they get if there is space.
 const TIER_GAP_MIN: f32 = 5.0;
 const TIER_GAP: f32 = 72.0;
+/// The least gap between the cards of a pattern on a small stage.
+const SPREAD_GAP: f32 = 10.0;
 /// How much wider than high a ring may be, or higher than wide.
 const ASPECT_MAX: f32 = 1.7;
 
@@ -70,7 +72,11 @@ impl Arrangement {
             |it: &Detail| matches!(it, Detail::Card(wide, _) if has_names || *wide > 64.0);
         DETAILS.into_iter().filter(|(detail, _)| is_card(detail)).find_map(|(detail, gap)| {
             let sizes: Vec<Point> = contents.iter().map(|node| cards::size(node, detail)).collect();
-            Some(Self { detail, outlines: place(run, area, &sizes, gap)?, area })
+            let (plain, padded) = (place(run, area, &sizes, gap)?, area.grown(-padding(area)));
+            // They are not turned for that.
+            let is_near = |(one, other): (&Rect, &Rect)| one.grown(24.0).encloses(*other);
+            let padded = place(run, padded, &sizes, gap).filter(|it| it.iter().zip(&plain).all(is_near));
+            Some(Self { detail, outlines: padded.unwrap_or(plain), area })
         })
     }
 
@@ -84,6 +90,35 @@ impl Arrangement {
         DETAILS.into_iter().find_map(arranged).expect("the last detail needs no gap")
     }
 
+    /// Stretches a pattern of cards over the whole area if they touch, with the largest cards that
+    /// then stand apart. `false` if none with a row do.
+    pub(super) fn spread(&mut self, contents: &[NodeContents]) -> bool {
+        let are_apart = |all: &[Rect]| {
+            (0..all.len()).all(|one| all[..one].iter().all(|it| it.gap_to(all[one]) >= SPREAD_GAP))
+        };
+        if are_apart(&self.outlines) {
+            return true;
+        }
+        let centres = self.outlines.iter().map(|it| Rect::around(it.centre(), Point::default()));
+        let whole = centres.reduce(Rect::joined).unwrap_or_default();
+        let best = DETAILS.iter().position(|it| it.0 == self.detail).unwrap_or(0);
+        for (detail, _) in &DETAILS[best..=best.max(6)] {
+            let sizes = contents.iter().map(|node| cards::size(node, *detail));
+            let free = self.area.grown(-6.0).size() - largest(sizes.clone());
+            let stretched = |(it, size): (&Rect, Point)| {
+                let (off, span) = (it.centre() - whole.centre(), whole.size());
+                let off = Point::new(off.x * free.x / span.x.max(1.0), off.y * free.y / span.y.max(1.0));
+                Rect::around(self.area.centre() + off, size)
+            };
+            let outlines: Vec<Rect> = self.outlines.iter().zip(sizes).map(stretched).collect();
+            if are_apart(&outlines) {
+                (self.detail, self.outlines) = (*detail, outlines);
+                return true;
+            }
+        }
+        false
+    }
+
     /// Whether a point is on a node, or within `margin` of it.
     pub(super) fn is_on(&self, node: usize, point: Point, margin: f32) -> bool {
         let outline = self.outlines[node];
@@ -92,6 +127,11 @@ impl Arrangement {
             Detail::Card(..) => outline.grown(margin).contains(point),
         }
     }
+}
+
+/// The space that cards in a large area leave at its edge, for the areas around them.
+pub(super) fn padding(area: Rect) -> f32 {
+    if area.size().x >= 440.0 && area.size().y >= 280.0 { 10.0 } else { 0.0 }
 }
 
 /// Peers stand in a ring. Tiers and places lead from left to right, or else downwards.

@@ -3,8 +3,7 @@
 use super::arrangement::{Arrangement, Detail};
 use super::canvas::{Align, Canvas};
 use super::font::Font;
-use super::geometry::{Point, Rect, float};
-use super::messages::POINTED_WIDTH;
+use super::geometry::{Point, Rect, crossing, float};
 use super::shapes::{Colour, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;
 use crate::base::scene::Condition;
@@ -250,16 +249,15 @@ fn connector(callout: Rect, node: Rect) -> [Point; 2] {
     [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
 }
 
-/// The pieces of the lines that a callout keeps off: strong ones between a few discs, such as the
-/// route of a lookup, and between cards those of the messages that a step points at.
+/// The pieces of the lines between a few discs that a callout keeps off, such as the route of a
+/// lookup.
 fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
     let mut pieces = Vec::new();
-    let width_min = if let Detail::Disc(_) = nodes.detail { 0.0 } else { POINTED_WIDTH };
-    if nodes.outlines.len() <= ROUTED_NODES_MAX {
+    if nodes.outlines.len() <= ROUTED_NODES_MAX && matches!(nodes.detail, Detail::Disc(_)) {
         for mark in &canvas.picture.marks {
             if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
                 (mark.subject, mark.shapes.first())
-                && paint.stroke.is_some_and(|it| it.0 != Colour::Rule && it.1 >= width_min)
+                && paint.stroke.is_some_and(|it| it.0 != Colour::Rule)
             {
                 pieces.extend(points.windows(2));
             }
@@ -292,6 +290,9 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
         // Nearer to another node, it would seem to belong there.
         let off = |other: &Rect| (rect.centre() - other.centre()).length();
         let misleads = others().any(|other| off(other) < off(&node));
+        // Beyond a wall, it would seem to be on the other side.
+        let crossed = canvas.lines.iter().filter(|it| crossing([start, end], **it).is_some());
+        let cost = cost + 90.0 * canvas.hidden(rect.grown(5.0), &[]) + 50.0 * float(crossed.count());
         let cost = cost + 20.0 * float(covered) + if misleads { 80.0 } else { 0.0 };
         Some((cost + if is_reached { 0.0 } else { 400.0 }, rect))
     };

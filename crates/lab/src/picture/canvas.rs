@@ -1,12 +1,14 @@
 //! A picture that is being laid out, and the space that is taken in it.
 
 use super::font::Font;
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 
 /// The height of a pill, and the space at each end of its words.
 pub(super) const PILL_HEIGHT: f32 = 20.0;
 const PILL_PADDING: f32 = 7.0;
+/// How many pieces of lines are kept clear.
+const LINES_MAX: usize = 200;
 
 /// Which point of a text is at its place: the left end, the middle or the right end.
 #[derive(Clone, Copy)]
@@ -21,6 +23,8 @@ pub(crate) struct Canvas {
     pub(super) picture: Picture,
     /// What later things must not cover.
     pub(super) taken: Vec<Rect>,
+    /// The pieces of the walls and arrows of a graph, which they had better not cover.
+    pub(super) lines: Vec<[Point; 2]>,
 }
 
 impl Canvas {
@@ -47,11 +51,12 @@ impl Canvas {
 
     /// A line with a head at its last point.
     pub(super) fn arrow(&mut self, points: &[Point], paint: Paint) {
-        let ([.., before, tip], Some((colour, _))) = (points, paint.stroke) else { return };
+        let ([.., before, tip], Some((colour, width))) = (points, paint.stroke) else { return };
         let back = (*before - *tip).unit();
-        let (base, wing) = (*tip + back * 9.0, back.turned() * 4.0);
+        let head = back * if width > 2.3 { 12.5 } else { 9.0 };
+        let (base, wing) = (*tip + head, head.turned() * (4.0 / 9.0));
         // The line ends within the head, or its end would blunt the tip.
-        self.path([&points[..points.len() - 1], &[*tip + back * 3.0]].concat(), paint);
+        self.path([&points[..points.len() - 1], &[*tip + head * (1.0 / 3.0)]].concat(), paint);
         self.path([*tip, base + wing, base - wing], Paint::area(colour));
     }
 
@@ -100,6 +105,32 @@ impl Canvas {
         };
         self.boxed(rect, rect.size().y / 2.0, paint);
         self.text(rect.centre(), Align::Middle, text, Font::SMALL_BOLD, colour);
+    }
+
+    /// A cross on a disc: a filled one where something has ended, a hollow one where it would.
+    pub(super) fn cross(&mut self, centre: Point, radius: f32, is_filled: bool) {
+        let (paint, ink) = match is_filled {
+            true => (Paint::area(Colour::Warning), Colour::Paper),
+            false => (Paint::outline(Colour::Warning, 1.8), Colour::Warning),
+        };
+        self.disc(centre, radius, paint);
+        for arm in [Point::new(0.4, 0.4) * radius, Point::new(0.4, -0.4) * radius] {
+            self.path([centre - arm, centre + arm], Paint::line(ink, 2.0));
+        }
+    }
+
+    pub(super) fn keep_clear(&mut self, line: &[Point]) {
+        for piece in line.windows(2) {
+            if self.lines.len() < LINES_MAX {
+                self.lines.push([piece[0], piece[1]]);
+            }
+        }
+    }
+
+    /// How many pieces of the lines that are kept clear a rectangle hides, but for those of `own`.
+    pub(super) fn hidden(&self, rect: Rect, own: &[Point]) -> f32 {
+        let is_hidden = |it: &&[Point; 2]| rect.is_crossed(it[0], it[1]) && !own.contains(&it[0]);
+        float(self.lines.iter().filter(is_hidden).count())
     }
 
     pub(super) fn is_free(&self, rect: Rect) -> bool {

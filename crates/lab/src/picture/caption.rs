@@ -14,7 +14,7 @@ impl Picture {
     /// The same picture, higher by a heading and a sentence below it.
     pub(crate) fn with_caption(self, heading: &str, sentence: &str) -> Self {
         let Point { x: width, y: mut bottom } = self.size;
-        let mut canvas = Canvas { picture: self, taken: Vec::new() };
+        let mut canvas = Canvas { picture: self, ..Canvas::default() };
         canvas.begin(Subject::Legend);
         let rule = [Point::new(0.0, bottom), Point::new(width, bottom)];
         canvas.path(rule, Paint::line(Colour::Rule, 1.0));

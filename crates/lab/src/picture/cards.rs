@@ -17,6 +17,7 @@ const NAME_HEIGHT: f32 = 31.0;
 const LINE_HEIGHT: f32 = 21.0;
 /// The width of a sign with the gap behind it.
 const SIGN_WIDTH: f32 = 23.0;
+const HATCH_PITCH: f32 = 12.0;
 pub(super) const CORNER_RADIUS: f32 = 10.0;
 
 pub(super) fn size(contents: &NodeContents, detail: Detail) -> Point {
@@ -40,13 +41,14 @@ pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
     let top = outline.top + HEADING_HEIGHT;
     if node.condition == Condition::Down {
         canvas.boxed(outline, CORNER_RADIUS, Paint::faint(contents.colour));
+        hatch(canvas, outline.grown(-3.0));
     } else {
         let ground = if contents.is_filled { Paint::area } else { Paint::faint };
         canvas.path(upper_part(outline, top), ground(contents.colour));
     }
     let (left, right) = (outline.left + PADDING, outline.right - PADDING);
     let row = |middle: f32| Rect::at(Point::new(left, middle), Point::new(right - left, 0.0));
-    name(canvas, contents, row(outline.top + 16.0));
+    name(canvas, contents, row(outline.top + 16.0), node.condition == Condition::Down);
     // Thin letters are narrower, and the protocol's own words say more than the role.
     let fonts = contents.status.iter().flat_map(|it| [(it, Font::SMALL_BOLD), (it, Font::SMALL)]);
     let mut fonts = fonts.filter(|_| outline.size().y > NAME_HEIGHT + 1.0);
@@ -55,13 +57,28 @@ pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
         canvas.picture.left_out.push(contents.status[0].clone());
     }
     if let Some((status, font)) = fitting {
-        let colour = if contents.colour == Colour::Quiet { Colour::Ink } else { contents.colour };
+        let colour = match contents.colour {
+            _ if node.condition == Condition::Down => Colour::Warning,
+            Colour::Quiet => Colour::Ink,
+            colour => colour,
+        };
         let start = Point::new(left, outline.top + 34.0);
         canvas.text(start, Align::Left, status, font, contents.on_heading(colour));
     }
     let rows = ((outline.bottom - top) / LINE_HEIGHT) as usize;
     for (place, line) in contents.lines.iter().enumerate().take(rows) {
         card_rows::draw(canvas, line, row(top + 2.0 + (float(place) + 0.5) * LINE_HEIGHT));
+    }
+}
+
+/// Slanted lines over a node that is down, as on its lane.
+fn hatch(canvas: &mut Canvas, rect: Rect) {
+    let Point { x: wide, y: high } = rect.size();
+    for step in 1..((wide + high) / HATCH_PITCH) as u8 {
+        let reach = f32::from(step) * HATCH_PITCH;
+        let (across, down) = (reach.min(wide), reach.min(high));
+        let ends = [Point::new(across, reach - across), Point::new(reach - down, down)];
+        canvas.path(ends.map(|it| it + rect.corners()[0]), Paint::line(Colour::Rule, 1.5));
     }
 }
 
@@ -80,7 +97,7 @@ fn upper_part(card: Rect, bottom: f32) -> Vec<Point> {
 }
 
 /// The first line. The id gives way to the sign, and the sign to the name and the chip.
-fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect) {
+fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect, is_down: bool) {
     let (end, needed) = (Point::new(row.right, row.top), Font::NAME.width(&contents.name));
     if let Some(tag) = contents.tag.as_ref().filter(|_| !contents.is_in_story) {
         if needed + SIGN_WIDTH + Font::SMALL.width(tag) + 4.0 <= row.size().x {
@@ -92,12 +109,11 @@ fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect) {
         row.right -= chip(canvas, end, row.size().x - needed - 4.0, text, paint) + 4.0;
     }
     if let Some(sign) = contents.sign.filter(|_| needed + SIGN_WIDTH <= row.size().x) {
-        canvas.sign(
-            Point::new(row.left + 9.0, row.top),
-            18.0,
-            sign,
-            contents.on_heading(contents.colour),
-        );
+        let centre = Point::new(row.left + 9.0, row.top);
+        match is_down {
+            true => canvas.cross(centre, 10.0, true),
+            false => canvas.sign(centre, 18.0, sign, contents.on_heading(contents.colour)),
+        }
         row.left += SIGN_WIDTH;
     }
     canvas.text(

@@ -2,8 +2,9 @@
 //! points at.
 
 use super::MARGIN;
-use super::arrangement::{Arrangement, Detail};
+use super::arrangement::{Arrangement, Detail, padding};
 use super::geometry::{Point, Rect};
+use super::node_contents::NodeContents;
 use super::pointing::band_height;
 use crate::scenario::staging::PLACE_MAX;
 use crate::{Pointer, Scenario};
@@ -58,11 +59,18 @@ impl<'a> Direction<'a> {
 
     /// Moves the nodes that have a place of their own on a stage of this size. If all have one,
     /// they keep their pattern where a figure or a small stage leaves them less space, and discs
-    /// are as large as the pattern allows.
-    pub(super) fn move_nodes(self, nodes: &mut Arrangement, size: Point) {
+    /// are as large as the pattern allows. Where the cards of a story's pattern have no space on a
+    /// small stage, they stay where they were.
+    pub(super) fn move_nodes(self, nodes: &mut Arrangement, contents: &[NodeContents], size: Point) {
+        let before = nodes.outlines.clone();
         let is_pattern = self.place_nodes(nodes, size);
+        let is_card = matches!(nodes.detail, Detail::Card(..));
+        let is_small = size.x < SPACIOUS.x && self.has_story();
+        if is_pattern && is_card && is_small && !nodes.spread(contents) {
+            nodes.outlines = before;
+        }
         let is_few = nodes.outlines.len() <= PATTERN_MAX;
-        if !(is_pattern && is_few && matches!(nodes.detail, Detail::Disc(_))) {
+        if !(is_pattern && is_few && !is_card) {
             return;
         }
         for (radius, gap) in PATTERN_RADII {
@@ -91,10 +99,12 @@ impl<'a> Direction<'a> {
         let mut wanted = ids().zip(&nodes.outlines).map(around);
         let whole = wanted.next().flatten();
         let whole = whole.and_then(|first| wanted.try_fold(first, |all, it| Some(all.joined(it?))));
+        let margin = if whole.is_some() { padding(nodes.area) } else { 0.0 };
+        let area = nodes.area.grown(-margin);
         for (node, outline) in ids().zip(&mut nodes.outlines) {
             if let Some(rect) = around((node, outline)) {
-                let rect = whole.map_or(rect, |whole| squeezed(rect, whole, nodes.area));
-                *outline = rect.moved_into(nodes.area);
+                let rect = whole.map_or(rect, |whole| squeezed(rect, whole, area));
+                *outline = rect.moved_into(area);
             }
         }
         whole.is_some()

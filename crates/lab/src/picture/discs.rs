@@ -25,10 +25,10 @@ fn look(run: &ViewOfRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
         place => Colour::Hue(((place + 2) % 6) as u8),
     };
     let corners = if shape == RoleShape::Square { 0.2 } else { 0.5 };
-    let absent = |colour, word| (Paint::outline(colour, 1.8).dashed_if(true), 0.5, plain(word));
+    let absent = |fill, colour, word| (Paint { fill: Some(fill), ..Paint::line(colour, 1.8).dashed_if(true) }, 0.5, plain(word));
     let paint = match (node.condition, shape) {
-        (Condition::Down, _) => return absent(Colour::Quiet, "picture-crashed"),
-        (Condition::Paused, _) => return absent(Colour::Warning, "picture-paused"),
+        (Condition::Down, _) => return absent(Colour::Rule, Colour::Soft, "picture-crashed"),
+        (Condition::Paused, _) => return absent(Colour::Paper, Colour::Warning, "picture-paused"),
         (_, RoleShape::Crowned | RoleShape::Filled | RoleShape::Square) => Paint::area(colour),
         (_, _) => Paint::outline(colour, 1.8),
     };
@@ -47,7 +47,12 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, node: &SceneNode, o
     let width = outline.size().x;
     canvas.boxed(outline, width * corners, paint);
     if node.condition == Condition::Down {
-        canvas.sign(outline.centre(), width * 1.1, icondata_lu::LuX.data, Colour::Rule);
+        // The cross leaves a name in sight.
+        let (centre, radius) = match width >= 28.0 {
+            true => (Point::new(outline.right - 6.0, outline.top - 1.0), 7.0),
+            false => (outline.centre(), width * 0.4),
+        };
+        canvas.cross(centre + Point::new(0.0, (width - 28.0).max(0.0) * 0.4), radius, true);
     }
     // "Server A" is "A", unless the name of another node ends in the same way.
     let end = |node: &SceneNode| run.name(node.id).rsplit(' ').next().map(str::to_owned);

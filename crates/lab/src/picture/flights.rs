@@ -3,24 +3,30 @@
 
 use super::arrangement::Arrangement;
 use super::message_words::{of_sending, words_and_colour};
-use super::network;
+use super::network::{is_cut, obstacle};
 use super::pointing::Pointing;
 use super::routes::Route;
 use super::shapes::{Colour, Subject};
 use super::view_of_run::ViewOfRun;
-use crate::base::scene::{MessageState, SceneMessage};
+use super::walls::Wall;
+use crate::base::scene::{Condition, MessageState, SceneMessage};
 use crate::catalogue::words::say;
 use faultline_kernel::{ExchangeRole, MessageKind, NodeId};
-use faultline_sim::EventKind;
+use faultline_sim::{EventKind, LossReason};
 
 /// With more messages than these, all are dots.
 const WORDED_MAX: usize = 40;
 /// With more ways in use than these, a message has an arrow only if a step points at it.
 const ARROWS_MAX: usize = 16;
-/// How far right of the line between its nodes a message is: usually, and beside an oncoming one
-/// that a step points at.
+/// How far right of the line between its nodes a message is: while the run moves, and at a step
+/// beside an oncoming one and beside a cut.
 const KEPT_RIGHT: f32 = 3.0;
-pub(super) const APART: f32 = 11.5;
+pub(super) const APART: f32 = 9.0;
+const BESIDE_CUT: f32 = 16.0;
+/// How far before its node the cross of a message stands, and an arrow ends that must not touch the
+/// node's ring.
+const CROSS_GAP: f32 = 13.0;
+const RING_GAP: f32 = 4.0;
 /// While a step points, the other messages keep their words only if they take so few ways.
 const WORDED_ASIDE_MAX: usize = 4;
 /// Among how many events past messages are looked for, and how many of them are read for a target.
@@ -45,9 +51,13 @@ pub(super) struct Flight {
     pub(super) kind: &'static MessageKind,
     pub(super) fate: Fate,
     pub(super) route: Route,
-    /// The shares of the way at which it is, and at which its arrow ends.
+    /// The shares of the way at which it is, and at which its line ends.
     pub(super) progress: f32,
     pub(super) end: f32,
+    /// Whether that is at a wall or a cut.
+    pub(super) is_blocked: bool,
+    /// Whether it is at a node that is down.
+    pub(super) is_in_vain: bool,
     pub(super) words: Option<String>,
     pub(super) colour: Colour,
     /// Whether a step points at it: then it keeps its words before all others.
@@ -57,6 +67,59 @@ pub(super) struct Flight {
 }
 
 impl Flight {
+    /// A message on the line between its nodes, yet without a place on it, words or an arrow.
+    fn new(
+        nodes: &Arrangement,
+        subject: Subject,
+        way: (NodeId, NodeId),
+        kind: &'static MessageKind,
+    ) -> Self {
+        Self {
+            subject,
+            way,
+            kind,
+            fate: Fate::Flying,
+            route: Route::between(nodes, way.0.index(), way.1.index()),
+            progress: 1.0,
+            end: 1.0,
+            is_blocked: false,
+            is_in_vain: false,
+            words: None,
+            colour: Colour::Soft,
+            is_pointed: false,
+            has_arrow: false,
+        }
+    }
+
+    /// Turns the share of its time that has passed into a place on its way. The simulator loses a
+    /// message halfway: that is drawn where its way is blocked.
+    fn locate(&mut self, run: &ViewOfRun<'_>, walls: &[Wall], is_at_step: bool) {
+        let (time, length) = (self.progress, self.route.length());
+        let blocked = obstacle(run.scene, walls, self.way, &self.route);
+        let gap = if self.is_in_vain { CROSS_GAP } else { RING_GAP };
+        self.end = (1.0 - gap / length.max(1.0)).max(0.8);
+        let share = match (self.fate, blocked) {
+            (Fate::Arrived(_), _) => 1.0,
+            (Fate::Lost, _) if self.is_in_vain => 1.0,
+            (_, Some(blocked)) if time <= 0.505 || self.fate == Fate::Lost => {
+                (self.end, self.is_blocked) = (blocked, true);
+                if self.fate == Fate::Lost { 1.0 } else { (2.0 * time).min(1.0) }
+            }
+            (_, Some(blocked)) => blocked + (1.0 - blocked) * (2.0 * time - 1.0),
+            _ => time,
+        };
+        // No message overtakes another by this. At a step each has an arrow and a way ahead. Else
+        // one with words is slow between the nodes, where these have space.
+        let off = 2.0 * share - 1.0;
+        self.progress = self.end
+            * match self.fate {
+                Fate::Lost | Fate::Arrived(_) => share,
+                _ if is_at_step && self.has_arrow => 0.64 + 0.16 * off,
+                _ if self.words.is_none() || blocked.is_some() => share,
+                _ => 0.5 + off * (0.2 + 0.3 * off * off * off * off),
+            };
+    }
+
     /// Whether its arrow joins these nodes, in either direction.
     pub(super) fn joins(&self, one: NodeId, other: NodeId) -> bool {
         self.has_arrow && (self.way == (one, other) || self.way == (other, one))
@@ -64,7 +127,7 @@ impl Flight {
 }
 
 /// The messages of a moment: the past ones, then those with news, then the routine.
-pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Flight> {
+pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, walls: &[Wall], step: &Pointing<'_>) -> Vec<Flight> {
     let all = &run.scene.messages;
     let way = |it: &SceneMessage| (it.name.from, it.name.to);
     let few_are_pointed =
@@ -89,33 +152,21 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) 
         if step.is_pointing() && is_background && !is_wanted && message.fate != MessageState::Held {
             continue;
         }
-        let route = route(nodes, way);
-        // The simulator loses a message halfway. That is drawn where its way is blocked.
-        let obstacle = network::obstacle(run.scene, nodes, way, &route);
-        let (progress, end) = match (obstacle, message.progress * 2.0) {
-            (Some(blocked), half @ ..=1.01) => (blocked * half.min(1.0), blocked),
-            (Some(blocked), half) => (blocked + (1.0 - blocked) * (half - 1.0), 1.0),
-            (None, _) if words.is_some() && !is_lost => (lingering(message.progress), 1.0),
-            (None, _) => (message.progress, 1.0),
-        };
         let fate = match message.fate {
             MessageState::Flying => Fate::Flying,
             MessageState::Held => Fate::Held,
             MessageState::Lost { .. } => Fate::Lost,
         };
-        let (subject, kind, has_arrow) = (Subject::Message(message.name), message.kind, is_pointed);
+        let is_down = run.scene.nodes[way.1.index()].condition == Condition::Down;
         flights.push(Flight {
-            subject,
-            way,
-            kind,
             fate,
-            route,
-            progress,
-            end,
+            progress: message.progress,
+            is_in_vain: is_down && (!is_lost || message.progress > 0.99),
             words,
             colour,
             is_pointed,
-            has_arrow,
+            has_arrow: is_pointed,
+            ..Flight::new(nodes, Subject::Message(message.name), way, message.kind)
         });
     }
     if flights.len() <= WORDED_MAX {
@@ -124,24 +175,35 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) 
             it.has_arrow || it.fate == Fate::Held || !step.is_pointing() || it.words.is_some()
         });
     }
+    for place in 0..flights.len() {
+        let right = if step.is_pointing() { aside(run, &flights, place) } else { KEPT_RIGHT };
+        let flight = &mut flights[place];
+        flight.route.move_right(nodes, [flight.way.0.index(), flight.way.1.index()], right);
+        flight.locate(run, walls, step.is_pointing());
+    }
     flights
 }
 
-fn route(nodes: &Arrangement, (from, to): (NodeId, NodeId)) -> Route {
-    let mut route = Route::between(nodes, from.index(), to.index());
-    route.move_right(KEPT_RIGHT);
-    route
-}
-
-/// A message with words leaves and arrives quickly, and is slow between the nodes, where its words
-/// have space. No message overtakes another by that.
-fn lingering(progress: f32) -> f32 {
-    let off = 2.0 * progress - 1.0;
-    0.5 + off * (0.2 + 0.3 * off * off * off * off)
+/// How far to its right a message is at a step. The arrows of two nodes to each other move apart:
+/// that with the earlier message is read first, or else that with the question.
+fn aside(run: &ViewOfRun<'_>, flights: &[Flight], place: usize) -> f32 {
+    let Flight { way, route, fate, .. } = &flights[place];
+    let turn = |it: &Flight| {
+        let number = if let Fate::Arrived(number) = it.fate { number.unwrap_or(0) } else { 9 };
+        let is_reply = it.kind.exchange_role != ExchangeRole::Request;
+        2 * (2 * number + usize::from(is_reply)) + usize::from(it.way.0 > it.way.1)
+    };
+    let arrows = || flights.iter().take(WORDED_MAX).filter(|it| it.has_arrow);
+    let on = |way| arrows().filter(|it| it.way == way).map(turn).min();
+    let passes = matches!(fate, Fate::Arrived(_)) || obstacle(run.scene, &[], *way, route).is_none();
+    match on(*way).zip(on((way.1, way.0))) {
+        Some((own, oncoming)) => APART * route.side(own < oncoming),
+        None if passes && is_cut(run.scene, way.0, way.1) => BESIDE_CUT,
+        None => 0.0,
+    }
 }
 
 /// Says which messages have arrows, and takes the words from those that would distract from a step.
-/// At a step, the arrows of two nodes to each other move apart, so that each has its own words.
 fn share_attention(flights: &mut [Flight], is_at_step: bool) {
     let ways = |is_wanted: &dyn Fn(&Flight) -> bool| {
         let mut ways = Vec::new();
@@ -153,17 +215,7 @@ fn share_attention(flights: &mut [Flight], is_at_step: bool) {
     let all = ways(&|_| true).len();
     let aside = ways(&|it| !it.is_pointed && !it.kind.routine).len();
     let past = ways(&|it| matches!(it.fate, Fate::Arrived(_)));
-    // Of two ways, that with the earlier message is read first, or else that with the question.
-    let turn = |it: &Flight| {
-        let number = if let Fate::Arrived(number) = it.fate { number.unwrap_or(0) } else { 9 };
-        let is_reply = it.kind.exchange_role != ExchangeRole::Request;
-        2 * (2 * number + usize::from(is_reply)) + usize::from(it.way.0 > it.way.1)
-    };
-    for place in 0..flights.len() {
-        let on = |way| flights.iter().filter(|it| it.is_pointed && it.way == way).map(turn).min();
-        let way = flights[place].way;
-        let is_first = on(way).zip(on((way.1, way.0))).map(|(own, oncoming)| own < oncoming);
-        let flight = &mut flights[place];
+    for flight in flights {
         // A past message has the line between its nodes to itself.
         let is_in_way = past.contains(&flight.way) || past.contains(&(flight.way.1, flight.way.0));
         let is_quiet = is_at_step && !flight.is_pointed && (flight.kind.routine || is_in_way);
@@ -171,9 +223,6 @@ fn share_attention(flights: &mut [Flight], is_at_step: bool) {
         flight.words.take_if(|_| {
             is_quiet || (is_at_step && !flight.is_pointed && aside > WORDED_ASIDE_MAX)
         });
-        if let Some(is_first) = is_first {
-            flight.route.move_right(APART * flight.route.side(is_first) - KEPT_RIGHT);
-        }
     }
 }
 
@@ -204,33 +253,18 @@ fn past(run: &ViewOfRun<'_>, nodes: &Arrangement, step: &Pointing<'_>) -> Vec<Fl
             let ends = [EventKind::Deliver, EventKind::Lost];
             let ended = since(event).find(|it| it.1.cause == event && ends.contains(&it.1.kind()));
             let Some((_, ended)) = ended else { continue };
-            let route = route(nodes, way);
-            let (fate, progress, words, colour) = match ended.kind() {
+            let kind = &run.about.messages[kind as usize];
+            let mut flight = Flight::new(nodes, Subject::Link(way.0, way.1), way, kind);
+            (flight.fate, flight.is_pointed, flight.has_arrow) = (Fate::Arrived(None), true, true);
+            let words = match ended.kind() {
                 EventKind::Lost => {
-                    let wall = network::obstacle(run.scene, nodes, way, &route).unwrap_or(0.6);
-                    let words = say("picture-was-lost", &[("words", words.into())]);
-                    (Fate::Lost, wall, words, Colour::Warning)
+                    (flight.fate, flight.progress) = (Fate::Lost, 0.6);
+                    flight.is_in_vain = ended.loss_reason() == LossReason::Down;
+                    say("picture-was-lost", &[("words", words.into())])
                 }
-                _ => (Fate::Arrived(None), 0.5, words, colour),
+                _ => words,
             };
-            let (subject, kind) = (Subject::Link(way.0, way.1), &run.about.messages[kind as usize]);
-            let (words, end, is_pointed, has_arrow) = (Some(words), 1.0, true, true);
-            flights.push((
-                first,
-                Flight {
-                    subject,
-                    way,
-                    kind,
-                    fate,
-                    route,
-                    progress,
-                    end,
-                    words,
-                    colour,
-                    is_pointed,
-                    has_arrow,
-                },
-            ));
+            flights.push((first, Flight { words: Some(words), colour, ..flight }));
         }
         let arrived = flights[before..].iter().find(|it| it.1.fate != Fate::Lost);
         if let Some((_, flight)) = arrived {

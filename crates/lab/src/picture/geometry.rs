@@ -175,6 +175,12 @@ impl Rect {
         Self::around(centres.nearest_to(self.centre()), self.size())
     }
 
+    /// Its part within `bounds`.
+    pub(super) fn within(self, bounds: Self) -> Self {
+        let [first, _, last, _] = self.corners().map(|corner| bounds.nearest_to(corner));
+        Self::at(first, last - first)
+    }
+
     /// Its corners, clockwise.
     pub(super) fn corners(self) -> [Point; 4] {
         let Self { left, top, right, bottom } = self;
@@ -190,6 +196,14 @@ impl Rect {
         let sides = self.corners().map(|corner| (corner - from).dot(along.turned()) > 0.0);
         self.gap_to(box_of_line) < 0.0 && sides.contains(&true) && sides.contains(&false)
     }
+}
+
+/// At which share of the first line the second one crosses it.
+pub(super) fn crossing([start, end]: [Point; 2], [one, other]: [Point; 2]) -> Option<f32> {
+    let (along, across) = (end - start, other - one);
+    let share = |line: Point| (one - start).dot(line.turned()) / along.dot(across.turned());
+    let is_on = |share: f32| (0.0..=1.0).contains(&share);
+    (is_on(share(across)) && is_on(share(along))).then(|| share(across))
 }
 
 /// A count or a time as a coordinate.

@@ -63,7 +63,8 @@ fn described(
         number.map_or(Tint::Of(*value), Tint::Hue)
     };
     let colour = match (kind.exchange_role, kind.routine) {
-        (ExchangeRole::Refusal, _) | (_, true) => Colour::Soft,
+        (_, true) => Colour::Soft,
+        (ExchangeRole::Refusal, _) => Colour::Warning,
         (_, false) => fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink),
     };
     (words.unwrap_or_else(|| word(&id[..3])), colour)

@@ -1,73 +1,140 @@
-//! Messages on their ways. Each says what it carries; where there is no space, or where another has
-//! said the same, it is a dot. Requests are filled, replies hollow, and refusals grey.
+//! Messages on their ways. An arrow is solid as far as its message has come, and a lost one ends in
+//! a cross. Each says what it carries, and a fan says it once. Requests are filled, replies hollow.
 
 use super::canvas::{Align, Canvas, PILL_HEIGHT, pill_size};
 use super::flights::{Fate, Flight};
 use super::font::Font;
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, float};
+use super::pointing::Pointing;
 use super::shapes::{Colour, Paint, Subject};
 use crate::catalogue::words::say;
 use faultline_kernel::ExchangeRole;
 
-/// How far words may be from the true place of their message: along its way, and above or below.
-const SHIFTS_ALONG: [f32; 15] =
-    [0., 10., -10., 20., -20., 30., -30., 42., -42., 54., -54., 66., -66., 80., -80.];
-const SHIFTS_DOWN: [f32; 3] = [0.0, -11.0, 11.0];
-/// How far words may be from the dot to which a line joins them.
-const DISTANCES_BESIDE: [f32; 3] = [12.0, 26.0, 42.0];
-/// The same for a message that a step points at. Its line may cross other things.
-const DISTANCES_FAR: [f32; 4] = [26.0, 54.0, 80.0, 110.0];
+/// How far words may be from their best place along the way, and how far beside it. A line joins
+/// those that are not near.
+const SHIFTS: [f32; 11] = [0., -12., 12., -26., 26., -42., 42., -62., 62., -90., 90.];
+const GAPS: [f32; 6] = [5.0, 18.0, 34.0, 52.0, 76.0, 104.0];
+const NEAR: f32 = 12.0;
+/// So much of an arrow stays in sight, or its words stand beside it.
+const SHAFT_MIN: f32 = 56.0;
+/// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
+const HIDING_COST: f32 = 45.0;
+/// The highest cost of words that are said already, and of those that a step does not point at.
+const REPEATED_COST: f32 = 44.0;
+const UNPOINTED_COST: f32 = 110.0;
+/// So many messages of one node that say the same are a fan.
+const FAN_MIN: usize = 3;
+const CROSS_RADIUS: f32 = 9.0;
 /// How many messages on one way have words; the last of these counts the others.
 const WORDED_ON_WAY_MAX: usize = 3;
-/// If a step points at no more messages than these, each has its own words.
-const ALL_WORDED_MAX: usize = 4;
-/// By how much a message that has arrived is wider, for its tick or its number.
+/// By how much the words of a message are wider for its number.
 const BADGE_WIDTH: f32 = 14.0;
 
 /// The width of the arrow of a message that a step points at.
-pub(super) const POINTED_WIDTH: f32 = 2.4;
+const POINTED_WIDTH: f32 = 2.4;
 
 /// The arrows and dots, which pass behind the nodes.
-pub(super) fn draw_ways(canvas: &mut Canvas, flights: &[Flight]) {
+pub(super) fn draw_ways(canvas: &mut Canvas, flights: &[Flight], is_at_step: bool) {
+    // At a step the head of an arrow is the message, and what lights it up lies behind it.
+    let is_head = |it: &&Flight| is_at_step && it.has_arrow;
+    for flight in flights.iter().filter(is_head) {
+        draw_dot(canvas, flight, 6.0, 2.0);
+    }
     for flight in flights.iter().filter(|it| it.has_arrow) {
-        let Flight { way, route, progress, end, colour, .. } = flight;
+        let Flight { way, route, progress, end, fate, .. } = flight;
         canvas.begin(Subject::Link(way.0, way.1));
-        let width = if flight.is_pointed { POINTED_WIDTH } else { 1.8 };
-        match (flight.fate, flight.kind.routine && !flight.is_pointed) {
-            (Fate::Lost, _) => {
-                canvas.path(route.until(*progress), Paint::line(*colour, width).dashed_if(true));
-            }
-            (_, true) => canvas.arrow(&route.until(*end), Paint::line(Colour::Quiet, 1.0)),
-            (_, false) => canvas.arrow(&route.until(*end), Paint::line(*colour, width)),
+        let (colour, width) = match (flight.is_pointed, flight.kind.routine) {
+            (true, _) => (flight.colour, POINTED_WIDTH),
+            (_, true) => (Colour::Quiet, 1.0),
+            _ => (flight.colour, 1.8),
+        };
+        let (come, is_lost) = (route.until(*progress), *fate == Fate::Lost);
+        if !matches!(fate, Fate::Arrived(_)) {
+            // A loss on the way still shows for whom the message was, unless that is blocked.
+            let is_open = is_lost && !flight.is_in_vain && !flight.is_blocked;
+            let ahead = if is_lost { Colour::Quiet } else { colour };
+            let whole = route.until(if is_open { 1.0 } else { *end });
+            canvas.path(whole, Paint::line(ahead, 1.0).dashed_if(true));
+        }
+        match is_lost {
+            true => canvas.path(come, Paint::line(colour, width)),
+            false => canvas.arrow(&come, Paint::line(colour, width)),
+        }
+        if is_lost || (is_at_step && (flight.is_blocked || flight.is_in_vain)) {
+            let cross = route.at(if is_lost { *progress } else { *end });
+            canvas.cross(cross, CROSS_RADIUS, is_lost);
+            canvas.taken.push(Rect::around(cross, Point::default()).grown(CROSS_RADIUS));
+        }
+        if is_at_step {
+            canvas.keep_clear(&route.until(*end));
         }
     }
-    for flight in flights.iter().filter(|it| matches!(it.subject, Subject::Message(_))) {
-        canvas.begin(flight.subject);
-        canvas.disc(flight.route.at(flight.progress), 4.0, Paint::area(flight.colour));
+    for flight in flights.iter().filter(|it| !is_head(it)) {
+        draw_dot(canvas, flight, 0.0, 4.0);
     }
 }
 
-/// The words of the messages: on their ways if there is space, or else beside them.
-pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], area: Rect) {
-    let mut left = labels(flights);
-    let mut drawn = Vec::new();
-    let is_few = flights.len() <= ALL_WORDED_MAX && flights.iter().all(|it| it.is_pointed);
-    left.retain(|(flight, words)| {
-        // Words at a crossing could belong to either arrow.
-        let others = if is_few { flights } else { &[] };
-        let is_drawn = [others, &[]].iter().any(|it| draw_on_way(canvas, flight, words, area, it));
-        drawn.extend(is_drawn.then_some(*flight));
-        !is_drawn
-    });
-    for (flight, words) in left {
-        let is_said = drawn.iter().any(|it| {
-            it.words == flight.words && (it.way.0 == flight.way.0 || it.way.1 == flight.way.1)
-        });
-        if (is_few || !is_said)
-            && (flight.is_pointed || !flight.kind.routine)
-            && draw_beside_way(canvas, flight, &words, area, flight.is_pointed && !is_said)
-        {
-            drawn.push(flight);
+fn draw_dot(canvas: &mut Canvas, flight: &Flight, back: f32, radius: f32) {
+    let Flight { subject: Subject::Message(_), route, progress, .. } = flight else { return };
+    canvas.begin(flight.subject);
+    if flight.has_arrow && flight.fate == Fate::Lost {
+        return canvas.cross(route.at(*progress), CROSS_RADIUS, true);
+    }
+    let dot = route.at(progress - back / route.length().max(1.0));
+    canvas.disc(dot, radius, Paint::area(flight.colour));
+}
+
+/// The words of the messages: on their ways if these stay in sight, or else beside them.
+pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointing<'_>, area: Rect) {
+    let (labels, is_at_step) = (labels(flights), step.is_pointing());
+    let mut drawn: Vec<&Flight> = Vec::new();
+    // What is said already comes last, so that it takes the place of nothing else.
+    for is_repeated in [false, true] {
+        for (flight, words) in &labels {
+            // A step that names the way of a message wants its words on that way.
+            let stands_for = |it: &Flight| {
+                let mut ways = step.worded_ways();
+                it.words == flight.words && ways.all(|(is_on, _)| is_on(it.way) == is_on(flight.way))
+            };
+            let in_fan = |it: &Flight| it.way.0 == flight.way.0 && stands_for(it);
+            let is_fan = is_at_step && labels.iter().filter(|it| in_fan(it.0)).count() >= FAN_MIN;
+            let is_said =
+                drawn.iter().any(|it| in_fan(it) || (it.way.1 == flight.way.1 && stands_for(it)));
+            let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || (is_fan && in_fan(it));
+            if is_said != is_repeated || drawn.iter().any(is_done) {
+                continue;
+            }
+            let is_few = flight.is_pointed && labels.len() <= 4;
+            let mut limit = match flight.is_pointed {
+                _ if (is_said && !is_few) || (flight.kind.routine && !flight.is_pointed) => {
+                    REPEATED_COST
+                }
+                true => f32::MAX,
+                false => UNPOINTED_COST,
+            };
+            let mut best = None;
+            let is_tried = |it: &&(&Flight, String)| is_done(&it.0) && it.1 == *words;
+            for (member, _) in labels.iter().filter(is_tried) {
+                let heads = if is_at_step { flights } else { &[] };
+                let found = place(canvas, member, label_size(member, words), area, heads, &mut limit);
+                best = found.map(|it| (*member, it)).or(best);
+            }
+            if let Some((flight, (rect, on_way))) = best {
+                let marks = &mut canvas.picture.marks;
+                if let Subject::Message(_) = flight.subject
+                    && ((is_at_step && flight.has_arrow) || rect.contains(on_way))
+                    && let Some(dot) = marks.iter().rposition(|it| it.subject == flight.subject)
+                {
+                    marks.remove(dot);
+                }
+                canvas.begin(flight.subject);
+                if !rect.grown(NEAR).contains(on_way) {
+                    let end = rect.grown(-8.0).nearest_to(on_way);
+                    canvas.path([on_way, end], Paint::line(flight.colour, 0.8));
+                }
+                draw_pill(canvas, flight, words, rect);
+                drawn.push(flight);
+            }
         }
     }
 }
@@ -96,80 +163,83 @@ fn labels(flights: &[Flight]) -> Vec<(&Flight, String)> {
 }
 
 fn label_size(flight: &Flight, text: &str) -> Point {
-    let badge = if matches!(flight.fate, Fate::Arrived(_)) { BADGE_WIDTH } else { 0.0 };
+    let badge = if matches!(flight.fate, Fate::Arrived(Some(_))) { BADGE_WIDTH } else { 0.0 };
     pill_size(text) + Point::new(badge, 0.0)
 }
 
-/// Draws a text instead of the dot, at the nearest free place of its way. `false` if there is none
-/// that is clear of the ways of the `others`.
-fn draw_on_way(
-    canvas: &mut Canvas,
+/// The best free place for words that costs less than `limit`, which it lowers, and the point of
+/// the way to which it belongs. The heads of `still` stay in sight; while the run moves there are
+/// none, and the words are the message.
+fn place(
+    canvas: &Canvas,
     flight: &Flight,
-    text: &str,
+    size: Point,
     area: Rect,
-    others: &[Flight],
-) -> bool {
-    let Flight { route, progress, end, .. } = flight;
-    let (size, length) = (label_size(flight, text), route.length().max(1.0));
-    // Beyond the place of its loss, a message would seem to have got through.
-    let last = if flight.fate == Fate::Lost { progress } else { end };
-    let mut places = SHIFTS_ALONG.iter().flat_map(|along| {
-        let centre = route.at((progress + along / length).min(*last));
-        SHIFTS_DOWN.map(|down| Rect::around(centre + Point::new(0.0, down), size).moved_into(area))
-    });
-    // The head of the arrow stays in sight.
-    let has_head = length >= 60.0 && flight.fate != Fate::Lost;
-    let hides_head =
-        |rect: Rect| has_head && rect.grown(3.0).contains(route.at(end - 9.0 / length));
-    let fits = |rect: &Rect| canvas.is_free(*rect) && !hides_head(*rect) && size.x <= area.size().x;
-    let others = || others.iter().filter(|it| !it.joins(flight.way.0, flight.way.1));
-    let is_clear =
-        |rect: &Rect| others().all(|it| !rect.is_crossed(it.route.at(0.0), it.route.at(1.0)));
-    let Some(rect) = places.find(|it| fits(it) && is_clear(it)) else { return false };
-    let marks = &mut canvas.picture.marks;
-    if let Subject::Message(_) = flight.subject
-        && let Some(dot) = marks.iter().position(|it| it.subject == flight.subject)
-    {
-        marks.remove(dot);
+    still: &[Flight],
+    limit: &mut f32,
+) -> Option<(Rect, Point)> {
+    let Flight { route, progress, .. } = flight;
+    let (length, own) = (route.length().max(1.0), route.until(flight.end));
+    let is_still = !still.is_empty() && flight.has_arrow;
+    let along = (route.at(1.0) - route.at(0.0)).unit();
+    let (normal, flat) = (along.turned(), (size.x - size.y) / 2.0);
+    // How much of the line the words cover, and how far beside it they no longer do.
+    let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
+    let reach = flat * normal.x.abs() + size.y / 2.0;
+    let best_share = match flight.fate {
+        _ if !is_still => *progress,
+        Fate::Arrived(_) => 0.48,
+        _ => (progress - (covered / 2.0 + 34.0) / length).max(progress / 2.0),
+    };
+    let is_short = is_still && progress * length - covered < SHAFT_MIN;
+    let heads: Vec<Point> =
+        still.iter().map(|it| it.route.at(it.progress - 6.0 / it.route.length().max(1.0))).collect();
+    let mut best = None;
+    for step in 0..=2 * GAPS.len() {
+        let (aside, cost) = match step.checked_sub(1) {
+            None => (0.0, if is_short { 1.6 * HIDING_COST } else { 0.0 }),
+            Some(step) => {
+                let side = if (step % 2 == 0) == (normal.y < 0.0) { 1.0 } else { -1.0 };
+                ((reach + GAPS[step / 2]) * side, 4.0 + 1.2 * GAPS[step / 2])
+            }
+        };
+        for shift in SHIFTS {
+            let cost = cost + 0.25 * shift.abs();
+            if cost >= *limit {
+                break;
+            }
+            // Beyond the place of its loss, a message would seem to have got through.
+            let last = if flight.fate == Fate::Lost { *progress } else { flight.end };
+            let on_way = route.at((best_share + shift / length).min(last));
+            let rect = Rect::around(on_way + normal * aside, size).moved_into(area);
+            if size.x > area.size().x || !canvas.is_free(rect) {
+                continue;
+            }
+            let hidden = heads.iter().filter(|it| rect.grown(7.0).contains(**it)).count();
+            let is_behind = |it: &&Rect| it.grown(-3.0).is_crossed(on_way, rect.centre());
+            let near = canvas.taken.iter().filter(|it| it.gap_to(rect) < 7.0).count();
+            let hidden = 2 * hidden + canvas.taken.iter().filter(is_behind).count();
+            let hidden = float(hidden) + canvas.hidden(rect.grown(1.0), &own).min(2.0);
+            // Near another line, or beyond one, words could belong to that.
+            let between = rect.grown(9.0).joined(Rect::at(on_way, Point::default()));
+            let doubts = float(near) + 2.0 * canvas.hidden(between, &own).min(2.0);
+            let cost = cost + HIDING_COST * hidden + 6.0 * doubts;
+            if cost < *limit {
+                // Words that touch the line need none to it.
+                let is_near = step > 0 && step < 3;
+                (*limit, best) = (cost, Some((rect, on_way, is_near)));
+            }
+        }
     }
-    canvas.begin(flight.subject);
-    draw_pill(canvas, flight, text, rect);
-    true
-}
-
-/// Draws a text near the dot, with a line to it. `false` if there is no space.
-fn draw_beside_way(
-    canvas: &mut Canvas,
-    flight: &Flight,
-    text: &str,
-    area: Rect,
-    may_be_far: bool,
-) -> bool {
-    let (dot, size) = (flight.route.at(flight.progress), label_size(flight, text));
-    let place = |distance: f32, turn: u8| {
-        let direction = Point::at_turn(f32::from(turn) / 12.0);
-        let reach = size * 0.5 + Point::new(distance, distance);
-        Rect::around(dot + Point::new(direction.x * reach.x, direction.y * reach.y), size)
-    };
-    let is_fine = |rect: &Rect| {
-        let is_reached =
-            canvas.taken.iter().all(|it| !it.grown(-3.0).is_crossed(dot, rect.centre()));
-        canvas.is_free(*rect) && area.encloses(*rect) && is_reached
-    };
-    let mut places = DISTANCES_BESIDE.iter().flat_map(|it| (0..12).map(|turn| place(*it, turn)));
-    let far = DISTANCES_FAR.iter().flat_map(|it| (0..12).map(|turn| place(*it, turn)));
-    let mut far = far.filter(|rect| canvas.is_free(*rect) && area.encloses(*rect));
-    let found = places.find(is_fine).or_else(|| may_be_far.then(|| far.next())?);
-    let Some(rect) = found else { return false };
-    canvas.begin(flight.subject);
-    canvas.path([dot, rect.grown(-8.0).nearest_to(dot)], Paint::line(flight.colour, 0.8));
-    draw_pill(canvas, flight, text, rect);
-    true
+    best.map(|(rect, on_way, is_near)| {
+        (rect, if is_near && is_still { rect.centre() } else { on_way })
+    })
 }
 
 fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, rect: Rect) {
     let Flight { kind, colour, fate, .. } = *flight;
     let is_stopped = matches!(fate, Fate::Held | Fate::Lost);
+    let colour = if fate == Fate::Lost { Colour::Warning } else { colour };
     let (paint, ink) = match kind.exchange_role {
         ExchangeRole::Request if !is_stopped && !kind.routine => {
             (Paint::area(colour), Colour::Paper)
@@ -177,19 +247,14 @@ fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, rect: Rect) {
         _ => (Paint::outline(colour, if kind.routine { 1.0 } else { 1.6 }), colour),
     };
     canvas.taken.push(rect);
-    let Fate::Arrived(number) = fate else {
+    let Fate::Arrived(Some(number)) = fate else {
         return canvas.pill(rect, text, paint.dashed_if(is_stopped));
     };
     let badge = Point::new(rect.left + PILL_HEIGHT / 2.0, rect.centre().y);
     let ground = if ink == colour { Colour::Paper } else { colour };
     canvas.boxed(rect, PILL_HEIGHT / 2.0, paint);
     canvas.disc(badge, 7.5, Paint::area(ink));
-    match number {
-        Some(number) => {
-            canvas.text(badge, Align::Middle, &number.to_string(), Font::SMALL_BOLD, ground);
-        }
-        None => canvas.sign(badge, 12.0, icondata_lu::LuCheck.data, ground),
-    }
+    canvas.text(badge, Align::Middle, &number.to_string(), Font::SMALL_BOLD, ground);
     let middle = rect.centre() + Point::new(BADGE_WIDTH / 2.0, 0.0);
     canvas.text(middle, Align::Middle, text, Font::SMALL_BOLD, ink);
 }

@@ -40,6 +40,7 @@ mod spread;
 mod traces;
 mod tree;
 mod view_of_run;
+mod walls;
 
 pub(crate) use direction::Direction;
 pub(crate) use figure::{LATER_PARTS, PictureKit};
@@ -120,15 +121,17 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
     let first_node =
         canvas.picture.marks.iter().position(|it| matches!(it.subject, Subject::Node(_)));
     if first_node.is_none() {
-        direction.move_nodes(&mut nodes, size);
+        direction.move_nodes(&mut nodes, &contents, size);
     }
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
         labels = regions::draw(&mut canvas, run, &nodes);
-        flights = flights::of(run, &nodes, &pointing);
-        walls = network::draw(&mut canvas, run, &nodes, &flights, &pointing);
-        messages::draw_ways(&mut canvas, &flights);
+        walls = walls::of(scene, &nodes);
+        walls::draw(&mut canvas, &walls);
+        flights = flights::of(run, &nodes, &walls, &pointing);
+        network::draw(&mut canvas, run, &nodes, &flights, &pointing);
+        messages::draw_ways(&mut canvas, &flights, pointing.is_pointing());
         if let Some(front) = front {
             canvas.picture.marks.extend(front);
             pointing = Pointing::new(run, direction, first_mark..canvas.picture.marks.len());
@@ -138,7 +141,7 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
             }
         }
     }
-    regions::name(&mut canvas, &labels, nodes.area);
+    regions::name(&mut canvas, &labels, &nodes);
     premise(&mut canvas, true);
     if let Some(event) = run.violation.filter(|_| !is_complete && !run.has_banner()) {
         callouts::draw_violation(&mut canvas, run, &nodes, event, true);
@@ -147,10 +150,10 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
         callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());
     }
     let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
-    messages::draw_words(&mut canvas, &pointed, nodes.area);
-    network::name_walls(&mut canvas, &walls, nodes.area);
+    messages::draw_words(&mut canvas, &pointed, &pointing, nodes.area);
+    walls::name(&mut canvas, &walls, nodes.area);
     pointing.draw_words(&mut canvas);
-    messages::draw_words(&mut canvas, &others, nodes.area);
+    messages::draw_words(&mut canvas, &others, &pointing, nodes.area);
     if let Some(parts) = run.later_parts().filter(|_| !is_complete) {
         (parts.name_traces)(&mut canvas, run, &nodes, &pointed);
     }

@@ -1,25 +1,30 @@
 //! Areas around nodes that belong together. They may overlap.
 
-use super::arrangement::Arrangement;
-use super::canvas::{Canvas, pill_size};
+use super::arrangement::{Arrangement, Detail};
+use super::canvas::{Align, Canvas};
+use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::catalogue::words::{self, say};
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Tint;
 
-/// How far the first area reaches beyond its nodes, and how much further each that overlaps it.
-const REACH: f32 = 6.0;
-const REACH_STEP: f32 = 4.0;
+/// How far the first area reaches beyond its nodes if there is space, how much further one that
+/// overlaps it, and how far each does at least.
+const REACH: f32 = 13.0;
+const REACH_STEP: f32 = 7.0;
+const REACH_MIN: f32 = 6.0;
 /// How many points the line around a tight area has.
 const HULL_STEPS: u8 = 48;
 /// Around nodes in a single row, areas reach so many times as far up and down, if there is space.
-const ROW_TIMES: f32 = 4.0;
+const ROW_TIMES: f32 = 2.4;
 const NAME_SPACE: f32 = 20.0;
 
-/// The name of an area, its colour, and the places for the name, the best first.
-pub(super) type Label = (String, Colour, Vec<Point>);
+/// A narrower graph has small names.
+const WIDE: f32 = 420.0;
+
+/// The name of an area, its colour, and the line around each of its parts.
+pub(super) type Label = (String, Colour, Vec<Vec<Point>>);
 
 /// Draws the areas behind the nodes, and returns their names.
 pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement) -> Vec<Label> {
@@ -32,52 +37,49 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
     });
     let sites = sites.filter(|_| run.play.sites.len() > 1);
     let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
+    // Below discs stands their legend.
+    let bounds = nodes.area.grown(if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 });
     let mut labels = Vec::new();
     for (place, (name, members, tint, is_tight)) in regions.iter().enumerate() {
         let earlier = regions[..place].iter();
         let overlaps = earlier.filter(|it| it.1.iter().any(|node| members.contains(node)));
-        let reach = REACH + REACH_STEP * float(overlaps.count().min(1));
+        let mut reach = REACH;
+        // It keeps off the nodes that do not belong to it.
+        let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));
+        let mut others = others.map(|node| nodes.outlines[node.id.index()]);
+        for other in others.clone() {
+            for node in *members {
+                reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
+            }
+        }
+        let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * float(overlaps.count().min(1)));
         let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
         let own = members.iter().map(|node| {
             let rect = nodes.outlines[node.index()].grown(reach);
             let space = (rect.top - nodes.area.top - NAME_SPACE).max(0.0);
             let more = if is_row { (reach * (ROW_TIMES - 1.0)).min(space) } else { 0.0 };
-            Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }
+            Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }.within(bounds)
         });
         let own: Vec<Rect> = own.collect();
         let whole = own.iter().fold(own[0], |whole, rect| whole.joined(*rect));
-        let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));
-        let mut others = others.map(|node| nodes.outlines[node.id.index()]);
         let colour = colour_of(*tint).unwrap_or(Colour::Soft);
-        let paint = Paint { stroke: Some((colour, 1.4)), ..Paint::faint(colour) };
+        let paint = Paint { stroke: Some((colour, 1.8)), ..Paint::faint(colour) };
         canvas.begin(Subject::Figure);
         // One area must not take in a node that does not belong to it: then each node gets its own.
-        let areas = if *is_tight && others.clone().all(|other| is_outside(other, &own)) {
-            canvas.path(hull(&own, 8.0 + reach), paint);
-            // The name stands first by the nodes that belong to no other area.
-            let is_own =
-                |node: &NodeId| regions.iter().filter(|it| it.1.contains(node)).count() < 2;
-            let only = members.iter().zip(&own).filter(|it| is_own(it.0)).map(|it| it.1);
-            only.chain(&own).copied().collect()
+        let mut lines = Vec::new();
+        let bare: Vec<Rect> = members.iter().map(|it| nodes.outlines[it.index()]).collect();
+        if *is_tight && others.clone().all(|other| is_outside(other.grown(REACH_MIN), &bare)) {
+            lines.push(hull(&own, 8.0 + reach));
+            canvas.path(lines[0].clone(), paint);
         } else {
-            let is_clear = others.all(|other| other.gap_to(whole) > -3.0);
-            let areas = if is_clear { vec![whole] } else { own };
-            for area in &areas {
-                canvas.boxed(*area, 8.0 + reach, paint);
+            let is_clear = others.all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
+            for area in if is_clear { vec![whole] } else { own } {
+                canvas.boxed(area, 8.0 + reach, paint);
+                let [first, second, third, fourth] = area.corners();
+                lines.push(vec![first, second, third, fourth, first]);
             }
-            areas
-        };
-        let beside = pill_size(name) * 0.5 - Point::new(3.0, 3.0);
-        // Above an area in a column of nodes, a name would stand in the next one.
-        let mut centres = nodes.outlines.iter().map(|it| it.centre().x);
-        let is_column = centres.all(|x| (x - whole.centre().x).abs() < 1.0);
-        let first = if is_column { [-1., 0.] } else { [0., -1.] };
-        let places = areas.iter().flat_map(|area| {
-            let (centre, reach) = (area.centre(), area.size() * 0.5 + beside);
-            let at = |[x, y]: [f32; 2]| centre + Point::new(x * reach.x, y * reach.y);
-            [first, [0., 1.], [-1., 0.], [1., 0.], [-1., -0.7], [1., 0.7], [0., 0.]].map(at)
-        });
-        labels.push((name.clone(), colour, places.collect()));
+        }
+        labels.push((name.clone(), colour, lines));
     }
     labels
 }
@@ -106,17 +108,51 @@ fn is_outside(rect: Rect, rects: &[Rect]) -> bool {
         .any(|it| (furthest(&[rect], 4.0, it * -1.0) - furthest(rects, 4.0, it)).dot(it) > 0.0)
 }
 
-/// Writes each name at the first free one of its places.
-pub(super) fn name(canvas: &mut Canvas, labels: &[Label], area: Rect) {
-    for (name, colour, places) in labels.iter().filter(|label| !label.0.is_empty()) {
-        let mut rects = places.iter().map(|it| Rect::around(*it, pill_size(name)).moved_into(area));
-        match rects.find(|rect| canvas.is_free(*rect) && area.encloses(*rect)) {
-            Some(rect) => {
-                canvas.begin(Subject::Figure);
-                canvas.pill(rect, name, Paint::outline(*colour, 1.4));
-                canvas.taken.push(rect);
+/// Writes each name on the edge of its area: where no other area is, clear of walls and arrows,
+/// and not so near to a node that it would seem to be that of the node.
+pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
+    let (area, all) = (nodes.area, || labels.iter().flat_map(|it| &it.2));
+    let font = if area.size().x < WIDE { Font::SMALL_BOLD } else { Font::NAME };
+    for (name, colour, lines) in labels.iter().filter(|label| !label.0.is_empty()) {
+        let size = font.measure(name) + Point::new(14.0, 6.0);
+        let (mut best, mut least) = (None, f32::MAX);
+        for edge in lines.iter().take(8).flat_map(|line| line.windows(2)) {
+            let (length, out) = ((edge[1] - edge[0]).length(), (edge[0] - edge[1]).unit().turned());
+            let reach = (size.x * out.x.abs() + size.y * out.y.abs()) / 2.0;
+            let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9_f32];
+            for share in &shares[..if length < 30.0 { 1 } else { 9 }] {
+                for (off, cost) in [(0.0, 0.0), (0.5, 4.0), (-1.2, 6.0), (1.0, 10.0), (-2.2, 16.0)] {
+                    let on_edge = edge[0].towards(edge[1], *share);
+                    let wanted = on_edge + out * (reach * off);
+                    let rect = Rect::around(wanted, size).moved_into(area);
+                    let cost = cost + 20.0 * (share - 0.5).abs() + 3.0 * out.y + 8.0 * out.x.abs();
+                    let cost = cost + (rect.centre() - wanted).length();
+                    let cost = cost + if length < 30.0 { 25.0 } else { 0.0 };
+                    if cost >= least || !canvas.is_free(rect) || !area.encloses(rect) {
+                        continue;
+                    }
+                    let is_in = |line: &&Vec<Point>| {
+                        let beyond = |it: &[Point]| (it[0] - it[1]).unit().turned().dot(on_edge - it[0]);
+                        line.windows(2).all(|it| beyond(it) < 16.0 + size.x * 0.3)
+                    };
+                    let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 9.0);
+                    let cost = cost + 50.0 * float(all().filter(is_in).count()) - 50.0;
+                    let cost = cost + 70.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
+                    let cost = cost + if is_near { 18.0 } else { 0.0 };
+                    if cost < least {
+                        (best, least) = (Some(rect), cost);
+                    }
+                }
             }
-            None => canvas.picture.left_out.push(name.clone()),
         }
+        let Some(rect) = best else {
+            canvas.picture.left_out.push(name.clone());
+            continue;
+        };
+        canvas.begin(Subject::Figure);
+        canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.8));
+        let ink = if *colour == Colour::Quiet { Colour::Soft } else { *colour };
+        canvas.text(rect.centre(), Align::Middle, name, font, ink);
+        canvas.taken.push(rect);
     }
 }

@@ -1,7 +1,7 @@
 //! The way from one node to another: straight, or bent around the nodes in between.
 
 use super::arrangement::{Arrangement, Detail};
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, crossing};
 use std::cell::RefCell;
 
 /// With more nodes than this, all ways are straight.
@@ -16,6 +16,8 @@ const PIECES: u8 = 16;
 /// The gap between a way and its ends, and that to the nodes which it passes.
 const END_GAP: f32 = 3.0;
 const PASSING_GAP: f32 = 5.0;
+/// How far before a wall a way ends.
+const WALL_GAP: f32 = 12.0;
 const SQUEEZED_GAP: f32 = 2.4;
 
 thread_local! {
@@ -96,10 +98,39 @@ impl Route {
             })
     }
 
-    /// Moves it to its right, so that the two directions can be told apart.
-    pub(super) fn move_right(&mut self, distance: f32) {
+    /// Moves it to its right, so that the two directions can be told apart. A straight one still
+    /// leads from edge to edge.
+    pub(super) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
         let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
+        let is_hit = |(node, it): (usize, &Rect)| {
+            let crosses = |piece: &[Point]| it.is_crossed(piece[0] + aside, piece[1] + aside);
+            !ends.contains(&node) && self.0.windows(2).any(crosses)
+        };
+        if distance.abs() > PASSING_GAP && nodes.outlines.iter().enumerate().any(is_hit) {
+            return self.move_right(nodes, ends, distance / 2.0);
+        }
         self.0.iter_mut().for_each(|point| *point = *point + aside);
+        if let [first, last] = &mut self.0[..] {
+            let [start, end] = ends.map(|node| nodes.outlines[node].centre() + aside);
+            let at = |share| start.towards(end, share);
+            *first = at(edge(nodes, ends[0], at, (0.0, 1.0)));
+            *last = at(edge(nodes, ends[1], at, (1.0, 0.0)));
+        }
+    }
+
+    /// The share of the way just before the first wall that it meets.
+    pub(super) fn before(&self, walls: &[[Point; 2]]) -> Option<f32> {
+        let mut passed = 0.0;
+        for piece in self.0.windows(2) {
+            let length = (piece[1] - piece[0]).length();
+            let shares = walls.iter().filter_map(|wall| crossing([piece[0], piece[1]], *wall));
+            if let Some(share) = shares.reduce(f32::min) {
+                let met = passed + share * length;
+                return Some((met - WALL_GAP).max(met / 2.0) / self.length());
+            }
+            passed += length;
+        }
+        None
     }
 
     /// On which side of an oncoming way it lies, 1 for its right: the first of the two is above the

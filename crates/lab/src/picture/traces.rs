@@ -3,12 +3,15 @@
 use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
 use super::flights::{APART, Fate, Flight};
-use super::geometry::Rect;
-use super::network::{draw_line, is_used};
+use super::geometry::{Point, Rect};
+use super::network::{draw_line, is_cut, is_used};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use faultline_kernel::illustration::{Tint, Trace};
+
+/// Half the width of the band under a message.
+const BAND_REACH: f32 = 6.0;
 
 pub(super) fn draw(
     canvas: &mut Canvas,
@@ -17,9 +20,25 @@ pub(super) fn draw(
     flights: &[Flight],
 ) {
     let traces = run.illustration.traces.as_deref().unwrap_or_default();
-    for trace in traces.iter().filter(|trace| !is_replaced(flights, trace)) {
-        canvas.begin(Subject::Link(trace.from, trace.to));
-        draw_line(canvas, trace, &way_of(trace, traces, nodes).0);
+    for trace in traces.iter().filter(|it| it.from != it.to) {
+        let (way, is_replaced) = (way_of(trace, traces, nodes).0, is_replaced(flights, trace));
+        let is_quiet = trace.tint == Tint::Quiet && trace.words.is_none();
+        if !(is_replaced || is_quiet && is_cut(run.scene, trace.from, trace.to)) {
+            canvas.begin(Subject::Link(trace.from, trace.to));
+            draw_line(canvas, trace, &way);
+            if trace.words.is_some() {
+                canvas.keep_clear(&way);
+            }
+        } else if let Some(colour) = colour_of(trace.tint)
+            && !(is_quiet || trace.is_arrow || trace.is_weak)
+        {
+            // A link whose colour says something stays, as a band under the message.
+            let aside = (way[way.len() - 1] - way[0]).unit().turned() * BAND_REACH;
+            let back = way.iter().rev().map(|it| *it - aside);
+            let band: Vec<Point> = way.iter().map(|it| *it + aside).chain(back).collect();
+            canvas.begin(Subject::Figure);
+            canvas.path(band, Paint { stroke: Some((colour, 0.6)), ..Paint::faint(colour) });
+        }
     }
 }
 
@@ -34,9 +53,22 @@ pub(super) fn name(
     for trace in traces.iter().filter(|it| !is_replaced(flights, it)) {
         let Some(words) = trace.words.as_ref().map(|words| run.say(words)) else { continue };
         let route = way_of(trace, traces, nodes);
-        let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].into_iter();
-        let mut places = shares.map(|share| Rect::around(route.at(share), pill_size(&words)));
-        if let Some(rect) = places.find(|it| canvas.is_free(*it) && nodes.area.encloses(*it)) {
+        let (size, along) = (pill_size(&words), (route.at(1.0) - route.at(0.0)).unit());
+        let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
+        let beside = along.turned() * ((size.x - size.y) / 2.0 * along.y.abs() + 14.0);
+        // The words leave a short arrow in sight, and keep off other lines.
+        let on_it = if route.length() - covered < 44.0 { 3.0 } else { 0.0 };
+        let (mut best, mut least) = (None, f32::MAX);
+        for (side, cost) in [(0.0, on_it), (-1.0, 1.0), (1.0, 1.0)] {
+            for share in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8] {
+                let rect = Rect::around(route.at(share) + beside * side, size);
+                let cost = cost + 2.0 * canvas.hidden(rect.grown(2.0), &route.0);
+                if cost < least && canvas.is_free(rect) && nodes.area.encloses(rect) {
+                    (best, least) = (Some(rect), cost);
+                }
+            }
+        }
+        if let Some(rect) = best {
             let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
             canvas.begin(Subject::Link(trace.from, trace.to));
             canvas.pill(rect, &words, Paint::outline(colour, 0.8));
@@ -53,17 +85,17 @@ fn way_of(trace: &Trace, all: &[Trace], nodes: &Arrangement) -> Route {
     if speaks(trace)
         && let Some(oncoming) = place((trace.to, trace.from))
     {
-        route.move_right(APART * route.side(place((trace.from, trace.to)) < Some(oncoming)));
+        let side = route.side(place((trace.from, trace.to)) < Some(oncoming));
+        route.move_right(nodes, [trace.from.index(), trace.to.index()], APART * side);
     }
     route
 }
 
-/// The arrow of a message stands for a quiet line, and that of a past one for any trace.
+/// The arrow of a message stands for a line without words, and that of a past one for any trace.
 fn is_replaced(flights: &[Flight], trace: &Trace) -> bool {
     let is_past = |it: &Flight| matches!(it.fate, Fate::Arrived(_));
     trace.from == trace.to
         || flights.iter().any(|it| is_past(it) && it.joins(trace.from, trace.to))
-        || (trace.tint == Tint::Quiet
-            && trace.words.is_none()
+        || (trace.words.is_none()
             && is_used(flights, trace.from, trace.to))
 }
