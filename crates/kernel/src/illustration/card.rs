@@ -20,6 +20,8 @@ pub struct Card {
     pub tint: Option<Tint>,
     /// Whether its heading is filled with that colour: for the one state that must be seen first.
     pub is_filled: bool,
+    /// Whether it plays no part in this picture, and is only a pale name. That never changes.
+    pub is_idle: bool,
     /// What it holds. Where space is short, the last rows are left out.
     pub rows: Vec<Row>,
 }

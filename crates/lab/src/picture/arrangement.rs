@@ -75,7 +75,8 @@ impl Arrangement {
             let (plain, padded) = (place(run, area, &sizes, gap)?, area.grown(-padding(area)));
             // They are not turned for that.
             let is_near = |(one, other): (&Rect, &Rect)| one.grown(24.0).encloses(*other);
-            let padded = place(run, padded, &sizes, gap).filter(|it| it.iter().zip(&plain).all(is_near));
+            let padded =
+                place(run, padded, &sizes, gap).filter(|it| it.iter().zip(&plain).all(is_near));
             Some(Self { detail, outlines: padded.unwrap_or(plain), area })
         })
     }
@@ -107,7 +108,8 @@ impl Arrangement {
             let free = self.area.grown(-6.0).size() - largest(sizes.clone());
             let stretched = |(it, size): (&Rect, Point)| {
                 let (off, span) = (it.centre() - whole.centre(), whole.size());
-                let off = Point::new(off.x * free.x / span.x.max(1.0), off.y * free.y / span.y.max(1.0));
+                let off =
+                    Point::new(off.x * free.x / span.x.max(1.0), off.y * free.y / span.y.max(1.0));
                 Rect::around(self.area.centre() + off, size)
             };
             let outlines: Vec<Rect> = self.outlines.iter().zip(sizes).map(stretched).collect();

@@ -292,7 +292,8 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
         let misleads = others().any(|other| off(other) < off(&node));
         // Beyond a wall, it would seem to be on the other side.
         let crossed = canvas.lines.iter().filter(|it| crossing([start, end], **it).is_some());
-        let cost = cost + 90.0 * canvas.hidden(rect.grown(5.0), &[]) + 50.0 * float(crossed.count());
+        let cost =
+            cost + 90.0 * canvas.hidden(rect.grown(5.0), &[]) + 50.0 * float(crossed.count());
         let cost = cost + 20.0 * float(covered) + if misleads { 80.0 } else { 0.0 };
         Some((cost + if is_reached { 0.0 } else { 400.0 }, rect))
     };

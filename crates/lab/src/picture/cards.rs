@@ -24,6 +24,7 @@ pub(super) fn size(contents: &NodeContents, detail: Detail) -> Point {
     match detail {
         Detail::Card(width, rows_max) => {
             let needed = Font::NAME.width(&contents.name) + 2.0 * PADDING;
+            let width = if contents.is_idle { NAME_ONLY } else { width };
             let rows = match contents.lines.len().min(rows_max) {
                 0 => 0.0,
                 rows => float(rows) * LINE_HEIGHT + 6.0,
@@ -53,7 +54,7 @@ pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
     let fonts = contents.status.iter().flat_map(|it| [(it, Font::SMALL_BOLD), (it, Font::SMALL)]);
     let mut fonts = fonts.filter(|_| outline.size().y > NAME_HEIGHT + 1.0);
     let fitting = fonts.find(|(status, font)| font.width(status) <= right - left);
-    if fitting.is_none_or(|(status, _)| *status != contents.status[0]) {
+    if !contents.is_idle && fitting.is_none_or(|(status, _)| *status != contents.status[0]) {
         canvas.picture.left_out.push(contents.status[0].clone());
     }
     if let Some((status, font)) = fitting {

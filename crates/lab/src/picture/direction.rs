@@ -61,7 +61,12 @@ impl<'a> Direction<'a> {
     /// they keep their pattern where a figure or a small stage leaves them less space, and discs
     /// are as large as the pattern allows. Where the cards of a story's pattern have no space on a
     /// small stage, they stay where they were.
-    pub(super) fn move_nodes(self, nodes: &mut Arrangement, contents: &[NodeContents], size: Point) {
+    pub(super) fn move_nodes(
+        self,
+        nodes: &mut Arrangement,
+        contents: &[NodeContents],
+        size: Point,
+    ) {
         let before = nodes.outlines.clone();
         let is_pattern = self.place_nodes(nodes, size);
         let is_card = matches!(nodes.detail, Detail::Card(..));

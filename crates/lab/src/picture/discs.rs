@@ -25,7 +25,9 @@ fn look(run: &ViewOfRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
         place => Colour::Hue(((place + 2) % 6) as u8),
     };
     let corners = if shape == RoleShape::Square { 0.2 } else { 0.5 };
-    let absent = |fill, colour, word| (Paint { fill: Some(fill), ..Paint::line(colour, 1.8).dashed_if(true) }, 0.5, plain(word));
+    let absent = |fill, colour, word| {
+        (Paint { fill: Some(fill), ..Paint::line(colour, 1.8).dashed_if(true) }, 0.5, plain(word))
+    };
     let paint = match (node.condition, shape) {
         (Condition::Down, _) => return absent(Colour::Rule, Colour::Soft, "picture-crashed"),
         (Condition::Paused, _) => return absent(Colour::Paper, Colour::Warning, "picture-paused"),

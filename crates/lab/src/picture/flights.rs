@@ -127,7 +127,12 @@ impl Flight {
 }
 
 /// The messages of a moment: the past ones, then those with news, then the routine.
-pub(super) fn of(run: &ViewOfRun<'_>, nodes: &Arrangement, walls: &[Wall], step: &Pointing<'_>) -> Vec<Flight> {
+pub(super) fn of(
+    run: &ViewOfRun<'_>,
+    nodes: &Arrangement,
+    walls: &[Wall],
+    step: &Pointing<'_>,
+) -> Vec<Flight> {
     let all = &run.scene.messages;
     let way = |it: &SceneMessage| (it.name.from, it.name.to);
     let few_are_pointed =
@@ -195,7 +200,8 @@ fn aside(run: &ViewOfRun<'_>, flights: &[Flight], place: usize) -> f32 {
     };
     let arrows = || flights.iter().take(WORDED_MAX).filter(|it| it.has_arrow);
     let on = |way| arrows().filter(|it| it.way == way).map(turn).min();
-    let passes = matches!(fate, Fate::Arrived(_)) || obstacle(run.scene, &[], *way, route).is_none();
+    let passes =
+        matches!(fate, Fate::Arrived(_)) || obstacle(run.scene, &[], *way, route).is_none();
     match on(*way).zip(on((way.1, way.0))) {
         Some((own, oncoming)) => APART * route.side(own < oncoming),
         None if passes && is_cut(run.scene, way.0, way.1) => BESIDE_CUT,

@@ -94,7 +94,8 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
             // A step that names the way of a message wants its words on that way.
             let stands_for = |it: &Flight| {
                 let mut ways = step.worded_ways();
-                it.words == flight.words && ways.all(|(is_on, _)| is_on(it.way) == is_on(flight.way))
+                it.words == flight.words
+                    && ways.all(|(is_on, _)| is_on(it.way) == is_on(flight.way))
             };
             let in_fan = |it: &Flight| it.way.0 == flight.way.0 && stands_for(it);
             let is_fan = is_at_step && labels.iter().filter(|it| in_fan(it.0)).count() >= FAN_MIN;
@@ -116,7 +117,8 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
             let is_tried = |it: &&(&Flight, String)| is_done(&it.0) && it.1 == *words;
             for (member, _) in labels.iter().filter(is_tried) {
                 let heads = if is_at_step { flights } else { &[] };
-                let found = place(canvas, member, label_size(member, words), area, heads, &mut limit);
+                let found =
+                    place(canvas, member, label_size(member, words), area, heads, &mut limit);
                 best = found.map(|it| (*member, it)).or(best);
             }
             if let Some((flight, (rect, on_way))) = best {
@@ -192,8 +194,10 @@ fn place(
         _ => (progress - (covered / 2.0 + 34.0) / length).max(progress / 2.0),
     };
     let is_short = is_still && progress * length - covered < SHAFT_MIN;
-    let heads: Vec<Point> =
-        still.iter().map(|it| it.route.at(it.progress - 6.0 / it.route.length().max(1.0))).collect();
+    let heads: Vec<Point> = still
+        .iter()
+        .map(|it| it.route.at(it.progress - 6.0 / it.route.length().max(1.0)))
+        .collect();
     let mut best = None;
     for step in 0..=2 * GAPS.len() {
         let (aside, cost) = match step.checked_sub(1) {

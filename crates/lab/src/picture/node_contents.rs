@@ -24,6 +24,8 @@ pub(super) struct NodeContents {
     pub(super) colour: Colour,
     /// Whether its heading is filled with that colour.
     pub(super) is_filled: bool,
+    /// Whether it is only its name.
+    pub(super) is_idle: bool,
     /// Whether a violation shows at it.
     pub(super) is_witness: bool,
     pub(super) lines: Vec<Line>,
@@ -68,6 +70,7 @@ impl NodeContents {
             colour: role_colour(node.role.shape),
             is_filled: false,
             is_witness: node.witness && run.violation.is_some() && !run.has_banner(),
+            is_idle: false,
             lines: Vec::new(),
         };
         match run.illustration.cards.get(node.id.index()) {
@@ -77,7 +80,11 @@ impl NodeContents {
         contents.is_filled |= contents.colour == Colour::Leader;
         contents.is_filled &= node.condition == Condition::Up && contents.colour != Colour::Quiet;
         if node.clock_ppm != 1_000_000 {
-            let rate = words::decimal(node.clock_ppm.into(), 1_000_000);
+            let hundredths = (u64::from(node.clock_ppm) + 5_000) / 10_000;
+            let rate = match hundredths % 10 {
+                0 => words::decimal(hundredths, 100),
+                last => format!("{}.{}{last}", hundredths / 100, hundredths / 10 % 10),
+            };
             let clock = say("picture-clock", &[("rate", rate.into())]);
             contents.status = vec![[&contents.status[0], ", ", &clock].concat(), clock];
         }
@@ -113,6 +120,9 @@ impl NodeContents {
             self.colour = colour_of(tint).unwrap_or(Colour::Soft);
         }
         self.lines = card.rows.iter().map(|row| line(run, node, row)).collect();
+        if card.is_idle {
+            (self.is_idle, self.colour, self.chip) = (true, Colour::Quiet, None);
+        }
     }
 
     /// The badge, the strip if the protocol has one, and two lines for votes and marks.

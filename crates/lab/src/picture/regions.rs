@@ -52,7 +52,8 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
                 reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
             }
         }
-        let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * float(overlaps.count().min(1)));
+        let reach =
+            reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * float(overlaps.count().min(1)));
         let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
         let own = members.iter().map(|node| {
             let rect = nodes.outlines[node.index()].grown(reach);
@@ -121,7 +122,8 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
             let reach = (size.x * out.x.abs() + size.y * out.y.abs()) / 2.0;
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9_f32];
             for share in &shares[..if length < 30.0 { 1 } else { 9 }] {
-                for (off, cost) in [(0.0, 0.0), (0.5, 4.0), (-1.2, 6.0), (1.0, 10.0), (-2.2, 16.0)] {
+                for (off, cost) in [(0.0, 0.0), (0.5, 4.0), (-1.2, 6.0), (1.0, 10.0), (-2.2, 16.0)]
+                {
                     let on_edge = edge[0].towards(edge[1], *share);
                     let wanted = on_edge + out * (reach * off);
                     let rect = Rect::around(wanted, size).moved_into(area);
@@ -132,7 +134,8 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                         continue;
                     }
                     let is_in = |line: &&Vec<Point>| {
-                        let beyond = |it: &[Point]| (it[0] - it[1]).unit().turned().dot(on_edge - it[0]);
+                        let beyond =
+                            |it: &[Point]| (it[0] - it[1]).unit().turned().dot(on_edge - it[0]);
                         line.windows(2).all(|it| beyond(it) < 16.0 + size.x * 0.3)
                     };
                     let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 9.0);

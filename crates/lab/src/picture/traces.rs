@@ -96,6 +96,5 @@ fn is_replaced(flights: &[Flight], trace: &Trace) -> bool {
     let is_past = |it: &Flight| matches!(it.fate, Fate::Arrived(_));
     trace.from == trace.to
         || flights.iter().any(|it| is_past(it) && it.joins(trace.from, trace.to))
-        || (trace.words.is_none()
-            && is_used(flights, trace.from, trace.to))
+        || (trace.words.is_none() && is_used(flights, trace.from, trace.to))
 }
