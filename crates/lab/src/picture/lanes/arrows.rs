@@ -229,6 +229,7 @@ pub(super) fn of<'a>(
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
     let flights = diagram.run.play.messages();
     let flying = messages.filter_map(|message| flying(diagram, message, &flights));
+    let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
     let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
     mark_step(diagram, &mut ways);
     let left = diagram.rows.area.left;
@@ -238,6 +239,15 @@ pub(super) fn of<'a>(
     });
     keep_apart(diagram, &mut ways);
     ways
+}
+
+/// An arrow whose head is not under the dot of an event.
+fn short_of_dots<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Way<'a> {
+    let [start, end] = way.ends;
+    let dots = diagram.events.iter().filter_map(|it| Some((diagram.at(it.node, it.time)?, it)));
+    let depths = dots.map(|(dot, event)| event.radius() - (dot - end).length());
+    way.ends[1] = end + (start - end).unit() * depths.fold(0.0, f32::max);
+    way
 }
 
 /// Finds the arrows that the step points at, and if any is new, those of the steps before it.
@@ -263,7 +273,8 @@ fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
         let is_flying = matches!(way.state, State::Flying { .. });
         !is_flying && !way.is_pointed && way.ends[1].x <= diagram.axis.x(before.at_us)
     };
-    if !ways.iter().all(|way| is_old(way) || way.is_routine()) {
+    let is_all_routine = ways.iter().all(Way::is_routine);
+    if ways.iter().any(|way| !is_old(way) && (is_all_routine || !way.is_routine())) {
         ways.iter_mut().for_each(|way| way.is_old = is_old(way));
     }
 }
