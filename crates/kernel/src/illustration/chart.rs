@@ -105,12 +105,14 @@ pub struct Bars {
     pub unit: Option<&'static str>,
     /// A line across the bars to compare with, such as an equal share. It is there from the start.
     pub level: Option<(u64, Phrase)>,
+    /// The number that the axis reaches at least, so that the scale stays while bars grow.
+    pub axis_min: u64,
 }
 
 impl Bars {
     /// These bars.
     #[must_use]
     pub fn new(title: Phrase, bars: Vec<(Phrase, u64, Tint)>) -> Self {
-        Self { title, bars, unit: None, level: None }
+        Self { title, bars, unit: None, level: None, axis_min: 0 }
     }
 }

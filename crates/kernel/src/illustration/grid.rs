@@ -55,6 +55,10 @@ pub struct Column {
     pub cells: Vec<Option<Cell>>,
     /// The rows that form a quorum here, and what that means.
     pub quorum: Option<(Vec<usize>, Phrase)>,
+    /// The colour of that quorum: [`Tint::Good`] at first.
+    pub quorum_tint: Tint,
+    /// Whether that quorum is only possible, and so dashed.
+    pub is_quorum_open: bool,
     /// A line behind it, such as the commit line, with what holds before the line.
     pub line_after: Option<Phrase>,
 }
@@ -63,6 +67,13 @@ impl Column {
     /// A column without a quorum.
     #[must_use]
     pub fn new(heading: Phrase, cells: Vec<Option<Cell>>) -> Self {
-        Self { heading, cells, quorum: None, line_after: None }
+        Self {
+            heading,
+            cells,
+            quorum: None,
+            quorum_tint: Tint::Good,
+            is_quorum_open: false,
+            line_after: None,
+        }
     }
 }

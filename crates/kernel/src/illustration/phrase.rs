@@ -135,12 +135,24 @@ pub struct Cell {
     pub tint: Tint,
     /// Whether it is filled. A filled cell is certain, and a hollow one may change.
     pub filled: bool,
+    /// In a grid: whether its text is struck out, as something that no longer holds.
+    pub is_struck: bool,
+    /// In a grid: whether what is above its text is struck out, as what the text has replaced.
+    pub is_above_struck: bool,
 }
 
 impl Cell {
     /// A cell with one line.
     #[must_use]
     pub fn new(text: Phrase, tint: Tint, filled: bool) -> Self {
-        Self { text, above: None, sign: None, tint, filled }
+        Self {
+            text,
+            above: None,
+            sign: None,
+            tint,
+            filled,
+            is_struck: false,
+            is_above_struck: false,
+        }
     }
 }

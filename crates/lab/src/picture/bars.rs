@@ -147,7 +147,7 @@ impl Drawn for Bars {
         let font = if widest(font) > area.size().x * 0.45 { Font::SMALL } else { font };
         let left = area.left + widest(font).min(area.size().x * 0.62) + 8.0;
         let numbers = self.bars.iter().map(|bar| bar.1).chain(self.level.iter().map(|it| it.0));
-        let top = round_up(numbers.fold(5, u64::max));
+        let top = round_up(numbers.fold(self.axis_min.max(5), u64::max));
         let length = (area.right - left - bold.width(&value(run, self, top)) - 8.0).max(1.0);
         let end = |number: u64| left + length * float(number) / float(top);
         let mut labels = Labels::within(whole);
@@ -166,8 +166,11 @@ impl Drawn for Bars {
             let bar = Rect { right: end(*number).max(left + 1.0), ..track };
             canvas.boxed(bar, 3.0, Paint::area(colour_of(*tint).unwrap_or(Colour::Soft)));
             let text = value(run, self, *number);
-            let centre = Point::new(bar.right + 6.0 + bold.width(&text) / 2.0, middle);
-            labels.place(canvas, (text, bold, Colour::Ink), &[centre]);
+            // A number stands beyond the level that would strike it out.
+            let in_the_way = bar.right..bar.right + bold.width(&text) + 9.0;
+            let level = self.level.as_ref().map(|it| end(it.0)).filter(|x| in_the_way.contains(x));
+            let start = Point::new(level.unwrap_or(bar.right) + 6.0, middle);
+            canvas.text(start, Align::Left, &text, bold, Colour::Ink);
         }
         if let Some((number, meaning)) = &self.level {
             let line = [area.top, area.bottom].map(|y| Point::new(end(*number), y));

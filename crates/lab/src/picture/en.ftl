@@ -15,6 +15,7 @@ picture-messages = { $count ->
     [0] {""}
    *[other] {" "}and { $more } more
 }
+picture-struck = struck out:
 picture-votes = votes
 picture-count = { $count } of { $whole }
 picture-violated = Guarantee broken

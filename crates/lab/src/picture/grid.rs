@@ -7,8 +7,9 @@ use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::magnify::{FACTORS, magnify, reduced};
 use super::shapes::{Colour, Paint, Subject};
-use super::view_of_run::ViewOfRun;
+use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::Condition;
+use crate::catalogue::words::plain;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
 
 /// The height of the title, the headings, the line for quorums and the key together.
@@ -59,7 +60,11 @@ impl Drawn for Grid {
                     cell.above.iter().chain([&cell.text]).chain(looks.map(|look| &look.text))
                 });
                 let parts = parts.filter(|part| **part != Phrase::default());
-                row.push(run.say(&Phrase::list(parts.cloned())));
+                let mut text = run.say(&Phrase::list(parts.cloned()));
+                if cell.as_ref().is_some_and(|it| it.is_struck || it.is_above_struck) {
+                    text = [&plain("picture-struck"), " ", &text].concat();
+                }
+                row.push(text);
             }
         }
         if let Some((heading, results)) = &self.results {
@@ -316,15 +321,14 @@ impl<'a> Table<'a> {
         canvas.begin(Subject::Figure);
         canvas.text(at(self.top - BAND / 2.0), Align::Middle, &heading, Font::SMALL, Colour::Soft);
         if let Some((rows, meaning)) = &column.quorum {
+            let colour = colour_of(column.quorum_tint).unwrap_or(Colour::Soft);
+            let fill = (!column.is_quorum_open).then_some(colour);
+            let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
             for together in rows.chunk_by(|one, next| one + 1 == *next) {
                 let corner = Point::new(left, self.middle(together[0]) - self.row_height / 2.0);
                 let rect =
                     Rect::at(corner, Point::new(width, float(together.len()) * self.row_height));
-                canvas.boxed(
-                    rect,
-                    7.0,
-                    Paint { stroke: Some((Colour::Good, 2.0)), ..Paint::faint(Colour::Good) },
-                );
+                canvas.boxed(rect, 7.0, paint.dashed_if(column.is_quorum_open));
             }
             let below =
                 at(self.top + float(column.cells.len()) * self.row_height + BAND / 2.0 + 1.0);
@@ -333,7 +337,7 @@ impl<'a> Table<'a> {
                 Align::Middle,
                 &self.run.say(meaning),
                 Font::SMALL_BOLD,
-                if rows.is_empty() { Colour::Ink } else { Colour::Good },
+                if rows.is_empty() { Colour::Ink } else { colour },
             );
         }
         for (row, cell) in column.cells.iter().enumerate() {
@@ -354,7 +358,12 @@ impl<'a> Table<'a> {
             }
             for (place, (line, font)) in lines.iter().enumerate() {
                 let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
-                canvas.text(centre + Point::new(0.0, down), Align::Middle, line, *font, look.ink());
+                let middle = centre + Point::new(0.0, down);
+                canvas.text(middle, Align::Middle, line, *font, look.ink());
+                if if font.is_bold { cell.is_struck } else { cell.is_above_struck } {
+                    let half = Point::new(font.width(line) / 2.0 + 2.0, 0.0);
+                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.3));
+                }
             }
         }
     }

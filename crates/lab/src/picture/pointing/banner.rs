@@ -33,7 +33,10 @@ pub(in crate::picture) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>) {
     ];
     let (stage, mut limit, mut best) = (canvas.picture.size, f32::MAX, None);
     for (form, (width, more, cost)) in forms.into_iter().enumerate() {
-        let wish = |rect: Rect| {
+        if cost >= limit {
+            break;
+        }
+        let wish = |rect: Rect, _| {
             let to_edge = rect.top.min(stage.y - rect.bottom + 40.0);
             (cost + to_edge * 0.5 + (rect.top + stage.x - rect.right) * 0.1, None)
         };

@@ -77,25 +77,33 @@ impl Obstacles {
     }
 
     /// The place for a box of this size that costs least, if that is less than `limit`, which then
-    /// becomes its cost. `wish` gives what a place costs in an empty picture, and its line.
+    /// becomes its cost. `wish` gives what a place costs in an empty picture, and its line; it may
+    /// give up at the limit that it is told.
     pub(super) fn best_place(
         &self,
         size: Point,
         limit: &mut f32,
-        wish: &dyn Fn(Rect) -> (f32, Leader),
+        wish: &dyn Fn(Rect, f32) -> (f32, Leader),
     ) -> Option<Rect> {
         let (spare, mut best) = (self.stage.size() - size, None);
-        for down in (0..=PLACES[1]).filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
-            for across in (0..=PLACES[0]).rev() {
-                let x = self.stage.left + spare.x * f32::from(across) / f32::from(PLACES[0]);
+        // A first look at a few places lowers the limit, which spares the second most of its work.
+        for stride in [5, 1].into_iter().filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
+            let (mut across, mut down) = (0, 0);
+            while down <= PLACES[1] {
+                let x =
+                    self.stage.left + spare.x - spare.x * f32::from(across) / f32::from(PLACES[0]);
                 let y = self.stage.top + spare.y * f32::from(down) / f32::from(PLACES[1]);
                 let rect = Rect::at(Point::new(x, y), size);
-                let (cost, line) = wish(rect);
+                let (cost, line) = wish(rect, *limit);
                 if cost < *limit
                     && let Some(more) = self.cost(rect, line)
                     && cost + more < *limit
                 {
                     (*limit, best) = (cost + more, Some(rect));
+                }
+                across += stride;
+                if across > PLACES[0] {
+                    (across, down) = (0, down + stride);
                 }
             }
         }

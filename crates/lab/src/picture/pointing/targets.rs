@@ -326,12 +326,14 @@ impl Finder<'_> {
         for shape in
             self.shapes_of_figure().filter(|_| self.is_table && self.figure.contains(&mark))
         {
-            let is_box = as_box(shape).is_some();
-            let Some(cell) = bounds(shape).filter(|_| is_box || is_slot(shape)) else { continue };
+            let is_drawn = !matches!(shape, Shape::Path(..));
+            let Some(cell) = bounds(shape).filter(|_| is_drawn || is_slot(shape)) else { continue };
             let off = cell.centre() - text.centre();
-            let is_in_row = is_box && off.y.abs() < 0.5 && off.x > 0.0;
-            let is_in_column = off.x.abs() < 0.5 && off.y > 0.0;
-            if (is_in_row || is_in_column) && cell.size().y > text.size().y + 1.0 {
+            let is_cell = cell.size().y > text.size().y + 1.0;
+            // What is written behind the cells of a row belongs to it.
+            let is_in_row = is_drawn && off.y.abs() < 0.5 && off.x > 0.0;
+            let is_in_column = is_cell && off.x.abs() < 0.5 && off.y > 0.0;
+            if (is_in_row && (is_cell || whole != text)) || is_in_column {
                 whole = whole.joined(cell);
             }
         }

@@ -72,11 +72,16 @@ pub(super) fn draw(
     forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
     forms.dedup();
     let (mut limit, mut best) = (f32::MAX, None);
+    let whole = aims.iter().map(|it| it.rect).reduce(Rect::joined);
     for lines in &forms {
         let size = size_of(lines);
         // Neither a long ribbon nor a tower is read at a glance.
         let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 4.0;
-        let wish = |rect: Rect| {
+        let wish = |rect: Rect, limit: f32| {
+            let least = whole.map_or(0.0, |it| (it.gap_to(rect) - LINE_BEST - 6.0).max(0.0) * 0.8);
+            if form_cost + least >= limit {
+                return (limit, None);
+            }
             let (cost, line) = reach(rect, aims);
             (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
         };
