@@ -5,6 +5,7 @@ mod clarity;
 mod copies;
 mod epidemics;
 mod figures;
+mod graphs;
 mod lane_arrows;
 mod lanes;
 mod marks;

@@ -1,0 +1,86 @@
+//! Walls, arrows and words in a graph of nodes.
+
+use crate::library::pictures::{go_to, outlines, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_lab::words;
+use serde_json::{Value, json};
+
+const LAPTOP: Point = Point::new(900.0, 520.0);
+
+/// Echo, in which n1 asks at once, at a step; `None` in a build without it.
+fn echo(faults: &[Value], time_us: u64, on: &[&str], size: Point) -> Option<Picture> {
+    words::id(&["echo", "title"])?;
+    let inputs = [faults, &[json!({ "at_us": 0, "do": "request", "node": "n1" })]].concat();
+    let scenario = json!({
+        "format": 1, "protocol": "echo", "version": 1, "seed": 1, "inputs": inputs,
+        "places": { "n1": [200, 150], "n2": [480, 150], "n3": [480, 450] },
+        "steps": [{ "at_us": time_us, "text": "Look.", "point": { "on": on } }],
+    });
+    let mut session = open(&serde_json::from_value(scenario).expect("it can be read"));
+    session.tell_story();
+    go_to(&mut session, Time(time_us));
+    let mut picture = session.picture(size);
+    // The lanes below the graph have walls and messages too.
+    let is_above = |shape: &Shape| match shape {
+        Shape::Path(points, _) => points[0].y < size.y * 0.63,
+        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => {
+            rect.top < size.y * 0.63
+        }
+    };
+    picture.marks.retain(|mark| mark.shapes.iter().all(is_above));
+    Some(picture)
+}
+
+fn shapes_of(picture: &Picture, subject: Subject) -> impl Iterator<Item = &Shape> {
+    picture.marks.iter().filter(move |it| it.subject == subject).flat_map(|it| &it.shapes)
+}
+
+fn lines_of(picture: &Picture, subject: Subject) -> Vec<(&[Point], bool)> {
+    let lines = shapes_of(picture, subject).filter_map(|shape| match shape {
+        Shape::Path(points, paint) => Some((&points[..], paint.is_dashed)),
+        _ => None,
+    });
+    lines.collect()
+}
+
+#[test]
+fn a_wall_is_one_straight_line_and_a_message_ends_in_a_cross_before_it() {
+    let split = json!({ "at_us": 0, "do": "cut", "groups": [["n1"], ["n2", "n3"]] });
+    let Some(picture) = echo(&[split], 40_000, &["n1>n2:Echo"], LAPTOP) else { return };
+    let [([top, bottom], _)] = lines_of(&picture, Subject::Partition)[..] else {
+        panic!("there is one wall, and no tint");
+    };
+    assert!((top.x - bottom.x).abs() < 0.1);
+    let link = Subject::Link(NodeId(0), NodeId(1));
+    assert!(lines_of(&picture, link).iter().flat_map(|it| it.0).all(|it| it.x < top.x));
+    assert!(shapes_of(&picture, link).any(|it| match it {
+        Shape::Box(cross, _, paint) => paint.fill == Some(Colour::Warning) && cross.right < top.x,
+        _ => false,
+    }));
+}
+
+#[test]
+fn an_arrow_is_solid_as_far_as_its_message_has_come_and_its_words_leave_its_head_in_sight() {
+    let Some(picture) = echo(&[], 1_000, &["n1>n2"], LAPTOP) else { return };
+    let lines = lines_of(&picture, Subject::Link(NodeId(0), NodeId(1)));
+    let [(ahead, true), (come, false), (head, false)] = lines[..] else { panic!("{lines:?}") };
+    assert!(come[0].x < head[0].x && head[0].x < ahead[1].x - 10.0);
+    let is_message = |it| matches!(it, Subject::Message(name) if name.to == NodeId(1));
+    assert_eq!(texts(&picture, is_message).len(), 1);
+    for shape in picture.marks.iter().filter(|it| is_message(it.subject)).flat_map(|it| &it.shapes)
+    {
+        assert!(!matches!(shape, Shape::Box(pill, ..) if pill.nearest_to(head[0]) == head[0]));
+    }
+}
+
+#[test]
+fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
+    let Some(picture) = echo(&[], 1_000, &["n1"], Point::new(390.0, 480.0)) else { return };
+    let cards = outlines(&picture);
+    assert_eq!(cards.len(), 3);
+    for (place, card) in cards.iter().enumerate() {
+        assert!(cards[..place].iter().all(|other| other.1.gap_to(card.1) > 0.0), "{cards:?}");
+    }
+}
