@@ -45,6 +45,12 @@ picture-site = { $away ->
 
 picture-cut = cut
 picture-link-cut = link cut
+picture-one-way = { $from } → { $to }
+picture-both-ways = { $from } – { $to }
+picture-at-once = 0 ms
+picture-down = down
+picture-restarted = restarted
+picture-lasting = for { $time }
 picture-request = request
 picture-operation = { $request } → { $result }
 picture-open-operation = { $request } …

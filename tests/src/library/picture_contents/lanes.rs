@@ -77,7 +77,8 @@ fn a_server_that_is_down_sends_nothing() {
         return;
     }
     let inputs = json!([{ "at_us": 10_000, "do": "crash", "node": "n1" }, post(20_000, "n1")]);
-    assert_eq!(on_lane(&played("multicast", &inputs).picture(LAPTOP), 0), ["crashed"]);
+    let words = on_lane(&played("multicast", &inputs).picture(LAPTOP), 0).join(" ");
+    assert_eq!(words.replace('\u{a0}', " "), "down for 90 ms crashed");
 }
 
 #[test]
@@ -121,7 +122,8 @@ fn lanes_show_faults_and_tell_them_as_text() {
     let picture = session.picture(LAPTOP);
     assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition"]);
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
-    assert_eq!([on_lane(&picture, 1), on_lane(&picture, 2)], [["paused"], ["crashed"]]);
+    let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
+    assert_eq!(words, ["paused", "down for 50 ms crashed"]);
     let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
     for row in ["10 ms||partition, until now", "20 ms|n1|“Hi” to n2, lost", "50 ms|n3|crashed"]
     {

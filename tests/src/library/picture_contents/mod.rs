@@ -20,5 +20,6 @@ mod services;
 mod shares;
 mod silence_and_waiting;
 mod steps;
+mod time_axis;
 mod traitors;
 mod ways_and_gaps;

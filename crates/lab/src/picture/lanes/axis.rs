@@ -5,6 +5,7 @@
 //! event moves nothing: positions change continuously with the present moment.
 
 use super::scale::{self, Stretch};
+use super::widths::{self, Wish};
 use super::{BAND, Diagram, latest};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::{self, plain, say};
@@ -24,6 +25,9 @@ const KNOTS_MAX: usize = 400;
 const EVENT_WIDTH: f32 = 9.0;
 const TIME_WIDTH_MAX: f32 = 84.0;
 const HALF_WIDE: f32 = 1.7;
+/// The same for what a long time gets besides, so that it looks longer than a short one.
+const LONG_WIDTH: f32 = 70.0;
+const HALF_LONG: f32 = 30.0;
 /// After this share of a latency, an event has half of its width.
 const HALF_OPEN: f32 = 0.03;
 /// How far the widths of times are stretched or squeezed, and then those of words squeezed, before
@@ -38,7 +42,7 @@ const SCALES_MIN_SHORT: [f32; 2] = [0.22, 0.42];
 /// A linear axis shows at least so many latencies.
 const LINEAR_LATENCIES_MIN: u64 = 3;
 /// The least gap between the numbers on the axis.
-const TICK_GAP: f32 = 26.0;
+const TICK_GAP: f32 = 24.0;
 /// The parts of the roundest time at which numbers stand, each while there are fewer than so many.
 const TICK_PARTS: [(u64, usize); 5] = [(1, 99), (2, 4), (10, 4), (20, 2), (100, 1)];
 
@@ -47,6 +51,8 @@ pub(super) struct Axis {
     knots: Vec<(Time, f32, f32)>,
     spacing: Spacing,
     left: f32,
+    /// Times with the positions that the spacing gives them, and those to which wishes moved them.
+    moved: Vec<(Time, f32, f32)>,
 }
 
 #[derive(Clone, Copy)]
@@ -65,7 +71,8 @@ impl Spacing {
             Self::Elastic(latency, [words_scale, time_scale]) => {
                 let latencies = float(span.0) / latency;
                 let open = latencies / (latencies + HALF_OPEN);
-                let time = TIME_WIDTH_MAX * latencies / (latencies + HALF_WIDE);
+                let long = LONG_WIDTH * latencies / (latencies + HALF_LONG);
+                let time = TIME_WIDTH_MAX * latencies / (latencies + HALF_WIDE) + long;
                 words * open * words_scale + (EVENT_WIDTH * open + time) * time_scale
             }
         }
@@ -107,7 +114,7 @@ impl Axis {
             *x = next.1 - spacing.width(*words, next.0.since(*time));
             next = (*time, *x);
         }
-        Self { knots, spacing, left }
+        Self { knots, spacing, left, moved: Vec::new() }
     }
 
     /// An axis on which equal times have equal widths: the window, or all since the first event.
@@ -125,11 +132,52 @@ impl Axis {
             Spacing::Linear((right - left) / float(window.map_or(whole, |it| it.0).max(1)));
         let x = (left + spacing.width(0.0, now.since(first))).min(right);
         let x = x + if window.is_none() { (right - x) * SPARE_BEFORE } else { 0.0 };
-        Self { knots: vec![(now, 0.0, x)], spacing, left }
+        Self { knots: vec![(now, 0.0, x)], spacing, left, moved: Vec::new() }
+    }
+
+    /// Moves what is in sight so that these times have their widths, as far as `right` allows.
+    pub(super) fn grant(&mut self, wishes: &[Wish], now: Time, right: f32) {
+        let first = self.time_at(self.left, now);
+        let wished = wishes.iter().flat_map(|it| it.times).chain([first]);
+        let times: Vec<Time> = self.knots.iter().map(|it| it.0).chain(wished).collect();
+        let mut times = sorted_by_key(&times, |time| [time.0, 0, 0]);
+        times.retain(|time| *time >= first);
+        times.dedup();
+        let places: Vec<f32> = times.iter().map(|time| self.x(*time)).collect();
+        let widths: Vec<f32> = places.windows(2).map(|two| two[1] - two[0]).collect();
+        let least = places[0].min(self.left + LEAD);
+        let shared = widths::share_out(&times, &widths, wishes, right - least);
+        if shared.iter().zip(&widths).any(|(new, old)| (new - old).abs() > 0.05) {
+            let mut x = places[0].min(right - shared.iter().sum::<f32>());
+            for (place, time) in times.iter().enumerate() {
+                self.moved.push((*time, places[place], x));
+                x += shared.get(place).unwrap_or(&0.0);
+            }
+        }
+    }
+
+    pub(super) fn is_elastic(&self) -> bool {
+        matches!(self.spacing, Spacing::Elastic(..))
+    }
+
+    /// Whether equal times have equal widths.
+    pub(super) fn is_even(&self) -> bool {
+        !self.is_elastic() && self.moved.is_empty()
     }
 
     /// The position of a time that is not later than the present.
     pub(super) fn x(&self, time: Time) -> f32 {
+        let (x, place) = (self.spaced(time), self.moved.partition_point(|it| it.0 <= time));
+        match (place.checked_sub(1).map(|it| self.moved[it]), self.moved.get(place)) {
+            (Some(one), Some(next)) => {
+                one.2 + (next.2 - one.2) * (x - one.1) / (next.1 - one.1).max(0.001)
+            }
+            (Some(last), None) => last.2,
+            (None, _) => x,
+        }
+    }
+
+    fn spaced(&self, time: Time) -> f32 {
         let place = self.knots.partition_point(|knot| knot.0 <= time);
         let (knot, words, x) = self.knots[place.saturating_sub(1)];
         match (place, self.spacing) {
@@ -139,13 +187,14 @@ impl Axis {
         }
     }
 
-    /// The times between its events. A linear axis has none.
+    /// The times between its events. An even axis has none.
     pub(super) fn stretches(&self) -> Vec<Stretch> {
         let stretch = |two: &[(Time, f32, f32)]| Stretch {
             times: [two[0].0, two[1].0],
             ends: [two[0].2, two[1].2],
         };
-        self.knots.windows(2).map(stretch).collect()
+        let knots = if self.moved.is_empty() { &self.knots } else { &self.moved };
+        knots.windows(2).map(stretch).collect()
     }
 
     /// The earliest time that lies right of a position.
@@ -168,7 +217,8 @@ pub(super) fn time_words(time: Time) -> String {
     say("word-seconds", &[("number", number.trim_end_matches('0').trim_end_matches('.').into())])
 }
 
-/// The line "now", and round times where they have space, the roundest first.
+/// The line "now", and times where they have space: on an uneven axis those of events, and on
+/// an even one round times, the roundest first.
 pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let Diagram { axis, now, rows, .. } = diagram;
     let (area, foot) = (rows.area, rows.area.bottom - BAND);
@@ -191,20 +241,25 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     canvas.begin(Subject::Figure);
     canvas
         .path([Point::new(area.left, foot), Point::new(x, foot)], Paint::line(Colour::Quiet, 1.0));
-    let breaks = scale::draw(canvas, diagram);
-    let is_cut_out =
-        |time: &Time| breaks.iter().any(|it| it.times[0] < *time && *time < it.times[1]);
+    scale::draw(canvas, diagram);
     let line = [Point::new(x, area.top + BAND), Point::new(x, foot)];
     canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(true));
     write(canvas, x, &|| plain("picture-now"), Font::SMALL_BOLD);
+    canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
+    if !axis.is_even() {
+        for time in times_of_events(diagram) {
+            write(canvas, axis.x(time), &|| time_words(time), Font::SMALL);
+        }
+        return;
+    }
     let first = axis.time_at(area.left, *now);
     let roundest = 10_u64.pow(now.since(first).0.max(1_000).ilog10());
     let mut ticks = 0;
     for (part, enough) in TICK_PARTS {
         let step = roundest / part;
-        // On a linear axis the numbers stand at equal distances.
+        // The numbers stand at equal distances.
         let is_narrow = axis.spacing.width(0.0, Span(step)) < 2.5 * TICK_GAP;
-        if matches!(axis.spacing, Spacing::Linear(_)) && is_narrow && ticks > 0 {
+        if is_narrow && ticks > 0 {
             break;
         }
         // Single milliseconds would look odd between tens.
@@ -212,13 +267,24 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             continue;
         }
         let times = (first.0.div_ceil(step).max(1)..=now.0 / step).map(|it| Time(it * step));
-        for time in times.filter(|time| !is_cut_out(time)) {
+        for time in times {
             // The first number is the word "now".
             ticks =
                 write(canvas, axis.x(time), &|| time_words(time), Font::SMALL).saturating_sub(1);
         }
     }
-    canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
+}
+
+/// The times in sight at which something happened: faults, events, calls and then all others.
+fn times_of_events(diagram: &Diagram<'_>) -> impl Iterator<Item = Time> {
+    let outages = diagram.outages.iter().flat_map(|it| [it.from, it.until]);
+    let events = diagram.events.iter().rev().map(|it| it.time);
+    let calls = diagram.operations.iter().rev().map(|it| it.called);
+    let bars = diagram.bars.iter().rev().map(|it| it.from);
+    let others = diagram.axis.stretches().into_iter().map(|it| it.times[0]);
+    let all = outages.chain(events).chain(calls).chain(bars).chain(others);
+    all.filter(|time| diagram.from < *time && *time < diagram.now)
+        .filter(|time| diagram.axis.x(*time) >= diagram.rows.area.left)
 }
 
 #[cfg(test)]

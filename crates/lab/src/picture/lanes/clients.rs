@@ -1,9 +1,9 @@
 //! The lanes of clients, as in the figures of linearizability (Herlihy and Wing, 1990): a bar for
 //! each operation, from its call to its answer, with arrows to the nodes and back.
 //!
-//! In a run, requests and answers take no time, so an operation may take none either. Its bar
-//! reaches a little beyond both its ends, but never so far that two operations seem to overlap
-//! which do not.
+//! In a run, requests and answers take no time, so an operation may take none either. Only the bar
+//! of such a one is widened for its words, only where no durations can be read off, and never so
+//! far that two operations seem to overlap which do not. No bar reaches beyond the present.
 
 use super::arrows::{State, Way};
 use super::periods::{self, DrawnBar};
@@ -24,7 +24,7 @@ use faultline_sim::{AnswerFate, ClientId, EventKind, MarkLevel, Record, RequestF
 const CLIENTS_MAX: usize = 8;
 const OPERATIONS_MAX: usize = 24;
 /// How far a bar reaches beyond its times at least, if there is space.
-const OVERHANG: f32 = 14.0;
+const OVERHANG: f32 = 4.0;
 
 /// What a client asked for, and what came of it.
 pub(super) struct Operation {
@@ -185,7 +185,7 @@ impl Operation {
         let (rows, x) = (&diagram.rows, |time| diagram.axis.x(time));
         let y = rows.clients().find(|it| it.0 == self.client)?.1;
         let [left, right] = diagram.stretch(self.called, self.ended.unwrap_or(diagram.now))?;
-        let (mut before, mut behind) = (left - rows.area.left, rows.area.right - 10.0 - right);
+        let (mut before, mut behind) = (left - rows.area.left, x(diagram.now) - right);
         for other in &diagram.operations {
             if let Some(ended) = other.ended.filter(|_| other.events[1] < self.events[0]) {
                 before = before.min((left - x(ended)) / 2.0 - 2.0);
@@ -193,7 +193,10 @@ impl Operation {
                 behind = behind.min((x(other.called) - right) / 2.0 - 2.0);
             }
         }
-        let missing = rows.font().width(&self.look.text) + 14.0 - (right - left);
+        let is_widened = self.ended == Some(self.called)
+            && diagram.axis.is_elastic()
+            && !diagram.times_operations();
+        let missing = if is_widened { rows.font().width(&self.look.text) + 14.0 } else { 0.0 };
         let least = if self.ended.is_some() { OVERHANG } else { 0.0 };
         let share = (missing / 2.0).max(missing - behind).max(OVERHANG);
         let before = share.min(before).max(0.0);
@@ -239,7 +242,10 @@ impl Operation {
         diagram: &Diagram<'_>,
         rect: Rect,
     ) -> DrawnBar<'_> {
-        let mut bar = DrawnBar::new(canvas, Subject::Client(self.client), &self.look, rect);
+        let subject = Subject::Client(self.client);
+        let mut bar = DrawnBar::new(canvas, subject, &self.look, rect, self.ended.is_none());
+        let duration = self.ended.unwrap_or(diagram.now).since(self.called);
+        bar.duration = diagram.times_operations().then_some(duration);
         let answer = self.legs.last().filter(|leg| leg.is_answer);
         let mut broken = diagram.past.marks.iter().filter(|it| it.kind == Some(MarkLevel::Broken));
         if answer.is_some_and(|leg| broken.any(|it| (it.node, it.time) == (leg.node, leg.time))) {

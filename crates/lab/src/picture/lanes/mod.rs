@@ -12,15 +12,18 @@ mod arrows;
 mod aside;
 mod axis;
 mod clients;
+mod cut_links;
 mod events;
 mod faults;
 mod heads;
+mod outages;
 mod periods;
 mod rows;
 mod scale;
 mod step;
 mod table;
 mod violation;
+mod widths;
 
 use super::arrangement::{Arrangement, Detail};
 use super::canvas::{Align, Canvas};
@@ -54,6 +57,8 @@ const BAND: f32 = 18.0;
 /// The least distance between lanes, and the one that arrows need beside a graph.
 const PITCH_MIN: f32 = 20.0;
 const PITCH_FOR_ARROWS: f32 = 26.0;
+/// A long wait lasts more than so many latencies.
+const LONG_WAIT: u64 = 10;
 /// The width that a client needs beside the line "now".
 const CALLOUT_WIDTH: f32 = 130.0;
 
@@ -128,6 +133,7 @@ fn recent_past(run: &ViewOfRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTi
     let moment = run.scene.moment;
     let first = moment.events.checked_sub(LOOKBACK).and_then(|it| run.play.run.log().get(it));
     let from = first.map_or(Time::ZERO, |record| record.time);
+    let from = lanes.since.map_or(from, |since| since.clamp(from, moment.time.max(from)));
     let mut past = SpaceTime::new(run.about, run.play, run.scene, from);
     past.marks
         .retain(|it| it.kind != Some(MarkLevel::Broken) || run.is_promised(it.time, Some(it.node)));
@@ -178,6 +184,8 @@ struct Diagram<'a> {
     operations: Vec<Operation>,
     /// The straight lines of the arrows, once these have their places.
     lines: OnceCell<Vec<[Point; 2]>>,
+    outages: Vec<outages::Outage>,
+    cuts: Vec<cut_links::Cut>,
     /// Whether it is the whole stage.
     is_alone: bool,
 }
@@ -201,7 +209,13 @@ impl<'a> Diagram<'a> {
                 knots.push((time, 0.0));
             }
         }
-        knots.iter_mut().for_each(|knot| knot.0 = knot.0.max(from).min(now));
+        let (outages, cuts) =
+            (outages::of(run, &past, &rows.nodes, from), cut_links::of(run, &rows.nodes));
+        let of_cuts = cuts.iter().flat_map(|it| [Some(it.from), it.until]).flatten();
+        knots.extend(of_cuts.filter(|time| *time > from).map(|time| (time, 0.0)));
+        for knot in &mut knots {
+            *knot = if knot.0 < from { (from, 0.0) } else { (knot.0.min(now), knot.1) };
+        }
         let width = rows.area.size().x;
         let future = match (is_alone, clients::count(lanes)) {
             (true, _) if step::has_callouts(run, lanes) => (width * 0.21).clamp(50.0, 160.0),
@@ -213,10 +227,10 @@ impl<'a> Diagram<'a> {
         let latency = mean_latency(run.play.network());
         let has_arrows = lanes.messages != LaneMessages::None || clients::count(lanes) > 0;
         let axis = match lanes.window {
-            None if has_arrows => Axis::elastic(&knots, now, latency, ends),
+            None if has_arrows && !lanes.is_to_scale => Axis::elastic(&knots, now, latency, ends),
             window => Axis::linear(&knots, now, window, latency, ends),
         };
-        Self {
+        let mut diagram = Self {
             run,
             lanes,
             rows,
@@ -229,8 +243,21 @@ impl<'a> Diagram<'a> {
             bands,
             operations,
             lines: OnceCell::new(),
+            outages,
+            cuts,
             is_alone,
-        }
+        };
+        let wishes = widths::wishes(&diagram, &knots, ends[1] - ends[0]);
+        diagram.axis.grant(&wishes, now, ends[1]);
+        diagram
+    }
+
+    /// Whether operations say how long they took: also where an uneven axis would hide a long wait.
+    fn times_operations(&self) -> bool {
+        let long = LONG_WAIT * mean_latency(self.run.play.network()).0;
+        let is_long = |it: &Operation| it.ended.unwrap_or(self.now).since(it.called).0 > long;
+        self.lanes.times_operations
+            || (self.axis.is_elastic() && self.operations.iter().any(is_long))
     }
 
     fn draw(&self, canvas: &mut Canvas) {
@@ -239,20 +266,24 @@ impl<'a> Diagram<'a> {
         faults::draw_partitions(canvas, self);
         axis::draw(canvas, self);
         faults::draw_lines(canvas, self);
+        outages::draw(canvas, self, true);
         let operations = clients::in_sight(self);
         let arrows =
             arrows::of(self, operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
         self.lines.get_or_init(|| arrows.iter().flat_map(Way::lines).collect());
         let mut bars = periods::draw_bars(canvas, self);
         bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
+        outages::draw(canvas, self, false);
         periods::draw_cut(canvas, self);
         let first_upper = canvas.picture.marks.len();
-        faults::draw_cut_links(canvas, self);
+        cut_links::draw(canvas, self);
         arrow_lines::draw_dots(canvas, &arrows);
         events::draw_dots(canvas, self);
+        let pauses = outages::write_within(canvas, self);
         let upper = first_upper..canvas.picture.marks.len();
         let too_short = periods::write_in_bars(canvas, self, &bars);
         self.write_states(canvas, &too_short, &arrows);
+        outages::write_beside(canvas, self, &pauses);
         arrow_lines::draw(canvas, self, &arrows, upper);
         faults::write(canvas, self, &arrows);
         arrow_words::write(canvas, self, &arrows);

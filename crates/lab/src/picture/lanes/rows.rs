@@ -86,12 +86,6 @@ impl Rows {
         self.area.top + BAND + above + (float(row) + 0.5) * self.pitch - self.trim / 2.0
     }
 
-    /// The top and the bottom of what belongs to the lane of a node, by its place among the nodes.
-    pub(super) fn strip(&self, row: usize) -> [f32; 2] {
-        let (middle, half) = (self.middle(row), self.pitch / 2.0);
-        [(middle - half).max(self.area.top + BAND), (middle + half).min(self.area.bottom - BAND)]
-    }
-
     pub(super) fn y(&self, node: NodeId) -> Option<f32> {
         self.nodes.iter().position(|it| *it == node).map(|row| self.middle(row))
     }

@@ -51,9 +51,9 @@ fn breaks(stretches: &[Stretch], latency: Span) -> Vec<Stretch> {
     stretches.iter().filter(|it| it.speed() > least && is_long(it)).copied().collect()
 }
 
-/// Draws both on the axis, and returns the breaks. The remark stands before the axis, or behind it,
+/// Draws both on the axis. The remark stands before the axis, or behind it,
 /// wherever it has the space.
-pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Vec<Stretch> {
+pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let (area, foot) = (diagram.rows.area, diagram.rows.area.bottom - BAND);
     let mut stretches = diagram.axis.stretches();
     stretches.retain(|it| it.ends[1] > area.left + WIDTH_MIN && it.width() >= WIDTH_MIN);
@@ -79,7 +79,6 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Vec<Stretch> {
             canvas.taken.push(rect);
         }
     }
-    breaks
 }
 
 #[cfg(test)]

@@ -1,0 +1,86 @@
+//! How lanes share out their width, and how they show what lasts.
+
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::Scenario;
+use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
+use serde_json::{Value, json};
+
+/// A run of `clocks` with these inputs and steps at a time; `None` in a build without it.
+fn picture(inputs: &Value, steps: &Value, time_us: u64) -> Option<Picture> {
+    picture_at("clocks", "two-plans", 0)?;
+    let scenario = json!({
+        "format": 1, "protocol": "clocks", "version": 2, "seed": 1,
+        "inputs": inputs, "steps": steps,
+    });
+    let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
+    session.tell_story();
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(Point::new(900.0, 520.0)))
+}
+
+fn post(at_us: u64, text: &str) -> Value {
+    json!({ "at_us": at_us, "do": "request", "node": "n1", "request": { "post": text } })
+}
+
+/// The middle of a text, and the first shape of its mark.
+fn find<'a>(picture: &'a Picture, words: &str) -> (f32, &'a Shape) {
+    let mut shapes = picture.marks.iter().flat_map(|it| it.shapes.iter().map(move |of| (of, it)));
+    let found = shapes.find_map(|(shape, mark)| match shape {
+        Shape::Text(rect, text, ..) if text.replace('\u{a0}', " ") == words => {
+            Some((rect.centre().x, &mark.shapes[0]))
+        }
+        _ => None,
+    });
+    found.unwrap_or_else(|| panic!("{words}: {:?}", texts(picture, |_| true)))
+}
+
+fn block(picture: &Picture, words: &str) -> Rect {
+    let Shape::Box(rect, ..) = find(picture, words).1 else { panic!("“{words}” has no box") };
+    *rect
+}
+
+#[test]
+fn what_happened_since_the_step_before_gets_more_of_the_axis() {
+    let inputs = json!([11, 51, 91, 131, 171].map(|ms| post(ms * 1_000, "Hi")));
+    let step = |at_us: u64| json!({ "at_us": at_us, "text": "Look." });
+    let width = |steps: Value| {
+        let picture = picture(&inputs, &steps, 190_000)?;
+        Some(find(&picture, "now").0 - find(&picture, "171 ms").0)
+    };
+    let Some(plain) = width(json!([])) else { return };
+    let told = width(json!([step(160_000), step(190_000)])).expect("it is there");
+    assert!(told > 1.4 * plain, "{told} and {plain}");
+}
+
+#[test]
+fn outages_say_how_long_they_last_and_end_at_the_present() {
+    let inputs = json!([
+        { "at_us": 10_000, "do": "crash", "node": "n3" },
+        { "at_us": 60_000, "do": "restart", "node": "n3" },
+        { "at_us": 70_000, "do": "pause", "node": "n2" },
+    ]);
+    let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
+    let words = texts(&picture, |it| it == Subject::InFigure(NodeId(2))).join(" ");
+    assert_eq!(words.replace('\u{a0}', " "), "down for 50 ms crashed restarted");
+    let pause = block(&picture, "for 30 ms");
+    assert!((pause.left - find(&picture, "70 ms").0).abs() < 1.0);
+    assert!((pause.right - find(&picture, "now").0).abs() < 1.0);
+}
+
+#[test]
+fn a_cut_link_is_a_wall_over_its_own_time() {
+    let inputs = json!([
+        { "at_us": 21_000, "do": "cut-link", "from": "n2", "to": "n1", "both": false },
+        { "at_us": 62_000, "do": "heal" },
+    ]);
+    let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
+    let link = Subject::Link(NodeId(1), NodeId(0));
+    assert_eq!(texts(&picture, |it| it == link), ["link cut", "n2 → n1"]);
+    let wall = picture.marks.iter().find(|it| it.subject == link).map(|it| &it.shapes[0]);
+    let Some(Shape::Path(ends, _)) = wall else { panic!("{wall:?}") };
+    for (end, time) in ends.iter().zip(["21 ms", "62 ms"]) {
+        assert!((end.x - find(&picture, time).0).abs() < 1.0, "{time}");
+    }
+}
