@@ -120,10 +120,6 @@ pub(super) fn draw_cut(
     canvas.taken.push(Rect::around(cross, Point::new(14.0, 14.0)));
 }
 
-pub(super) fn side_colour(side: usize) -> Colour {
-    [Colour::Node, Colour::Warning, Colour::Good, Colour::Hue(2)][side % 4]
-}
-
 /// At which share of its way a message meets a cut or a wall, if it does.
 pub(super) fn obstacle(
     scene: &Scene,

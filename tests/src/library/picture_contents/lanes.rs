@@ -78,7 +78,7 @@ fn a_server_that_is_down_sends_nothing() {
     }
     let inputs = json!([{ "at_us": 10_000, "do": "crash", "node": "n1" }, post(20_000, "n1")]);
     let words = on_lane(&played("multicast", &inputs).picture(LAPTOP), 0).join(" ");
-    assert_eq!(words.replace('\u{a0}', " "), "down for 90 ms crashed");
+    assert_eq!(words.replace('\u{a0}', " "), "crashed down for 90 ms");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn lanes_show_faults_and_tell_them_as_text() {
     assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition"]);
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
     let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
-    assert_eq!(words, ["paused", "down for 50 ms crashed"]);
+    assert_eq!(words, ["paused", "crashed down for 50 ms"]);
     let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
     for row in ["10 ms||partition, until now", "20 ms|n1|“Hi” to n2, lost", "50 ms|n3|crashed"]
     {

@@ -63,7 +63,7 @@ fn outages_say_how_long_they_last_and_end_at_the_present() {
     ]);
     let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
     let words = texts(&picture, |it| it == Subject::InFigure(NodeId(2))).join(" ");
-    assert_eq!(words.replace('\u{a0}', " "), "down for 50 ms crashed restarted");
+    assert_eq!(words.replace('\u{a0}', " "), "crashed restarted down for 50 ms");
     let pause = block(&picture, "for 30 ms");
     assert!((pause.left - find(&picture, "70 ms").0).abs() < 1.0);
     assert!((pause.right - find(&picture, "now").0).abs() < 1.0);
