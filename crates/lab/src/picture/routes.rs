@@ -102,11 +102,14 @@ impl Route {
     /// leads from edge to edge.
     pub(super) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
         let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
+        // The corners of the square around a disc are empty.
+        let corner = if let Detail::Disc(radius) = nodes.detail { radius / 4.0 } else { 0.0 };
         let is_hit = |(node, it): (usize, &Rect)| {
+            let it = it.grown(-corner);
             let crosses = |piece: &[Point]| it.is_crossed(piece[0] + aside, piece[1] + aside);
             !ends.contains(&node) && self.0.windows(2).any(crosses)
         };
-        if distance.abs() > PASSING_GAP && nodes.outlines.iter().enumerate().any(is_hit) {
+        if distance.abs() > 1.0 && nodes.outlines.iter().enumerate().any(is_hit) {
             return self.move_right(nodes, ends, distance / 2.0);
         }
         self.0.iter_mut().for_each(|point| *point = *point + aside);

@@ -1,6 +1,5 @@
 //! The times in which a node is down or paused: blocks that lie over its bars, with their names.
 
-use super::events::DOT_RADIUS;
 use super::{Diagram, EVENTS_MAX, draw_note, note_size, periods};
 use crate::base::scene::Condition;
 use crate::catalogue::words::{self, plain, say};
@@ -104,6 +103,8 @@ fn hatching(rect: Rect) -> Vec<Point> {
 /// Draws the blocks that lie under bars, or those that lie over them.
 pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>, are_under: bool) {
     for outage in diagram.outages.iter().filter(|it| it.is_told(diagram) == are_under) {
+        let restart = outage.restart(diagram).map(|it| Rect::around(it, Point::default()));
+        canvas.taken.extend(restart.map(|it| it.grown(RESTART_RADIUS - 0.4)));
         let Some(rect) = outage.rect(diagram) else { continue };
         canvas.begin(Subject::InFigure(outage.node));
         if outage.is_pause {
@@ -128,7 +129,6 @@ pub(super) fn write_within(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Vec<(N
             canvas.begin(Subject::InFigure(outage.node));
             canvas.disc(point, RESTART_RADIUS, paint);
             canvas.sign(point, 13.0, icondata_lu::LuPower.data, Colour::Paper);
-            canvas.taken.push(Rect::around(point, Point::default()).grown(DOT_RADIUS));
         }
         let Some(rect) = outage.rect(diagram) else { continue };
         let is_covering = !outage.is_told(diagram);
