@@ -1,6 +1,6 @@
 //! The key ring: nodes and keys at their positions on a circle.
 
-use super::{Cell, Phrase, Tint, Trace};
+use super::{Bars, Cell, Phrase, Tint, Trace};
 use crate::NodeId;
 use alloc::vec::Vec;
 
@@ -19,7 +19,7 @@ pub struct KeyRing {
     /// Lines across the ring, such as fingers, or the hops of a lookup with their numbers.
     pub chords: Vec<Trace>,
     /// Arrows to the next node clockwise, such as successors, which run around the ring. One that
-    /// passes a node leads across the ring, and so stands out.
+    /// passes a few nodes leaps over them, and one that passes many leads across the ring.
     pub rim: Vec<Trace>,
     /// A few lines in the middle, or beside the ring; the first is the largest.
     pub centre: Vec<Phrase>,
@@ -27,6 +27,17 @@ pub struct KeyRing {
     pub shows_positions: bool,
     /// What its parts mean.
     pub legend: Vec<(RingPart, Phrase)>,
+    /// Positions that stand at equal distances. The ring then keeps only the order of things, and
+    /// what lies between two of these stands near the middle.
+    pub landmarks: Vec<u64>,
+    /// Whether the nodes stand within the ring, with spokes to their further seats.
+    pub has_nodes_within: bool,
+    /// Bold arrows along the ring, such as that from a key to its owner.
+    pub sweeps: Vec<RingArc>,
+    /// Named lists beside the ring. A cell that is hollow and quiet is struck out.
+    pub lists: Vec<(Phrase, Vec<Cell>)>,
+    /// Bars beside the ring, where there is space.
+    pub bars: Option<Bars>,
 }
 
 /// A part of a key ring that its legend explains.
@@ -45,6 +56,8 @@ pub enum RingPart {
     Chord,
     /// A dashed chord.
     WeakChord,
+    /// A node that is down.
+    Down,
 }
 
 impl KeyRing {

@@ -185,6 +185,7 @@ pub enum FigurePlace {
     Right(u8),
     /// Below the nodes, in the whole width, with this percentage of the height.
     Below(u8),
-    /// Instead of the graph: lanes and key rings have the nodes and messages in them.
+    /// Instead of the graph: lanes and key rings have the nodes and messages in them, and below a
+    /// tree or a grid the nodes stand in a row.
     Alone,
 }

@@ -20,6 +20,10 @@ pub struct Tree {
     pub points_back: bool,
     /// What the looks of things mean: each as a cell whose text is its meaning.
     pub key: Vec<Cell>,
+    /// Whether data flow through it: arrows lead to the children, and it takes the whole width.
+    pub is_flow: bool,
+    /// A word that is marked wherever it stands.
+    pub stressed: Option<Phrase>,
 }
 
 impl Tree {
@@ -27,7 +31,17 @@ impl Tree {
     #[must_use]
     pub fn new(title: Phrase) -> Self {
         let (levels, branches, key) = (Vec::new(), Vec::new(), Vec::new());
-        Self { title, grows_down: false, levels, branches, points_back: false, key }
+        let (is_flow, stressed) = (false, None);
+        Self {
+            title,
+            grows_down: false,
+            levels,
+            branches,
+            points_back: false,
+            key,
+            is_flow,
+            stressed,
+        }
     }
 }
 
@@ -45,6 +59,9 @@ pub struct Branch {
     pub nodes: Vec<NodeId>,
     /// A few words beside it.
     pub remark: Option<Phrase>,
+    /// In a flow: the parents from which nothing has come yet. Their arrows are dashed, or left out
+    /// if they are many. That of a hollow parent with a warning ends in a cross.
+    pub awaited: Vec<usize>,
 }
 
 impl Branch {
@@ -52,6 +69,13 @@ impl Branch {
     #[must_use]
     pub fn new(cell: Cell, parent: Option<usize>) -> Self {
         let parents = parent.into_iter().collect();
-        Self { cell, parents, lines: Vec::new(), nodes: Vec::new(), remark: None }
+        Self {
+            cell,
+            parents,
+            lines: Vec::new(),
+            nodes: Vec::new(),
+            remark: None,
+            awaited: Vec::new(),
+        }
     }
 }

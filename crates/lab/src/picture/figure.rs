@@ -57,12 +57,18 @@ pub(crate) struct LaterParts {
     pub(super) premise: DrawPremise,
     pub(super) draw_traces: DrawTraces,
     pub(super) name_traces: DrawTraces,
+    pub(super) draw_alone: DrawAlone,
 }
 
-pub(crate) static LATER_PARTS: LaterParts =
-    LaterParts { premise: premise::draw, draw_traces: traces::draw, name_traces: traces::name };
+pub(crate) static LATER_PARTS: LaterParts = LaterParts {
+    premise: premise::draw,
+    draw_traces: traces::draw,
+    name_traces: traces::name,
+    draw_alone: super::tree::alone::draw,
+};
 
 type DrawTraces = fn(&mut Canvas, &ViewOfRun<'_>, &Arrangement, &[Flight]);
+type DrawAlone = fn(&mut Canvas, &ViewOfRun<'_>, &dyn Drawn, Rect) -> Option<FigureStage>;
 type DrawPremise = fn(&mut Canvas, &ViewOfRun<'_>, &Scenario, (Rect, bool)) -> f32;
 
 /// Draws a figure beside or below the nodes, unless these would be left too little. Returns the

@@ -2,7 +2,7 @@
 
 use super::canvas::{Align, Canvas};
 use super::cells::{SmallBox, draw_key, key_behind, key_width};
-use super::figure::Drawn;
+use super::figure::{Drawn, FigureStage};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::magnify::{FACTORS, magnify, reduced};
@@ -41,6 +41,15 @@ impl Drawn for Grid {
 
     fn draw(&self, canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
         draw(canvas, run, self, area);
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ViewOfRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        (run.later_parts()?.draw_alone)(canvas, run, self, area)
     }
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {

@@ -17,10 +17,15 @@ const AVOIDED_MAX: usize = 32;
 /// How far outside the circle the arrows of the rim run, and the most nodes that leave them space.
 pub(super) const RIM: f32 = BAND + 8.0;
 const RIM_NODES_MAX: usize = 40;
+/// How high an arrow leaps over nodes, and over which share of the ring at most.
+const LEAP: f32 = 14.0;
+const LEAP_TURN_MAX: f32 = 0.3;
 /// In how many straight pieces one is drawn.
 const PIECES: u8 = 14;
 /// How far its middle bows, as a share of its length.
 const BOW: f32 = 0.2;
+/// How far a short one bows all the same, so that it is seen beside the band.
+const BOW_MIN: f32 = 30.0;
 /// A shorter one would be hidden by its words, so they stand beside it.
 const WORDED_LENGTH_MIN: f32 = 44.0;
 
@@ -46,19 +51,25 @@ impl<'a> Stage<'a> {
         all.filter(|(it, _)| it.from != it.to).take(CHORDS_MAX).filter_map(with_way).collect()
     }
 
-    /// The way around the ring, if it passes no node.
+    /// The way around the ring. It leaps over the nodes that it passes, unless it is long.
     fn way_around(&self, arrow: &Trace) -> Option<Route> {
         let seats = Some(&self.seats).filter(|seats| seats.len() <= RIM_NODES_MAX)?;
         let start = self.circle.turn((*seats.get(arrow.from.index())?)?);
         let ahead = |position: u64| (self.circle.turn(position) - start).rem_euclid(1.0);
-        let length = ahead((*seats.get(arrow.to.index())?)?);
-        let is_passed = |seat: &u64| ahead(*seat) > 0.0 && ahead(*seat) < length;
+        let whole = ahead((*seats.get(arrow.to.index())?)?);
+        let leaps = seats.iter().flatten().any(|it| ahead(*it) > 0.0 && ahead(*it) < whole);
         let turn = std::f32::consts::TAU * self.circle.radius;
-        let cut = ((self.radius + 4.0).powi(2) - RIM * RIM).max(9.0).sqrt() / turn;
-        let length = length - 2.0 * cut;
-        let pieces = 1 + (length * turn / 12.0) as usize;
-        let at = |piece| self.circle.at(start + cut + length * float(piece) / float(pieces), RIM);
-        let is_free = length * turn >= 9.0 && !seats.iter().flatten().any(is_passed);
+        let low = if leaps { self.radius + 2.0 } else { RIM };
+        let cut = ((self.radius + 4.0).powi(2) - low * low).max(9.0).sqrt() / turn;
+        let length = whole - 2.0 * cut;
+        let pieces = 1 + (length * turn / 8.0) as usize;
+        let at = |piece| {
+            let share = float(piece) / float(pieces);
+            let rise = (share.min(1.0 - share) * length * turn / 30.0).min(1.0);
+            let leap = if leaps { LEAP * rise * (2.0 - rise) } else { 0.0 };
+            self.circle.at(start + cut + length * share, low + leap)
+        };
+        let is_free = length * turn >= 9.0 && (!leaps || whole <= LEAP_TURN_MAX);
         is_free.then(|| Route((0..=pieces).map(at).collect()))
     }
 
@@ -67,7 +78,7 @@ impl<'a> Stage<'a> {
         let end = (*self.places.get(chord.to.index())?)?;
         let middle = start.towards(end, 0.5);
         let inwards = self.circle.centre - middle;
-        let depth = ((end - start).length() * BOW).min(inwards.length() * 0.4);
+        let depth = ((end - start).length() * BOW).max(BOW_MIN).min(inwards.length() * 0.4);
         let aside = inwards.unit() * depth;
         let at = |share: f32| start.towards(end, share) + aside * (4.0 * share * (1.0 - share));
         let mut shares = (0..80_u8).map(|step| f32::from(step) / 160.0);
@@ -106,6 +117,13 @@ impl<'a> Stage<'a> {
     }
 }
 
+/// Small spaces along the first chords that stand out.
+pub(super) fn spaces<'a>(chords: &'a [(&Trace, Route)]) -> impl Iterator<Item = Rect> + 'a {
+    let news = chords.iter().filter(|it| is_news(it.0)).take(AVOIDED_MAX / 2);
+    let points = news.flat_map(|it| (0..=24_u8).map(|step| it.1.at(f32::from(step) / 24.0)));
+    points.map(|point| Rect::around(point, Point::new(2.0, 2.0)))
+}
+
 /// How many of the first chords lead through a rectangle.
 pub(super) fn crossing(chords: &[(&Trace, Route)], rect: Rect) -> usize {
     let crosses =
@@ -117,14 +135,32 @@ pub(super) fn paint(chord: &Trace) -> Paint {
     Paint::line(colour(chord), if is_news(chord) { 2.8 } else { 1.7 }).dashed_if(chord.is_weak)
 }
 
+/// Whether a chord stands for what got no answer. It ends in a cross.
+pub(super) fn is_in_vain(chord: &Trace) -> bool {
+    chord.is_weak && chord.tint == Tint::Warning
+}
+
 /// The first chords are in front.
 pub(super) fn draw(canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
     for (chord, route) in chords.iter().rev() {
         let paint = paint(chord);
         canvas.begin(Subject::Link(chord.from, chord.to));
         match chord.is_arrow {
+            _ if is_in_vain(chord) => {
+                let way = &route.0[..route.0.len().max(2) - 1];
+                draw_in_vain(canvas, way, paint);
+            }
             true => canvas.arrow(&route.0, paint),
             false => canvas.path(route.0.clone(), paint),
         }
+    }
+}
+
+/// A line that ends in a cross.
+pub(super) fn draw_in_vain(canvas: &mut Canvas, way: &[Point], paint: Paint) {
+    let Some(&end) = way.last() else { return };
+    canvas.path(way, paint);
+    for arm in [Point::new(5.5, 5.5), Point::new(5.5, -5.5)] {
+        canvas.path([end - arm, end + arm], Paint::line(Colour::Warning, 3.0));
     }
 }

@@ -22,9 +22,9 @@ const SHIFTS: [f32; 5] = [0.0, 7.0, -7.0, 14.0, -14.0];
 /// The length of the ring that each key needs in order to have large letters.
 const LARGE_PITCH: f32 = 46.0;
 
-/// The paint of a key. A hollow one has a strong outline, to be seen among many filled ones.
+/// The paint of a key. A hollow one hides the lines behind it.
 pub(super) fn paint(cell: &SmallBox) -> Paint {
-    if cell.is_filled { cell.paint() } else { Paint::outline(cell.colour, 2.2) }
+    if cell.is_filled { cell.paint() } else { Paint::outline(cell.colour, 1.4) }
 }
 
 impl Stage<'_> {

@@ -12,7 +12,7 @@ use crate::picture::view_of_run::colour_of;
 use faultline_kernel::illustration::{RingPart, Trace};
 
 /// The height of a line of the legend, and the width of its sample.
-const LINE_HEIGHT: f32 = 21.0;
+const LINE_HEIGHT: f32 = 19.0;
 const SAMPLE_WIDTH: f32 = 30.0;
 /// The size of the first line in the middle, the best first.
 const HEADLINE_SIZES: [f32; 2] = [18.0, 14.0];
@@ -46,12 +46,15 @@ impl Stage<'_> {
 
     /// The lines stand in the column beside the ring if there is one, and else in its middle, where
     /// they hide the fewest chords. Where keys leave too little space, only the first are written.
-    pub(super) fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
+    /// Returns where the column is still free.
+    pub(super) fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) -> f32 {
+        let column = self.column.filter(|_| !self.has_others || self.ring.has_nodes_within);
+        let mut top = self.column.map_or(0.0, |it| it.top);
         let wrapped = |count: usize, size: f32, share: f32| {
-            let width = self.column.map_or(share * self.circle.radius, |it| it.size().x - 6.0);
+            let width = column.map_or(share * self.circle.radius, |it| it.size().x - 6.0);
             let lines = self.headlines(count, size, width);
             let size = nodes::size_of(&lines) + Point::new(6.0, 6.0);
-            let corner = self.column.map(|column| Rect::at(column.corners()[0], size));
+            let corner = column.map(|column| Rect::at(column.corners()[0], size));
             let centres =
                 CENTRES.map(|[x, y]| self.circle.centre + Point::new(x, y) * self.circle.radius);
             let rects = corner.into_iter().chain(centres.map(|centre| Rect::around(centre, size)));
@@ -61,7 +64,7 @@ impl Stage<'_> {
         let [large, small] = HEADLINE_SIZES;
         // Large letters in the middle would hide the routes of a ring with successors.
         let has_large =
-            self.column.is_some() || (self.circle.radius >= 140.0 && self.ring.rim.is_empty());
+            column.is_some() || (self.circle.radius >= 140.0 && self.ring.rim.is_empty());
         let forms = [(large, 1.3), (small, 1.2), (small, 0.7)];
         let forms = &forms[usize::from(!has_large)..];
         let mut counts = (1..=self.ring.centre.len()).rev();
@@ -74,17 +77,23 @@ impl Stage<'_> {
                 canvas.boxed(rect, 8.0, Paint::area(Colour::Paper));
             }
             nodes::write(canvas, &lines, rect);
+            if column.is_some_and(|it| it.contains(rect.centre())) {
+                top = rect.bottom + 12.0;
+            }
         }
+        top
     }
 
     /// The legend is in the lower left corner. A line stays blank while the ring lacks its part.
-    pub(super) fn draw_legend(&self, canvas: &mut Canvas) {
+    /// Returns its upper edge.
+    pub(super) fn draw_legend(&self, canvas: &mut Canvas) -> f32 {
         let meanings: Vec<String> = self.ring.legend.iter().map(|it| self.run.say(&it.1)).collect();
         let widest = meanings.iter().map(|it| Font::SMALL.width(it)).fold(0.0, f32::max);
         let size = Point::new(SAMPLE_WIDTH + 8.0 + widest, float(meanings.len()) * LINE_HEIGHT);
         let rect = Rect::at(Point::new(self.area.left, self.area.bottom - size.y), size);
         if meanings.is_empty() || !self.has_space(canvas, rect) {
-            return canvas.picture.left_out.extend(meanings);
+            canvas.picture.left_out.extend(meanings);
+            return self.area.bottom;
         }
         canvas.begin(Subject::Legend);
         for (line, ((part, _), meaning)) in self.ring.legend.iter().zip(&meanings).enumerate() {
@@ -95,6 +104,7 @@ impl Stage<'_> {
             }
         }
         canvas.taken.push(rect);
+        rect.top
     }
 
     /// Draws a small likeness of a part, if the ring has one.
@@ -115,11 +125,22 @@ impl Stage<'_> {
                 canvas.boxed(Rect::around(middle, Point::new(16.0, 15.0)), 4.0, paint);
                 return Some(());
             }
+            RingPart::Down => {
+                canvas.disc(middle, 8.0, Paint::outline(Colour::Warning, 1.5).dashed_if(true));
+                return Some(());
+            }
             RingPart::Rim => ring.rim.first()?,
             RingPart::Chord => ring.chords.iter().find(|it| chords::is_news(it))?,
             _ => ring.chords.iter().find(|it| it.is_weak)?,
         };
-        canvas.arrow(&[start, end], chords::paint(arrow));
+        match chords::is_in_vain(arrow) {
+            true => chords::draw_in_vain(
+                canvas,
+                &[start, end - Point::new(5.0, 0.0)],
+                chords::paint(arrow),
+            ),
+            false => canvas.arrow(&[start, end], chords::paint(arrow)),
+        }
         Some(())
     }
 }

@@ -6,6 +6,7 @@ mod circle;
 mod keys;
 mod legend;
 mod nodes;
+mod side;
 
 use super::arrangement::{Arrangement, Detail};
 use super::canvas::Canvas;
@@ -17,21 +18,26 @@ use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::SceneNode;
 use crate::catalogue::words::{plain, say};
 use circle::Circle;
-use faultline_kernel::illustration::{KeyRing, Phrase};
+use faultline_kernel::illustration::{KeyRing, Phrase, RingArc};
 
 /// The least radius of a ring that is the whole stage.
 const RADIUS_MIN: f32 = 50.0;
 /// The space beside the ring for nodes without a seat and their clients: on a wide stage at its
 /// left, and otherwise above it.
 const SIDE_WIDTH: f32 = 250.0;
-const SIDE_HEIGHT: f32 = 84.0;
+const SIDE_HEIGHT: f32 = 70.0;
 /// With more seats than these, only the arcs show the further seats of a node.
 const MARKED_SEATS_MAX: usize = 120;
+const SWEEPS_MAX: usize = 4;
 /// At so many places the band counts as taken.
 const BAND_STEPS: usize = 56;
 /// The least and the best width of a column at the left of the ring for the words about it.
 const COLUMN_WIDTH_MIN: f32 = 190.0;
 const COLUMN_WIDTH_BEST: f32 = 260.0;
+/// How far from the centre nodes stand that are within the ring, in radii.
+const WITHIN: f32 = 0.5;
+/// The radius of the nodes of a ring whose arcs are compared with bars.
+const SMALL_RADIUS: f32 = 13.0;
 /// A narrower stage has no space for positions.
 const POSITIONS_WIDTH_MIN: f32 = 480.0;
 
@@ -40,8 +46,10 @@ struct Stage<'a> {
     run: &'a ViewOfRun<'a>,
     ring: &'a KeyRing,
     area: Rect,
-    /// The space beside the ring for the words about it, if it has some.
+    /// The space beside the ring for words, lists and bars, if it has some.
     column: Option<Rect>,
+    /// Whether nodes without a seat stand above that.
+    has_others: bool,
     circle: Circle,
     /// The radius of a node.
     radius: f32,
@@ -50,10 +58,6 @@ struct Stage<'a> {
     places: Vec<Option<Point>>,
     has_names: bool,
     has_positions: bool,
-    /// The width at which a status is wrapped.
-    label_width: f32,
-    /// Where the label of a node without a seat stands, seen from that node.
-    away_from_side: Point,
 }
 
 impl Drawn for KeyRing {
@@ -100,6 +104,12 @@ impl Drawn for KeyRing {
             let ends = [run.name(chord.from), run.name(chord.to)].join(" → ");
             table.push(vec![ends, String::new(), words]);
         }
+        for (name, cells) in &self.lists {
+            let cells = Phrase::list(cells.iter().map(|cell| cell.text.clone()));
+            table.push(vec![run.say(name), String::new(), run.say(&cells)]);
+        }
+        let bars = self.bars.iter().flat_map(|bars| bars.table(run));
+        table.extend(bars.map(|row| vec![row[0].clone(), String::new(), row[1].clone()]));
         table
     }
 }
@@ -115,6 +125,17 @@ fn first_seats(run: &ViewOfRun<'_>, ring: &KeyRing) -> Vec<Option<u64>> {
     seats
 }
 
+/// The space around a ring for what is written beside its nodes.
+fn margin(ring: &KeyRing, [has_names, has_positions, is_small]: [bool; 3]) -> Point {
+    match (has_names, has_positions) {
+        _ if ring.has_nodes_within => Point::new(16.0, 16.0),
+        _ if is_small => Point::new(72.0, 36.0),
+        (true, _) => Point::new(76.0, 54.0),
+        (_, true) => Point::new(76.0, 46.0),
+        _ => Point::new(44.0, 40.0),
+    }
+}
+
 impl<'a> Stage<'a> {
     /// Unless the ring `is_alone`, nodes without a seat are not in it.
     fn new(run: &'a ViewOfRun<'a>, ring: &'a KeyRing, area: Rect, is_alone: bool) -> Self {
@@ -124,11 +145,8 @@ impl<'a> Stage<'a> {
         let is_wide = area.size().x > area.size().y * 1.2;
         let has_names = run.illustration.cards.iter().any(|card| card.name.is_some());
         let has_positions = ring.shows_positions && area.size().x >= POSITIONS_WIDTH_MIN;
-        let margin = match (has_names, has_positions) {
-            (true, _) => Point::new(76.0, 54.0),
-            (_, true) => Point::new(76.0, 46.0),
-            _ => Point::new(26.0, 38.0),
-        };
+        let is_small = has_names && ring.bars.is_some() && ring.landmarks.is_empty();
+        let margin = margin(ring, [has_names, has_positions, is_small]);
         let spare = area.size().x - area.size().y - 2.0 * (margin.x - margin.y);
         let column = Rect { right: area.left + spare.min(COLUMN_WIDTH_BEST), ..area };
         let column = (others == 0 && spare >= COLUMN_WIDTH_MIN).then_some(column);
@@ -137,59 +155,86 @@ impl<'a> Stage<'a> {
             (_, true) => Rect { left: area.left + SIDE_WIDTH.min(area.size().x * 0.3), ..area },
             (_, false) => Rect { top: area.top + SIDE_HEIGHT, ..area },
         };
+        let below = Rect { top: area.top + SIDE_HEIGHT - 14.0, right: space.left, ..area };
+        let column = column.or((others > 0 && is_wide).then_some(below));
         let reach = space.size() * 0.5 - margin;
         let ring_radius = reach.x.min(reach.y).max(1.0);
         let share = ring_radius * std::f32::consts::TAU / float(positions.len().max(1));
         let best = (ring_radius * 0.125).min(share * 0.22).clamp(15.0, 24.0);
-        let radius = (share * 0.36).clamp(2.0, best);
+        let radius = (share * 0.36).clamp(2.0, if is_small { SMALL_RADIUS } else { best });
         // Names need space between two nodes, and so does an arrow.
-        let pitch = 2.0 * radius + if has_names { 34.0 } else { 26.0 };
-        let circle = Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch);
-        let mut beside = (0..others).map(|place| (float(place) + 0.5) / float(others)).map(
-            |share| match is_wide {
-                true => Point::new(space.left - 70.0, area.top + area.size().y * share),
-                false => Point::new(area.left + area.size().x * share, area.top + 54.0),
-            },
-        );
-        let place = |seat: &Option<u64>| {
-            seat.map(|position| circle.at(circle.turn(position), 0.0)).or_else(|| beside.next())
+        let pitch = 2.0 * radius
+            + if is_small {
+                12.0
+            } else if has_names {
+                34.0
+            } else {
+                26.0
+            };
+        let circle = match ring.landmarks.is_empty() {
+            _ if ring.has_nodes_within => {
+                Circle::new(space.centre(), ring_radius, ring.size, &[], 0.0)
+            }
+            true => Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch),
+            false => Circle::even(space.centre(), ring_radius, ring.size, &ring.landmarks),
+        };
+        let side = if is_wide { space.left - area.left } else { area.size().x };
+        let mut beside = (0..others).map(|place| {
+            Point::new(area.left + 26.0 + side * float(place) / float(others), area.top + 26.0)
+        });
+        let mut turns = (0..positions.len()).map(|it| float(it) / float(positions.len()));
+        let place = |seat: &Option<u64>| match seat {
+            Some(_) if ring.has_nodes_within => {
+                Some(circle.at(turns.next()?, (WITHIN - 1.0) * ring_radius))
+            }
+            Some(position) => Some(circle.at(circle.turn(*position), 0.0)),
+            None => beside.next(),
         };
         let places = seats.iter().map(place).collect();
-        let (label_width, away_from_side) =
-            if is_wide { (130.0, Point::new(0.0, 1.0)) } else { (100.0, Point::new(1.0, 0.0)) };
         Self {
             run,
             ring,
             area,
             column,
+            has_others: others > 0,
             circle,
             radius,
             seats,
             places,
             has_names,
             has_positions,
-            label_width,
-            away_from_side,
         }
     }
 
     /// All that has words comes after the first node, and so stays in front of messages.
     fn draw(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
         canvas.begin(Subject::Figure);
-        arcs::draw(canvas, &self.circle, &self.ring.arcs, self.ring.rim.is_empty());
+        arcs::draw(
+            canvas,
+            &self.circle,
+            &self.ring.arcs,
+            self.ring.rim.is_empty() && self.ring.keys.is_empty() && !self.ring.has_nodes_within,
+        );
         self.draw_further_seats(canvas);
+        self.ring.sweeps.iter().take(SWEEPS_MAX).for_each(|it| self.draw_sweep(canvas, it));
         let chords = self.chords();
         chords::draw(canvas, &chords);
         canvas.taken.extend(self.places.iter().flatten().map(|centre| self.outline(*centre)));
+        // Keys and labels keep off the bold arrows.
+        let first = canvas.taken.len();
+        canvas.taken.extend(chords::spaces(&chords).filter(|_| !self.has_names));
+        let arrows = first..canvas.taken.len();
         let keys = self.place_keys(canvas);
         // A node that recedes is translucent, and the band must not show through it.
         for centre in self.places.iter().flatten() {
             canvas.path([*centre; 2], Paint::line(Colour::Paper, 2.0 * self.radius));
         }
         self.draw_nodes(canvas, subject);
+        canvas.taken.drain(arrows);
         self.draw_keys(canvas, &keys);
-        self.draw_legend(canvas);
-        self.draw_centre(canvas, &chords);
+        let bottom = self.draw_legend(canvas);
+        let top = self.draw_centre(canvas, &chords);
+        self.draw_side(canvas, [top, bottom]);
         self.name_chords(canvas, &chords);
         // Clients and the words of messages keep off the band.
         let steps =
@@ -225,8 +270,24 @@ impl<'a> Stage<'a> {
                 let turn = self.circle.turn(*position);
                 let ends =
                     [-arcs::BAND, arcs::BAND + 4.0].map(|outside| self.circle.at(turn, outside));
-                canvas.path(ends, Paint::line(colour, 2.4));
+                canvas.path(ends, Paint::line(colour, 2.0));
+                let place = self.places.get(node.index()).copied().flatten();
+                if let Some(place) = place.filter(|_| self.ring.has_nodes_within) {
+                    canvas.path([place, ends[0]], Paint::line(colour, 0.25));
+                }
             }
+        }
+    }
+
+    /// An arrow on the band, which ends at the node or the key that stands at its last position.
+    fn draw_sweep(&self, canvas: &mut Canvas, sweep: &RingArc) {
+        let first = self.circle.turn(sweep.after);
+        let cut = (self.radius + 2.0) / (std::f32::consts::TAU * self.circle.radius);
+        let length = (self.circle.turn(sweep.last) - first).rem_euclid(1.0) - cut;
+        let at = |piece: u8| self.circle.at(first + length * f32::from(piece) / 32.0, 0.0);
+        if length > 0.0 {
+            let paint = Paint::line(colour_of(sweep.tint).unwrap_or(Colour::Ink), 3.5);
+            canvas.arrow(&(0..=32).map(at).collect::<Vec<_>>(), paint);
         }
     }
 }

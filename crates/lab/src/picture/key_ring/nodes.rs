@@ -7,9 +7,12 @@ use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::node_contents::NodeContents;
 use crate::picture::shapes::{Colour, Paint, Subject};
+use faultline_kernel::illustration::RingPart;
 
 /// By which shares of a turn a label may miss the direction away from the ring, the best first.
 const TURNS_ASIDE: [f32; 9] = [0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24];
+/// The width at which a status is wrapped.
+const LABEL_WIDTH: f32 = 120.0;
 
 /// Lines that stand one below the other.
 pub(super) type Lines = Vec<(String, Font, Colour)>;
@@ -58,10 +61,7 @@ impl Stage<'_> {
 
     fn draw_disc(&self, canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, at: Point) {
         let (paint, ink) = match (node.condition, contents.colour) {
-            (Condition::Down, _) => {
-                (Paint::outline(Colour::Quiet, 1.8).dashed_if(true), Colour::Soft)
-            }
-            (Condition::Paused, _) => {
+            (Condition::Down | Condition::Paused, _) => {
                 (Paint::outline(Colour::Warning, 1.8).dashed_if(true), Colour::Warning)
             }
             (_, Colour::Quiet) => (Paint::outline(Colour::Quiet, 1.8), Colour::Soft),
@@ -103,12 +103,18 @@ impl Stage<'_> {
         lines.extend(position.map(|position| (position, Font::SMALL, Colour::Soft)));
         let card = self.run.illustration.cards.get(node.id.index());
         let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
-        if !is_usual || card.is_some_and(|card| card.status.is_some()) {
-            let status = Font::SMALL.wrap(&contents.status[0], self.label_width);
-            lines.extend(status.into_iter().map(|line| (line, Font::SMALL, Colour::Soft)));
+        let is_explained = node.condition == Condition::Down
+            && self.ring.legend.iter().any(|it| it.0 == RingPart::Down);
+        if !is_explained && (!is_usual || card.is_some_and(|card| card.status.is_some())) {
+            let (font, colour) = match card.is_some_and(|card| card.is_filled) {
+                true => (Font::HEADING, contents.colour),
+                false => (Font::SMALL, Colour::Soft),
+            };
+            let status = font.wrap(&contents.status[0], LABEL_WIDTH);
+            lines.extend(status.into_iter().map(|line| (line, font, colour)));
         }
         let has_seat = self.seats[node.id.index()].is_some();
-        let away = if has_seat { (at - self.circle.centre).unit() } else { self.away_from_side };
+        let away = if has_seat { (at - self.circle.centre).unit() } else { Point::new(1.0, 0.0) };
         while !lines.is_empty() {
             let place = |aside: f32, distance: f32| {
                 let turn = Point::at_turn(aside);
@@ -118,8 +124,11 @@ impl Stage<'_> {
             };
             let distance = |step: usize| 4.0 + 8.0 * float(step);
             let mut places =
-                (0..2).flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, distance(it))));
-            if let Some(rect) = places.find(|rect| self.has_space(canvas, *rect)) {
+                (0..3).flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, distance(it))));
+            // Where no space is left outside, a status may stand within the ring.
+            let within = TURNS_ASIDE.map(|aside| place(0.5 + aside, distance(1)));
+            let has_space = |rect: &Rect| self.has_space(canvas, *rect);
+            if let Some(rect) = places.find(has_space).or(within.into_iter().find(has_space)) {
                 return write(canvas, &lines, rect);
             }
             // The position is in the table as well.

@@ -140,6 +140,13 @@ impl Layout<'_> {
         let length: f32 = levels.iter().map(|it| self.thickness(it) + gap_after(it)).sum();
         let spare = space.x - length + levels.last().map_or(0.0, gap_after);
         let wider_max = if self.is_chain() { 16.0 } else { 50.0 };
+        // In a flow, the gaps in which arrows meet get most of the width.
+        let weight = |depth: usize| {
+            let members = levels.iter().filter(|it| it.depth == depth).flat_map(|it| &it.members);
+            members.map(|it| float(self.parents(*it).count().min(3))).fold(0.0, f32::max)
+        };
+        let weights: f32 = levels.iter().skip(1).map(|it| weight(it.depth)).sum();
+        let per_weight = self.tree.is_flow.then_some(spare.max(0.0) / weights.max(1.0));
         let wider = (spare / float(levels.len().max(2) - 1)).clamp(0.0, wider_max);
         // Rows take what is left, so that the levels behind them do not move as the rows fill.
         let mut spare = (spare - wider * float(levels.len().max(1) - 1)).max(0.0);
@@ -149,7 +156,7 @@ impl Layout<'_> {
         for level in levels {
             let is_row = matches!(level.form, Form::Row | Form::ShortRow) && !self.tree.grows_down;
             let stretch = match level.form {
-                _ if is_row => std::mem::take(&mut spare),
+                _ if is_row && per_weight.is_none() => std::mem::take(&mut spare),
                 Form::Stacked if self.is_chain() => {
                     share.min(CHAIN_BOX_WIDTH - self.width(level, 0)).max(0.0)
                 }
@@ -163,6 +170,7 @@ impl Layout<'_> {
             let strip = Rect::at(self.turn(Point::new(front, corner.y)), size);
             self.place_level(level, strip, stretch, &mut placed);
             spaces.push((level.depth, strip));
+            let wider = per_weight.map_or(wider, |it| it * weight(level.depth + 1));
             front += thickness + gap_after(level) + wider;
         }
         (placed, spaces)

@@ -1,13 +1,14 @@
 //! The tree: things with parents, such as blocks, digests or tasks, and the nodes that are at them.
 
+pub(super) mod alone;
 mod levels;
 mod things;
 
 use super::canvas::{Align, Canvas};
 use super::cells::{draw_key, key_behind, key_width};
-use super::figure::Drawn;
+use super::figure::{Drawn, FigureStage};
 use super::font::Font;
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, float};
 use super::magnify::{FACTORS, magnify, reduced};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::ViewOfRun;
@@ -23,6 +24,8 @@ const HEADINGS_HEIGHT: f32 = 17.0;
 /// In how many straight pieces the line to a parent is drawn.
 const PIECES: u8 = 10;
 const HEAD_LENGTH: f32 = 8.0;
+/// With more parents than these, a thing has no lines to those that it still awaits.
+const AWAITED_MAX: usize = 4;
 
 impl Drawn for Tree {
     fn height_min(&self) -> f32 {
@@ -39,6 +42,7 @@ impl Drawn for Tree {
         let headings: Vec<String> = self.levels.iter().map(|level| run.say(level)).collect();
         let branches = self.branches.iter().take(THINGS_MAX);
         let things: Vec<Thing> = branches.map(|branch| Thing::of(run, branch)).collect();
+        let stressed = self.stressed.as_ref().map(|word| run.say(word));
         let laid_out = |factor: f32| {
             let mut inner = reduced(body, factor);
             if self.grows_down {
@@ -50,20 +54,32 @@ impl Drawn for Tree {
             (factor, levels::place(self, &things, inner))
         };
         let is_whole = |place: &Option<Placed>| place.is_some_and(|it| it.form == Form::Stacked);
-        let mut larger = FACTORS.into_iter().map(laid_out);
+        let mut larger = FACTORS.into_iter().filter(|_| !self.is_flow).map(laid_out);
         let larger = larger.find(|(_, (places, _))| places.iter().all(is_whole));
         let (factor, (places, strips)) = larger.unwrap_or_else(|| laid_out(1.0));
         let first_mark = canvas.picture.marks.len();
         canvas.begin(Subject::Figure);
         draw_headings(canvas, self, &headings, &strips, reduced(body, factor));
-        draw_lines(canvas, self, &things, &places);
+        match self.is_flow {
+            true => draw_flows(canvas, self, &things, &places),
+            false => draw_lines(canvas, self, &things, &places),
+        }
         for (thing, place) in things.iter().zip(&places) {
             if let Some(place) = place {
-                thing.draw(canvas, place.form, place.rect);
+                thing.draw(canvas, place.form, place.rect, stressed.as_deref());
             }
         }
         magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
         draw_key(canvas, run, &self.key, behind.unwrap_or(below));
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ViewOfRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        alone::draw(canvas, run, self, area)
     }
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
@@ -109,6 +125,47 @@ fn draw_headings(
     }
 }
 
+fn curve(start: Point, end: Point, onwards: Point) -> Vec<Point> {
+    let along = onwards * (end - start).dot(onwards);
+    let point = |piece: u8| {
+        let share = f32::from(piece) / f32::from(PIECES);
+        start + along * share + (end - start - along) * (share * share * (3.0 - 2.0 * share))
+    };
+    (0..=PIECES).map(point).collect()
+}
+
+/// Arrows in the colour of where they lead, or in that of a warning from which they come. Their
+/// heads stand side by side.
+fn draw_flows(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
+    let onwards = Point::new(1.0, 0.0);
+    for ((branch, thing), place) in tree.branches.iter().zip(things).zip(places) {
+        let Some(Placed { ends: [end, _], rect, .. }) = *place else { continue };
+        let count = float(branch.parents.len());
+        let height = |it: &usize| places.get(*it).copied().flatten().map(|it| it.rect.top);
+        for parent in &branch.parents {
+            let rank = branch.parents.iter().filter(|it| height(it) < height(parent)).count();
+            let is_awaited = branch.awaited.contains(parent);
+            let Some((from, Some(place))) = things.get(*parent).zip(places.get(*parent)) else {
+                continue;
+            };
+            let pitch = (rect.size().y / count).min(12.0);
+            let tip = end + Point::new(0.0, (float(rank) + 0.5 - count / 2.0) * pitch);
+            let mut way = curve(place.ends[1], tip - onwards * HEAD_LENGTH, onwards);
+            way.push(tip);
+            let warns = from.look.colour == Colour::Warning;
+            let colour = if warns { Colour::Warning } else { thing.look.colour };
+            if is_awaited && warns && !from.look.is_filled {
+                let cross = way[way.len() / 2];
+                canvas.path(&way[..=way.len() / 2], Paint::line(colour, 2.0).dashed_if(true));
+                canvas.disc(cross, 9.0, Paint::area(colour));
+                canvas.sign(cross, 14.0, icondata_lu::LuX.data, Colour::Paper);
+            } else if !is_awaited || branch.parents.len() <= AWAITED_MAX {
+                canvas.arrow(&way, Paint::line(colour, 1.8).dashed_if(is_awaited));
+            }
+        }
+    }
+}
+
 /// A line is strong between two things that are certain. One to a hidden parent is a stub.
 fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
     let onwards = if tree.grows_down { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
@@ -127,14 +184,7 @@ fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
                 true => Paint::line(colour, 2.0),
                 false => Paint::line(Colour::Quiet, 1.6),
             };
-            let along = onwards * (end - start).dot(onwards);
-            let point = |piece: u8| {
-                let share = f32::from(piece) / f32::from(PIECES);
-                start
-                    + along * share
-                    + (end - start - along) * (share * share * (3.0 - 2.0 * share))
-            };
-            let curve: Vec<Point> = (0..=PIECES).map(point).collect();
+            let curve = curve(start, end, onwards);
             match head > 0.0 {
                 true => {
                     let back: Vec<Point> = curve.into_iter().rev().chain([tip]).collect();

@@ -52,6 +52,18 @@ fn tag_size(name: &str) -> Point {
     Point::new(Font::SMALL_BOLD.width(name) + 2.0 * PADDING, TAG_HEIGHT)
 }
 
+/// Marks a word in a text that will be written from this point on.
+fn stress(canvas: &mut Canvas, start: Point, text: &str, font: Font, word: Option<&str>) {
+    for (place, word) in word.iter().flat_map(|word| text.match_indices(word)) {
+        let (before, after) = (&text[..place], &text[place + word.len()..]);
+        if !before.ends_with(char::is_alphabetic) && !after.starts_with(char::is_alphabetic) {
+            let middle = start + Point::new(font.width(before) + font.width(word) / 2.0, 0.0);
+            let rect = Rect::around(middle, Point::new(font.width(word) + 4.0, LINE_HEIGHT));
+            (0..3).for_each(|_| canvas.path(rect.corners(), Paint::faint(Colour::Node)));
+        }
+    }
+}
+
 impl Thing {
     pub(super) fn of(run: &ViewOfRun<'_>, branch: &Branch) -> Self {
         let tag = |node: &NodeId| {
@@ -143,7 +155,7 @@ impl Thing {
         Point::new(width.max(below.x), self.size(form).y + below.y)
     }
 
-    pub(super) fn draw(&self, canvas: &mut Canvas, form: Form, rect: Rect) {
+    pub(super) fn draw(&self, canvas: &mut Canvas, form: Form, rect: Rect, stressed: Option<&str>) {
         canvas.begin(Subject::Figure);
         let is_row = matches!(form, Form::Row | Form::ShortRow);
         let is_dot = matches!(form, Form::DotWithNodes | Form::Dot);
@@ -158,6 +170,14 @@ impl Thing {
         canvas.boxed(rect, 5.0, Paint::line(self.look.colour, 1.5));
         if !is_dot {
             let (text, ink) = (&self.look.text, self.look.ink());
+            let start = heading.centre() - Point::new(Font::SMALL_BOLD.width(text) / 2.0, 0.0);
+            stress(
+                canvas,
+                start,
+                text,
+                Font::SMALL_BOLD,
+                stressed.filter(|_| !self.look.is_filled),
+            );
             canvas.text(heading.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
         }
         if !matches!(form, Form::Stacked | Form::Row) {
@@ -169,6 +189,8 @@ impl Thing {
                 true => (Point::new(heading.right + PADDING, rect.centre().y), Align::Left),
                 false => (Point::new(rect.centre().x, middle), Align::Middle),
             };
+            let before = if is_row { 0.0 } else { Font::SMALL.width(line) / 2.0 };
+            stress(canvas, at - Point::new(before, 0.0), line, Font::SMALL, stressed);
             canvas.text(at, align, line, Font::SMALL, *colour);
         }
         let foot = Point::new(rect.centre().x, rect.bottom);

@@ -1,0 +1,65 @@
+//! A figure without nodes as the whole stage. The nodes stand in a row below it, where they can
+//! still be handled.
+
+use crate::base::scene::Condition;
+use crate::picture::arrangement::{Arrangement, Detail};
+use crate::picture::callouts;
+use crate::picture::canvas::{Canvas, PILL_HEIGHT, pill_size};
+use crate::picture::figure::{Drawn, FigureStage};
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Paint, Shape, Subject};
+use crate::picture::view_of_run::ViewOfRun;
+
+const GAP: f32 = 5.0;
+
+/// The places of the names, in rows from the bottom up.
+fn outlines(run: &ViewOfRun<'_>, area: Rect) -> Vec<Rect> {
+    let mut corner = Point::new(area.left, area.bottom - PILL_HEIGHT);
+    let place = |size: Point| {
+        if corner.x + size.x > area.right {
+            corner = Point::new(area.left, corner.y - PILL_HEIGHT - GAP);
+        }
+        corner.x += size.x + GAP;
+        Rect::at(corner - Point::new(size.x + GAP, 0.0), size)
+    };
+    run.scene.nodes.iter().map(|node| pill_size(&run.name(node.id))).map(place).collect()
+}
+
+/// The box of a violation points at the last thing of the figure that has a warning.
+pub(in crate::picture) fn draw(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    figure: &dyn Drawn,
+    area: Rect,
+) -> Option<FigureStage> {
+    let outlines = outlines(run, area);
+    let rest = Rect { bottom: outlines.last()?.top - GAP, ..area };
+    if rest.size().y < figure.height_min() {
+        return None;
+    }
+    let first = canvas.picture.marks.len();
+    canvas.begin(Subject::Figure);
+    figure.draw(canvas, run, rest);
+    let mut culprit = None;
+    for shape in canvas.picture.marks[first..].iter().flat_map(|mark| &mark.shapes) {
+        if let Shape::Box(rect, ..) | Shape::Text(rect, ..) = shape {
+            canvas.taken.push(*rect);
+        }
+        if let Shape::Box(rect, _, Paint { stroke: Some((Colour::Warning, _)), .. }) = shape {
+            culprit = Some(*rect);
+        }
+    }
+    for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
+        let is_up = node.condition == Condition::Up;
+        let colour = if is_up { Colour::Quiet } else { Colour::Warning };
+        canvas.begin(Subject::Node(node.id));
+        canvas.pill(*outline, &run.name(node.id), Paint::outline(colour, 1.0).dashed_if(!is_up));
+        canvas.taken.push(*outline);
+    }
+    let arranged = |outlines| Arrangement { detail: Detail::Disc(4.0), outlines, area };
+    if let Some(event) = run.violation.filter(|_| !run.has_banner()) {
+        let at = outlines.iter().map(|own| culprit.unwrap_or(*own)).collect();
+        callouts::draw_violation(canvas, run, &arranged(at), event, true);
+    }
+    Some(FigureStage { nodes: arranged(outlines), is_complete: true })
+}
