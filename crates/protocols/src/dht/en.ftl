@@ -121,29 +121,22 @@ dht-picture-rings = { $count ->
     }
 dht-picture-asks = Who has “{ $text }”?
 dht-picture-found = Answer: { $owner } owns “{ $text }”
-dht-picture-hops = { $origin } has asked { $hops ->
+dht-picture-hops = { $origin } asked { $hops ->
     [0] no other node
     [one] 1 node
    *[other] { $hops } nodes
-    }
-dht-picture-says = { $owner ->
-    [none] { $origin } looks for “{ $text }”
-   *[other] { $origin } says that { $owner } owns “{ $text }”
-    }
-dht-picture-finger = finger
-dht-picture-arc = the positions that a node owns
+    } in { $time }
 dht-picture-knows-successor = to its successor
-dht-picture-hop = a hop of the search
-dht-picture-no-hop = a hop without an answer
+dht-picture-hop = to the next node to ask
+dht-picture-no-hop = asked, but no answer
 dht-picture-a-finger = a finger: a shortcut
-dht-picture-a-spare = to a spare successor
+dht-picture-a-spare = first in the list that is up
 dht-picture-successor = successor
-dht-picture-list = list of { $node }: { $list }
-dht-picture-in-list = no. { $place } in its list
+dht-picture-list = The list of { $node }
 dht-picture-outside = not in the ring
 dht-picture-joins = joining
 dht-picture-searches = searching
-dht-picture-predecessor = predecessor: { $before }
+dht-picture-predecessor = predecessor
 dht-picture-belongs = but it belongs to { $owner }
 dht-picture-skips = The ring skips { $count ->
     [one] one node
@@ -154,3 +147,20 @@ dht-picture-focus-lists = The ring, with lists of successors
 dht-picture-focus-positions = The ring, with positions
 dht-picture-was-of = Before { $owner } joined, { $before } did
 dht-picture-newcomer = has joined
+dht-picture-is-wrong = wrong answer
+dht-picture-answer = answer
+dht-picture-has-asked = Asked by { $origin }, in this order
+dht-picture-from = from { $node }
+dht-picture-distance = Nodes left to the owner
+dht-picture-not-asked = not asked
+dht-picture-history = Successors of { $node }, one after another
+dht-picture-owns = takes “{ $text }” for its own
+dht-picture-ring = Ring { $number }
+dht-picture-no-owner = no owner
+dht-picture-is-down = crashed
+dht-picture-has-gap = The ring has a gap
+dht-picture-was-told = is told: { $owner }
+dht-picture-waits = { $origin } has waited { $time }
+dht-picture-owner = owner
+dht-picture-focus-groups = Two groups side by side
+dht-picture-in-ring = in ring { $number }

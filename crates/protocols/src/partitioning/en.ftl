@@ -174,9 +174,6 @@ partitioning-picture-requests = { $count ->
    *[other] { $count } requests
     }
 partitioning-picture-equal-share = an equal share
-partitioning-picture-arc = what a server owns
-partitioning-picture-a-key = a key, in its owner’s colour
-partitioning-picture-a-moved-key = a key that has moved
 partitioning-picture-queue = queue
 partitioning-picture-shared = { $keys } keys on { $count ->
     [one] 1 server
@@ -192,29 +189,63 @@ partitioning-picture-doubled = { $count ->
    *[other] { $count } keys are
     } on two servers
 partitioning-picture-hot = { $hot } of { $all } requests were for key 1
-partitioning-picture-clockwise = owner: the next server clockwise
-partitioning-picture-virtual-nodes = { $count } positions for each server
-partitioning-picture-remainders = The server of each key
-partitioning-picture-before = before
+partitioning-picture-virtual-nodes = Marked: the { $count } positions of { $server }
+partitioning-picture-remainders = The remainder and the server of each key
+partitioning-picture-before = Their server before
 partitioning-picture-has-moved = moved
-partitioning-picture-has-stayed = where it was
-partitioning-picture-bids = Bids for some of the keys
+partitioning-picture-has-stayed = stayed
+partitioning-picture-bids = Bid = hash(key, server)
 partitioning-picture-highest = highest bid: it owns the key
 partitioning-picture-lower = lower bid
-partitioning-picture-after = after
+partitioning-picture-after = Their server now
 partitioning-picture-has-keys = has keys { $keys }
 partitioning-picture-has-hot-key = has the hot key 1
 partitioning-picture-deletes = deletes them
-partitioning-picture-changed-arcs = shown: arcs that change hands
-partitioning-picture-list = The list of servers
-partitioning-picture-place = place { $number }
-partitioning-picture-gets = gets
-partitioning-picture-keys-from = { $count ->
-    [one] 1 key
-   *[other] { $count } keys
-    } from { $from }
 partitioning-picture-focus = The keys and their servers
 partitioning-picture-focus-list = The list of servers
 partitioning-picture-focus-handover = A new server, along the time
 partitioning-picture-modulo = mod { $servers }
-partitioning-picture-holder = server
+partitioning-picture-moving = keys
+partitioning-picture-new-owner = new owner
+partitioning-picture-old-owner = old owner
+partitioning-picture-lacks-keys = has none of them
+partitioning-picture-sends-keys = keys { $keys }
+partitioning-picture-stale-keys = still has { $keys }
+partitioning-picture-nowhere = no server has keys { $keys }
+partitioning-picture-reader-waits = a client waits for key { $key }
+partitioning-picture-tells-none = to the client: no key { $key }
+partitioning-picture-new-list = new list
+partitioning-picture-waits-for = has waited { $time } for { $server }
+partitioning-picture-queues = The requests that wait at each server
+partitioning-picture-more = +{ $count }
+partitioning-picture-for-hot-key = for key 1
+partitioning-picture-for-other-key = for another key
+partitioning-picture-removed = removed
+partitioning-picture-outbid = { $bid }: outbid
+partitioning-picture-unknown = ?
+partitioning-picture-picks = { $key } mod { $servers } = { $remainder }, so key { $key } belongs on { $server }
+partitioning-picture-gains = { $count ->
+    [0] { $letter }
+   *[other] { $letter } +{ $count }
+    }
+partitioning-picture-loads = Keys of each server
+partitioning-picture-focus-queues = The queues of the servers
+partitioning-picture-former-arcs = Marked: arcs that were { $server }’s
+partitioning-picture-at-place = place { $number }: { $server }
+partitioning-picture-some-keys = Keys
+partitioning-picture-stay = { $count ->
+    [one] 1 key stays
+   *[other] { $count } keys stay
+    }
+partitioning-picture-will-move = { $count ->
+    [one] 1 key is on the move
+   *[other] { $count } keys are on the move
+    }
+partitioning-picture-moved-needlessly = { $count ->
+    [one] 1 key moved needlessly
+   *[other] { $count } keys moved needlessly
+    }
+partitioning-picture-had-to-move = { $count ->
+    [one] 1 key had to move
+   *[other] { $count } keys had to move
+    }

@@ -35,7 +35,7 @@ queue-message-stored = confirmation
 queue-message-full = refusal
     .article = a
     .meaning = The queue was full when the payment first came.
-    .short = Full: no { $payment }
+    .short = Full: try later
 queue-message-fetch = fetch request
     .article = a
     .meaning = The consumer is free, and asks for the next payment.
@@ -161,7 +161,7 @@ queue-knob-deliver_once = the broker never delivers a payment again
 
 queue-picture-focus = The queue and its length
 queue-picture-focus-timeline = Each payment over time
-queue-picture-focus-consumers = Broker and consumers over time
+queue-picture-focus-consumers = One payment over time
 queue-picture-focus-first = The first consumer over time
 queue-picture-producer = Producer
 queue-picture-broker = Broker
@@ -173,18 +173,17 @@ queue-picture-unconfirmed = { $count ->
    *[other] { $count } unconfirmed
     }
 queue-picture-queued = { $count ->
-    [0] keeps nothing
+    [0] empty queue
    *[other] { $count } in the queue
     }
 queue-picture-is-full = queue is full
 queue-picture-queue = queue
 queue-picture-dead-letters = dead letters
-queue-picture-is-idle = idle, { $count } done
-queue-picture-checks = checks { $payment }
+queue-picture-is-idle = idle
+queue-picture-checks = works on { $payment }
 queue-picture-checks-slowly = slow on { $payment }
-queue-picture-records = records { $payment }
 queue-picture-has-failed = failed on { $payment }
-queue-picture-has = has
+queue-picture-has = has { $payment }
 queue-picture-recorded = { $count } recorded
 queue-picture-has-duplicate = has { $payment } twice
 queue-picture-lengths = Payments in the queue
@@ -192,26 +191,33 @@ queue-picture-capacity = { $count ->
     [0] full
    *[other] full: { $count } refused
     }
-queue-picture-refuses = first refusal
-queue-picture-keeps = keeps { $payments }
-queue-picture-keeps-some = payments wait in the queue
+queue-picture-keeps = keeps { $payment }
 queue-picture-deletes = deletes { $payment }
-queue-picture-loses = loses { $payment }
-queue-picture-fails = fails on { $payment }
-queue-picture-sets-aside = dead letter
+queue-picture-fails = try { $count } fails
+queue-picture-sets-aside = dead letter: { $payment }
 queue-picture-acknowledges-early = acks at once
-queue-picture-records-again = { $payment } again
-queue-picture-recognises = knows { $payment }
-queue-picture-no-acknowledgement = no ack in { $waited }
-queue-picture-awaits = waits up to { $limit }
+queue-picture-recognises = known, so ignored
+queue-picture-no-acknowledgement = keeps { $payment }: no ack in { $waited }
+queue-picture-awaits = keeps { $payment }, waits for an ack: { $waited } of { $limit }
 queue-picture-sent-acknowledge = ack
 queue-picture-partition = partition { $number }
-queue-picture-holds-back = { $payment } waited for { $first }
+queue-picture-holds-back = { $payment } waits for { $first }
 queue-picture-focus-partitions = The partitions over time
-queue-picture-focus-contents = The queue, and who took what
-queue-picture-contents = The queue, the oldest first, and who took what
-queue-picture-the-queue = Queue
-queue-picture-more = +{ $count }
-queue-picture-is-checked = being checked
-queue-picture-is-waiting = waiting
-queue-picture-is-done = done
+queue-picture-focus-contents = What has come, and what is done
+queue-picture-fetches = takes the next
+queue-picture-works = works on { $payment }
+queue-picture-works-slowly = works slowly on { $payment }
+queue-picture-lacks = no { $payment } yet
+queue-picture-remembers = remembers { $payment }
+queue-picture-again = { $payment } again
+queue-picture-payment = payment { $payment }
+queue-picture-acknowledges = Ack { $payment }
+queue-picture-overtaken = { $ahead } before { $payment }!
+queue-picture-is-lost = never gets { $payment }
+queue-picture-no-ack-sent = no ack sent
+queue-picture-answers = answers the client
+queue-picture-payments = Payments
+queue-picture-waiting = in the queue
+queue-picture-accepted = accepted
+queue-picture-done = recorded
+queue-picture-refused = refused

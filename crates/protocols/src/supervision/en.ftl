@@ -142,10 +142,6 @@ supervision-picture-client = Client { $client }
 supervision-picture-one-for-one = one for one
 supervision-picture-one-for-all = one for all
 supervision-picture-rest-for-one = rest for one
-supervision-picture-limit = { $limit ->
-    [one] limit: 1 failure
-   *[other] limit: { $limit } failures
-    }
 supervision-picture-is-ending = stops its actors
 supervision-picture-has-given-up = has given up
 supervision-picture-has-failed = has failed
@@ -157,21 +153,44 @@ supervision-picture-is-idle = { $count ->
     }
 supervision-picture-works = does order { $order }
 supervision-picture-failures = failures
-supervision-picture-none = none
 supervision-picture-mailbox = mailbox
-supervision-picture-order = { $order }
-supervision-picture-faulty = { $order } faulty
+supervision-picture-order = #{ $order }
+supervision-picture-faulty = #{ $order } faulty
 supervision-picture-done = orders done
 supervision-picture-address = address
 supervision-picture-sends-to = sends to
-supervision-picture-at = @{ $address }
-supervision-picture-is-gone = order lost
-supervision-picture-counter = Each order adds 1 to the counter of { $worker }
+supervision-picture-at = { $letter }{ $life }
+supervision-picture-is-gone = gone
+supervision-picture-counter = { $worker } takes one order at a time
 supervision-picture-counts = { $before } → { $after }
 supervision-picture-runs = runs
 supervision-picture-restarts = restart { $count }
 supervision-picture-gives-up = gives up
-supervision-picture-over-limit = over the limit of { $limit }
 supervision-picture-works-on-faulty = on faulty order { $order }
 supervision-picture-focus-restarts = The restarts over time
 supervision-picture-runs-afresh = runs afresh
+supervision-picture-needs = needs
+supervision-picture-watches = supervises
+supervision-picture-of-limit = { $count }, limit { $limit }
+supervision-picture-is-down = The whole system is down
+supervision-picture-restarts-these = restarted
+supervision-picture-orders-lost = { $count ->
+    [one] 1 order
+   *[other] { $count } orders
+    } lost
+supervision-picture-start = Start
+supervision-picture-stop = Stop
+supervision-picture-nth = { $number }. { $command }
+supervision-picture-reports = I have failed
+supervision-picture-nth-order = order { $order }
+supervision-picture-is-on = its turn
+supervision-picture-waits = waits
+supervision-picture-turn = turn { $number }
+supervision-picture-in-mailbox = in the mailbox
+supervision-picture-counted = the counter, before and after
+supervision-picture-runs-at = at address { $own }
+supervision-picture-runs-and-sends = at { $own }, sends to { $next }
+supervision-picture-order-for = Order for { $old }
+supervision-picture-order-lost = { $old } is gone: order lost
+supervision-picture-fails = fails
+supervision-picture-is-not-told = is not told

@@ -65,7 +65,7 @@ fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
     let marks = [
         ("detector", "slow-network", 4_400_000, "n3 crashes"),
         ("balancer", "one-large", 1_000_000, "Server crashes"),
-        ("partitioning", "hot-key", 400_000, "an equal share"),
+        ("partitioning", "unequal-shares", 50_000, "an equal share"),
     ];
     for (protocol, story, time_us, words) in marks {
         let Some(picture) = picture_at(protocol, story, time_us) else { continue };
@@ -84,7 +84,12 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
             continue;
         }
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
-        let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+        let mut written = serde_json::to_value(Scenario { steps: Vec::new(), ..scenario })
+            .expect("it can be written");
+        if story == "hot-key" {
+            written["focus"] = "".into();
+        }
+        let mut session = open(&serde_json::from_value(written).expect("it can be read"));
         go_to(&mut session, Time(400_000));
         let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
@@ -92,8 +97,9 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
 }
 
 #[test]
-fn a_successor_is_outside_the_ring_unless_its_arrow_passes_a_node() {
-    let Some(picture) = picture_at("dht", "new-node", 0) else { return };
+fn a_successor_is_outside_the_ring_even_if_its_arrow_passes_a_node() {
+    let keys = serde_json::json!({ "focus": "positions" });
+    let Some(picture) = super::other_runs::changed("dht", "new-node", &keys, 0) else { return };
     let nodes: Vec<Point> = outlines(&picture).iter().map(|it| it.1.centre()).collect();
     // The ring turns clockwise, so its middle is at the right of the way between two nodes.
     let is_inside = |from: u32, to: u32| {
@@ -104,7 +110,7 @@ fn a_successor_is_outside_the_ring_unless_its_arrow_passes_a_node() {
         let [start, end] = [from, to].map(|it| nodes[it as usize]);
         (way[way.len() / 2] - start).dot((end - start).turned()) > 0.0
     };
-    assert_eq!([is_inside(0, 1), is_inside(6, 0)], [false, true]);
+    assert_eq!([is_inside(0, 1), is_inside(6, 0)], [false, false]);
     let first = picture.marks.iter().filter(|it| it.subject == Subject::Node(NodeId(0)));
     let is_position = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text == "at 3504");
     assert!(first.flat_map(|it| &it.shapes).any(is_position));

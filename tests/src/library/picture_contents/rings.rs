@@ -1,7 +1,7 @@
 //! The pictures of keys, trees and batches.
 
 use super::other_runs::changed;
-use crate::library::pictures::{picture_at, texts};
+use crate::library::pictures::{outlines, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
@@ -28,10 +28,16 @@ fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
 #[test]
 fn a_ring_has_every_key_and_shows_the_few_that_moved() {
     let Some(picture) = picture_at("partitioning", "ring", 200_000) else { return };
-    assert!((1..=20).all(|key| places(&picture, &key.to_string()).len() == 1));
+    // The bars beside the ring have numbers too.
+    let ring =
+        outlines(&picture).iter().skip(1).map(|it| it.1.left).fold(f32::MAX, f32::min) - 40.0;
+    let on_ring =
+        |key: u32| places(&picture, &key.to_string()).iter().filter(|it| it.x > ring).count();
+    assert!((1..=20).all(|key| on_ring(key) == 1));
     assert!(in_figure(&picture).contains(&"4 of 20 keys moved"));
     assert_eq!(on_link(&picture, 2, 6), ["4 keys"]);
-    assert_eq!(texts(&picture, |it| it == Subject::Node(NodeId(5))), ["Server E", "4 keys"]);
+    assert_eq!(texts(&picture, |it| it == Subject::Node(NodeId(5))), ["Server E"]);
+    assert!(in_figure(&picture).contains(&"E +4"));
 }
 
 #[test]
@@ -71,15 +77,20 @@ fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
     let keys = serde_json::json!({ "focus": "" });
     let Some(picture) = changed("mapreduce", "lost-output", &keys, 250_000) else { return };
     let count = |text| places(&picture, text).len();
-    assert_eq!(["lost with Worker C", "has read 6 of 8 maps"].map(count), [2, 2]);
-    assert_eq!(count("wood 3, woodchuck 2"), 1);
+    assert_eq!(["lost with Worker C", "still listed as done", "wood 4"].map(count), [2, 2, 0]);
+    let Some(one_word) = picture_at("mapreduce", "lost-output", 351_000) else { return };
+    assert_eq!(places(&one_word, "1 + ? + 1 + 1").len(), 1);
 }
 
 #[test]
 fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
-    let Some(picture) = picture_at("supervision", "mailbox", 225_000) else { return };
+    let Some(turns) = picture_at("supervision", "mailbox", 225_000) else { return };
+    let count = |text| places(&turns, text).len();
+    assert_eq!(["0 → 1", "1 → 2", "its turn", "waits"].map(count), [1, 1, 1, 4 + 3 + 2]);
+    let keys = serde_json::json!({ "focus": "" });
+    let picture = changed("supervision", "mailbox", &keys, 225_000).expect("it has the protocol");
     let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
-    assert!(worker.contains("does order 3 mailbox 3 4 5 orders done 2"), "{worker}");
+    assert!(worker.contains("does order 3 mailbox #3 #4 #5 orders done 2"), "{worker}");
 }
 
 #[test]

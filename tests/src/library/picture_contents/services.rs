@@ -104,7 +104,10 @@ fn a_queue_shows_a_payment_until_it_is_acknowledged() {
 #[test]
 fn a_poison_message_is_seen_to_fail_three_times() {
     let Some(picture) = picture_at("queue", "poison-message", 760_000) else { return };
-    assert_eq!(figure(&picture).iter().filter(|it| **it == "fails on A1").count(), 3);
+    for words in ["try 1 fails", "try 2 fails", "try 3 fails", "A2 waits for A1", "dead letter: A1"]
+    {
+        assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
+    }
 }
 
 #[test]
@@ -175,7 +178,7 @@ fn an_open_breaker_is_a_bar_at_which_charges_stop() {
 #[test]
 fn a_payment_without_a_copy_is_seen_to_be_lost_in_a_crash() {
     let Some(picture) = picture_at("queue", "at-most-once", 650_000) else { return };
-    for words in ["deletes A1", "checks A1", "loses A1"] {
+    for words in ["deletes A1", "works on A1", "never gets A1"] {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
     }
 }

@@ -37,7 +37,7 @@ fn a_request_that_is_passed_again_stands_at_both_servers() {
 #[test]
 fn the_schedule_shows_the_maps_that_a_crash_has_lost_and_who_does_them_again() {
     let Some(picture) = picture_at("mapreduce", "started-again", 417_000) else { return };
-    for (worker, task) in [(4, "map 3: lost"), (4, "map 7: lost"), (5, "map 3 again")] {
+    for (worker, task) in [(4, "map 3: lost"), (4, "map 7: lost"), (5, "redo 3")] {
         assert!(of_node(&picture, worker).contains(&task), "{task}");
     }
     assert!(of_node(&picture, 5).contains(&"map 4"));
@@ -120,15 +120,16 @@ fn only_the_server_that_missed_its_checks_is_out_of_use() {
 fn the_list_shows_whose_keys_a_server_gets_with_its_new_place() {
     let Some(picture) = picture_at("partitioning", "places-not-names", 200_000) else { return };
     let mut moves = texts(&picture, |it| it == Subject::Figure);
-    moves.retain(|it| it.contains(" keys from "));
-    assert_eq!(moves, ["4 keys from B", "4 keys from C", "3 keys from D"]);
+    moves.retain(|it| it.contains(" keys ") && it.contains("move") && !it.contains(" of "));
+    assert_eq!(moves, ["4 keys had to move", "4 keys moved needlessly", "3 keys moved needlessly"]);
 }
 
 #[test]
 fn the_node_before_a_crashed_one_shows_its_list_and_its_spare_successor() {
     let Some(picture) = picture_at("dht", "next-one-crashes", 61_000) else { return };
-    assert!(texts(&picture, |_| true).contains(&"list of n7: n8, n1, n2, n3"));
-    assert_eq!(on_link(&picture, 7, 1), ["no. 2 in its list"]);
+    assert!(texts(&picture, |_| true).join(" ").contains("The list of n7 n8 n1 n2 n3"));
+    let Some(later) = picture_at("dht", "next-one-crashes", 475_000) else { return };
+    assert_eq!([on_link(&later, 7, 1), on_link(&later, 1, 8)], [["successor"], ["predecessor"]]);
 }
 
 #[test]
@@ -136,7 +137,7 @@ fn a_lost_report_is_an_arrow_and_its_counts_stay_unused() {
     let Some(picture) = picture_at("mapreduce", "cut-off", 125_000) else { return };
     assert!(on_link(&picture, 4, 1).contains(&"“done”") && on_link(&picture, 2, 1).is_empty());
     let Some(later) = picture_at("mapreduce", "cut-off", 407_000) else { return };
-    assert!(of_node(&later, 4).contains(&"map 3: unused"));
+    assert!(of_node(&later, 4).contains(&"never read"));
 }
 
 #[test]

@@ -3,26 +3,30 @@
 
 use super::{coordinator, task_name};
 use crate::mapreduce::protocol_info::note;
-use crate::mapreduce::{Config, Counts, MapReduce, Node, Task, TaskPhase, Worker, WorkerTask};
+use crate::mapreduce::{
+    Config, Content, Counts, MapReduce, Node, Task, TaskPhase, Worker, WorkerTask,
+};
 use crate::mapreduce::{Job, reduce_task, word_count};
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Branch, Cell, Illustrated, Phrase, Tint, Tree};
-use faultline_kernel::{NodeId, ShortText, Value};
+use faultline_kernel::illustration::{Branch, Cell, Illustrated, PastNote, Phrase, Tint, Tree};
+use faultline_kernel::{NodeId, ShortText};
 
-/// How many sums stand in one line.
-const WORDS_PER_LINE: usize = 2;
+/// How many answers with the same counts are shown.
+const ANSWERS_MAX: u32 = 3;
 
 /// The counts of so few pieces have space for two lines each.
 pub(super) const FEW_PIECES: u32 = 3;
+const MAP: Tint = Tint::Plain;
 
 /// What the nodes hold of the last job.
 struct Progress<'a> {
     config: &'a Config,
     job: Option<&'a Job>,
     workers: Vec<(NodeId, &'a Worker)>,
-    /// The numbers of the map tasks whose counts were added once more.
-    doubled: Vec<Value>,
+    /// The notes of the tasks that were given out for it.
+    assigned: Vec<PastNote>,
     /// The only word that is shown.
     word: Option<&'static str>,
 }
@@ -37,30 +41,45 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
     let last =
         workers.iter().map(|(_, worker)| worker.job).chain(job.map(|job| job.began_at)).max();
     workers.retain(|(_, worker)| Some(worker.job) == last);
-    let notes = moment.past.notes(&[note::BEGINS, note::COUNTS_COPY]);
-    let copies = notes.iter().rev().take_while(|it| it.2.kind == note::COUNTS_COPY);
     let word = (moment.focus == "word").then(|| followed_word(config));
-    let progress =
-        Progress { config, job, workers, doubled: copies.map(|it| it.2.args[0]).collect(), word };
+    let mut assigned = moment.past.notes(&[note::BEGINS, note::ASSIGNS]);
+    assigned.drain(..assigned.iter().rposition(|it| it.2.kind == note::BEGINS).unwrap_or(0));
+    let progress = Progress { config, job, workers, assigned, word };
     let mut tree = Tree::new(word.map_or(Phrase::new("flow"), |word| {
         let count = word_count::count_alone(config).get(word).copied().unwrap_or(0);
         about_word("one-word", word, count)
     }));
-    tree.levels = ["input", "map-phase", "reduce-phase"].map(Phrase::new).into();
-    let mut maps = Vec::new();
+    (tree.is_flow, tree.stressed) = (true, Some(Phrase::text(followed_word(config).into())));
+    let has_answers = word.is_some() && config.sabotage.count_copies;
+    let levels =
+        [("input", true), ("map-phase", true), ("answers", has_answers), ("reduce-phase", true)];
+    let levels = levels.into_iter().chain([("result", word.is_some())]);
+    tree.levels = levels.filter(|it| it.1).map(|it| Phrase::new(it.0)).collect();
+    // What a reduce task reads from: the piece, its place in the tree, and whether it is under way.
+    let mut sources = Vec::new();
     for piece in (0..config.map_tasks).filter(|piece| word.is_none_or(|it| has(*piece, it))) {
-        let text = piece_text(piece);
         let place = tree.branches.len();
-        tree.branches.push(Branch::new(Cell::new(text, Tint::Quiet, false), None));
+        tree.branches.push(Branch::new(Cell::new(piece_text(piece), Tint::Quiet, false), None));
         tree.branches.push(progress.map(piece, place));
-        maps.push((piece, place + 1));
+        if !has_answers {
+            sources.push((piece, place + 1, false));
+        }
+        for answer in
+            has_answers.then(|| progress.answers(moment, piece, place + 1)).into_iter().flatten()
+        {
+            sources.push((piece, tree.branches.len(), !answer.cell.filled));
+            tree.branches.push(answer);
+        }
     }
+    let first = tree.branches.len();
     for partition in 0..config.reduce_tasks {
         let gets =
             |piece| word.is_none_or(|it| word_count::partition(it, piece, config) == partition);
-        let parents: Vec<usize> = maps.iter().filter(|it| gets(it.0)).map(|it| it.1).collect();
-        tree.branches.extend((!parents.is_empty()).then(|| progress.reduce(partition, &parents)));
+        let own: Vec<_> = sources.iter().copied().filter(|it| gets(it.0)).collect();
+        tree.branches.extend((!own.is_empty()).then(|| progress.reduce(partition, &own)));
     }
+    let reduces = (first..tree.branches.len()).collect();
+    tree.branches.extend(word.map(|word| progress.result(word, reduces)));
     tree
 }
 
@@ -98,73 +117,118 @@ impl Progress<'_> {
         tasks.filter(move |(_, own)| own.task == task)
     }
 
-    /// A map task is filled while a worker has its output, and if something is wrong with it.
+    /// A map task is filled while a worker has its output.
     fn map(&self, piece: u32, input: usize) -> Branch {
         let task = Task::Map(piece);
         let known = self.job.and_then(|job| *job.map_output.get(piece as usize)?);
         let outputs =
             self.workers.iter().filter_map(|(id, it)| Some((*id, it.map_output.get(&piece)?)));
-        let outputs: Vec<(NodeId, &Counts)> = outputs.collect();
-        let working = self.at(task).filter(|(_, own)| own.phase != TaskPhase::Finished);
-        let mut nodes: Vec<NodeId> =
-            outputs.iter().map(|it| it.0).chain(working.map(|it| it.0)).collect();
-        nodes.dedup();
-        let output = outputs.iter().max_by_key(|(id, _)| Some(*id) == known);
+        let output = outputs.max_by_key(|(id, _)| Some(*id) == known);
+        let working = self.at(task).find(|(_, own)| own.phase != TaskPhase::Finished);
         let per_line = if self.config.map_tasks <= FEW_PIECES { 3 } else { usize::MAX };
-        let (tint, lines) = match (output, nodes.first(), known) {
-            (Some((id, counts)), ..) => (Tint::node(*id), self.lines(counts, per_line)),
-            (_, Some(id), _) => (Tint::node(*id), [Phrase::new("counting")].into()),
-            (.., Some(id)) => (Tint::Warning, [Phrase::new("lost").with("worker", id)].into()),
+        let (tint, lines) = match (output, working, known) {
+            (Some((_, counts)), ..) => (MAP, self.lines(counts, per_line)),
+            (_, Some(_), _) => (MAP, [Phrase::new("counting")].into()),
+            (.., Some(id)) => (
+                Tint::Warning,
+                [Phrase::new("lost").with("worker", id), Phrase::new("listed")].into(),
+            ),
             (None, None, None) => (Tint::Quiet, [Phrase::new("waiting")].into()),
         };
         let partition_of = |piece| word_count::partition("a", piece, self.config);
-        let flaws = [
-            (self.doubled.contains(&task.named()[1]), "added-twice"),
-            (partition_of(piece) != partition_of(0), "other-rule"),
-            (tint == Tint::Warning, "is-lost"),
-        ];
-        let (name, tint) = match flaws.iter().find(|it| it.0) {
-            Some((_, id)) => (Phrase::new(id).with_phrase("task", task_name(task)), Tint::Warning),
-            // Amber is left to the flaw.
-            None if self.config.sabotage.scatter_words || self.config.sabotage.count_copies => {
-                (task_name(task), if output.is_some() { Tint::Plain } else { tint })
-            }
-            None => (task_name(task), tint),
+        let worker = output.map(|it| it.0).or(working.map(|it| it.0));
+        let (id, tint) = match worker {
+            _ if tint == Tint::Warning => ("is-lost", tint),
+            _ if partition_of(piece) != partition_of(0) => ("other-rule", Tint::Warning),
+            Some(_) => ("at", tint),
+            None => ("alone", tint),
         };
-        let is_filled = output.is_some() || tint == Tint::Warning;
-        let mut branch = Branch::new(Cell::new(name, tint, is_filled), Some(input));
-        (branch.lines, branch.nodes) = (lines, nodes);
+        let name = Phrase::new(id).with_phrase("task", task_name(task)).with("worker", worker);
+        let mut branch = Branch::new(Cell::new(name, tint, output.is_some()), Some(input));
+        branch.lines = lines;
         branch
     }
 
-    /// A reduce task is filled once it has read something.
-    fn reduce(&self, partition: u32, maps: &[usize]) -> Branch {
-        let task = Task::Reduce(partition);
-        let result = self.job.and_then(|job| job.results.get(partition as usize)?.as_ref());
-        let first = self.at(task).max_by_key(|(_, own)| own.pieces_read());
-        let sums =
-            result.cloned().or(first.map(|(_, own)| reduce_task::result(own))).unwrap_or_default();
-        let tint = result.map(|_| Tint::Good).or(first.map(|(id, _)| Tint::node(id)));
-        let wrong = self.word.filter(|_| result.is_some()).and_then(|word| {
-            let right = *word_count::count_alone(self.config).get(word)?;
-            (sums.get(word) != Some(&right)).then(|| about_word("should-be", word, right))
+    /// Each answer with the followed word's count in a piece: filled once it has been added.
+    fn answers(&self, moment: &Illustrated<'_, MapReduce>, piece: u32, map: usize) -> Vec<Branch> {
+        let word = self.word.unwrap_or_default();
+        let partition = word_count::partition(word, piece, self.config);
+        let reader = self.at(Task::Reduce(partition)).max_by_key(|(_, own)| own.pieces_read());
+        let added = reader.iter().flat_map(|it| &it.1.parts).map(|it| (it, true));
+        let sent = moment.in_flight.iter().filter_map(|(_, to, message)| {
+            let Content::Output { parts, .. } = &message.content else { return None };
+            reader.is_some_and(|it| it.0 == *to).then_some(parts)
         });
-        let tint = wrong.as_ref().map(|_| Tint::Warning).or(tint);
-        let cell =
-            Cell::new(self.heading(partition), tint.unwrap_or(Tint::Quiet), !sums.is_empty());
-        let mut branch = Branch::new(cell, None);
-        branch.parents = maps.into();
-        branch.lines = self.lines(&sums, WORDS_PER_LINE);
-        branch.lines.extend(wrong);
-        if result.is_none() {
-            let read = |own: &WorkerTask| {
-                Phrase::new("has-read")
-                    .with("done", own.pieces_read())
-                    .with("all", self.config.map_tasks)
+        let all = added.chain(sent.flatten().map(|it| (it, false))).filter(|it| it.0.0 == piece);
+        let answer = |(number, ((_, counts), is_added)): (u32, (&(u32, Counts), bool))| {
+            let name = Phrase::new(if is_added { "answer" } else { "under-way" });
+            let tint = if number > 1 && is_added { Tint::Warning } else { MAP };
+            let mut branch =
+                Branch::new(Cell::new(name.with("number", number), tint, is_added), Some(map));
+            branch.lines = self.lines(counts, 1);
+            branch
+        };
+        let mut answers: Vec<Branch> = (1..=ANSWERS_MAX).zip(all).map(answer).collect();
+        let none = Cell::new(Phrase::new("not-yet"), Tint::Quiet, false);
+        answers.extend(answers.is_empty().then(|| Branch::new(none, Some(map))));
+        answers
+    }
+
+    fn sums(&self, partition: u32) -> Option<&Counts> {
+        self.job?.results.get(partition as usize)?.as_ref()
+    }
+
+    /// A reduce task is filled once it has read everything.
+    fn reduce(&self, partition: u32, sources: &[(u32, usize, bool)]) -> Branch {
+        let result = self.sums(partition);
+        let own = self.at(Task::Reduce(partition)).map(|it| it.1).max_by_key(|it| it.pieces_read());
+        let has_read = |&(piece, _, is_under_way): &(u32, usize, bool)| {
+            !is_under_way
+                && (result.is_some()
+                    || own.is_some_and(|it| it.parts.iter().any(|it| it.0 == piece)))
+        };
+        let is_whole = sources.iter().all(has_read);
+        let tint = Tint::Hue(u64::from(partition) + 1);
+        let mut branch = Branch::new(Cell::new(self.heading(partition), tint, is_whole), None);
+        branch.parents = sources.iter().map(|it| it.1).collect();
+        branch.awaited = sources.iter().filter(|it| !has_read(it)).map(|it| it.1).collect();
+        let sums = result.cloned().or(own.map(reduce_task::result)).unwrap_or_default();
+        if let Some(word) = self.word {
+            let term = |it: &(u32, usize, bool)| match has_read(it) {
+                true => format!("{}", word_count::words(it.0).filter(|it| *it == word).count()),
+                false => String::from("?"),
             };
-            branch.lines.push(first.map_or(Phrase::new("waiting"), |(_, own)| read(own)));
-            branch.nodes = self.at(task).map(|(id, _)| id).collect();
+            let terms = Phrase::text(sources.iter().map(term).collect::<Vec<_>>().join(" + "));
+            let sum = about_word("sum", word, sums.get(word).copied().unwrap_or(0));
+            branch.lines = [if is_whole { sum.with_phrase("terms", terms) } else { terms }].into();
+        } else if is_whole {
+            branch.lines = self.lines(&sums, 1);
+        } else {
+            let given = |it: &&PastNote| it.2.args[..2] == Task::Reduce(partition).named();
+            let worker = self.assigned.iter().rfind(given).filter(|_| self.job.is_some());
+            branch.lines =
+                [worker.map_or(Phrase::new("waiting"), |it| Phrase::of(it.2.args[2]))].into();
         }
+        branch
+    }
+
+    /// What the coordinator has got for a word. It warns unless that is the one right count.
+    fn result(&self, word: &'static str, reduces: Vec<usize>) -> Branch {
+        let all = (0..self.config.reduce_tasks).filter_map(|it| self.sums(it));
+        let counts: Vec<u32> = all.clone().filter_map(|it| it.get(word).copied()).collect();
+        let alone = word_count::count_alone(self.config);
+        let right = alone.get(word).copied().unwrap_or(0);
+        let mut branch = Branch::new(Cell::new(Phrase::new("not-yet"), Tint::Quiet, false), None);
+        if counts.len() < reduces.len() {
+            branch.awaited.clone_from(&reduces);
+        } else {
+            let entries = counts.iter().map(|it| about_word("times", word, *it));
+            let is_right = counts == [right];
+            let tint = if is_right { Tint::Good } else { Tint::Warning };
+            branch.cell = Cell::new(Phrase::list(entries), tint, true);
+            branch.lines.extend((!is_right).then(|| about_word("should-be", word, right)));
+        }
+        branch.parents = reduces;
         branch
     }
 

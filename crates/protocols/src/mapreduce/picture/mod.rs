@@ -1,23 +1,22 @@
-//! The picture: the coordinator among its workers, and below them the data on its way through the
-//! phases; or the schedule.
+//! The picture: the data on its way through the phases, or the schedule.
 
 mod flow;
 mod schedule;
+mod waits;
 
 use super::config::COORDINATOR;
 use super::node_state::Node;
 use super::{Coordinator, MapReduce, Task, TaskPhase, Worker};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint, Trace,
+    Card, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, ShortText};
 
 pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     let (mut picture, mut places) = (Illustration::default(), Vec::new());
     let is_schedule = matches!(moment.focus, "schedule" | "pieces");
-    let is_word = moment.focus == "word";
+    let lanes = is_schedule.then(|| schedule::lanes(moment));
     // The workers stand in one row, below the coordinator.
     let workers = u8::try_from(moment.config.workers).unwrap_or(1);
     for (member, node, _) in moment.nodes() {
@@ -32,10 +31,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
         } else {
             let is_slow = moment.config.slow_worker == Some(member.id);
             let mut card = worker_card(member.id, worker, is_slow);
-            if !is_schedule {
-                card.tint = Some(Tint::node(member.id));
+            // A task is a worker's from its assignment on, as its bar says.
+            let bars = lanes.iter().flat_map(|it| &it.bars).filter(|it| it.node == member.id);
+            if bars.filter(|it| it.until.is_none()).any(|it| it.cell.text.id != Some("idles")) {
+                card.status = Some(Phrase::new("is-busy"));
             }
-            card.rows.retain(|_| moment.focus == "schedule");
             picture.cards.push(card);
             places.push([2 * u8::try_from(member.rank).unwrap_or(0), 1]);
         }
@@ -47,15 +47,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
     picture.structure = Structure::Places(places);
     picture.traces = Some(links(moment));
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
-    (picture.figure, picture.figure_place) = match is_schedule {
-        true => (Some(Figure::Lanes(schedule::lanes(moment))), FigurePlace::Alone),
-        false => (
-            Some(Figure::Tree(flow::tree(moment))),
-            FigurePlace::Below(if is_word { 60 } else { 64 }),
-        ),
+    picture.figure = Some(lanes.map_or_else(|| Figure::Tree(flow::tree(moment)), Figure::Lanes));
+    picture.figure_place = FigurePlace::Alone;
+    let is_sparse = moment.focus == "word" || moment.config.map_tasks <= flow::FEW_PIECES;
+    picture.stage_needed = match is_schedule {
+        true => (workers <= 4).then_some([800, 460]),
+        false => Some(if is_sparse { [680, 390] } else { [800, 470] }),
     };
-    let is_sparse = is_schedule || is_word || moment.config.map_tasks <= flow::FEW_PIECES;
-    picture.stage_needed = (workers <= 4 && is_sparse).then_some([820, 480]);
     picture
 }
 
@@ -111,8 +109,5 @@ fn worker_card(id: NodeId, worker: Option<&Worker>, is_slow: bool) -> Card {
     card.tint = Some(if is_slow { Tint::Warning } else { schedule::MAP });
     let task = worker.and_then(|it| it.task.as_ref()).filter(|it| it.phase != TaskPhase::Finished);
     card.status = Some(task.map_or(Phrase::new("is-idle"), |task| task_name(task.task)));
-    let pieces = worker.into_iter().flat_map(|worker| worker.map_output.keys());
-    let cells = pieces.map(|piece| Cell::new(Phrase::of(piece + 1), schedule::MAP, true));
-    card.rows.push(Row::memory("has-maps", Content::Cells(cells.collect(), 0)));
     card
 }

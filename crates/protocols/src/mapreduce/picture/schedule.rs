@@ -1,7 +1,7 @@
 //! Which worker had which task when, from the assignment until it had finished, and what the
 //! coordinator made of it.
 
-use super::{coordinator, task_name};
+use super::coordinator;
 use crate::mapreduce::config::COORDINATOR;
 use crate::mapreduce::protocol_info::{INFO, note};
 use crate::mapreduce::{Content, MapReduce, Task};
@@ -14,7 +14,7 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, Time, Value};
 
 pub(super) const MAP: Tint = Tint::Hue(1);
-const REDUCE: Tint = Tint::Good;
+pub(super) const REDUCE: Tint = Tint::Good;
 /// A task that another worker has had before.
 const REPEATED: Tint = Tint::Hue(2);
 /// How many arrivals at a node the past has at most.
@@ -22,7 +22,7 @@ const ARRIVALS_KNOWN: usize = 512;
 
 pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|it| it.id).collect());
-    (lanes.title, lanes.messages) = (Some(Phrase::new("schedule")), LaneMessages::None);
+    lanes.messages = LaneMessages::None;
     let of_tasks = [note::ASSIGNS, note::BACKS_UP, note::FINISHES];
     let of_job = [note::BEGINS, note::IS_DONE, note::TAKES_FOR_FAILED];
     let notes = moment.past.notes(&[of_tasks, of_job].concat());
@@ -43,8 +43,9 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
                 continue;
             }
             (note::TAKES_FOR_FAILED, ..) => {
-                let words = Phrase::new("gives-up").with("worker", kind);
-                lanes.events.push(LaneEvent::new(*by, *time, Some(words), Tint::Warning));
+                let Value::Node(worker) = kind else { continue };
+                let words = Phrase::new("gives-up").with("waited", number);
+                lanes.events.push(LaneEvent::new(worker, *time, Some(words), Tint::Warning));
                 continue;
             }
             _ => {
@@ -75,6 +76,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
     }
     mark_reports(moment, &mut lanes);
     mark_crashes(moment, &mut lanes);
+    super::waits::mark(moment, &mut lanes);
     lanes
 }
 
@@ -111,14 +113,15 @@ fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
             *from == worker && matches!(message.content, Content::Done { .. })
         });
         if !is_under_way && !reports.iter().any(|it| it.from == worker && it.time >= time) {
-            let arrow = LaneArrow::sent(worker, time, Some(Phrase::new("report")), Tint::Warning);
+            let words = lanes.arrows.is_empty().then(|| Phrase::new("report"));
+            let arrow = LaneArrow::sent(worker, time, words, Tint::Warning);
             lanes.arrows.push(arrow.with_peer(COORDINATOR).stressed());
         }
         let holder = holders.get(piece as usize).copied().flatten();
         let has_it = moment.storages[worker.index()].node.is_some();
         let bar = lanes.bars.iter_mut().find(|it| (it.node, it.until) == (worker, Some(time)));
         if let Some(bar) = bar.filter(|_| has_it && holder.is_some_and(|it| it != worker)) {
-            let words = Phrase::new("is-unused").with_phrase("task", task_name(Task::Map(piece)));
+            let words = Phrase::new("is-unused");
             bar.cell = Cell::new(words, Tint::Quiet, false);
         }
     }

@@ -1,64 +1,168 @@
 //! The first addition of a server along the time: who has the keys that move to it, and when.
 
+use super::{Cluster, KEYS_SHOWN_MAX, tint};
 use crate::partitioning::Partitioning;
 use crate::partitioning::config::ROUTER;
-use crate::partitioning::node_state::{Disk, ServerList};
+use crate::partitioning::node_state::ServerList;
 use crate::partitioning::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::service_lanes::{arrivals, band, timeline};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Card, Cell, Content, Illustrated, LaneArrow, LaneEvent, Lanes, Phrase, Row, Tint,
 };
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Span, Time};
 
 /// So many keys are listed in a bar.
 const LISTED_MAX: usize = 6;
 
-/// `disks` has what each node has stored. With many keys, `keys` is less than their number.
-pub(super) fn lanes(moment: &Illustrated<'_, Partitioning>, disks: &[&Disk], keys: u32) -> Lanes {
-    let (config, first) = (moment.config, ServerList::first(moment.config));
-    let additions = moment.past.notes(&[note::ADDS]);
-    let unused = || config.all_servers().filter(|it| !first.contains(*it));
-    let added = additions.iter().find_map(|it| unused().find(|new| it.2.args[0] == (*new).into()));
-    let newcomer = added.or_else(|| unused().next());
-    let mut lanes = Lanes::new([ROUTER].into_iter().chain(config.all_servers()).collect());
-    (lanes.clients_above, lanes.sets_others_aside) = (2, true);
-    lanes.messages = LaneMessages::Only(&["change", "keys", "read", "reply"]);
-    let Some(newcomer) = newcomer else { return lanes };
-    let next = first.with_change(newcomer);
-    let moving: Vec<u32> = (1..=keys).filter(|it| config.owner(&next, *it) == newcomer).collect();
-    let giver = |key: &u32| config.owner(&first, *key);
-    lanes
-        .nodes
-        .retain(|it| [ROUTER, newcomer].contains(it) || moving.iter().any(|key| giver(key) == *it));
-    let arrival = |node: NodeId, id: &str| {
-        let is_it = |kind: u8| INFO.messages[usize::from(kind)].id == id;
-        moment.past.arrivals(node).iter().find(|it| is_it(it.kind)).map(|it| it.time)
-    };
-    let deletions = moment.past.notes(&[note::DELETES_EARLY]);
-    for (time, server, _) in &deletions {
-        lanes.events.push(LaneEvent::new(
-            *server,
-            *time,
-            Some(Phrase::new("deletes")),
-            Tint::Warning,
-        ));
-    }
-    // The clients begin before the change does.
-    let begin = moment.past.requests().first().map_or(Time::ZERO, |it| it.asked);
-    for &server in &lanes.nodes[1..] {
-        let own = moving.iter().filter(|key| server == newcomer || giver(key) == server);
-        let own: Vec<u32> = own.copied().collect();
-        let listed = Phrase::list(own.iter().take(LISTED_MAX).map(|key| Phrase::of(*key)));
-        let words = Phrase::new("has-keys").with_phrase("keys", listed);
-        let from = if server == newcomer { arrival(server, "keys") } else { Some(begin) };
-        let Some(from) = from else { continue };
-        let mut bar = Bar::new(server, from, Cell::new(words, Tint::node(server), true));
-        if !own.iter().any(|key| disks[server.index()].keys.contains(key)) {
-            let early = deletions.iter().find(|it| it.1 == server).map(|it| it.0);
-            let Some(until) = early.or_else(|| arrival(server, "stored")) else { continue };
-            bar.until = Some(until.max(from));
+/// The server that is added, and each key that moves to it with the server that gives it.
+pub(super) struct Handover<'a> {
+    moment: &'a Illustrated<'a, Partitioning>,
+    cluster: &'a Cluster<'a>,
+    newcomer: Option<NodeId>,
+    moving: Vec<(u32, NodeId)>,
+    /// When the router began the change.
+    begin: Option<Time>,
+}
+
+impl<'a> Handover<'a> {
+    pub(super) fn of(moment: &'a Illustrated<'a, Partitioning>, cluster: &'a Cluster<'a>) -> Self {
+        let (config, first) = (moment.config, ServerList::first(moment.config));
+        let additions = moment.past.notes(&[note::ADDS]);
+        let unused = || config.all_servers().filter(|it| !first.contains(*it));
+        let added = additions.iter().find_map(|(time, _, told)| {
+            Some((*time, unused().find(|new| told.args[0] == (*new).into())?))
+        });
+        let newcomer = added.map(|it| it.1).or_else(|| unused().next());
+        let moving = newcomer.map(|newcomer| {
+            let (next, keys) = (first.with_change(newcomer), 1..=config.keys.min(KEYS_SHOWN_MAX));
+            let moving = keys.filter(|it| config.owner(&next, *it) == newcomer);
+            moving.map(|key| (key, config.owner(&first, key))).collect()
+        });
+        Self {
+            moment,
+            cluster,
+            newcomer,
+            moving: moving.unwrap_or_default(),
+            begin: added.map(|it| it.0),
         }
-        lanes.bars.push(bar);
     }
-    lanes
+
+    fn keys(&self, server: NodeId) -> impl Iterator<Item = u32> {
+        let own =
+            self.moving.iter().filter(move |it| self.newcomer == Some(server) || it.1 == server);
+        own.map(|it| it.0)
+    }
+
+    fn about(&self, id: &'static str, server: NodeId) -> Phrase {
+        Phrase::new(id)
+            .with_phrase("keys", Phrase::list(self.keys(server).take(LISTED_MAX).map(Phrase::of)))
+    }
+
+    fn has(&self, server: NodeId, key: u32) -> bool {
+        self.cluster.disks[server.index()].keys.contains(&key)
+    }
+
+    fn arrival(&self, node: NodeId, id: &str) -> Option<Time> {
+        let is_it = |kind: u8| INFO.messages[usize::from(kind)].id == id;
+        self.moment.past.arrivals(node).iter().find(|it| is_it(it.kind)).map(|it| it.time)
+    }
+
+    /// The cards of the servers have only the keys that move.
+    pub(super) fn trim(&self, server: NodeId, card: &mut Card) {
+        let own = self.keys(server).filter(|key| self.has(server, *key));
+        let cells = own.map(|key| Cell::new(Phrase::of(key), tint(server), true)).collect();
+        card.rows = [Row::disk("moving", Content::Cells(cells, 0))].into();
+        card.status = Some(Phrase::new(if self.newcomer == Some(server) {
+            "new-owner"
+        } else {
+            "old-owner"
+        }));
+    }
+
+    /// The router has a lane next to the server with which it has most to do, or none.
+    pub(super) fn lanes(&self) -> Lanes {
+        let (config, past) = (self.moment.config, self.moment.past);
+        let givers = config.all_servers().filter(|it| self.moving.iter().any(|key| key.1 == *it));
+        let givers: Vec<NodeId> = givers.collect();
+        let mut lanes = timeline(
+            givers.iter().copied().chain(self.newcomer).collect(),
+            &["keys", "stored", "read", "reply"],
+        );
+        if config.sabotage.send_once {
+            lanes.nodes.insert(0, ROUTER);
+        } else if !config.sabotage.keep_copies || self.newcomer.is_none() {
+            lanes.nodes.push(ROUTER);
+        }
+        let (Some(newcomer), begin) = (self.newcomer, self.begin.unwrap_or(Time::ZERO)) else {
+            return lanes;
+        };
+        let arrived = self.arrival(newcomer, "keys");
+        let lacks = Cell::new(Phrase::new("lacks-keys"), Tint::Quiet, false);
+        switch(&mut lanes.bars, newcomer, begin, Some(lacks));
+        if let Some(time) = arrived {
+            let has = Cell::new(self.about("has-keys", newcomer), tint(newcomer), true);
+            switch(&mut lanes.bars, newcomer, time, Some(has));
+        }
+        for &giver in &givers {
+            self.add_giver(giver, begin, arrived, &mut lanes);
+        }
+        self.add_router(&givers, &mut lanes);
+        for (time, server, _) in latest(past.notes(&[note::GIVES])) {
+            let words = Some(self.about("sends-keys", server));
+            lanes
+                .arrows
+                .push(LaneArrow::sent(server, time, words, tint(server)).with_peer(newcomer));
+        }
+        lanes.events.sort_by_key(|it| it.time);
+        lanes
+    }
+
+    /// A server has its keys until it deletes them. Once they are confirmed, they are old copies.
+    fn add_giver(&self, giver: NodeId, begin: Time, arrived: Option<Time>, lanes: &mut Lanes) {
+        let has = Cell::new(self.about("has-keys", giver), tint(giver), true);
+        switch(&mut lanes.bars, giver, begin, Some(has));
+        let deletions = self.moment.past.notes(&[note::DELETES_EARLY]);
+        let early = deletions.iter().find(|it| it.1 == giver).map(|it| it.0);
+        let Some(end) = early.or_else(|| self.arrival(giver, "stored")) else { return };
+        let keeps = early.is_none() && self.moment.config.sabotage.keep_copies;
+        let stale = keeps.then(|| Cell::new(self.about("stale-keys", giver), Tint::Warning, true));
+        switch(&mut lanes.bars, giver, end, stale);
+        if let Some(time) = early {
+            lanes.events.push(LaneEvent::new(
+                giver,
+                time,
+                Some(Phrase::new("deletes")),
+                Tint::Warning,
+            ));
+            if arrived.is_none() {
+                lanes.bands.push(band(time, None, self.about("nowhere", giver)));
+            }
+        }
+    }
+
+    /// What the router tells readers, and for how long it has waited for a list that it sent once.
+    fn add_router(&self, givers: &[NodeId], lanes: &mut Lanes) {
+        let past = self.moment.past;
+        for (time, _, told) in latest(past.notes(&[note::HOLDS, note::MISSES])) {
+            let (id, key) =
+                if told.kind == note::HOLDS { ("reader-waits", 0) } else { ("tells-none", 1) };
+            let words = Phrase::new(id).with("key", told.args[key]);
+            lanes.events.push(LaneEvent::new(ROUTER, time, Some(words), Tint::Warning));
+        }
+        let Some(begin) = self.begin.filter(|_| self.moment.config.sabotage.send_once) else {
+            return;
+        };
+        for &giver in givers {
+            let list = LaneArrow::sent(ROUTER, begin, Some(Phrase::new("new-list")), Tint::Plain);
+            lanes.arrows.push(list.with_peer(giver).stressed());
+        }
+        let untold = givers.iter().find(|it| arrivals(past, &INFO, **it, &["change"]).is_empty());
+        if let Some(giver) = untold.filter(|_| self.cluster.is_changing()) {
+            let waited: Span = self.moment.now.since(begin);
+            let words = Phrase::new("waits-for").with("server", *giver).with("time", waited);
+            switch(&mut lanes.bars, ROUTER, begin, Some(Cell::new(words, Tint::Warning, false)));
+        }
+    }
 }

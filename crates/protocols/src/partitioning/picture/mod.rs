@@ -2,17 +2,19 @@
 //! consistent hashing that is the ring; with the other rules the servers are buckets above a table.
 
 mod handover;
+mod places;
 mod ring;
+mod tables;
 
+use super::Partitioning;
 use super::config::{Config, ROUTER, Rule};
 use super::node_state::{Disk, Node, Router, ServerList};
 use super::protocol_info::note;
-use super::{Partitioning, owner};
-use crate::shared::ring_position::BITS;
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
-    Phrase, Row, Sign, Tint, Trace,
+    Bars, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
+    Tint, Trace,
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
@@ -22,8 +24,6 @@ const KEYS_SHOWN_MAX: u32 = 40;
 const ROWS_MAX: u32 = 6;
 /// How many bids are computed for a picture at most.
 const BIDS_MAX: u32 = 2_000;
-/// How many keys have a column of bids.
-const BID_COLUMNS: usize = 5;
 /// The key that `hot_percent` is about.
 const HOT_KEY: u32 = 1;
 
@@ -66,48 +66,81 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     let mut picture = Illustration::default();
     picture.cards.push(cluster.router_card());
     for (member, node, _) in moment.nodes().skip(1) {
-        picture.cards.push(cluster.server_card(member.id, node));
+        let mut card = cluster.server_card(member.id, node);
+        if moment.focus == "queues" {
+            card.rows.clear();
+            card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Plain });
+        }
+        picture.cards.push(card);
     }
-    let (summary, tint) = cluster.summary();
+    let (summary, colour) = cluster.summary();
     let is_list = moment.focus == "list" && config.servers <= ROWS_MAX;
-    picture.has_quiet_clients = is_list;
+    (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
     if moment.focus == "handover" {
-        let keys = config.keys.min(KEYS_SHOWN_MAX);
-        picture.figure = Some(Figure::Lanes(handover::lanes(moment, &cluster.disks, keys)));
-        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([820, 490]));
+        let handover = handover::Handover::of(moment, &cluster);
+        config.all_servers().for_each(|it| handover.trim(it, &mut picture.cards[it.index()]));
+        picture.figure = Some(Figure::Lanes(handover.lanes()));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([740, 400]));
         return picture;
     } else if config.rule == Rule::Ring && config.work.is_none() && !is_list {
         picture.stage_needed =
-            Some(if config.servers <= ROWS_MAX { [780, 470] } else { [860, 510] });
-        picture.has_much_traffic = true;
-        picture.figure = Some(Figure::KeyRing(cluster.ring(summary)));
-        picture.figure_place = FigurePlace::Alone;
-        picture.traces = Some(Vec::new());
+            Some(if config.servers <= ROWS_MAX { [760, 450] } else { [820, 470] });
+        picture.figure = Some(Figure::KeyRing(cluster.ring(summary, &mut picture.cards)));
+        (picture.figure_place, picture.traces) = (FigurePlace::Alone, Some(Vec::new()));
         return picture;
     }
     let links = cluster.list.servers.iter().map(|server| Trace::line(ROUTER, *server).weak());
     picture.traces = Some(links.collect());
-    picture.tally = Some((summary, tint));
-    if config.hot > 0 {
-        let passed = moment.past.notes(&[note::PASSES]);
-        let hot = passed.iter().filter(|(.., note)| note.args[0] == HOT_KEY.into()).count();
-        let tally = Phrase::new("hot").with("hot", hot as u64).with("all", passed.len() as u64);
-        picture.tally = Some((tally, Tint::Warning));
-        picture.has_much_traffic = true;
+    picture.tally = Some((cluster.division().unwrap_or(summary), colour));
+    if is_list {
+        let title = picture.tally.take().map(|it| it.0).unwrap_or_default();
+        picture.figure = Some(Figure::Tree(cluster.places(title)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([720, 400]));
+        return picture;
+    } else if config.hot > 0 {
+        add_traffic(moment, &mut picture);
     }
-    let is_small = config.keys <= KEYS_SHOWN_MAX;
+    let (is_small, has_rows) = (config.keys <= KEYS_SHOWN_MAX, config.servers <= ROWS_MAX);
     let (figure, percent) = match config.rule {
-        _ if is_list => (Some(Figure::Grid(cluster.places())), 48),
-        _ if config.work.is_some() => {
-            ((config.servers <= ROWS_MAX).then(|| Figure::Bars(load(moment))), 42)
+        _ if moment.focus == "queues" => {
+            (has_rows.then(|| Figure::Grid(tables::queues(moment))), 52)
         }
-        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 40),
+        _ if config.work.is_some() => (has_rows.then(|| Figure::Bars(load(moment))), 42),
+        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 50),
         Rule::Rendezvous | Rule::Ring => {
-            ((is_small && config.servers <= ROWS_MAX).then(|| Figure::Grid(cluster.bids())), 59)
+            ((is_small && has_rows).then(|| Figure::Grid(cluster.bids())), 60)
         }
     };
     (picture.figure, picture.figure_place) = (figure, FigurePlace::Below(percent));
+    if config.rule == Rule::Rendezvous && config.work.is_none() && picture.figure.is_some() {
+        // The bids say all that the cards would.
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([740, 440]));
+    }
     picture
+}
+
+/// The colour of a server. The first five are easy to tell apart.
+fn tint(server: NodeId) -> Tint {
+    match server.0 % 6 {
+        4 => Tint::Hue(5),
+        5 => Tint::Of(ShortText::format(format_args!("blue")).into()),
+        number => Tint::Hue(number.into()),
+    }
+}
+
+/// How many requests were for the hot key, and how many went to each server.
+fn add_traffic(moment: &Illustrated<'_, Partitioning>, picture: &mut Illustration) {
+    let passed = moment.past.notes(&[note::PASSES]);
+    let hot: Vec<_> = passed.iter().filter(|(.., note)| note.args[0] == HOT_KEY.into()).collect();
+    let tally = Phrase::new("hot").with("hot", hot.len() as u64).with("all", passed.len() as u64);
+    picture.tally = Some((tally, Tint::Warning));
+    for link in picture.traces.iter_mut().flatten() {
+        let count = passed.iter().filter(|(.., note)| note.args[1] == link.to.into()).count();
+        if hot.last().is_some_and(|it| it.2.args[1] == link.to.into()) {
+            *link = Trace::arrow(ROUTER, link.to, Tint::Warning);
+        }
+        link.words = Some(Phrase::new("requests").with("count", count as u64));
+    }
 }
 
 /// How many requests the router has passed to each server.
@@ -115,7 +148,7 @@ fn load(moment: &Illustrated<'_, Partitioning>) -> Bars {
     let passed = moment.past.notes(&[note::PASSES]);
     let bar = |server: NodeId| {
         let count = passed.iter().filter(|(.., note)| note.args[1] == server.into()).count();
-        (Phrase::of(server), count as u64, Tint::node(server))
+        (Phrase::of(server), count as u64, tint(server))
     };
     let mut bars = Bars::new(Phrase::new("load"), moment.config.all_servers().map(bar).collect());
     let share = passed.len() as u64 / u64::from(moment.config.servers);
@@ -191,12 +224,37 @@ impl<'a> Cluster<'a> {
         (Phrase::new(id).with("count", count).with("keys", self.config.keys), tint)
     }
 
+    /// The division for the key that was asked for last, while its client waits.
+    fn division(&self) -> Option<Phrase> {
+        let key = self.router?.open.values().next_back()?.key;
+        let servers = u32::try_from(self.list.servers.len()).ok()?;
+        let remainder = key.checked_rem(servers).filter(|_| self.config.rule == Rule::Modulo)?;
+        let sum = Phrase::new("picks").with("key", key).with("servers", servers);
+        Some(sum.with("remainder", remainder).with("server", self.config.owner(&self.list, key)))
+    }
+
+    /// An arrow for the keys that have gone from one server to another. It warns if both servers
+    /// were in the list before and after.
+    fn moves(&self, has_words: bool) -> Vec<Trace> {
+        let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
+        self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
+        let arrow = |((from, to), count)| {
+            let is_needless = self.list.contains(from) && self.before.contains(to);
+            let mut arrow =
+                Trace::arrow(from, to, if is_needless { Tint::Warning } else { Tint::Plain });
+            arrow.words = has_words.then(|| Phrase::new("keys").with("count", count));
+            arrow
+        };
+        moves.into_iter().map(arrow).collect()
+    }
+
     fn router_card(&self) -> Card {
         let mut card = Card::new(Sign::new("Split"), Some(Phrase::new("router")));
         card.tint = Some(Tint::Plain);
         let Some(router) = self.router else { return card };
         let servers = router.durable.list.servers.len() as u32;
-        let open = router.open.values().next_back();
+        // Of many requests, the last one says nothing.
+        let open = router.open.values().next_back().filter(|_| self.config.hot == 0);
         card.status = Some(match (open.and_then(|it| Some((it.key, it.server?))), open) {
             (Some((key, _)), _) if self.config.rule == Rule::Modulo && servers > 0 => {
                 let sum = Phrase::new("divides").with("key", key).with("servers", servers);
@@ -218,8 +276,11 @@ impl<'a> Cluster<'a> {
         let (mut card, disk) = (Card::new(Sign::SERVER, Some(name)), self.disks[server.index()]);
         let place = disk.list.servers.iter().position(|other| *other == server);
         let is_used = self.list.contains(server) || !disk.keys.is_empty();
-        card.tint = Some(if is_used { Tint::node(server) } else { Tint::Quiet });
+        card.tint = Some(if is_used { tint(server) } else { Tint::Quiet });
         card.status = Some(match (place, is_used) {
+            _ if self.before.contains(server) && !self.list.contains(server) => {
+                Phrase::new("removed")
+            }
             (_, false) => Phrase::new("unused"),
             (Some(place), _) if self.config.rule == Rule::Modulo => {
                 Phrase::new("bucket").with("remainder", place as u64)
@@ -228,8 +289,9 @@ impl<'a> Cluster<'a> {
         });
         let shown = disk.keys.iter().take(KEYS_SHOWN_MAX as usize);
         let cell = |key: &u32| {
-            let from = self.keys[*key as usize - 1].before.unwrap_or(server);
-            Cell::new(Phrase::of(*key), Tint::node(from), from == server)
+            let is_hot = self.config.hot > 0 && *key == HOT_KEY;
+            let is_news = is_hot || self.keys[*key as usize - 1].moved().is_some();
+            Cell::new(Phrase::of(*key), if is_hot { Tint::Warning } else { tint(server) }, is_news)
         };
         let more = disk.keys.len().saturating_sub(KEYS_SHOWN_MAX as usize) as u64;
         let keys = Content::Cells(shown.map(cell).collect(), more);
@@ -249,80 +311,5 @@ impl<'a> Cluster<'a> {
         let dots = shown.map(|(_, key, _)| if is_hot(*key) { Tint::Warning } else { Tint::Quiet });
         let more = server.queue.len().saturating_sub(KEYS_SHOWN_MAX as usize);
         Content::Dots(dots.collect(), more as u64)
-    }
-
-    /// The server at each place of the list before the last change and after it, and the keys that
-    /// the later one has got from others.
-    fn places(&self) -> Grid {
-        let rows = ["before", "after", "gets"].map(|id| (Phrase::new(id), None));
-        let mut grid = Grid::with_rows(Phrase::new("list"), rows.into());
-        let has_changed = self.before.servers != self.list.servers;
-        let cell = |it: &NodeId| Cell::new(Phrase::of(*it), Tint::node(*it), true);
-        for place in 0..self.config.servers as usize {
-            let after = self.list.servers.get(place).filter(|_| has_changed);
-            let moves = self.keys.iter().filter_map(Key::moved);
-            let givers: Vec<NodeId> =
-                moves.filter(|it| Some(&it.1) == after).map(|it| it.0).collect();
-            let gets = givers.first().map(|first| {
-                let is_one = givers.iter().all(|it| it == first);
-                let words = Phrase::new(if is_one { "keys-from" } else { "keys" });
-                let words = words.with("count", givers.len() as u64).with("from", letter(*first));
-                Cell::new(words, if is_one { Tint::node(*first) } else { Tint::Plain }, false)
-            });
-            let cells = [self.before.servers.get(place).map(cell), after.map(cell), gets];
-            let heading = Phrase::new("place").with("number", place as u64 + 1);
-            grid.columns.push(Column::new(heading, cells.into()));
-        }
-        grid
-    }
-
-    /// The server of each key before the last change, and its server after it. Until a key has
-    /// moved, its remainder and its server.
-    fn remainders(&self) -> Grid {
-        let has_moved = self.keys.iter().any(|key| key.moved().is_some());
-        let servers = self.before.servers.len().max(1) as u32;
-        let rows = if has_moved { ["before", "after"] } else { ["modulo", "holder"] };
-        let rows = rows.map(|id| (Phrase::new(id).with("servers", servers), None));
-        let mut grid = Grid::with_rows(Phrase::new("remainders"), rows.into());
-        if has_moved {
-            grid = grid.with_key("has-stayed", "has-moved");
-        }
-        let cell =
-            |server, filled| Cell::new(Phrase::of(letter(server)), Tint::node(server), filled);
-        for key in &self.keys {
-            let now = key.holder().map(|server| cell(server, key.moved().is_none()));
-            let before = key.before.map(|server| cell(server, true));
-            let remainder = |it| Cell::new(Phrase::of(key.number % servers), Tint::node(it), false);
-            let cells = if has_moved { [before, now] } else { [key.before.map(remainder), before] };
-            grid.columns.push(Column::new(Phrase::of(key.number), cells.into()));
-        }
-        grid
-    }
-
-    /// The bid of each server in the list for some keys, in thousandths of the highest possible
-    /// one. The owner before the last change keeps its colour.
-    fn bids(&self) -> Grid {
-        let servers: Vec<NodeId> = self.config.all_servers().collect();
-        let mut grid = Grid::new(Phrase::new("bids"), &servers).with_key("highest", "lower");
-        let stride = self.keys.len().div_ceil(BID_COLUMNS).max(1);
-        for key in self.keys.iter().skip(stride - 1).step_by(stride) {
-            let winner = self.config.owner(&self.list, key.number);
-            let cell = |server: &NodeId| {
-                let is_its = |it: &u32| self.config.server_named(&self.list, *it) == Some(*server);
-                let bid = owner::bid(key.number, (0..self.config.servers).find(is_its)?);
-                let has_won = *server == winner || Some(*server) == key.before;
-                let tint = if has_won { Tint::node(*server) } else { Tint::Quiet };
-                Some(Cell::new(
-                    Phrase::of((u32::from(bid.0) * 1_000) >> BITS),
-                    tint,
-                    *server == winner,
-                ))
-            };
-            grid.columns.push(Column::new(
-                Phrase::new("key").with("key", key.number),
-                servers.iter().map(cell).collect(),
-            ));
-        }
-        grid
     }
 }

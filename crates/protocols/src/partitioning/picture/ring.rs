@@ -1,15 +1,15 @@
 //! The ring of consistent hashing: the arcs of the servers, the keys, and what a change has moved.
 
-use super::{Cluster, KEYS_SHOWN_MAX, Key};
+use super::{Cluster, KEYS_SHOWN_MAX, Key, ROWS_MAX, letter, tint};
 use crate::partitioning::config::ROUTER;
 use crate::partitioning::node_state::ServerList;
 use crate::shared::ring_position::{BITS, Position};
-use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{
-    Cell, KeyRing, Phrase, RingArc, RingKey, RingPart, Tint, Trace,
-};
+use faultline_kernel::illustration::{Bars, Card, Cell, KeyRing, Phrase, RingArc, RingKey, Tint};
+
+/// So many servers can have a bar each.
+const BARS_MAX: u32 = 12;
 
 impl Cluster<'_> {
     /// For each position that a server may have: the next server of this list from there on.
@@ -24,14 +24,48 @@ impl Cluster<'_> {
         owners
     }
 
-    /// With virtual nodes, only the arcs that the last change is about are drawn.
+    fn has_virtual_nodes(&self) -> bool {
+        self.config.ring.len() > self.config.servers as usize
+    }
+
+    fn load(&self, server: NodeId) -> u64 {
+        self.disks[server.index()].keys.len() as u64
+    }
+
+    /// The server that is added or removed, or else the one with the most keys.
+    fn subject(&self) -> Option<NodeId> {
+        let has_changed = |it: &NodeId| self.list.contains(*it) != self.before.contains(*it);
+        let fullest = || self.config.all_servers().max_by_key(|it| self.load(*it));
+        self.config.all_servers().find(has_changed).or_else(fullest)
+    }
+
+    /// Many servers would repeat their colours. So only one stands out: the subject among virtual
+    /// nodes, and else one that has twice its share.
+    fn colour(&self, server: NodeId) -> Tint {
+        match self.has_virtual_nodes() {
+            _ if !self.list.contains(server) && self.load(server) == 0 => Tint::Quiet,
+            true if self.subject() == Some(server) => Tint::Hue(2),
+            true => Tint::Hue(1),
+            false if self.config.servers <= ROWS_MAX => tint(server),
+            false if self.load(server) > 2 * self.share() => Tint::Warning,
+            false => Tint::Hue(if server.0 % 2 == 0 { 1 } else { 4 }),
+        }
+    }
+
+    fn share(&self) -> u64 {
+        u64::from(self.config.keys) / self.list.servers.len().max(1) as u64
+    }
+
+    /// The arcs of the owners. Among virtual nodes, those that the subject has or had stand out.
     fn arcs(&self, list: &ServerList) -> Vec<RingArc> {
         let (ring, mut arcs) = (&self.config.ring, Vec::<RingArc>::new());
-        let (before, after) = (self.owners(&self.before), self.owners(&self.list));
+        let (before, subject) = (self.owners(&self.before), self.subject());
+        let colours: Vec<Tint> = self.config.all_servers().map(|it| self.colour(it)).collect();
         let mut start = ring.last().map_or(0, |it| u64::from(it.0.0));
         for (place, (owner, (position, _))) in self.owners(list).iter().zip(&**ring).enumerate() {
-            let is_aside = self.shows_change() && before[place] == after[place];
-            let tint = owner.filter(|_| !is_aside).map_or(Tint::Quiet, Tint::node);
+            let is_aside = self.has_virtual_nodes() && ![*owner, before[place]].contains(&subject);
+            let tint =
+                owner.filter(|_| !is_aside).map_or(Tint::Quiet, |it| colours[it.index() - 1]);
             let last = u64::from(position.0);
             match arcs.last_mut() {
                 _ if last == start && ring.len() > 1 => {}
@@ -44,63 +78,91 @@ impl Cluster<'_> {
         arcs
     }
 
-    fn shows_change(&self) -> bool {
-        self.config.ring.len() > self.config.servers as usize
-            && self.before.servers != self.list.servers
+    /// The keys of each server, and how many of them have come with the last change.
+    fn loads(&self) -> Bars {
+        let bar = |server: NodeId| {
+            let gains = self.keys.iter().filter_map(Key::moved).filter(|it| it.1 == server).count();
+            let name =
+                Phrase::new("gains").with("letter", letter(server)).with("count", gains as u64);
+            (name, self.load(server), self.colour(server))
+        };
+        let mut bars =
+            Bars::new(Phrase::new("loads"), self.config.all_servers().map(bar).collect());
+        bars.axis_min = if self.has_virtual_nodes() { 0 } else { u64::from(self.config.keys) / 2 };
+        bars.level =
+            (self.config.keys > KEYS_SHOWN_MAX).then(|| (self.share(), Phrase::new("equal-share")));
+        bars
     }
 
-    pub(super) fn ring(&self, summary: Phrase) -> KeyRing {
-        let config = self.config;
-        let mut ring = KeyRing::new(1 << BITS);
+    /// The cards get the colours that their servers have on the ring.
+    pub(super) fn ring(&self, summary: Phrase, cards: &mut [Card]) -> KeyRing {
+        let (config, subject) = (self.config, self.subject());
+        let (mut ring, is_few) = (KeyRing::new(1 << BITS), config.keys <= KEYS_SHOWN_MAX);
         // A server stands at the position that it has even without virtual nodes.
         let numbers = 0..u16::try_from(config.servers).unwrap_or(0);
         let mut firsts: Vec<_> = numbers.map(|it| u64::from(Position::of_number(it).0)).collect();
         firsts.sort_unstable();
         ring.seats = config.all_servers().zip(firsts).collect();
+        ring.has_nodes_within = self.has_virtual_nodes() && config.servers <= BARS_MAX;
         // The old list holds until all keys have moved.
         let list = if self.is_changing() { &self.disks[ROUTER.index()].list } else { &self.list };
-        let seat = |(position, number): &(Position, u32)| {
-            Some((config.server_named(list, *number)?, u64::from(position.0)))
-        };
-        ring.seats.extend(config.ring.iter().filter_map(seat));
         ring.arcs = self.arcs(list);
-        ring.keys = self.keys.iter().filter_map(|key| self.ring_key(key)).collect();
-        let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
-        self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
         ring.centre.push(summary);
-        ring.legend.push((RingPart::Arc, Phrase::new("arc")));
-        if config.keys <= KEYS_SHOWN_MAX {
-            ring.legend.push((RingPart::Key, Phrase::new("a-key")));
+        if is_few {
+            ring.keys = self.keys.iter().map(|key| self.ring_key(key)).collect();
         }
-        ring.legend.push((RingPart::HollowKey, Phrase::new("a-moved-key")));
-        if self.shows_change() {
-            ring.centre.push(Phrase::new("changed-arcs"));
-        } else if config.ring.len() > config.servers as usize {
+        ring.bars = (config.servers <= BARS_MAX).then(|| self.loads());
+        if self.has_virtual_nodes() {
+            let own = config.ring.iter().filter(|it| config.server_named(list, it.1) == subject);
+            ring.seats.extend(own.filter_map(|it| Some((subject?, u64::from(it.0.0)))));
             let each = config.ring.len() as u32 / config.servers;
-            ring.centre.push(Phrase::new("virtual-nodes").with("count", each));
-        } else if moves.is_empty() && !self.keys.iter().any(|key| self.is_misplaced(key)) {
-            ring.centre.push(Phrase::new("clockwise"));
+            ring.centre.push(
+                Phrase::new(if subject.is_some_and(|it| list.contains(it)) {
+                    "virtual-nodes"
+                } else {
+                    "former-arcs"
+                })
+                .with("count", each)
+                .with("server", subject),
+            );
+        } else if is_few {
+            let seats = ring.seats.iter().map(|it| it.1);
+            ring.landmarks = seats.chain(ring.keys.iter().map(|it| it.position)).collect();
+            ring.sweeps.extend(self.sweep(&ring));
         }
-        for ((from, to), count) in moves {
-            let words = Phrase::new("keys").with("count", count);
-            ring.chords.push(Trace::arrow(from, to, Tint::node(to)).saying(words));
+        ring.chords = self.moves(!self.has_virtual_nodes());
+        for server in config.all_servers() {
+            let card = &mut cards[server.index()];
+            card.tint = Some(self.colour(server));
+            card.status.take_if(|_| ring.bars.is_some() && self.list.contains(server));
         }
+        cards[ROUTER.index()].status = None;
         ring
     }
 
-    /// A key in the colour of its server, and hollow if it has moved there.
-    fn ring_key(&self, key: &Key) -> Option<RingKey> {
+    /// The way from the key that was asked for last to its server.
+    fn sweep(&self, ring: &KeyRing) -> Option<RingArc> {
+        let open = self.router?.open.values().next_back()?;
+        let seat = ring.seats.iter().find(|it| Some(it.0) == open.server)?;
+        let key = ring.keys.get(open.key.checked_sub(1)? as usize)?;
+        Some(RingArc::new(key.position, seat.1, Tint::Plain))
+    }
+
+    /// A key in the colour of its server, and filled if it is asked for or has moved there.
+    fn ring_key(&self, key: &Key) -> RingKey {
         let mut open = self.router.iter().flat_map(|router| router.open.values());
-        let is_few = self.config.keys <= KEYS_SHOWN_MAX;
-        let text = match is_few && open.any(|request| request.key == key.number) {
-            true => Phrase::new("key").with("key", key.number),
-            false => Phrase::of(key.number),
+        let is_wanted = open.any(|request| request.key == key.number);
+        let text = if is_wanted {
+            Phrase::new("key").with("key", key.number)
+        } else {
+            Phrase::of(key.number)
         };
         let cell = match key.holder().filter(|_| !self.is_misplaced(key)) {
-            Some(server) => Cell::new(text, Tint::node(server), key.moved().is_none()),
+            Some(server) => {
+                Cell::new(text, self.colour(server), is_wanted || key.moved().is_some())
+            }
             None => Cell::new(text, Tint::Warning, !key.holders.is_empty()),
         };
-        let position = self.config.positions[key.number as usize - 1].0.into();
-        (is_few || !cell.filled || self.is_misplaced(key)).then(|| RingKey::new(position, cell))
+        RingKey::new(self.config.positions[key.number as usize - 1].0.into(), cell)
     }
 }

@@ -1,24 +1,26 @@
 //! The picture: where each payment is on its way from the producer to the ledger, and the length of
-//! the queue over time. The focus `contents` has the queue as a row, and the others follow each
-//! payment on lanes.
+//! the queue over time. The focus `contents` adds what has come and gone, and the others follow
+//! payments on lanes.
 
-mod contents;
+mod payment_bars;
 mod payment_lanes;
+mod totals;
 
 use super::config::{BROKER, PRODUCER};
 use super::protocol_info::note;
 use super::{
-    Broker, BrokerRecord, ConsumerState, MessageQueue, Node, Payment, Producer, QueuedPayment,
+    Broker, BrokerRecord, ConsumerState, Message, MessageQueue, Node, Payment, Producer,
+    QueuedPayment,
 };
-use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, log};
+use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated};
 use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Chart, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Series, Sign,
-    Tint, Trace,
+    Card, Cell, Figure, FigurePlace, Illustrated, Illustration, InFlight, Phrase, Row, Sign, Tint,
+    Trace,
 };
-use faultline_kernel::{NodeSpec, Time, Value};
+use faultline_kernel::{NodeSpec, Value};
 
 /// More waiting payments are dots, because their names have no space.
 const NAMED_MAX: usize = 3;
@@ -26,19 +28,24 @@ const NAMED_MAX: usize = 3;
 const PARTITIONS_MAX: u32 = 4;
 /// With more consumers, the picture needs all of any stage.
 const MAGNIFIED_CONSUMERS_MAX: u32 = 2;
+/// The colour of a long queue.
+const WAITING: Tint = Tint::Hue(2);
 
-pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration {
+type Moment<'a> = Illustrated<'a, MessageQueue>;
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     let at_broker = &moment.storages[BROKER.index()];
     let broker = if let Some(Node::Broker(it)) = &at_broker.node { Some(it) } else { None };
     let record = broker.map_or(&at_broker.disk.broker, |broker| &broker.record);
     let is_timeline = matches!(moment.focus, "timeline" | "consumers" | "first" | "partitions");
+    let followed = payment_lanes::followed(moment, record);
     for (member, node, disk) in moment.nodes() {
         picture.cards.push(match (member.id, node) {
             (_, Some(Node::Producer(producer))) => producer_card(producer),
             (PRODUCER, _) => producer_card(&Producer::default()),
             (BROKER, _) => broker_card(moment, record, broker),
-            (id, _) if id == config.ledger() => ledger_card(&disk.ledger, is_timeline),
+            (id, _) if id == config.ledger() => ledger_card(&disk.ledger, followed),
             _ => consumer_card(moment, member, node, broker),
         });
     }
@@ -48,31 +55,37 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MessageQueue>) -> Illustration
     picture.traces = Some(ways.map(|(from, to)| Trace::arrow(from, to, Tint::Quiet)).collect());
     picture.stage_needed = (config.consumers <= MAGNIFIED_CONSUMERS_MAX).then_some(TIMELINE_STAGE);
     if is_timeline {
-        picture.figure = Some(Figure::Lanes(payment_lanes::lanes(moment, record)));
+        picture.figure = Some(Figure::Lanes(payment_lanes::lanes(moment, record, followed)));
         picture.figure_place = FigurePlace::Alone;
-        picture.has_quiet_clients = true;
         if config.deliveries_max.is_some() || moment.focus == "partitions" {
             // All deliveries of a payment should be in sight, or all partitions.
             picture.stage_needed = picture.stage_needed.map(|_| [800, 480]);
         }
-    } else if moment.focus == "contents" {
-        picture.figure = Some(Figure::Grid(contents::grid(moment, record, broker)));
-        (picture.figure_place, picture.has_much_traffic) = (FigurePlace::Below(46), true);
     } else {
-        picture.figure = Some(Figure::Chart(lengths(moment, record.queue.len() as u64)));
-        picture.figure_place = FigurePlace::Below(50);
-        picture.has_much_traffic = true;
+        let (chart, percent) = match moment.focus {
+            "contents" => (totals::totals(moment, record), 62),
+            _ => (totals::lengths(moment, record), 50),
+        };
+        picture.figure = Some(Figure::Chart(chart));
+        (picture.figure_place, picture.has_much_traffic) = (FigurePlace::Below(percent), true);
     }
+    picture.has_quiet_clients = is_timeline || moment.focus == "contents";
     picture
 }
 
-/// A payment in the colour of its account.
-fn cell(payment: Payment, filled: bool) -> Cell {
-    Cell::new(Phrase::of(payment.label()), Tint::Hue(payment.account as u64 + 1), filled)
+/// Each payment has a colour of its own, from the number at the end of its name.
+fn tint(payment: Value) -> Tint {
+    let Value::Label(name) = payment else { return Tint::Plain };
+    Tint::Hue(name.as_str().get(1..).and_then(|number| number.parse().ok()).unwrap_or(1))
 }
 
-fn about(id: &'static str, payment: Payment) -> Phrase {
-    Phrase::new(id).with("payment", payment.label())
+fn cell(payment: Payment, filled: bool) -> Cell {
+    let tint = if payment.faulty { Tint::Warning } else { tint(payment.label().into()) };
+    Cell::new(Phrase::of(payment.label()), tint, filled)
+}
+
+fn about(id: &'static str, payment: impl Into<Value>) -> Phrase {
+    Phrase::new(id).with("payment", payment)
 }
 
 fn producer_card(producer: &Producer) -> Card {
@@ -81,11 +94,7 @@ fn producer_card(producer: &Producer) -> Card {
     card
 }
 
-fn broker_card(
-    moment: &Illustrated<'_, MessageQueue>,
-    record: &BrokerRecord,
-    broker: Option<&Broker>,
-) -> Card {
+fn broker_card(moment: &Moment<'_>, record: &BrokerRecord, broker: Option<&Broker>) -> Card {
     let config = moment.config;
     let mut card = Card::new(Sign::new("ListOrdered"), Some(Phrase::new("broker")));
     let is_out =
@@ -97,10 +106,13 @@ fn broker_card(
         len => Row::new(Phrase::default(), dots(queue.map(|cell| cell.tint), len)).on_disk(),
     }];
     if moment.focus == "contents" {
-        let all = dots(core::iter::repeat(contents::WAITING), record.queue.len());
+        let all = dots(core::iter::repeat(WAITING), record.queue.len());
         card.rows = vec![Row::new(Phrase::default(), all).on_disk()];
     }
-    if moment.focus == "partitions" && config.partitions <= PARTITIONS_MAX {
+    if moment.focus == "partitions"
+        && config.deliveries_max.is_none()
+        && config.partitions <= PARTITIONS_MAX
+    {
         let row = |number: u32| {
             let own =
                 record.queue.iter().filter(|it| config.partition(it.payment.account) == number);
@@ -118,7 +130,8 @@ fn broker_card(
         });
     }
     card.is_filled = config.capacity.is_some_and(|max| record.queue.len() >= max as usize);
-    card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(1) });
+    let usual = if moment.focus == "contents" { WAITING } else { Tint::Plain };
+    card.tint = Some(if card.is_filled { Tint::Warning } else { usual });
     card.status = Some(match card.is_filled {
         true => Phrase::new("is-full"),
         false => counted("queued", record.queue.len()),
@@ -127,7 +140,7 @@ fn broker_card(
 }
 
 fn consumer_card(
-    moment: &Illustrated<'_, MessageQueue>,
+    moment: &Moment<'_>,
     member: &NodeSpec,
     node: Option<&Node>,
     broker: Option<&Broker>,
@@ -136,11 +149,12 @@ fn consumer_card(
     let name = Phrase::new("consumer").with("number", member.rank + 1);
     let mut card = Card::new(Sign::new("Cog"), Some(name));
     let Some(Node::Consumer(consumer)) = node else { return card };
+    card.tint = Some(Tint::Plain);
     let is_slow = config.work_of(member.id) > config.work;
     card.status = Some(match consumer.state {
-        ConsumerState::Working(it) if is_slow => about("checks-slowly", it.payment),
-        ConsumerState::Working(it) => about("checks", it.payment),
-        ConsumerState::Recording(it) => about("records", it.payment),
+        ConsumerState::Working(it) if is_slow => about("checks-slowly", it.payment.label()),
+        ConsumerState::Working(it) => about("checks", it.payment.label()),
+        ConsumerState::Recording(it) => about("checks", it.payment.label()),
         ConsumerState::Free(_) => {
             // It has failed on a payment for which the broker still waits.
             let failures = moment.past.notes(&[note::FAILS]);
@@ -149,48 +163,36 @@ fn consumer_card(
             match failure.and_then(|label| queue.find(|it| label == it.payment.label().into())) {
                 Some(queued) => {
                     card.tint = Some(Tint::Warning);
-                    about("has-failed", queued.payment)
+                    about("has-failed", queued.payment.label())
                 }
-                None => Phrase::new("is-idle").with("count", consumer.done),
+                None if moment.in_flight.iter().any(|it| is_served(it, member)) => {
+                    Phrase::new("fetches")
+                }
+                None => Phrase::new("is-idle"),
             }
         }
     });
     card
 }
 
-fn ledger_card(recorded: &[QueuedPayment], is_timeline: bool) -> Card {
-    let mut card = Card::new(Sign::new("BookText"), Some(Phrase::new("ledger")));
-    let number = |queued: &QueuedPayment| queued.payment.number;
-    let repeated = last_repeated(recorded, number);
-    card.tint = Some(if repeated.is_some() { Tint::Warning } else { Tint::Good });
-    card.is_filled = repeated.is_some();
-    card.status = Some(match repeated {
-        Some(queued) => about("has-duplicate", queued.payment),
-        None => counted("recorded", recorded.len()),
-    });
-    let entries = log(recorded, number, |queued| cell(queued.payment, true));
-    card.rows.extend(is_timeline.then(|| Row::disk("has", entries)));
-    card
+/// Whether a message asks for the next payment of a consumer, or brings it.
+fn is_served((from, to, message): &InFlight<'_, MessageQueue>, consumer: &NodeSpec) -> bool {
+    matches!(message, Message::Fetch { .. } | Message::Deliver(_))
+        && [*from, *to].contains(&consumer.id)
 }
 
-/// The length of the queue over time. It is counted back from now, as the first notes may be gone.
-fn lengths(moment: &Illustrated<'_, MessageQueue>, mut length: u64) -> Chart {
-    let kinds = [note::STORES, note::DELETES, note::DELIVERS_AND_DELETES, note::SETS_ASIDE];
-    let mut points = Vec::new();
-    for (time, _, told) in moment.past.notes(&kinds).into_iter().rev() {
-        points.push((time, length));
-        length = match (told.kind, told.args[1]) {
-            (note::STORES, Value::Number(ahead)) => ahead,
-            _ => length + 1,
-        };
-    }
-    points.extend((length == 0).then_some((Time::ZERO, 0)));
-    points.reverse();
-    let series = Series::steps(None, Tint::Hue(1), points);
-    let mut chart = Chart::new(Phrase::new("lengths"), vec![series]);
-    let refused = moment.past.notes(&[note::REFUSES]);
-    let capacity = counted("capacity", refused.len());
-    chart.threshold = moment.config.capacity.map(|max| (max.into(), capacity));
-    chart.marks.extend(refused.first().map(|it| (it.0, Phrase::new("refuses"), Tint::Warning)));
-    chart
+/// Where one payment is followed, the ledger speaks of that one alone.
+fn ledger_card(recorded: &[QueuedPayment], followed: Option<Value>) -> Card {
+    let mut card = Card::new(Sign::new("BookText"), Some(Phrase::new("ledger")));
+    let repeated = last_repeated(recorded, |queued| queued.payment.number);
+    let has = |payment| recorded.iter().rev().any(|it| payment == it.payment.label().into());
+    let (status, tint) = match (repeated, followed) {
+        (Some(queued), _) => (about("has-duplicate", queued.payment.label()), Tint::Warning),
+        (None, Some(payment)) if has(payment) => (about("has", payment), Tint::Good),
+        (None, Some(payment)) => (about("lacks", payment), Tint::Plain),
+        (None, None) if recorded.is_empty() => (counted("recorded", 0), Tint::Plain),
+        (None, None) => (counted("recorded", recorded.len()), Tint::Good),
+    };
+    (card.status, card.tint, card.is_filled) = (Some(status), Some(tint), repeated.is_some());
+    card
 }

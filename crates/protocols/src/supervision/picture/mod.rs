@@ -1,10 +1,12 @@
 //! The picture: the supervision tree, with an area around the actors that the last failure made
 //! start again. The focus chooses what the cards hold, or a timeline.
 
+mod edges;
 mod timeline;
+mod turns;
 
-use super::config::{SUPERVISOR, Strategy, TOP, supervisor_of};
-use super::node_state::{LifeState, Node};
+use super::config::{SUPERVISOR, Strategy, TOP};
+use super::node_state::Node;
 use super::protocol_info::note;
 use super::{Address, Disk, Order, Supervision, Supervisor, Worker};
 use crate::shared::declare::service_cards::cells;
@@ -12,16 +14,17 @@ use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Region, Row, Sign,
-    Structure, Tint, Trace,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region,
+    Row, Sign, Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, ShortText, Value};
+use faultline_kernel::{NodeId, NodeSpec, ShortText, Time, Value};
 
 /// The notes with which a supervisor decides to restart.
 const STRATEGIES: [u8; 4] =
     [note::ONE_FOR_ONE, note::ONE_FOR_ALL, note::REST_FOR_ONE, note::RESTARTS_ONE];
 /// With more workers, the picture needs all of any stage.
 const MAGNIFIED_WORKERS_MAX: u32 = 3;
+const FIRST_WORKER: NodeId = NodeId(SUPERVISOR.0 + 1);
 
 type Moment<'a> = Illustrated<'a, Supervision>;
 
@@ -39,26 +42,23 @@ enum Focus {
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let (mut picture, mut places, mut traces) = (Illustration::default(), Vec::new(), Vec::new());
-    let (focus, lanes) = match moment.focus {
+    let (mut picture, mut places) = (Illustration::default(), Vec::new());
+    let (focus, figure) = match moment.focus {
         "tree" => (Focus::Tree, None),
         "addresses" => (Focus::Addresses, None),
         "failures" => (Focus::Failures, None),
-        "mailbox" => (Focus::Mailbox, Some(timeline::mailbox(moment))),
-        "restarts" => (Focus::Tree, Some(timeline::restarts(moment))),
-        "lives" => (Focus::Lives, Some(timeline::lives(moment))),
+        "mailbox" => (Focus::Mailbox, Some(Figure::Grid(turns::grid(moment)))),
+        "restarts" => (Focus::Tree, Some(Figure::Lanes(timeline::restarts(moment)))),
+        "lives" => (Focus::Lives, Some(Figure::Lanes(timeline::lives(moment)))),
         _ => (Focus::Usual, None),
     };
     let middle = u8::try_from(moment.config.workers - 1).unwrap_or(0);
-    let (top, bottom) = match focus {
-        // With the root to one side, a phone can turn the tree and keep the rows of the cards.
-        Focus::Addresses if middle > 1 => (0, 6),
-        // Most messages pass below the supervisor, unless failures go up the tree.
-        Focus::Failures => (middle, 2),
-        Focus::Usual | Focus::Tree | Focus::Addresses | Focus::Mailbox | Focus::Lives => {
-            (middle, 3)
-        }
+    // Unless failures go up the tree, the root stands aside and leaves the height to the workers.
+    let (root, level) = match focus == Focus::Failures || middle < 2 {
+        true => ([middle, 0], 1),
+        false => ([0, 0], 0),
     };
+    let mut traces = edges::edges(moment);
     for (member, node, disk) in moment.nodes() {
         let (supervisor, worker) = match node {
             Some(Node::Supervisor(supervisor)) => (Some(supervisor), None),
@@ -67,27 +67,25 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         };
         let column = u8::try_from(2 * member.rank).unwrap_or(0);
         let (mut card, place) = match member.id {
-            TOP => (supervisor_card(moment, focus, "root", supervisor), [top, 0]),
-            SUPERVISOR => (supervisor_card(moment, focus, "supervisor", supervisor), [middle, 1]),
-            _ => (worker_card(focus, member.rank, worker, disk), [column, bottom]),
+            TOP => (supervisor_card(moment, focus, "root", supervisor), root),
+            SUPERVISOR => {
+                (supervisor_card(moment, focus, "supervisor", supervisor), [middle, level])
+            }
+            _ => (worker_card(moment, focus, member, worker, disk), [column, level + 1]),
         };
-        let limit = moment.config.restarts_max as usize;
-        match node.map(|node| node.life().state) {
-            Some(LifeState::Failed) => {
-                let is_over = supervisor.is_some_and(|it| it.restarts.len() > limit);
-                card.status =
-                    Some(Phrase::new(if is_over { "has-given-up" } else { "has-failed" }));
-                (card.tint, card.is_filled) = (Some(Tint::Warning), true);
-            }
-            Some(LifeState::Stopped) => {
-                (card.status, card.tint) = (Some(Phrase::new("is-stopped")), Some(Tint::Quiet));
-                card.is_filled = false;
-            }
-            Some(LifeState::Running) | None => {}
+        if edges::has_failed(moment, member.id) {
+            let limit = moment.config.restarts_max as usize;
+            let is_over = supervisor.is_some_and(|it| it.restarts.len() > limit);
+            card.status = Some(Phrase::new(if is_over { "has-given-up" } else { "has-failed" }));
+            (card.tint, card.is_filled) = (Some(Tint::Warning), true);
+        } else if node.is_some_and(|node| !node.life().is_running()) {
+            (card.status, card.tint) = (Some(Phrase::new("is-stopped")), Some(Tint::Quiet));
+            card.is_filled = false;
+        } else if member.id == SUPERVISOR && disk.starts > 1 {
+            card.is_filled = true;
         }
         picture.cards.push(card);
         places.push(place);
-        traces.extend((member.id != TOP).then(|| Trace::line(supervisor_of(member.id), member.id)));
         if focus == Focus::Addresses {
             traces.extend(worker.and_then(|worker| sends(moment, member.id, worker)));
         }
@@ -95,18 +93,23 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.regions.extend(restarted(moment));
     picture.structure = Structure::Places(places);
     picture.traces = Some(traces);
-    if let Some(lanes) = lanes {
-        (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
-    }
+    (picture.figure, picture.figure_place) = (figure, FigurePlace::Alone);
     let is_sparse = moment.config.workers <= MAGNIFIED_WORKERS_MAX;
-    let stage = if focus == Focus::Mailbox { [820, 500] } else { TIMELINE_STAGE };
+    let is_flat = picture.figure.is_none() && level == 0;
+    let stage = if is_flat { [680, 380] } else { TIMELINE_STAGE };
     (picture.stage_needed, picture.has_quiet_clients) = (is_sparse.then_some(stage), true);
+    picture.has_much_traffic = picture.figure.is_none();
     picture
 }
 
-/// The actors that the last decision of a supervisor restarts, with all that are below them.
+/// The actors that the last decision of a supervisor restarts, if they are several, or all actors
+/// once the root has given up.
 fn restarted(moment: &Moment<'_>) -> Option<Region> {
-    let (_, by, told) = moment.past.notes(&[&STRATEGIES[..], &[note::GIVES_UP]].concat()).pop()?;
+    let all = moment.members.iter().map(|it| it.id);
+    if edges::has_failed(moment, TOP) {
+        return Some(Region::new(Phrase::new("is-down"), all.collect(), Tint::Warning));
+    }
+    let (_, by, told) = edges::decision(moment)?;
     let (true, Value::Node(failed)) = (told.kind != note::GIVES_UP, told.args[0]) else {
         return None;
     };
@@ -115,33 +118,53 @@ fn restarted(moment: &Moment<'_>) -> Option<Region> {
         note::REST_FOR_ONE => *node >= failed,
         _ => *node == failed,
     };
-    let below = moment.members.iter().map(|it| it.id).filter(|node| *node > by);
-    Some(Region::new(Phrase::default(), below.filter(is_restarted).collect(), Tint::Hue(1)))
+    let nodes: Vec<NodeId> = all.filter(|node| *node > by).filter(is_restarted).collect();
+    let name = Phrase::new("restarts-these");
+    (nodes.len() > 1).then(|| Region::new(name, nodes, Tint::Hue(1)))
 }
 
-/// An address is a time. Its milliseconds tell it from others, and give it its colour.
-fn address_cell(address: Address) -> Content {
-    let number = address.0 / 1_000;
-    let words = Phrase::new("at").with("address", number);
-    Content::Cells(vec![Cell::new(words, Tint::Hue(number), true)], 0)
+fn letter(worker: NodeId) -> ShortText {
+    let letter = char::from_u32(u32::from('A') + worker.0 - FIRST_WORKER.0).unwrap_or('?');
+    ShortText::format(format_args!("{letter}"))
 }
 
-/// Whether the worker before this one runs under another address than the one that this one has.
+/// The address that a worker had at a time, named by the number of that start: A1, A2 and so on.
+fn address_at(moment: &Moment<'_>, begins: &[PastNote], worker: NodeId, time: Time) -> Phrase {
+    let later = begins.iter().filter(|it| it.1 == worker && it.0 > time).count() as u64;
+    let life = u64::from(moment.storages[worker.index()].disk.starts).saturating_sub(later);
+    Phrase::new("at").with("letter", letter(worker)).with("life", life)
+}
+
+/// Whether the worker before this one has ended since this one got its address.
 fn is_outdated(moment: &Moment<'_>, id: NodeId, address: Address) -> bool {
     let before = moment.storages[id.index() - 1].node.as_ref().map(Node::life);
-    before.is_some_and(|life| life.is_running() && life.address != address)
+    before.is_none_or(|life| !life.is_running() || life.address != address)
 }
 
-/// The way of orders from a worker to the one before it. It warns once an order was lost on it.
+/// The way of orders from a worker to the one before it. It warns if its address leads nowhere.
 fn sends(moment: &Moment<'_>, id: NodeId, worker: &Worker) -> Option<Trace> {
     let address = worker.uses.filter(|_| worker.life.is_running())?;
-    let losses = moment.past.notes(&[note::ADDRESS_IS_GONE]);
-    let has_lost = losses.iter().any(|it| it.2.args[0] == id.into() && it.0 > worker.life.address);
     let arrow = |tint| Trace::arrow(id, NodeId(id.0 - 1), tint);
-    Some(match has_lost && is_outdated(moment, id, address) {
+    Some(match is_outdated(moment, id, address) {
         true => arrow(Tint::Warning).weak().saying(Phrase::new("is-gone")),
-        false => arrow(Tint::Plain),
+        false => arrow(Tint::Plain).saying(Phrase::new("needs")),
     })
+}
+
+/// The address of a worker, and the one to which it sends. One that leads nowhere is a warning.
+fn address_rows(moment: &Moment<'_>, id: NodeId, worker: &Worker) -> Vec<Row> {
+    let (begins, is_running) = (moment.past.notes(&[note::BEGINS]), worker.life.is_running());
+    let cell = |of: NodeId, time, is_valid| {
+        let tint = if is_valid { Tint::Hue(u64::from(of.0) - 1) } else { Tint::Warning };
+        Content::Cells(vec![Cell::new(address_at(moment, &begins, of, time), tint, is_valid)], 0)
+    };
+    let began = begins.iter().rfind(|it| it.1 == id).map(|it| it.0);
+    let own = began.map(|_| cell(id, moment.now, is_running)).unwrap_or_default();
+    let target = worker.uses.filter(|_| is_running).zip(began);
+    let target =
+        target.map(|(it, time)| cell(NodeId(id.0 - 1), time, !is_outdated(moment, id, it)));
+    let target = (id > FIRST_WORKER).then(|| Row::memory("sends-to", target.unwrap_or_default()));
+    [Row::memory("address", own)].into_iter().chain(target).collect()
 }
 
 fn supervisor_card(
@@ -153,33 +176,38 @@ fn supervisor_card(
     let mut card = Card::new(Sign::new("Eye"), Some(Phrase::new(name)));
     let counts = matches!(focus, Focus::Failures | Focus::Lives);
     let limit = moment.config.restarts_max;
-    card.tint = Some(Tint::Hue(1));
+    card.tint = Some(if name == "root" && !counts { Tint::Quiet } else { Tint::Hue(1) });
+    card.is_idle = name == "root" && !counts;
     card.status = Some(match moment.config.strategy {
         _ if supervisor.is_some_and(|it| it.ending.is_some()) => Phrase::new("is-ending"),
-        _ if counts => Phrase::new("limit").with("limit", limit),
+        _ if counts || name == "root" => Phrase::new("watches"),
         Strategy::OneForOne => Phrase::new("one-for-one"),
         Strategy::OneForAll => Phrase::new("one-for-all"),
         Strategy::RestForOne => Phrase::new("rest-for-one"),
     });
     if counts {
-        let failures = supervisor.map_or(0, |it| it.restarts.len());
-        let cell = |count: u32| {
-            let tint = if count > limit { Tint::Warning } else { Tint::Hue(1) };
-            Cell::new(Phrase::of(count), tint, true)
-        };
-        card.rows.push(match failures {
-            0 => Row::memory("failures", Content::plain(Phrase::new("none"))),
-            _ => Row::memory("failures", cells((1..).map(cell).take(failures), failures)),
-        });
+        let failures = supervisor.map_or(0, |it| it.restarts.len() as u64);
+        let words = Phrase::new("of-limit").with("count", failures).with("limit", limit);
+        let is_used_up = failures >= u64::from(limit).max(1);
+        let count = Content::Words(words, if is_used_up { Tint::Warning } else { Tint::Plain });
+        card.rows.push(
+            Row::memory("failures", count)
+                .with_bar(failures.min(limit.into()), limit.max(1).into()),
+        );
     }
     card
 }
 
-fn worker_card(focus: Focus, rank: u32, worker: Option<&Worker>, disk: &Disk) -> Card {
-    let letter = char::from_u32(u32::from('A') + rank).unwrap_or('?');
-    let name = Phrase::new("worker").with("letter", ShortText::format(format_args!("{letter}")));
+fn worker_card(
+    moment: &Moment<'_>,
+    focus: Focus,
+    member: &NodeSpec,
+    worker: Option<&Worker>,
+    disk: &Disk,
+) -> Card {
+    let name = Phrase::new("worker").with("letter", letter(member.id));
     let (mut card, empty) = (Card::new(Sign::new("Cog"), Some(name)), Worker::default());
-    let Worker { life, mailbox, done, uses, .. } = worker.unwrap_or(&empty);
+    let worker @ Worker { life, mailbox, done, .. } = worker.unwrap_or(&empty);
     card.status = Some(match mailbox.front() {
         Some(order) if order.faulty => Phrase::new("works-on-faulty").with("order", order.number()),
         Some(order) => Phrase::new("works").with("order", order.number()),
@@ -196,18 +224,24 @@ fn worker_card(focus: Focus, rank: u32, worker: Option<&Worker>, disk: &Disk) ->
     };
     let running = |content| if life.is_running() { content } else { Content::Nothing };
     let counter = Row::memory("done", running(Content::plain(Phrase::of(*done))));
-    card.rows = match focus {
-        Focus::Usual | Focus::Mailbox => {
+    let failure = moment.past.notes(&[note::FAILS]).into_iter().rfind(|it| it.1 == member.id);
+    let failure = failure.filter(|_| edges::has_failed(moment, member.id));
+    card.rows = match (focus, failure.map(|it| it.2.args[1])) {
+        (Focus::Usual, Some(Value::Number(behind))) => {
+            let lost = |words| Content::Words(words, Tint::Warning);
+            let orders = lost(Phrase::new("orders-lost").with("count", behind + 1));
+            vec![Row::memory("mailbox", orders), counter]
+        }
+        (Focus::Usual | Focus::Mailbox, _) => {
             let orders = cells(mailbox.iter().enumerate().map(cell), mailbox.len());
             vec![Row::memory("mailbox", orders), counter]
         }
-        Focus::Addresses => {
-            let own = Row::memory("address", running(address_cell(life.address)));
-            let target = running(uses.map(address_cell).unwrap_or_default());
-            [own].into_iter().chain((rank > 0).then(|| Row::memory("sends-to", target))).collect()
-        }
-        Focus::Tree | Focus::Failures => Vec::new(),
-        Focus::Lives => vec![counter],
+        (Focus::Addresses, _) => address_rows(moment, member.id, worker),
+        (Focus::Tree | Focus::Failures, _) => Vec::new(),
+        (Focus::Lives, _) => vec![counter],
     };
+    if focus == Focus::Lives && disk.starts > 1 && *done == 0 {
+        card.tint = Some(Tint::Warning);
+    }
     card
 }
