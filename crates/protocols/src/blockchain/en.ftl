@@ -158,3 +158,24 @@ blockchain-picture-confirming = the 1st, 2nd … confirmation for the shop
 blockchain-picture-secret = secret
 blockchain-picture-abandoned = abandoned
 blockchain-picture-ignores = ignores block { $height }
+blockchain-picture-focus = The chain and the miners
+blockchain-picture-focus-chain = The chain, large
+blockchain-picture-focus-coins = The payments with one coin
+blockchain-picture-focus-copies = Each miner’s copy
+blockchain-picture-height = { $height }
+blockchain-picture-undone = undone: shop not paid
+blockchain-picture-spent-twice = the same coin, twice
+blockchain-picture-dropped = Dropped
+blockchain-picture-is-spent = the coin is already spent
+blockchain-picture-heard-first = 1st
+blockchain-picture-heard-second = 2nd
+blockchain-picture-copies = The blocks in each miner’s copy of the chain
+blockchain-picture-cross = ×
+blockchain-picture-counts = longest chain
+blockchain-picture-is-rival = another chain
+blockchain-picture-is-ignored = ignored
+blockchain-picture-receiver = to { $receiver ->
+    [shop] shop
+   *[other] self
+    }
+blockchain-picture-has-heard = has heard:

@@ -20,7 +20,7 @@ cache-message-fetch = question
 cache-message-page = page
     .article = a
     .meaning = The page, with its version.
-    .short = Version { $version }
+    .short = The page
 cache-message-write = change
     .article = a
     .meaning = A client has changed a page at the edge.
@@ -124,7 +124,7 @@ cache-picture-origin-status = { $count ->
 cache-picture-counts = hits { $hits }, misses { $misses }
 cache-picture-page = page { $page }
 cache-picture-version = version { $version }
-cache-picture-stale = stale (v{ $version })
+cache-picture-stale = old version { $version }
 cache-picture-all-pages = all pages
 cache-picture-other-pages = other pages
 cache-picture-more = { $count } more pages
@@ -144,7 +144,7 @@ cache-picture-miss = miss
 cache-picture-joins = joins
 cache-picture-write = write
 cache-picture-lifetime = Milliseconds that page { $page } has left at { $edge }
-cache-picture-renewed = renewed by every hit
+cache-picture-renewed = each hit renews it
 cache-picture-by-rule = counted from the fetch
 cache-picture-waits = How long each reader waited
 cache-picture-reader = { $what }: { $outcome }
@@ -155,18 +155,14 @@ cache-picture-original = the original
 cache-picture-copy = has a cache
 cache-picture-copies = Page { $page }
 cache-picture-is = version { $value }
-cache-picture-was = stale
-cache-picture-serves = serves version { $version }
+cache-picture-was = version { $value }, stale
+cache-picture-serves = a reader gets version { $version }
 cache-picture-expires = expires
-cache-picture-in-memory = only in memory
-cache-picture-is-lost = lost in the crash
-cache-picture-places = The page that is asked for, and the cache afterwards
-cache-picture-place = Place { $number }
-cache-picture-this-cache = This cache
-cache-picture-smaller = If { $count } places
-cache-picture-if-unused = If LRU
-cache-picture-if-oldest = If FIFO
-cache-picture-misses = misses
+cache-picture-in-memory = comment { $number } in memory
+cache-picture-is-lost = comment { $number } lost
+cache-picture-places = The same requests in two caches, and the pages that each then holds
+cache-picture-this-cache = { $count } places
+cache-picture-smaller = { $count } places
 cache-picture-focus-fetches = Hits, misses and fetches over time
 cache-picture-has-copy = has a copy
 cache-picture-own-copy = copy
@@ -185,3 +181,25 @@ cache-picture-some-join = { $count ->
     [one] 1 more waits for it
    *[other] { $count } more wait for it
     }
+cache-picture-is-near = near the readers
+cache-picture-is-far = far away
+cache-picture-serves-old = serves an old page
+cache-picture-should-expire = should expire
+cache-picture-never-again = waits for page { $page }, and does not ask again
+cache-picture-expires-after = expires after { $ttl }
+cache-picture-deletes = deleted
+cache-picture-asked-for = Asked for
+cache-picture-misses = { $count ->
+    [one] 1 miss
+   *[other] { $count } misses
+    }
+cache-picture-some-open = { $count ->
+    [one] miss
+   *[other] { $count } misses
+    }
+cache-picture-has-comments = { $value ->
+    [1] no comment
+    [2] has one comment
+   *[other] version { $value }
+    }
+cache-picture-purge = Delete it

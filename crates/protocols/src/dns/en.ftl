@@ -139,30 +139,46 @@ dns-picture-forges = forges answers
 dns-picture-delegates = delegates to
 dns-picture-cache = cache
 dns-picture-is-empty = empty
-dns-picture-server-for = server for
 dns-picture-address = { $value ->
     [none] no such name
    *[other] { $value }
     }
 dns-picture-old-address = { $value ->
-    [none] stale: no name
-   *[other] stale: { $value }
+    [none] no such name (stale)
+   *[other] old address { $value }
     }
 dns-picture-asks = asks { $server }
 dns-picture-gave = answered { $address }
 dns-picture-gave-cached = from cache: { $address }
 dns-picture-copies = The address of { $name }
 dns-picture-tells = { $value ->
-    [none] tells a client: no such name
-   *[other] tells a client { $value }
+    [none] client hears “no”
+   *[other] client gets { $value }
     }
 dns-picture-expires = expires after { $ttl }
-dns-picture-overdue = kept for more than { $ttl }
+dns-picture-overdue = kept too long
 dns-picture-numbers = An answer counts only if it has the number of the query
 dns-picture-guesses = Guesses
-dns-picture-query = Query
-dns-picture-is-flying = on its way
-dns-picture-is-ignored = ignored
-dns-picture-is-believed = believed
-dns-picture-hit = number { $n } fits
-dns-picture-missed = { $count } misses
+dns-picture-query = query
+dns-picture-hit = guess { $n } fits
+dns-picture-missed = { $count } wrong numbers
+dns-picture-its-server = its server
+dns-picture-should-expire = should expire after { $ttl }
+dns-picture-number = no. { $n }
+dns-picture-possible = Possible numbers
+dns-picture-guessed = Guessed
+dns-picture-focus-queries = The queries over time
+dns-picture-focus-costs = How many servers are asked
+dns-picture-costs = Name servers asked for each client
+dns-picture-finds = finds { $name }
+dns-picture-awaits = waits for { $name }
+dns-picture-never-again = waits for { $name }, and does not ask again
+dns-picture-amount = { $count ->
+    [4294967295] 4 billion
+   *[other] { $count }
+    }
+dns-picture-servers = { $count ->
+    [0] none: from the cache
+    [one] 1 server
+   *[other] { $count } servers
+    }

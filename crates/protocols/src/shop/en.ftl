@@ -205,10 +205,8 @@ shop-picture-complete = complete
 shop-picture-cancelled = cancelled
 shop-picture-refunded = refunded
 shop-picture-not-charged = not charged
-shop-picture-other-order = order { $number } { $step }
-shop-picture-forgets = ignores open orders
+shop-picture-forgets = forgets the open order
 shop-picture-assumes = assumes it is paid
-shop-picture-no-reply = no reply in { $waited }
 shop-picture-unanswered = Requests without an answer
 shop-picture-buyers = to buy
 shop-picture-lookers = only to look
@@ -216,12 +214,12 @@ shop-picture-calls = Each arrow is a call to charge a card
 shop-picture-queues = customers queue
 shop-picture-breaker-is-closed = breaker closed
 shop-picture-breaker-is-open = breaker open
-shop-picture-times-out = timeout
-shop-picture-is-blocked = blocked
+shop-picture-times-out = gives up after { $waited }
+shop-picture-is-blocked = { $count } blocked
 shop-picture-focus-workers = The workers of the gateway
-shop-picture-at-gateway = Requests at Gateway
-shop-picture-in-work = worker
-shop-picture-in-queue = waits
+shop-picture-at-gateway = Inside Gateway
+shop-picture-in-work = Workers
+shop-picture-in-queue = Queue
 shop-picture-more = +{ $count }
 shop-picture-needs-payment = needs Payment
 shop-picture-needs-no-payment = does not
@@ -229,4 +227,29 @@ shop-picture-calls-wait = { $count ->
     [one] 1 waits
    *[other] { $count } wait
     }
-shop-picture-the-workers = being served
+shop-picture-focus-services = The services alone
+shop-picture-is-door = the way in
+shop-picture-latest-order = last order
+shop-picture-needs-database = needs Database
+shop-picture-is-slow = slow
+shop-picture-trial = one trial
+shop-picture-blocks = breaker open: no new call
+shop-picture-call-reserve = 1. Reserve
+shop-picture-call-charge = 2. Charge
+shop-picture-call-complete = 3. Complete
+shop-picture-call-cancel = undo 1: Cancel
+shop-picture-call-refund = undo 2: Refund
+shop-picture-refusal = No
+shop-picture-in-doubt = charged or not?
+shop-picture-unpaid = complete, but unpaid
+shop-picture-nothing-charged = nothing charged
+shop-picture-still-charged = charged, no order
+shop-picture-timeouts = { $count ->
+    [one] 1 timeout
+   *[other] { $count } timeouts
+    }
+shop-picture-repeats = { $count ->
+    [one] has retried once
+   *[other] has retried { $count } times
+    }
+shop-picture-closed-again = closed again

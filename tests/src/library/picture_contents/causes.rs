@@ -25,8 +25,8 @@ fn the_cause_stands_beside_its_effect() {
         ("rpc", "back-off", 3_050_000, "payments stop", 1),
         ("balancer", "four-small", 850_000, "4 servers can do 100 requests a second", 1),
         ("balancer", "four-small", 1_350_000, "3 servers can do 75 requests a second", 1),
-        ("cache", "miss-and-hit", 380_000, "miss: 160 ms", 1),
-        ("cache", "miss-and-hit", 380_000, "2 hits: no wait", 1),
+        ("cache", "miss-and-hit", 380_000, "160 ms", 1),
+        ("cache", "miss-and-hit", 380_000, "0 ms", 2),
         ("cache", "near-and-far", 800_000, "London: from its copy", 1),
         ("cache", "all-at-once", 1_500_000, "fetch 8", 1),
         ("cache", "coalescing", 1_160_000, "fetch 1", 1),
@@ -71,7 +71,7 @@ fn the_caches_to_compare_with_remember_as_long_as_the_real_one() {
     let read = |number: u64| request(number * 50_000, "n2", &json!({ "read": 1 }));
     let keys = json!({ "inputs": (1..=120).map(read).collect::<Vec<_>>() });
     let Some(picture) = changed("cache", "larger-misses-more", &keys, 6_010_000) else { return };
-    assert_eq!(count(&picture, "0"), 0, "each has missed once, at the first request");
+    assert_eq!(count(&picture, "1 miss"), 2, "each has missed once, at the first request");
 }
 
 #[test]

@@ -54,10 +54,10 @@ fn a_grid_without_columns_has_its_empty_slots_and_large_letters() {
 #[test]
 fn curves_are_named_at_their_ends_and_a_comparison_is_dashed() {
     let Some(picture) = picture_at("cache", "renewed", 400_000) else { return };
-    let [renewed, by_rule] = ["renewed by", "counted from"].map(|it| place(&picture, it));
+    let [renewed, by_rule] = ["each hit", "counted from"].map(|it| place(&picture, it));
     assert!(renewed.bottom < by_rule.top);
     let ends: Vec<Point> = dashed_lines(&picture).map(|line| line[line.len() - 1]).collect();
-    assert!(matches!(ends[..], [end] if (by_rule.nearest_to(end) - end).length() < 20.0));
+    assert!(ends.iter().any(|end| (by_rule.nearest_to(*end) - *end).length() < 20.0));
 }
 
 #[test]

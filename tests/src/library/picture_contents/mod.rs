@@ -11,6 +11,7 @@ mod lanes;
 mod marks;
 mod order;
 mod other_runs;
+mod outcomes;
 mod paxos;
 mod premises;
 mod raft;

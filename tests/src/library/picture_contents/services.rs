@@ -38,26 +38,27 @@ fn dns_shows_what_is_cached_and_since_when_a_copy_is_stale() {
     let Some(picture) = picture_at("dns", "where-is-it", 140_000) else { return };
     assert_has(&card(&picture, 1), "www.example.org|192.0.2.7");
     let Some(before) = picture_at("dns", "moved", 290_000) else { return };
-    assert!(!figure(&before).contains(&"stale: 192.0.2.7"));
-    assert_shows(("dns", "moved", 2_400_000), &["stale: 192.0.2.7", "192.0.2.9"]);
+    assert!(!figure(&before).contains(&"old address 192.0.2.7"));
+    assert_shows(("dns", "moved", 2_400_000), &["old address 192.0.2.7", "192.0.2.9"]);
 }
 
 #[test]
 fn dns_shows_which_guess_had_the_number_of_the_query() {
     // Long after the query, its number is known only from the answer that was believed.
     let Some(picture) = picture_at("dns", "short-numbers", 300_000) else { return };
-    assert_eq!(figure(&picture).iter().filter(|it| **it == "14").count(), 2);
-    assert_eq!(links(&picture), ["number 14 fits"]);
+    assert_has(&card(&picture, 1), "query|no. 14");
+    assert_eq!(links(&picture), ["guess 14 fits"]);
     let Some(picture) = picture_at("dns", "stranger", 140_000) else { return };
-    assert!(links(&picture).contains(&"16 misses"), "{:?}", links(&picture));
+    assert!(links(&picture).contains(&"16 wrong numbers"), "{:?}", links(&picture));
+    assert_shows(("dns", "stranger", 140_000), &["4 billion", "16"]);
 }
 
 #[test]
-fn a_cache_shows_its_places_and_how_often_other_caches_would_miss() {
+fn a_cache_shows_its_places_and_how_often_a_smaller_one_would_miss() {
     let Some(picture) = picture_at("cache", "larger-misses-more", 1_250_000) else { return };
     let count = |word: &str| figure(&picture).iter().filter(|it| **it == word).count();
-    assert_eq!([count("miss"), count("hit")], [10 + 9 + 8, 2 + 3 + 4]);
-    assert_eq!([count("10"), count("9"), count("8")], [1; 3]);
+    assert_eq!([count("miss"), count("hit")], [10 + 9, 2 + 3]);
+    assert_eq!([count("10 misses"), count("9 misses")], [1; 2]);
 }
 
 #[test]
@@ -73,8 +74,8 @@ fn a_stampede_is_eight_waits_which_coalescing_makes_short() {
 
 #[test]
 fn a_cache_shows_a_stale_copy_and_a_change_that_is_lost() {
-    assert_shows(("cache", "purged", 520_000), &["stale", "serves version 1", "version 2"]);
-    assert_shows(("cache", "write-back", 890_000), &["lost in the crash", "version 2"]);
+    assert_shows(("cache", "purged", 520_000), &["version 1, stale", "a reader gets version 1"]);
+    assert_shows(("cache", "write-back", 890_000), &["comment 2 lost", "has one comment"]);
 }
 
 #[test]
@@ -113,7 +114,7 @@ fn a_poison_message_is_seen_to_fail_three_times() {
 #[test]
 fn a_broker_shows_what_it_keeps_and_a_subscriber_what_it_got() {
     assert_shows(("pubsub", "while-it-was-down", 110_000), &["keeps event 1"]);
-    assert_shows(("pubsub", "forgotten-numbers", 220_000), &["sends an email", "a second email"]);
+    assert_shows(("pubsub", "forgotten-numbers", 220_000), &["email sent", "second email"]);
     let Some(picture) = picture_at("pubsub", "missed", 110_000) else { return };
     assert!(!figure(&picture).contains(&"keeps event 1"));
     let Some(picture) = picture_at("pubsub", "ignored-filters", 103_000) else { return };
@@ -170,7 +171,7 @@ fn echo_shows_the_number_on_its_way_and_on_the_disk() {
 #[test]
 fn an_open_breaker_is_a_bar_at_which_charges_stop() {
     let Some(picture) = picture_at("shop", "breaker", 3_400_000) else { return };
-    for words in ["breaker closed", "timeout", "breaker open", "blocked"] {
+    for words in ["3 timeouts", "breaker open: no new call", "slow", "6 blocked"] {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
     }
 }
@@ -186,7 +187,7 @@ fn a_payment_without_a_copy_is_seen_to_be_lost_in_a_crash() {
 #[test]
 fn a_renewed_copy_has_time_left_when_it_should_have_expired() {
     let Some(picture) = picture_at("cache", "renewed", 400_000) else { return };
-    for words in ["renewed by every hit: 200", "counted from the fetch: 0"] {
+    for words in ["each hit renews it: 200", "counted from the fetch: 0"] {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
     }
 }
@@ -197,8 +198,8 @@ fn the_pauses_of_a_caller_that_backs_off_are_bars_that_double() {
 }
 
 #[test]
-fn a_broker_is_seen_to_retain_a_price_and_no_order() {
-    let both = ["retains event 1, the price", "event 2 is not retained"];
+fn a_broker_is_seen_to_retain_a_price_for_one_who_has_not_subscribed() {
+    let both = ["keeps the latest price", "not subscribed"];
     assert_shows(("pubsub", "newcomer", 200_000), &both);
 }
 
@@ -206,6 +207,6 @@ fn a_broker_is_seen_to_retain_a_price_and_no_order() {
 fn only_the_order_that_is_half_done_has_arrows() {
     let Some(picture) = picture_at("shop", "forgotten-order", 3_900_000) else { return };
     let all = texts(&picture, |_| true);
-    assert!(all.contains(&"Charge") && all.contains(&"order 2 complete"), "{all:?}");
-    assert!(!all.contains(&"Complete"), "{all:?}");
+    assert!(all.contains(&"2. Charge") && all.contains(&"forgets the open order"), "{all:?}");
+    assert!(!all.contains(&"3. Complete"), "{all:?}");
 }

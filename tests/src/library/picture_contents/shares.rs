@@ -22,16 +22,16 @@ fn link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
 }
 
 #[test]
-fn a_request_that_was_never_answered_stays_among_the_latest() {
+fn a_request_that_was_never_answered_is_a_bar_that_goes_on() {
     let Some(picture) = picture_at("balancer", "passed-once", 980_000) else { return };
-    assert_eq!(of_node(&picture, 3), ["Server B", "6", "38", "42"]);
+    assert!(of_node(&picture, 1).contains(&"request 6 waits 706 ms"));
 }
 
 #[test]
-fn a_request_that_is_passed_again_stands_at_both_servers() {
-    let Some(picture) = picture_at("balancer", "crash", 510_000) else { return };
-    let has_it = |server| of_node(&picture, server).contains(&"10");
-    assert_eq!([2, 3, 4, 5].map(has_it), [false, true, true, false]);
+fn a_request_that_is_passed_again_has_an_arrow_to_both_servers() {
+    let Some(picture) = picture_at("balancer", "crash", 560_000) else { return };
+    assert!(link(&picture, 1, 3).contains(&"request 10"));
+    assert!(link(&picture, 1, 4).contains(&"10 again"));
 }
 
 #[test]
@@ -110,8 +110,8 @@ fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
 
 #[test]
 fn only_the_server_that_missed_its_checks_is_out_of_use() {
-    let Some(picture) = picture_at("balancer", "never-back", 740_000) else { return };
-    let is_unused = |server| of_node(&picture, server).contains(&"not used, although up again");
+    let Some(picture) = picture_at("balancer", "never-back", 990_000) else { return };
+    let is_unused = |server| of_node(&picture, server).contains(&"not checked or used");
     assert_eq!([2, 3, 4, 5].map(is_unused), [false, true, false, false]);
     assert!(on_link(&picture, 1, 3).contains(&"alive?"));
 }
@@ -141,9 +141,9 @@ fn a_lost_report_is_an_arrow_and_its_counts_stay_unused() {
 }
 
 #[test]
-fn a_piece_that_does_not_come_is_an_arrow_from_the_peer_that_was_asked() {
+fn a_piece_that_does_not_come_is_an_arrow_to_the_peer_that_was_asked() {
     let Some(picture) = picture_at("bittorrent", "last-piece", 1_600_000) else { return };
-    assert_eq!(on_link(&picture, 9, 7), ["piece 2: late"]);
+    assert_eq!(on_link(&picture, 7, 9), ["waits for piece 2"]);
 }
 
 #[test]
@@ -154,5 +154,5 @@ fn a_swarm_at_rest_shows_what_it_lacks_or_how_the_last_piece_spread() {
     };
     let Some(stuck) = said(2_450_000, "all lack piece 8") else { return };
     assert_eq!((stuck, said(3_020_000, "all lack piece 8")), (1, Some(0)));
-    assert!(said(3_020_000, "piece 8") > Some(3));
+    assert!(said(3_020_000, "piece 8") > Some(0));
 }

@@ -1,27 +1,38 @@
 //! The health checks along the time: which were answered, and when a server was out of use.
 
-use crate::balancer::LoadBalancing;
 use crate::balancer::config::BALANCER;
 use crate::balancer::protocol_info::{INFO, note};
+use crate::balancer::{Balancer, LoadBalancing};
+use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_lanes::to_scale;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, Content, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Row, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// So many rounds of checks are in sight.
 const ROUNDS: u64 = 14;
+/// So many missed checks are marked.
+const CROSSES_MAX: u64 = 3;
+
+/// Lanes with the balancer in the middle, so that its arrows cross few of them.
+pub(super) fn around_balancer(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
+    let mut nodes: Vec<NodeId> = moment.members[1..].iter().map(|it| it.id).collect();
+    nodes.insert(nodes.len() / 2, BALANCER);
+    Lanes::new(nodes)
+}
 
 pub(super) fn lanes(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
-    let mut lanes = Lanes::new(moment.members.iter().map(|it| it.id).collect());
+    let mut lanes = around_balancer(moment);
     lanes.messages = LaneMessages::None;
     let Some(check) = moment.config.check else {
         lanes.title = Some(Phrase::new("no-checks"));
         return lanes;
     };
     let window = Span(ROUNDS * check.0);
-    (lanes.title, lanes.window) = (Some(Phrase::new("checks")), Some(window));
+    lanes.title = Some(Phrase::new("checks"));
     let answers = arrived(moment.past, &INFO, BALANCER, "alive");
     let mut answers: Vec<(Time, NodeId)> =
         answers.iter().filter_map(|it| Some((it.asked?, it.from))).collect();
@@ -32,7 +43,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
     let mut rounds: Vec<Time> = answers.iter().map(|it| it.0).collect();
     rounds.dedup();
     let crashes = moment.past.crashes();
-    for &server in &lanes.nodes[1..] {
+    for server in moment.members[1..].iter().map(|it| it.id) {
         let Some(crash) = crashes.iter().find(|it| it.1 == server) else { continue };
         let is_missed = |time: &&Time| **time >= crash.0 && !answers.contains(&(**time, server));
         for time in rounds.iter().filter(is_missed) {
@@ -40,27 +51,50 @@ pub(super) fn lanes(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
             lanes.arrows.push(arrow.with_peer(server).stressed());
         }
     }
-    for (time, _, said) in moment.past.notes(&[note::STOPS_USING, note::USES_AGAIN]) {
+    lanes.bars = silences(moment);
+    // It begins two rounds before the last crash.
+    let from = crashes.last().map_or(0, |it| it.0.0.saturating_sub(2 * check.0));
+    to_scale(&mut lanes, (Time(from), moment.now), [Span(window.0 / 3), window]);
+    lanes
+}
+
+/// For how long the balancer has taken each server to be down.
+pub(super) fn silences(moment: &Illustrated<'_, LoadBalancing>) -> Vec<Bar> {
+    let mut bars = Vec::new();
+    let kinds = [note::STOPS_USING, note::USES_AGAIN];
+    for (time, _, said) in latest(moment.past.notes(&kinds)) {
         let Value::Node(server) = said.args[0] else { continue };
-        if let Some(bar) = lanes.bars.iter_mut().rev().find(|bar| bar.node == server) {
-            bar.until.get_or_insert(time);
-        }
-        if said.kind == note::STOPS_USING {
-            let cell = Cell::new(Phrase::new("is-unused"), Tint::Warning, false);
-            lanes.bars.push(Bar::new(server, time, cell));
-        }
+        let id = match said.kind {
+            note::STOPS_USING if moment.config.sabotage.never_return => Some("is-given-up"),
+            note::STOPS_USING => Some("is-out"),
+            _ => None,
+        };
+        switch(
+            &mut bars,
+            server,
+            time,
+            id.map(|id| Cell::new(Phrase::new(id), Tint::Warning, false)),
+        );
     }
     // A balancer that has crashed uses all servers again.
-    for bar in &mut lanes.bars {
+    let crashes = moment.past.crashes();
+    for bar in &mut bars {
         let crash = crashes.iter().find(|it| it.1 == BALANCER && it.0 >= bar.from);
         bar.until = bar.until.into_iter().chain(crash.map(|it| it.0)).min();
     }
-    // A server that has restarted could be used again.
-    for bar in lanes.bars.iter_mut().filter(|bar| bar.until.is_none()) {
-        let has_crashed = crashes.iter().any(|it| it.1 == bar.node);
-        if has_crashed && moment.storages[bar.node.index()].node.is_some() {
-            bar.cell = Cell::new(Phrase::new("is-up-and-unused"), Tint::Warning, true);
-        }
-    }
-    lanes
+    bars
+}
+
+/// The checks that the balancer has missed from the server that has been silent for longest.
+pub(super) fn missed(
+    moment: &Illustrated<'_, LoadBalancing>,
+    balancer: Option<&Balancer>,
+) -> Option<Row> {
+    let check = moment.config.check?.0.max(1);
+    let heard = balancer.and_then(|it| it.servers.iter().map(|server| server.heard).min());
+    let silence = heard.map_or(0, |it| moment.clocks[BALANCER.index()].since(it).0);
+    // An answer may be a little later than the one before it.
+    let count = (silence.saturating_sub(check / 4) / check).min(CROSSES_MAX);
+    let cross = |_| Cell::new(Phrase::new("cross"), Tint::Warning, true);
+    Some(Row::memory("missed", Content::Cells((0..count).map(cross).collect(), 0)))
 }

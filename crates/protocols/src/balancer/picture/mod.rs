@@ -2,6 +2,7 @@
 
 mod checks;
 mod figures;
+mod passes;
 
 use super::config::BALANCER;
 use super::protocol_info::note;
@@ -22,6 +23,8 @@ const COLUMN_MAX: u32 = 6;
 const ROWS_MAX: u32 = 16;
 /// A queue of this length is the first thing to see.
 const OVERLOADED_MIN: usize = 8;
+
+type Moment<'a> = Illustrated<'a, LoadBalancing>;
 
 /// Two servers with the numbers of their requests; first the one that was picked.
 type Draw = [(NodeId, u64); 2];
@@ -44,39 +47,96 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     if (config.servers, config.database) == (1, None) {
         picture.structure = Structure::Places(Vec::from([[0, 0], [1, 0]]));
     }
-    picture.traces = Some(traces(config, balancer, draw));
+    let shows_pick = moment.focus == "picks" || config.reported_loads;
+    let next = fewest(config, balancer).filter(|_| shows_pick);
+    picture.traces = Some(traces(config, balancer, draw, next));
     let is_listed = config.servers <= ROWS_MAX;
     picture.has_much_traffic = true;
-    // These grids already have a cell for each request.
-    picture.has_quiet_clients = is_listed && matches!(moment.focus, "queues" | "passes");
-    if moment.focus == "checks" && config.servers <= COLUMN_MAX {
-        picture.cards.iter_mut().for_each(|card| card.rows.clear());
-        picture.figure = Some(Figure::Lanes(checks::lanes(moment)));
-        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([780, 460]));
-        picture.has_quiet_clients = true;
+    picture.has_quiet_clients = true;
+    if matches!(moment.focus, "checks" | "passes") && config.servers <= COLUMN_MAX {
+        show_lanes(&mut picture, moment, balancer);
         return picture;
     }
     let is_dense = config.servers > 4 || config.database.is_some();
+    picture.stage_needed = (!is_dense).then_some([780, 460]);
     let (figure, percent) = match moment.focus {
-        "queues" if is_listed => {
-            // The balancer keeps its counts only if it picks by them, and they are the subject.
-            let has_counts = !matches!(config.policy, Policy::Random | Policy::RoundRobin)
-                && config.database.is_none();
-            picture.cards.iter_mut().skip(has_counts.into()).for_each(|card| card.rows.clear());
-            (Figure::Grid(figures::queues(moment, balancer, draw)), if is_dense { 42 } else { 50 })
+        "queues" if is_listed && config.database.is_some() => {
+            picture.cards.iter_mut().for_each(|card| card.rows.clear());
+            (Figure::Bars(figures::queue_lengths(moment)), 40)
         }
-        "passes" if is_listed => (Figure::Grid(figures::passes(moment, balancer)), 52),
+        "queues" if is_listed => {
+            picture
+                .cards
+                .iter_mut()
+                .skip(config.reported_loads.into())
+                .for_each(|it| it.rows.clear());
+            picture.stage_needed = (!is_dense).then_some([880, 460]);
+            (Figure::Grid(figures::queues(moment)), if is_dense { 42 } else { 46 })
+        }
+        "picks" if is_listed => {
+            show_picks(&mut picture, moment, balancer, draw);
+            if config.servers > COLUMN_MAX {
+                picture.stage_needed = Some([820, 500]);
+                return picture;
+            }
+            (Figure::Bars(figures::shares(moment)), 36)
+        }
         "answers" => {
             picture.cards[BALANCER.index()].rows.clear();
             picture.tally = config.database.is_none().then(|| capacity(moment));
+            picture.has_quiet_clients = false;
             (Figure::Chart(figures::answers(moment)), 52)
         }
-        _ => (Figure::Histogram(figures::waits(moment)), 30),
+        _ => {
+            picture.has_quiet_clients = false;
+            (Figure::Histogram(figures::waits(moment)), 30)
+        }
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Right(percent));
-    let is_wide = percent > 44 && moment.focus != "answers" && !figures::stay_short(config);
-    picture.stage_needed = (!is_dense).then_some([if is_wide { 880 } else { 780 }, 460]);
     picture
+}
+
+fn show_lanes(picture: &mut Illustration, moment: &Moment<'_>, balancer: Option<&Balancer>) {
+    picture.cards.iter_mut().for_each(|card| card.rows.clear());
+    let lanes = if moment.focus == "checks" {
+        checks::lanes(moment)
+    } else {
+        picture.cards[BALANCER.index()].rows.extend(checks::missed(moment, balancer));
+        passes::lanes(moment, balancer)
+    };
+    picture.figure = Some(Figure::Lanes(lanes));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([780, 460]));
+}
+
+/// Each server has the requests that the balancer counts for it. The one that it picks is filled.
+fn show_picks(
+    picture: &mut Illustration,
+    moment: &Moment<'_>,
+    balancer: Option<&Balancer>,
+    draw: Option<Draw>,
+) {
+    picture.cards[BALANCER.index()].rows.clear();
+    for (server, card) in balancer.iter().flat_map(|it| &it.servers).zip(&mut picture.cards[1..]) {
+        let load = server.load(moment.config) as usize;
+        card.rows = Vec::from([Row::memory("counted", dots(repeat(Tint::Hue(1)), load))]);
+    }
+    let picked = draw.map(|it| it[0].0).or_else(|| fewest(moment.config, balancer));
+    if let Some(card) = picked.map(|it| &mut picture.cards[it.index()]) {
+        (card.tint, card.is_filled) = (Some(Tint::Good), true);
+    }
+    for server in nodes(moment.config.server_numbers()) {
+        let work = Phrase::new("needs").with("work", moment.config.work_of(server));
+        picture.cards[server.index()].status = Some(work);
+    }
+}
+
+/// The server that will get the next request, if one alone has the fewest.
+fn fewest(config: &Config, balancer: Option<&Balancer>) -> Option<NodeId> {
+    let servers = &balancer.filter(|_| config.policy == Policy::LeastRequests)?.servers;
+    let used = || nodes(config.server_numbers()).zip(servers).filter(|it| it.1.is_used(config));
+    let least = used().map(|it| it.1.load(config)).min()?;
+    let mut all = used().filter(|it| it.1.load(config) == least);
+    all.next().filter(|_| all.next().is_none()).map(|it| it.0)
 }
 
 /// How many requests the running servers can do in a second.
@@ -87,10 +147,7 @@ fn capacity(moment: &Illustrated<'_, LoadBalancing>) -> (Phrase, Tint) {
     let rate = |server: &NodeId| Span::seconds(1).0 / moment.config.work_of(*server).0.max(1);
     let words =
         counted("capacity", running.len()).with("rate", running.iter().map(rate).sum::<u64>());
-    (
-        words,
-        if running.len() < moment.config.servers as usize { Tint::Warning } else { Tint::Plain },
-    )
+    (words, if running.is_empty() { Tint::Warning } else { Tint::Plain })
 }
 
 /// Two columns of servers, with the balancer between them.
@@ -149,12 +206,12 @@ fn worker_card(config: &Config, member: &NodeSpec, worker: &Worker) -> Card {
         false => Card::new(Sign::SERVER, Some(lettered("server", member.rank, config.servers))),
     };
     let is_slow = !is_database && config.work_of(member.id) > config.work;
-    let status = match worker.queue.is_empty() {
+    card.status = Some(match worker.queue.len() {
         _ if is_slow => Phrase::new("is-slow"),
-        true => Phrase::new("is-idle"),
-        false => Phrase::new("is-busy"),
-    };
-    card.status = Some(status.with("done", worker.done));
+        0 => Phrase::new("is-idle"),
+        count @ OVERLOADED_MIN.. => counted("is-overloaded", count),
+        _ => Phrase::new("is-busy"),
+    });
     card.is_filled = worker.queue.len() >= OVERLOADED_MIN;
     card.tint = Some(if is_slow || card.is_filled { Tint::Warning } else { Tint::Hue(1) });
     // The first request is being worked on.
@@ -177,17 +234,29 @@ fn last_draw(moment: &Illustrated<'_, LoadBalancing>) -> Option<Draw> {
     }
 }
 
-/// The links. Those to the servers of the last draw are arrows.
-fn traces(config: &Config, balancer: Option<&Balancer>, draw: Option<Draw>) -> Vec<Trace> {
+/// The links. Those to the servers of the last draw, or to the one that is next, are arrows.
+fn traces(
+    config: &Config,
+    balancer: Option<&Balancer>,
+    draw: Option<Draw>,
+    next: Option<NodeId>,
+) -> Vec<Trace> {
     let link = |(place, server): (usize, NodeId)| {
         let known = balancer.and_then(|it| it.servers.get(place));
         match draw.iter().flatten().position(|it| it.0 == server) {
             _ if known.is_some_and(|it| !it.is_used(config)) => {
                 Trace::line(BALANCER, server).weak()
             }
-            None if draw.is_some() => Trace::line(BALANCER, server),
-            Some(0) => Trace::arrow(BALANCER, server, Tint::Good),
-            Some(_) => Trace::arrow(BALANCER, server, Tint::Hue(2)).weak(),
+            None if next == Some(server) => {
+                Trace::arrow(BALANCER, server, Tint::Good).saying(Phrase::new("is-next"))
+            }
+            None if draw.is_some() || next.is_some() => Trace::line(BALANCER, server),
+            Some(place) => {
+                let (id, tint) =
+                    if place == 0 { ("wins", Tint::Good) } else { ("loses", Tint::Hue(2)) };
+                let words = Phrase::new(id).with("count", draw.map_or(0, |it| it[place].1));
+                Trace::arrow(BALANCER, server, tint).saying(words)
+            }
             None if config.servers <= COLUMN_MAX => Trace::arrow(BALANCER, server, Tint::Hue(1)),
             None => Trace::line(BALANCER, server),
         }

@@ -1,15 +1,16 @@
 //! The picture: who is sending to whom, and who has which pieces.
 
+mod endgame;
+mod pieces;
 mod ways;
 
 use super::config::FIRST_SEED;
 use super::protocol_info::note;
-use super::{BitTorrent, Disk, Message};
-use alloc::collections::BTreeSet;
+use super::{BitTorrent, Disk};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Cell, Chart, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase,
-    Region, Series, Sign, Structure, Tint, Trace,
+    Bars, Chart, Figure, FigurePlace, Illustrated, Illustration, Phrase, Region, Series, Structure,
+    Tint, Trace,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
@@ -30,25 +31,28 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     (picture.discs, picture.structure) = (true, Structure::Ring);
     picture.traces = Some([bans(moment), uploads(moment), waits(moment)].concat());
-    for (peer, name) in [(config.free_rider, "free-rider"), (config.damages, "damages")] {
-        let region = |peer| Region::new(Phrase::new(name), Vec::from([peer]), Tint::Warning);
-        picture.regions.extend(peer.map(region));
-    }
+    let region = |peer| Region::new(Phrase::new("free-rider"), Vec::from([peer]), Tint::Warning);
+    picture.regions.extend(config.free_rider.map(region));
     match moment.focus {
         "ways" => ways::through_swarm(moment, &mut picture),
         "server" => ways::from_server(moment, &mut picture),
         "trades" => ways::of_trades(moment, &mut picture),
         "copies" => ways::of_last_piece(moment, &mut picture),
-        _ if config.skip_hash => ways::of_damage(moment, &mut picture),
-        _ => {}
+        "late" | "endgame" => ways::of_late_piece(moment, &mut picture),
+        _ if config.damages.is_some() => ways::of_damage(moment, &mut picture),
+        _ => picture.cards = ways::plain_discs(moment),
     }
     let peers = config.leechers + 1;
     picture.has_much_traffic = true;
     picture.stage_needed = (peers <= BARS_MAX).then_some([830, 490]);
     picture.figure_place = FigurePlace::Right(46);
+    if moment.focus == "endgame" {
+        picture.figure = Some(Figure::Bars(endgame::bars(moment)));
+        return picture;
+    }
     if peers.max(config.pieces) <= GRID_MAX {
         // The count is the title, because on a phone there is no space for both.
-        picture.figure = Some(Figure::Grid(pieces(moment)));
+        picture.figure = Some(Figure::Grid(pieces::grid(moment)));
         return picture;
     }
     let by_rider = |rider: NodeId| {
@@ -56,7 +60,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let all = moment.nodes().filter_map(|it| it.1).map(|it| u64::from(it.sent)).sum::<u64>();
         Phrase::new("sent-by-rider").with("count", own).with("others", all - u64::from(own))
     };
-    picture.tally = Some((config.free_rider.map_or_else(|| sent(moment), by_rider), Tint::Plain));
+    // The chart of a large swarm has these numbers itself.
+    let tally =
+        config.free_rider.map(by_rider).or_else(|| (peers <= BARS_MAX).then(|| sent(moment)));
+    picture.tally = tally.map(|it| (it, Tint::Plain));
     picture.figure = Some(match (peers, config.free_rider) {
         (_, Some(rider)) => Figure::Chart(race(moment, rider)),
         (..=BARS_MAX, None) => Figure::Bars(counts(moment)),
@@ -72,6 +79,11 @@ fn sent(moment: &Moment<'_>) -> Phrase {
     let noted = moment.past.notes(&[note::SEED_SENDS]).len() as u64;
     let phrase = Phrase::new("sent").with("count", noted.max(sent.next().unwrap_or(0)));
     phrase.with("seed", FIRST_SEED).with("others", sent.sum::<u64>())
+}
+
+/// Whether the subject is how much the first seed sends.
+fn marks_seed(moment: &Moment<'_>) -> bool {
+    matches!(moment.focus, "ways" | "server")
 }
 
 /// Each peer with its pieces.
@@ -98,7 +110,7 @@ fn uploads(moment: &Moment<'_>) -> Vec<Trace> {
             // Beside a free rider, only what it gets stands out.
             _ if moment.config.free_rider == Some(to) => ("piece", Tint::Warning),
             _ if moment.config.free_rider.is_some() => ("piece", FROM_OTHERS),
-            FIRST_SEED => ("piece", FROM_SEED),
+            FIRST_SEED if marks_seed(moment) => ("piece", FROM_SEED),
             _ => ("piece", FROM_OTHERS),
         };
         let mut arrow = Trace::arrow(from, to, tint);
@@ -137,98 +149,23 @@ fn overdue(moment: &Moment<'_>) -> Vec<(NodeId, NodeId, u32)> {
 fn waits(moment: &Moment<'_>) -> Vec<Trace> {
     let arrow = |(from, to, piece): (NodeId, NodeId, u32)| {
         let words = Phrase::new("late").with("piece", piece);
-        Trace::arrow(from, to, Tint::Warning).saying(words)
+        Trace::arrow(to, from, Tint::Warning).saying(words)
     };
     let all = overdue(moment).into_iter().filter(|_| moment.config.leechers < GRID_MAX);
     all.map(arrow).collect()
 }
 
-/// A line from each peer to those that it asks for nothing more. Only one has words.
+/// A line from each peer to those that it asks for nothing more. A single one has words.
 fn bans(moment: &Moment<'_>) -> Vec<Trace> {
     let mut bans = Vec::new();
     for (member, node, _) in moment.nodes() {
         let shunned = node.iter().flat_map(|node| &node.peers).filter(|(_, it)| it.distrusted);
-        bans.extend(shunned.map(|(id, _)| Trace::arrow(member.id, *id, Tint::Warning).weak()));
+        bans.extend(shunned.map(|(id, _)| Trace::arrow(member.id, *id, Tint::Plain).weak()));
     }
-    if let Some(ban) = bans.last_mut() {
+    if let [ban] = &mut bans[..] {
         ban.words = Some(Phrase::new("shuns").with("node", ban.from).with("peer", ban.to));
     }
     bans
-}
-
-/// The last piece of each peer that did not have the right hash.
-fn discarded(moment: &Moment<'_>, rows: usize) -> Column {
-    let mut cells = alloc::vec![None; rows];
-    for (_, peer, discards) in moment.past.notes(&[note::DISCARDS]) {
-        let mut cell = Cell::new(Phrase::of(discards.args[0]), Tint::Warning, true);
-        cell.sign = Some(Sign::new("Trash2"));
-        cells[peer.index()] = Some(cell);
-    }
-    Column::new(Phrase::new("discarded"), cells)
-}
-
-/// How many running leechers have a piece. One that could be lost stands out.
-fn copies(moment: &Moment<'_>, piece: u32) -> Cell {
-    let running = moment.nodes().skip(1).filter_map(|(_, node, _)| node);
-    let count = running.filter(|it| it.file.pieces.contains(&piece)).count() as u64;
-    let tint = if count <= 1 { Tint::Warning } else { Tint::Plain };
-    Cell::new(Phrase::new("times").with("count", count), tint, count == 0)
-}
-
-fn pieces(moment: &Moment<'_>) -> Grid {
-    let peers: Vec<NodeId> = moment.members.iter().map(|peer| peer.id).collect();
-    let mut coming: BTreeSet<_> = under_way(moment).map(|(_, to, piece)| (to, piece)).collect();
-    for (_, to, message) in &moment.in_flight {
-        if let Message::Piece { piece, .. } = message {
-            coming.insert((*to, *piece));
-        }
-    }
-    let sends = moment.past.notes(&[note::SEED_SENDS]).into_iter().filter_map(|(.., sends)| {
-        let [Value::Number(piece), Value::Node(to), ..] = sends.args else { return None };
-        Some((to, piece))
-    });
-    let from_seed: BTreeSet<(NodeId, u64)> = sends.collect();
-    let late = overdue(moment);
-    let (mut grid, counts_copies) = (Grid::new(sent(moment), &peers), moment.focus == "copies");
-    if counts_copies {
-        // On a phone this grid leaves no space for a line with the premise.
-        let rule = if moment.config.rarest_first { "rarest-first" } else { "at-random" };
-        grid.title = Phrase::new(rule);
-    }
-    grid.rows.extend(counts_copies.then(|| (Phrase::new("copies"), None)));
-    for piece in 1..=moment.config.pieces {
-        let cell = |(peer, file): (NodeId, &Disk)| {
-            let (tint, filled) = match file.pieces.contains(&piece) {
-                true if file.damaged.contains(&piece) => {
-                    return Some(Cell::new(Phrase::new("cross"), Tint::Warning, true));
-                }
-                true if moment.storages[peer.index()].node.is_none() => (Tint::Quiet, true),
-                true if from_seed.contains(&(peer, piece.into())) => (FROM_SEED, true),
-                true => (FROM_OTHERS, true),
-                false if late.iter().any(|it| (it.1, it.2) == (peer, piece)) => {
-                    (Tint::Warning, false)
-                }
-                false if coming.contains(&(peer, piece)) => (Tint::Quiet, false),
-                false => return None,
-            };
-            Some(Cell::new(Phrase::of(piece), tint, filled))
-        };
-        let mut cells: Vec<_> = files(moment).map(cell).collect();
-        cells.extend(counts_copies.then(|| Some(copies(moment, piece))));
-        grid.columns.push(Column::new(Phrase::of(piece), cells));
-    }
-    let look = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
-    grid.key = Vec::from([
-        look("has", FROM_OTHERS, true),
-        look("from-seed", FROM_SEED, true),
-        look("coming", Tint::Quiet, false),
-    ]);
-    grid.key.extend(moment.config.skip_hash.then(|| look("damaged", Tint::Warning, true)));
-    if moment.config.damages.is_some() && !moment.config.skip_hash {
-        grid.columns.push(discarded(moment, grid.rows.len()));
-        grid.key.push(look("wrong-hash", Tint::Warning, true));
-    }
-    grid
 }
 
 fn counts(moment: &Moment<'_>) -> Bars {
@@ -266,6 +203,9 @@ fn race(moment: &Moment<'_>, rider: NodeId) -> Chart {
     ]);
     let mut chart = Chart::new(Phrase::new("counts").with("pieces", moment.config.pieces), series);
     chart.whole = Some(moment.config.pieces.into());
+    let done = moment.past.notes(&[note::HAS_FILE]);
+    let first = done.iter().find(|it| it.1 != FIRST_SEED && it.1 != rider);
+    chart.marks.extend(first.map(|it| (it.0, Phrase::new("first-done"), FROM_OTHERS)));
     chart
 }
 

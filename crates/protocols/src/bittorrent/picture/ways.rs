@@ -3,7 +3,9 @@
 use super::super::Disk;
 use super::super::config::FIRST_SEED;
 use super::super::protocol_info::{INFO, note};
-use super::{FROM_OTHERS, FROM_SEED, GRID_MAX, Moment, files, under_way, uploads};
+use super::{
+    FROM_OTHERS, FROM_SEED, GRID_MAX, Moment, bans, files, overdue, under_way, uploads, waits,
+};
 use crate::shared::declare::past_messages::arrived;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
@@ -14,6 +16,8 @@ use faultline_kernel::{NodeId, Time, Value};
 
 /// A trade is recent for the time that so many pieces take.
 const RECENT_PIECES: u64 = 8;
+/// Among up to so many peers, the line to each that is not asked has words.
+const NAMED_MAX: usize = 4;
 /// The places of a server, and of eight clients around it.
 const STAR: [[u8; 2]; 9] = [[1, 1], [1, 0], [2, 0], [2, 1], [2, 2], [1, 2], [0, 2], [0, 1], [0, 0]];
 
@@ -28,6 +32,34 @@ fn disc(status: &'static str, tint: Tint, is_filled: bool) -> Card {
     (card.status, card.tint, card.is_filled) =
         (Some(Phrase::new(status).with("seed", FIRST_SEED)), Some(tint), is_filled);
     card
+}
+
+/// Who has the whole file, and who not yet.
+pub(super) fn plain_discs(moment: &Moment<'_>) -> Vec<Card> {
+    let look = |(_, file): (NodeId, &Disk)| match file.pieces.len() < moment.config.pieces as usize
+    {
+        true => disc("leecher", Tint::Quiet, false),
+        false => disc("has-file", FROM_OTHERS, true),
+    };
+    files(moment).map(look).collect()
+}
+
+/// Only the piece that is overdue: whom its peer waits for, and who else has it.
+pub(super) fn of_late_piece(moment: &Moment<'_>, picture: &mut Illustration) {
+    picture.cards = plain_discs(moment);
+    let mut traces = waits(moment);
+    traces.truncate(1);
+    if let Some(&(asked, peer, piece)) = overdue(moment).first() {
+        picture.cards[peer.index()] = disc("waits", Tint::Warning, true);
+        let others = files(moment).filter(|it| it.0 != asked && it.1.pieces.contains(&piece));
+        let line = |it: (NodeId, &Disk)| {
+            let mut line = Trace::line(it.0, peer).weak();
+            line.words = (moment.members.len() <= NAMED_MAX).then(|| Phrase::new("not-asked"));
+            line
+        };
+        traces.extend(others.map(line));
+    }
+    picture.traces = Some(traces);
 }
 
 /// The first seed has the colour of its pieces, and each other peer shows how far it is.
@@ -76,8 +108,10 @@ fn last_piece(moment: &Moment<'_>) -> Vec<Trace> {
         let from = pieces.iter().find(|it| it.time == time)?.from;
         let tint = if from == FIRST_SEED { FROM_SEED } else { FROM_OTHERS };
         let mut way = Trace::arrow(from, to, tint);
-        let words = Phrase::new("piece").with("piece", piece);
-        way.words = (moment.config.leechers < GRID_MAX).then_some(words);
+        way.is_weak = moment.storages[from.index()].node.is_none();
+        let words = Phrase::new(if way.is_weak { "before-leaving" } else { "piece" });
+        let is_named = from == FIRST_SEED && moment.config.leechers < GRID_MAX;
+        way.words = is_named.then(|| words.with("piece", piece));
         Some(way)
     };
     // The legend shows the first one, and the first seed is usually the earliest sender.
@@ -88,6 +122,21 @@ fn last_piece(moment: &Moment<'_>) -> Vec<Trace> {
 /// Once all have the file, how the last piece has spread. If they are stuck, what they all lack.
 pub(super) fn of_last_piece(moment: &Moment<'_>, picture: &mut Illustration) {
     let whole = moment.config.pieces;
+    picture.cards = plain_discs(moment);
+    // Only the first seed can add a piece, and only a single copy is in danger.
+    let matters =
+        |it: &(NodeId, NodeId, u32)| it.0 == FIRST_SEED || super::pieces::copies(moment, it.2) == 1;
+    let arrow = |(from, to, piece): (NodeId, NodeId, u32)| {
+        Trace::arrow(from, to, FROM_OTHERS).saying(Phrase::new("piece").with("piece", piece))
+    };
+    if moment.config.leechers < GRID_MAX {
+        picture.traces = Some(under_way(moment).filter(matters).map(arrow).collect());
+    }
+    for (peer, file) in files(moment).skip(1) {
+        if file.pieces.iter().any(|it| super::pieces::copies(moment, *it) == 1) {
+            picture.cards[peer.index()] = disc("has-rare", Tint::Warning, true);
+        }
+    }
     if files(moment).all(|(_, file)| file.pieces.len() >= whole as usize) {
         picture.traces = Some(last_piece(moment));
     } else if under_way(moment).next().is_none()
@@ -105,12 +154,16 @@ pub(super) fn of_last_piece(moment: &Moment<'_>, picture: &mut Illustration) {
 /// Who has a damaged piece; and once all have the file, from whom they have got those.
 pub(super) fn of_damage(moment: &Moment<'_>, picture: &mut Illustration) {
     let is_whole = |file: &Disk| file.pieces.len() >= moment.config.pieces as usize;
-    let look = |(_, file): (NodeId, &Disk)| match file.damaged.is_empty() {
+    let look = |(peer, file): (NodeId, &Disk)| match file.damaged.is_empty() {
+        _ if moment.config.damages == Some(peer) => disc("damages", FROM_SEED, true),
         true => disc("is-intact", FROM_OTHERS, false),
         false => disc("has-damage", Tint::Warning, true),
     };
     picture.cards = files(moment).map(look).collect();
-    if !files(moment).all(|it| is_whole(it.1)) {
+    if !moment.config.skip_hash || !files(moment).all(|it| is_whole(it.1)) {
+        let mut damaged = uploads(moment);
+        damaged.retain(|it| it.tint == Tint::Warning);
+        picture.traces = Some([damaged, bans(moment)].concat());
         return;
     }
     let way = |(_, to, keeps): PastNote| {
@@ -152,12 +205,14 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
     let ids = || moment.members.iter().map(|it| it.id);
     let trader = ids().skip(1).find(|it| Some(*it) != rider);
     let since = Time(moment.now.0.saturating_sub(RECENT_PIECES * moment.config.piece_time.0));
+    let is_trading = files(moment)
+        .any(|it| Some(it.0) == trader && it.1.pieces.len() < moment.config.pieces as usize);
     let mut ways = Vec::new();
     for to in ids() {
         for from in senders(moment, to, since) {
             if Some(to) == rider {
                 ways.push(Trace::arrow(from, to, Tint::Warning));
-            } else if trader.is_some_and(|it| it == from || it == to) {
+            } else if is_trading && trader.is_some_and(|it| it == from || it == to) {
                 ways.insert(0, Trace::arrow(from, to, FROM_OTHERS));
             }
         }

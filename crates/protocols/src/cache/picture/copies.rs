@@ -4,18 +4,25 @@ use super::Moment;
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{Original, arrivals, bar, next_crash, timeline};
+use crate::shared::declare::service_lanes::{
+    Original, arrivals, bar, next_crash, timeline, to_scale,
+};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many of the latest copies are drawn.
 const COPIES_MAX: usize = 10;
+/// The axis shows at least this time, and at most so many times to live.
+const WINDOW_MIN: Span = Span::millis(200);
+const WINDOW_LIFETIMES: u64 = 3;
 const FETCHING: [u8; 2] = [note::MISSES, note::WRITES_THROUGH];
 const REMOVING: [u8; 4] = [note::EXPIRES, note::PURGES, note::REMOVES_OLDEST, note::REMOVES_UNUSED];
 
 /// The lanes for the page that was asked for or changed last.
-pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
+fn lanes(moment: &Moment<'_>) -> Lanes {
     let uses = [&FETCHING[..], &[note::HITS, note::CHANGES, note::WRITES_BACK]].concat();
     let mut notes = latest(moment.past.notes(&[&uses[..], &REMOVING].concat()));
     let last = notes.iter().rfind(|it| uses.contains(&it.2.kind));
@@ -34,21 +41,54 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     lanes.clients_above = u8::from(moment.config.edges == 1);
     lanes.bars = original.bars();
     add_copies(&mut lanes, moment, &original, &notes);
+    name_arrows(&mut lanes, moment);
+    let mut written = 0_u64;
     for &(time, node, told) in &notes {
         let (id, tint) = match told.kind {
             note::HITS if original.had(told.args[1], time) => ("serves", Tint::Good),
             note::HITS => ("serves", Tint::Warning),
-            note::EXPIRES => ("expires", Tint::Plain),
+            note::EXPIRES => ("expires-after", Tint::Plain),
+            note::PURGES => ("deletes", Tint::Plain),
             note::WRITES_BACK => {
-                add_unsaved(&mut lanes, moment, node, time);
+                written += 1;
+                add_unsaved(&mut lanes, moment, (node, time), written);
                 continue;
             }
             _ => continue,
         };
-        let words = Phrase::new(id).with("version", told.args[1]);
+        let words = Phrase::new(id).with("version", told.args[1]).with("ttl", moment.config.ttl);
         lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
     }
     lanes
+}
+
+/// The lanes on a true axis, so that a time to live has its length.
+pub(super) fn over_time(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = lanes(moment);
+    if moment.config.sabotage.write_back {
+        for bar in lanes.bars.iter_mut().filter(|it| it.node == ORIGIN) {
+            bar.cell.text.id = Some("has-comments");
+        }
+        // Here the subject is the short time before a crash, which a true axis would squeeze.
+        lanes.title = None;
+        return lanes;
+    }
+    let most = Span(moment.config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
+    to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, most]);
+    lanes
+}
+
+/// The bars say which version a page has, so only purges and changes keep words.
+fn name_arrows(lanes: &mut Lanes, moment: &Moment<'_>) {
+    for edge in moment.config.edge_nodes() {
+        for it in arrivals(moment.past, &INFO, edge, &["purge"]) {
+            let words = Some(Phrase::new("purge"));
+            lanes.arrows.push(LaneArrow::received(edge, it.time, words, Tint::Plain));
+        }
+        for it in arrivals(moment.past, &INFO, edge, &["page", "written"]) {
+            lanes.arrows.push(LaneArrow::received(edge, it.time, None, Tint::Quiet));
+        }
+    }
 }
 
 /// When the edges had a copy of the page that was asked for last. Copies that overlap are one bar.
@@ -92,7 +132,7 @@ fn add_copies(lanes: &mut Lanes, moment: &Moment<'_>, original: &Original, notes
 }
 
 /// A change that an edge has called stored, until the origin confirms it or the edge crashes.
-fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, edge: NodeId, from: Time) {
+fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, (edge, from): (NodeId, Time), number: u64) {
     let confirmations = arrivals(moment.past, &INFO, edge, &["written"]);
     let confirmed = confirmations.iter().find(|it| it.asked > Some(from)).map(|it| it.time);
     let crash = next_crash(&moment.past.crashes(), edge, from);
@@ -102,6 +142,6 @@ fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, edge: NodeId, from: Time)
         edge,
         from,
         until,
-        Cell::new(Phrase::new(id), Tint::Warning, id == "is-lost"),
+        Cell::new(Phrase::new(id).with("number", number), Tint::Warning, id == "is-lost"),
     ));
 }

@@ -7,25 +7,37 @@ use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_cards::counted;
 use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneEvent, Lanes, PastNote, Phrase, Tint};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time};
 
-/// How many readers of a single edge have a lane, unless the subject is the queue at the origin.
-const READERS: u8 = 3;
+/// How many readers of a single edge have a lane: usually, and where they may queue at the origin.
+const READERS: [u8; 2] = [2, 8];
 /// The axis is linear, so that waits are true. It shows so much time.
-const WINDOW_MIN: Span = Span::millis(40);
+const WINDOW_MIN: Span = Span::millis(70);
 const WINDOW_MAX: Span = Span::seconds(1);
 const MICROS_PER_MILLI: u64 = 1_000;
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let config = moment.config;
     let mut lanes = timeline(config.edge_nodes().chain([ORIGIN]).collect(), &["fetch", "page"]);
-    if config.edges == 1 && config.work.is_none() {
-        lanes.clients_above = READERS;
+    if config.edges == 1 {
+        lanes.clients_above = READERS[usize::from(config.work.is_some())];
+        lanes.times_operations = true;
     }
-    lanes.bars = super::copies::held(moment);
+    // Where a question may stay unanswered for ever, the subject is that wait.
+    let is_lossy = config.sabotage.ask_once;
+    lanes.bars = if is_lossy { Vec::new() } else { super::copies::held(moment) };
+    for page in arrivals(moment.past, &INFO, NodeId(1), &["page"]) {
+        lanes.arrows.push(LaneArrow::received(NodeId(1), page.time, None, Tint::Hue(2)));
+    }
     lanes.bars.extend(config.work.map(|work| work_bars(moment, work)).unwrap_or_default());
     let notes = latest(moment.past.notes(&[note::HITS, note::MISSES, note::JOINS, note::EXPIRES]));
+    if is_lossy {
+        lanes.bars.extend(unanswered(moment, &notes));
+        return lanes;
+    }
     // It begins shortly before the last expiry.
     let begin = notes.iter().rfind(|it| it.2.kind == note::EXPIRES).or(notes.first());
     let since = begin.map_or(0, |it| moment.now.since(it.0).0);
@@ -46,11 +58,32 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
                 note::JOINS => ("some-join", Tint::Hue(1)),
                 _ => ("expires", Tint::Plain),
             };
+            let is_open = |it: &PastRequest| it.node == *edge && it.answer.is_none();
+            let id = match told.kind {
+                note::MISSES if requests.iter().any(is_open) => "some-open",
+                _ => id,
+            };
             let words = (count == row.len()).then(|| counted(id, count).with("millis", longest));
             lanes.events.push(LaneEvent::new(*edge, *time, words, tint));
         }
     }
     lanes
+}
+
+/// For each edge, its oldest miss that has no answer.
+fn unanswered(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
+    let (requests, crashes) = (latest(moment.past.requests()), moment.past.crashes());
+    let oldest = |edge| {
+        let &(time, _, told) = notes.iter().find(|(time, node, told)| {
+            let is_it = |it: &PastRequest| (it.asked, it.node, it.answer) == (*time, edge, None);
+            (*node, told.kind) == (edge, note::MISSES)
+                && requests.iter().any(is_it)
+                && next_crash(&crashes, edge, *time).is_none()
+        })?;
+        let words = Phrase::new("never-again").with("page", told.args[0]);
+        Some(bar(edge, time, None, Cell::new(words, Tint::Warning, true)))
+    };
+    moment.config.edge_nodes().filter_map(oldest).collect()
 }
 
 /// The origin does one fetch after the other. Those of one queue are numbered.

@@ -25,8 +25,12 @@ pub(super) fn chart(moment: &Illustrated<'_, Caching>) -> Chart {
     let mut chart =
         Chart::new(Phrase::new("lifetime").with("page", page).with("edge", edge), series);
     let ttl = moment.config.ttl.0;
-    chart.whole = Some(ttl / MICROS_PER_MILLI);
+    // The name of the mark stands above the curve.
+    chart.whole = Some((ttl + ttl / 5) / MICROS_PER_MILLI);
     chart.window = Some(Span(WINDOW_LIFETIMES * ttl));
+    let expiry = expiries(moment, (edge, page), false).into_values().next_back();
+    let expiry = expiry.filter(|it| *it <= moment.now);
+    chart.marks.extend(expiry.map(|it| (it, Phrase::new("should-expire"), Tint::Good)));
     chart
 }
 

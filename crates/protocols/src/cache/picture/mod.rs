@@ -34,14 +34,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     // Beside a figure that is the subject, cards have one row or none.
     let (figure, place, rows) = match moment.focus {
         "waits" => {
-            let share = if config.work.is_some() { 52 } else { 30 };
+            let share = if config.work.is_some() { 52 } else { 36 };
             (Figure::Bars(requests::waits(moment)), FigurePlace::Below(share), 1)
         }
-        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Below(78), 0),
-        "copies" => (Figure::Lanes(copies::lanes(moment)), FigurePlace::Alone, 0),
-        "fetches" if config.work.is_some() => {
-            (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Below(58), 1)
-        }
+        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Below(82), 0),
+        "copies" => (Figure::Lanes(copies::over_time(moment)), FigurePlace::Alone, 0),
         "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
         _ if config.sabotage.renew_on_use => {
             (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(58), 1)
@@ -58,10 +55,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             None => edge(&Edge::default()),
         };
         card.rows.truncate(rows);
-        if moment.focus == "waits" && config.edges > 1 {
+        if moment.focus == "waits" && config.work.is_none() {
             show_page(&mut card, node, pages);
         }
         if place == FigurePlace::Alone {
+            card.is_filled &= member.id == ORIGIN;
             card.status = Some(Phrase::new(if member.id == ORIGIN { "original" } else { "copy" }));
         }
         picture.cards.push(card);
@@ -69,13 +67,14 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.structure = Structure::Tiers(vec![config.edge_nodes().collect(), vec![ORIGIN]]);
     picture.traces = Some(config.edge_nodes().map(|edge| Trace::line(edge, ORIGIN)).collect());
     (picture.figure, picture.figure_place) = (Some(figure), place);
-    picture.has_quiet_clients = rows == 0;
+    picture.has_quiet_clients = is_brief;
     let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
+    let is_sparse = is_sparse && (moment.focus != "fetches" || config.work.is_none());
     picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
 }
 
-/// Among several edges it matters where the page is: the original and its copies look the same.
+/// Beside the waits it matters where the page is: the original and its copies look the same.
 fn show_page(card: &mut Card, node: Option<&Node>, pages: &Disk) {
     let (label, cell) = match node {
         Some(Node::Edge(edge)) => {
@@ -85,9 +84,11 @@ fn show_page(card: &mut Card, node: Option<&Node>, pages: &Disk) {
                 Cell::new(page_phrase(copy.key), tint, true)
             });
             card.is_filled = cell.is_some();
+            card.status = Some(Phrase::new("is-near"));
             ("own-copy", cell)
         }
         Some(Node::Origin(_)) => {
+            card.status = Some(Phrase::new("is-far"));
             ("original", Some(Cell::new(Phrase::new("all-pages"), Tint::Hue(2), true)))
         }
         None => return,
@@ -147,6 +148,10 @@ fn edge_card(
     for copy in &copies[hidden..] {
         let is_stale = copy.value != pages.version(copy.key);
         let (id, tint) = if is_stale { ("stale", Tint::Warning) } else { ("version", Tint::Good) };
+        if is_stale && is_brief {
+            (card.tint, card.is_filled) = (Some(Tint::Warning), true);
+            card.status = Some(Phrase::new("serves-old"));
+        }
         let version = Content::Words(Phrase::new(id).with("version", copy.value), tint);
         let row = Row::new(page_phrase(copy.key), version);
         card.rows.push(row.with_bar(copy.expires.since(now).0, config.ttl.0));

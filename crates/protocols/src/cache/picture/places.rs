@@ -1,8 +1,9 @@
 //! The table of page replacement (Belady, Nelson and Shedler 1969): what each place of the first
-//! edge holds after each request. Two rows compare its misses with those of other caches.
+//! edge holds after each request. Below it is the same for a cache with one place less.
 
 use super::Moment;
 use crate::cache::protocol_info::note;
+use crate::shared::declare::service_cards::counted;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
@@ -13,17 +14,19 @@ const EDGE: NodeId = NodeId(1);
 const PLACES_MAX: usize = 4;
 /// How many of the latest notes can be columns, and for how many requests there is space at first.
 const NOTES_MAX: usize = 96;
-const SLOTS: usize = 12;
+const SLOTS: usize = 13;
 
-/// A cache that gets the same requests, to compare with.
-struct Other {
+/// A cache with one place less that gets the same requests, to compare with.
+struct Smaller {
     capacity: usize,
     first_in_first_out: bool,
     /// The page that is evicted next comes first.
     pages: Vec<Value>,
+    /// The places that have a row.
+    places: Vec<Option<Value>>,
 }
 
-impl Other {
+impl Smaller {
     /// Whether a request for this page is a hit.
     fn hits(&mut self, page: Value) -> bool {
         let is_hit = self.pages.contains(&page);
@@ -31,23 +34,30 @@ impl Other {
             self.pages.retain(|it| *it != page);
             self.pages.push(page);
         }
-        self.pages.drain(..self.pages.len().saturating_sub(self.capacity));
+        let freed = (self.pages.len() > self.capacity).then(|| self.pages.remove(0));
+        put(&mut self.places, page, freed);
         is_hit
     }
+}
+
+/// A page keeps its place, or takes that of the one that was evicted for it, or a free one.
+fn put(places: &mut [Option<Value>], page: Value, freed: Option<Value>) {
+    let place = [Some(page), freed].iter().find_map(|it| places.iter().position(|own| own == it));
+    place.into_iter().for_each(|place| places[place] = Some(page));
 }
 
 pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     let (capacity, first_in_first_out) = (moment.config.capacity, moment.config.first_in_first_out);
     let mut places = vec![None; capacity.min(PLACES_MAX)];
-    let mut others = [(capacity - 1, first_in_first_out), (capacity, !first_in_first_out)].map(
-        |(capacity, first_in_first_out)| Other { capacity, first_in_first_out, pages: vec![] },
-    );
-    let place = |number: usize| Phrase::new("place").with("number", number as u64);
-    let mut rows: Vec<_> = (1..=places.len()).map(|number| (place(number), None)).collect();
-    rows.push((Phrase::new("this-cache"), Some(EDGE)));
-    rows.push((Phrase::new("smaller").with("count", capacity as u64 - 1), None));
-    rows.push((Phrase::new(if first_in_first_out { "if-unused" } else { "if-oldest" }), None));
-    let (mut grid, mut misses) = (Grid::with_rows(Phrase::new("places"), rows), [0_u64; 3]);
+    let fewer = vec![None; (capacity - 1).min(PLACES_MAX - 1)];
+    let mut smaller =
+        Smaller { capacity: capacity - 1, first_in_first_out, pages: vec![], places: fewer };
+    let mut rows = vec![(Phrase::new("asked-for"), None)];
+    rows.push((counted("this-cache", capacity), Some(EDGE)));
+    rows.extend(places.iter().map(|_| (Phrase::default(), None)));
+    rows.push((counted("smaller", capacity - 1), None));
+    rows.extend(smaller.places.iter().map(|_| (Phrase::default(), None)));
+    let (mut grid, mut misses) = (Grid::with_rows(Phrase::new("places"), rows), [0; 2]);
     let removals = moment.past.notes(&[note::REMOVES_OLDEST, note::REMOVES_UNUSED]);
     let (requests, crashes) = (moment.past.requests(), moment.past.crashes());
     let mut notes = moment.past.notes(&[note::HITS, note::MISSES, note::EXPIRES, note::PURGES]);
@@ -59,10 +69,10 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
         let has_crashed =
             crashes.iter().any(|it| it.1 == EDGE && before < Some(it.0) && it.0 <= time);
         let is_gone = |it: &Value| has_crashed || (!is_request && *it == page);
-        for place in &mut places {
+        for place in places.iter_mut().chain(&mut smaller.places) {
             place.take_if(|it| is_gone(it));
         }
-        others.iter_mut().for_each(|other| other.pages.retain(|it| !is_gone(it)));
+        smaller.pages.retain(|it| !is_gone(it));
         before = Some(time);
         if !is_request {
             continue;
@@ -81,34 +91,31 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
                 .rev()
                 .take_while(|it| it.0 == answered)
                 .find(|it| (it.1, it.2.args[1]) == (EDGE, page));
-            let freed = removal.map(|it| it.2.args[0]);
-            let place = [Some(page), freed]
-                .iter()
-                .find_map(|it| places.iter().position(|place| place == it));
-            place.into_iter().for_each(|place| places[place] = Some(page));
+            put(&mut places, page, removal.map(|it| it.2.args[0]));
         }
-        let hits = [is_hit, others[0].hits(page), others[1].hits(page)];
-        misses.iter_mut().zip(hits).for_each(|(count, is_hit)| *count += u64::from(!is_hit));
-        grid.columns
-            .extend((number + NOTES_MAX >= notes.len()).then(|| column(page, &places, hits)));
+        let hits = [is_hit, smaller.hits(page)];
+        misses.iter_mut().zip(hits).for_each(|(count, is_hit)| *count += usize::from(!is_hit));
+        if number + NOTES_MAX >= notes.len() {
+            let mut cells = vec![Some(Cell::new(Phrase::of(page), Tint::Hue(2), true))];
+            cells.extend(
+                [part(page, &places, hits[0]), part(page, &smaller.places, hits[1])].concat(),
+            );
+            grid.columns.push(Column::new(Phrase::default(), cells));
+        }
     }
-    let counts = misses.map(|count| vec![Phrase::of(count)]);
-    let results = places.iter().map(|_| Vec::new()).chain(counts).collect();
-    (grid.results, grid.slots) = (Some((Phrase::new("misses"), results)), SLOTS);
+    let mut sums = vec![None; grid.rows.len()];
+    for (row, count) in [1, places.len() + 2].into_iter().zip(misses) {
+        sums[row] = Some(Cell::new(counted("misses", count), Tint::Plain, true));
+    }
+    grid.columns.push(Column::new(Phrase::default(), sums));
+    grid.slots = SLOTS;
     grid
 }
 
-/// The pages in their places, and whether the request was a hit in each cache.
-fn column(page: Value, places: &[Option<Value>], hits: [bool; 3]) -> Column {
-    let tint = |is_hit| if is_hit { Tint::Good } else { Tint::Warning };
-    let held = |it: Value| match it == page {
-        true => Cell::new(Phrase::of(it), tint(hits[0]), true),
-        false => Cell::new(Phrase::of(it), Tint::Plain, false),
-    };
-    let outcome = |(row, is_hit): (usize, bool)| {
-        Some(Cell::new(Phrase::new(if is_hit { "hit" } else { "miss" }), tint(is_hit), row == 0))
-    };
-    let cells =
-        places.iter().map(|it| it.map(held)).chain(hits.into_iter().enumerate().map(outcome));
-    Column::new(Phrase::of(page), cells.collect())
+/// Whether a request was a hit in one cache, and the pages in its places.
+fn part(page: Value, places: &[Option<Value>], is_hit: bool) -> Vec<Option<Cell>> {
+    let (id, tint) = if is_hit { ("hit", Tint::Good) } else { ("miss", Tint::Warning) };
+    let held = |it| Cell::new(Phrase::of(it), if it == page { tint } else { Tint::Quiet }, false);
+    let outcome = Some(Cell::new(Phrase::new(id), tint, true));
+    [outcome].into_iter().chain(places.iter().map(|it| it.map(held))).collect()
 }

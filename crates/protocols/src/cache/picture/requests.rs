@@ -29,7 +29,7 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
             |it: &PastRequest| (it.asked, it.node, it.args[0]) == (time, edge, told.args[0]);
         let request = requests.remove(requests.iter().rposition(is_it)?);
         let (outcome, tint) = match (told.kind, request.answer) {
-            (note::MISSES | note::JOINS, None) => ("still-waits", Tint::Quiet),
+            (note::MISSES | note::JOINS, None) => ("still-waits", Tint::Warning),
             (note::MISSES, _) if config.edges > 1 => ("from-origin", Tint::Warning),
             (note::HITS, _) if config.edges > 1 => ("from-copy", Tint::Good),
             (note::MISSES, _) => ("miss", Tint::Warning),

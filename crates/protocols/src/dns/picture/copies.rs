@@ -4,11 +4,16 @@ use super::{Moment, owner};
 use crate::dns::protocol_info::note;
 use crate::dns::{DomainName, Zone};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{Original, band, next_crash, timeline};
+use crate::shared::declare::service_lanes::{Original, bar, next_crash, timeline, to_scale};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{LaneEvent, Lanes, PastNote, Phrase, Tint};
-use faultline_kernel::{Time, Value};
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+};
+use faultline_kernel::{Span, Time, Value};
 
+/// The axis is true. It shows at least this time, and at most so many times to live.
+const WINDOW_MIN: Span = Span::millis(200);
+const WINDOW_LIFETIMES: u64 = 5;
 const LEARNING: [u8; 2] = [note::LEARNS, note::LEARNS_NONE];
 const REMEMBERING: [u8; 2] = [note::REMEMBERS, note::REMEMBERS_NONE];
 
@@ -24,15 +29,23 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let (original, crashes) = (original(moment, name), latest(past.crashes()));
     // Between two resolvers, the arrows of the name server cross no lane.
     let mut nodes: Vec<_> = config.resolver_nodes().collect();
-    nodes.insert(nodes.len() / 2, original.node);
+    nodes.insert(nodes.len().div_ceil(2), original.node);
     let mut lanes = timeline(nodes, &["address", "no-such-name"]);
     lanes.title = Some(Phrase::new("copies").with("name", name));
+    lanes.clients_above = u8::from(config.resolvers == 1);
     lanes.bars = original.bars();
     for (place, &(time, node, told)) in notes.iter().enumerate() {
-        if REMEMBERING.contains(&told.kind) {
-            let tint = if original.had(told.args[1], time) { Tint::Good } else { Tint::Warning };
-            let words = Phrase::new("tells").with("value", told.args[1]);
-            lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
+        let is_remembered = REMEMBERING.contains(&told.kind);
+        if is_remembered || LEARNING.contains(&told.kind) {
+            let value = told.args[if is_remembered { 1 } else { 2 }];
+            let tint = if original.had(value, time) { Tint::Good } else { Tint::Warning };
+            let mut event = LaneEvent::new(node, time, None, tint);
+            // The first answer of all is no news, nor is a right one to a client with a lane.
+            if !lanes.events.is_empty() && (lanes.clients_above == 0 || tint == Tint::Warning) {
+                event.stamp.push(Cell::new(Phrase::new("tells").with("value", value), tint, true));
+            }
+            lanes.events.push(event);
+            lanes.arrows.push(LaneArrow::received(node, time, None, Tint::Quiet));
         }
         let (true, [_, Value::Span(ttl), address, _]) = (LEARNING.contains(&told.kind), told.args)
         else {
@@ -48,9 +61,14 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let (end, crash) =
             (notes[place + 1..].iter().find(is_end), next_crash(&crashes, node, time));
         let until = end.map(|it| it.0).into_iter().chain(crash).min();
-        lanes.bars.extend(original.copy(node, address, time, until));
-        if config.sabotage.stretch_ttl && asked + ttl < until.unwrap_or(moment.now) {
-            lanes.bands.push(band(asked + ttl, until, Phrase::new("overdue").with("ttl", ttl)));
+        let overdue = Some(asked + ttl).filter(|_| config.sabotage.stretch_ttl);
+        let overdue = overdue.filter(|it| time < *it && *it < until.unwrap_or(moment.now));
+        lanes.bars.extend(original.copy(node, address, time, overdue.or(until)));
+        if let Some(from) = overdue {
+            let cell = Cell::new(Phrase::new("overdue"), Tint::Warning, true);
+            lanes.bars.push(bar(node, from, until, cell));
+            let words = Phrase::new("should-expire").with("ttl", ttl);
+            lanes.events.push(LaneEvent::new(node, from, Some(words), Tint::Plain));
         } else if let Some(end) = end.filter(|it| it.2.kind == note::FORGETS && Some(it.0) == until)
         {
             let words = Phrase::new("expires").with("ttl", config.kept_for(ttl));
@@ -58,7 +76,19 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         }
     }
     lanes.events.sort_by_key(|event| event.time);
+    lanes.bars.iter_mut().for_each(tone_down);
+    let most = Span(config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
+    to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, most]);
     lanes
+}
+
+/// A stale copy is allowed, so it is hollow. “No such name” has no colour of an address.
+fn tone_down(bar: &mut Bar) {
+    if bar.cell.text.id == Some("old-address") {
+        bar.cell.filled = false;
+    } else if bar.cell.text == super::address_phrase(None) {
+        bar.cell.tint = Tint::Quiet;
+    }
 }
 
 fn original(moment: &Moment<'_>, name: Value) -> Original {

@@ -6,7 +6,9 @@ use crate::dns::stranger::GUESSES;
 use crate::dns::{Message, NameService, Node};
 use alloc::collections::BTreeSet;
 use alloc::vec;
-use faultline_kernel::illustration::{Cell, Column, Grid, InFlight, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{
+    Bars, Cell, Column, Content, Grid, InFlight, Phrase, Row, Tint, Trace,
+};
 use faultline_kernel::{NodeId, Value};
 
 const RESOLVER: NodeId = NodeId(0);
@@ -60,7 +62,7 @@ impl Guesses {
         match self.query {
             Some(number) if self.is_guessed => arrow.saying(Phrase::new("hit").with("n", number)),
             Some(GUESSES..) if self.has_begun && self.flying.is_empty() => {
-                arrow.weak().saying(Phrase::new("missed").with("count", GUESSES))
+                arrow.saying(Phrase::new("missed").with("count", GUESSES))
             }
             Some(_) | None => Trace::line(self.stranger, RESOLVER).weak(),
         }
@@ -69,37 +71,40 @@ impl Guesses {
     fn cell(&self, number: u32) -> Option<Cell> {
         let (tint, filled) = match self.flying.contains(&number) {
             _ if self.is_guessed && self.query == Some(number) => (Tint::Warning, true),
+            _ if self.query == Some(number) => (Tint::Hue(1), true),
             true => (Tint::Warning, false),
             false => (Tint::Quiet, false),
         };
         self.has_begun.then(|| Cell::new(Phrase::of(number), tint, filled))
     }
 
-    pub(super) fn grid(&self) -> Grid {
-        let rows = vec![
-            (Phrase::new("guesses"), Some(self.stranger)),
-            (Phrase::default(), Some(self.stranger)),
-            (Phrase::new("query"), Some(RESOLVER)),
+    /// The row of the resolver with the number that an answer needs.
+    pub(super) fn row(&self) -> Row {
+        let tint = if self.is_guessed { Tint::Warning } else { Tint::Hue(1) };
+        let cell = |it| Cell::new(Phrase::new("number").with("n", it), tint, true);
+        Row::memory("query", Content::Cells(self.query.map(cell).into_iter().collect(), 0))
+    }
+
+    /// Among many numbers: how few of them the stranger tries at a time.
+    pub(super) fn odds(&self) -> Bars {
+        let tried = if self.has_begun { GUESSES.into() } else { 0 };
+        let all = vec![
+            (Phrase::new("possible"), u32::MAX.into(), Tint::Hue(1)),
+            (Phrase::new("guessed"), tried, Tint::Warning),
         ];
-        let mut grid = Grid::with_rows(Phrase::new("numbers"), rows);
+        let mut bars = Bars::new(Phrase::new("numbers"), all);
+        bars.unit = Some("amount");
+        bars
+    }
+
+    /// Among few numbers: each guess, and the one that fits.
+    pub(super) fn grid(&self) -> Grid {
+        let rows = [Phrase::new("guesses"), Phrase::default()].map(|it| (it, Some(self.stranger)));
+        let mut grid = Grid::with_rows(Phrase::new("numbers"), rows.into());
         let column = |place: u32| {
-            // A number that can be guessed stands below its guess.
-            let is_here =
-                |it: &u32| place == if *it < GUESSES { it % COLUMNS } else { COLUMNS - 1 };
-            let query = self.query.filter(is_here);
-            let query = query.map(|it| Cell::new(Phrase::of(it), Tint::Hue(1), true));
-            Column::new(
-                Phrase::default(),
-                vec![self.cell(place), self.cell(place + COLUMNS), query],
-            )
+            Column::new(Phrase::default(), vec![self.cell(place), self.cell(place + COLUMNS)])
         };
         grid.columns = (0..COLUMNS).map(column).collect();
-        let look = |id, tint, filled| Cell::new(Phrase::new(id), tint, filled);
-        grid.key = vec![
-            look("is-flying", Tint::Warning, false),
-            look("is-ignored", Tint::Quiet, false),
-            look("is-believed", Tint::Warning, true),
-        ];
         grid
     }
 }

@@ -1,10 +1,12 @@
 //! The picture: the name servers as the zones are delegated, and the cache of each resolver. With a
-//! stranger it has the guesses, and the focus `copies` shows one name over time.
+//! stranger it has the guesses, and the focuses show one name or the queries over time, or
+//! how many queries each client costs.
 
 mod copies;
 mod guesses;
+mod queries;
 
-use super::{Address, Config, Disk, DomainName, NameService, Node, Resolver, Zone};
+use super::{Address, Disk, DomainName, NameService, Node, Resolver, Zone};
 use crate::shared::declare::service_cards::lettered;
 use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::collections::BTreeSet;
@@ -18,15 +20,19 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many addresses a card lists.
 const ADDRESSES_MAX: usize = 2;
-/// With more resolvers, their lines to the name servers would be a web.
-const LINKED_RESOLVERS_MAX: u32 = 2;
+/// With more resolvers, the picture needs all of any stage.
+const MAGNIFIED_RESOLVERS_MAX: u32 = 2;
 
 type Moment<'a> = Illustrated<'a, NameService>;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    let is_timeline = moment.focus == "copies";
-    let addresses = if config.stranger().is_some() { 1 } else { ADDRESSES_MAX };
+    let is_timeline = matches!(moment.focus, "copies" | "queries");
+    let addresses = match moment.focus {
+        "costs" => 0,
+        _ if config.stranger().is_some() => 1,
+        _ => ADDRESSES_MAX,
+    };
     for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
         let resolver = if let Some(Node::Resolver(it)) = node { Some(it) } else { None };
         let mut card = match config.zone_of(member.id) {
@@ -36,6 +42,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         };
         if is_timeline {
             card.rows.clear();
+        }
+        if moment.focus == "copies" {
             let is_owner = config.zone_of(member.id).is_some();
             card.status = Some(Phrase::new(if is_owner { "has-original" } else { "has-copies" }));
         }
@@ -43,17 +51,27 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     let servers = Zone::ALL.map(|zone| config.server_of(zone));
     let resolvers: Vec<NodeId> = config.resolver_nodes().collect();
-    let mut traces = links(config, servers);
-    picture.stage_needed = (config.resolvers <= LINKED_RESOLVERS_MAX).then_some(TIMELINE_STAGE);
+    let mut traces = links(moment, servers);
+    picture.stage_needed = (config.resolvers <= MAGNIFIED_RESOLVERS_MAX).then_some(TIMELINE_STAGE);
     if is_timeline {
-        picture.figure = Some(Figure::Lanes(copies::lanes(moment)));
+        picture.figure = Some(Figure::Lanes(match moment.focus {
+            "copies" => copies::lanes(moment),
+            _ => queries::lanes(moment),
+        }));
         picture.figure_place = FigurePlace::Alone;
         picture.has_quiet_clients = true;
+    } else if moment.focus == "costs" {
+        picture.figure = Some(Figure::Bars(queries::costs(moment)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(28), Some([800, 480]));
     } else if let Some(stranger) = config.stranger() {
         let guesses = guesses::Guesses::of(moment, stranger);
         traces.push(guesses.trace());
-        picture.figure = Some(Figure::Grid(guesses.grid()));
-        picture.figure_place = FigurePlace::Below(36);
+        picture.cards[0].rows.insert(0, guesses.row());
+        picture.figure = Some(match config.sabotage.short_numbers {
+            true => Figure::Grid(guesses.grid()),
+            false => Figure::Bars(guesses.odds()),
+        });
+        (picture.figure_place, picture.has_quiet_clients) = (FigurePlace::Below(28), true);
         picture.stage_needed = Some([820, 490]);
     }
     picture.structure =
@@ -62,14 +80,21 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-fn links(config: &Config, servers: [NodeId; 3]) -> Vec<Trace> {
+/// Who delegates to whom, and a line from the first resolver to each server that it knows of.
+fn links(moment: &Moment<'_>, servers: [NodeId; 3]) -> Vec<Trace> {
+    let (config, first) = (moment.config, NodeId(0));
+    let is_known = |zone: &Zone| match &moment.storages[first.index()].node {
+        _ if *zone == Zone::Root => true,
+        Some(Node::Resolver(it)) => it.zones.get(zone, moment.clocks[first.index()]).is_some(),
+        Some(_) | None => false,
+    };
+    let known = Zone::ALL.into_iter().filter(is_known);
+    let lines = known.map(|zone| Trace::line(first, config.server_of(zone)));
     let delegation = |two: &[NodeId]| {
         let mut arrow = Trace::arrow(two[0], two[1], Tint::Plain);
         arrow.words = config.stranger().is_none().then(|| Phrase::new("delegates"));
         arrow
     };
-    let linked = config.resolver_nodes().filter(|_| config.resolvers <= LINKED_RESOLVERS_MAX);
-    let lines = linked.flat_map(|resolver| servers.map(|it| Trace::line(resolver, it).weak()));
     servers.windows(2).map(delegation).chain(lines).collect()
 }
 
@@ -123,6 +148,10 @@ fn resolver_card(moment: &Moment<'_>, rank: u32, resolver: Option<&Resolver>, no
     // Beside the addresses there are the two zones below the root.
     let rows = if config.stranger().is_some() { 1 } else { ADDRESSES_MAX + Zone::ALL.len() - 1 };
     card.rows.resize_with(rows, Row::blank);
+    let is_false = |row: &Row| matches!(row.content, Content::Words(_, Tint::Warning));
+    if config.stranger().is_some() && card.rows.iter().any(is_false) {
+        (card.tint, card.is_filled) = (Some(Tint::Warning), true);
+    }
     card.status = resolver.and_then(|resolver| {
         if let Some(lookup) = resolver.lookups.values().min_by_key(|lookup| lookup.since) {
             return Some(Phrase::new("asks").with("server", config.server_of(lookup.zone)));
@@ -151,8 +180,12 @@ fn cache_rows(moment: &Moment<'_>, resolver: &Resolver, now: Time) -> Vec<Row> {
         with_ttl(row, entry.expires, config.kept_for(ttl))
     });
     let zones = resolver.zones.entries().iter().rev().filter(|it| now < it.expires).map(|entry| {
-        let zone = Content::plain(Phrase::text(entry.key.name().into()));
-        with_ttl(Row::memory("server-for", zone), entry.expires, config.zone_ttl)
+        let server = Content::plain(Phrase::new("its-server"));
+        with_ttl(
+            Row::new(Phrase::text(entry.key.name().into()), server),
+            entry.expires,
+            config.zone_ttl,
+        )
     });
     addresses.chain(zones).collect()
 }

@@ -70,6 +70,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.figure_place = FigurePlace::Alone;
         picture.has_quiet_clients = true;
     }
+    picture.has_quiet_clients |= focus == Focus::Topics;
     let is_sparse = config.subscribers <= MAGNIFIED_SUBSCRIBERS_MAX;
     picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
@@ -130,10 +131,10 @@ fn subscriber_card(
     (member, node, disk): (&NodeSpec, Option<&Node>, &Disk),
 ) -> Card {
     let filter = moment.config.filter_of(member.id);
-    let (sign, name, job) = match filter {
-        Filter::NewOrders => (Sign::new("Mail"), "mailer", "mails"),
-        Filter::Orders => (Sign::new("Package"), "warehouse", "packs"),
-        Filter::Everything => (Sign::new("ChartColumn"), "analytics", "counts"),
+    let (sign, name, job, wish) = match filter {
+        Filter::NewOrders => (Sign::new("Mail"), "mailer", "mails", "wants-new"),
+        Filter::Orders => (Sign::new("Package"), "warehouse", "packs", "wants-orders"),
+        Filter::Everything => (Sign::new("ChartColumn"), "analytics", "counts", "wants-all"),
     };
     let round = member.rank as usize / Filter::ALL.len();
     let mut card = Card::new(sign, Some(counted(name, round + 1)));
@@ -143,12 +144,15 @@ fn subscriber_card(
     let last = working.or(processed.last());
     let is_unwanted = last.is_some_and(|event| !filter.matches(event.topic));
     card.is_filled = is_unwanted || last_repeated(processed, number).is_some();
-    card.tint = card.is_filled.then_some(Tint::Warning);
+    let first = moment.config.subscriber_nodes().next().map(|it| moment.config.work_of(it));
+    let is_slow = focus == Focus::Work && first < Some(moment.config.work_of(member.id));
+    card.tint = (card.is_filled || is_slow).then_some(Tint::Warning);
     card.status = Some(match working {
         _ if !subscriber.is_some_and(|it| it.subscribed) => Phrase::new("has-no-subscription"),
         _ if focus == Focus::Work => {
             Phrase::new("needs").with("work", moment.config.work_of(member.id))
         }
+        _ if focus == Focus::Topics => Phrase::new(wish),
         Some(event) => event_phrase("works", event.number.into()),
         None if focus == Focus::First => counted("has-mailed", processed.len()),
         None => Phrase::new(job),
@@ -161,12 +165,15 @@ fn subscriber_card(
             vec![wants, Row::disk("got", Content::Cells(got.into_iter().collect(), 0))]
         }
         Focus::Work => {
-            let record = &moment.storages[BROKER.index()].disk.broker;
-            vec![Row::disk("queue", queue_of(record, member.id))]
+            let sessions = &moment.storages[BROKER.index()].disk.broker.sessions;
+            let queue = sessions.iter().find(|it| it.subscriber == member.id).map(|it| &it.queue);
+            let all =
+                queue.into_iter().flatten().map(|it| timeline::numbered(it.number.into(), true));
+            vec![Row::disk("queue", cells(all, queue.map_or(0, |it| it.len())))]
         }
         // A row on disk would seem to be the numbers, whose place the lane shows.
-        Focus::First => vec![],
-        Focus::Usual | Focus::Deliveries | Focus::Last => {
+        Focus::First | Focus::Last => vec![],
+        Focus::Usual | Focus::Deliveries => {
             vec![Row::disk("done", log(processed, number, |it| cell(*it, processed.len(), true)))]
         }
     };

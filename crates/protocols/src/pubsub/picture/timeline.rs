@@ -10,13 +10,16 @@ use crate::shared::declare::state_bars::state_bars;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
 const PROCESSING: [u8; 2] = [note::PROCESSES, note::PROCESSES_AGAIN];
 /// For how many events the lane of the broker has bars.
 const KEPT_MAX: usize = 12;
+const PRICE: Tint = Tint::Hue(2);
+/// How many more pixels the bar of an event that was missed gets.
+const MISSED_WIDTH: u8 = 140;
 
 pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
     let mut subscribers: Vec<NodeId> = moment.config.subscriber_nodes().collect();
@@ -32,6 +35,9 @@ pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
     }
     let mut lanes = match focus {
         Focus::Last => timeline(vec![PUBLISHER, BROKER], &["publish", "subscribe", "deliver"]),
+        Focus::First if !moment.config.level.acknowledges() => {
+            timeline(vec![PUBLISHER, BROKER], &["publish", "deliver"])
+        }
         Focus::Usual | Focus::Topics | Focus::Deliveries | Focus::First | Focus::Work => {
             timeline(vec![BROKER], &["deliver", "acknowledge"])
         }
@@ -54,14 +60,70 @@ pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
             (false, false) => ("processes", Tint::Good),
             (false, true) => ("processes-again", Tint::Warning),
         };
-        LaneEvent::new(node, time, Some(Phrase::new(id)), tint)
+        let mut event = LaneEvent::new(node, time, None, tint);
+        event.stamp.push(Cell::new(Phrase::new(id), tint, told.kind != note::RECOGNISES));
+        event
     };
     lanes.events = notes.iter().enumerate().map(event).collect();
-    if focus == Focus::Last {
-        lanes.events.extend(not_retained(moment));
-        lanes.events.sort_by_key(|event| event.time);
+    name_arrows(&mut lanes, moment, focus);
+    for &node in &subscribers {
+        match focus {
+            Focus::Last => lanes.bars.extend(unsubscribed(moment, node)),
+            Focus::First if !moment.config.level.acknowledges() => {
+                add_missed(&mut lanes, moment, node, &notes)
+            }
+            Focus::Usual | Focus::Topics | Focus::Deliveries | Focus::First | Focus::Work => {}
+        }
     }
     lanes
+}
+
+/// An event has the colour of its topic, and a repetition says that it is one.
+fn name_arrows(lanes: &mut Lanes, moment: &Moment<'_>, focus: Focus) {
+    let kinds = [note::PUBLISHES, note::PASSES_ON, note::SENDS_AGAIN, note::HAS_RETAINED];
+    for (time, node, told) in latest(moment.past.notes(&kinds)) {
+        let is_price = told.args.contains(&Topic::Price.into());
+        let words = match told.kind {
+            note::SENDS_AGAIN => event_phrase("sent-anew", told.args[1]),
+            _ if is_price => Phrase::new("the-price"),
+            _ if focus == Focus::Last => Phrase::new("an-order"),
+            _ => event_phrase("the-event", told.args[0]),
+        };
+        let tint = if is_price { PRICE } else { Tint::Hue(1) };
+        lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint));
+    }
+    for it in arrivals(moment.past, &INFO, BROKER, &["subscribe"]) {
+        let words = Some(Phrase::new("subscribes"));
+        lanes.arrows.push(LaneArrow::received(BROKER, it.time, words, Tint::Plain));
+    }
+}
+
+/// Until the broker first knew of a subscriber.
+fn unsubscribed(moment: &Moment<'_>, node: NodeId) -> Option<Bar> {
+    let notes = moment.past.notes(&[note::ADDS_SUBSCRIBER]);
+    let asked = arrivals(moment.past, &INFO, node, &["subscribed"]).first().and_then(|it| it.asked);
+    let added = notes.iter().find(|it| it.2.args[0] == node.into()).map(|it| it.0);
+    let sessions = &moment.storages[BROKER.index()].disk.broker.sessions;
+    let until = asked.or(added);
+    let cell = Cell::new(Phrase::new("has-no-subscription"), Tint::Quiet, false);
+    (until.is_some() || sessions.iter().all(|it| it.subscriber != node))
+        .then(|| bar(node, Time::ZERO, until, cell))
+}
+
+/// The broker keeps nothing, so a subscriber that is back has not heard of the last event.
+fn add_missed(lanes: &mut Lanes, moment: &Moment<'_>, node: NodeId, processed: &[PastNote]) {
+    let Some(&(time, _, told)) = moment.past.notes(&[note::PASSES_ON]).last() else { return };
+    let forgets = LaneEvent::new(BROKER, time, Some(Phrase::new("keeps-nothing")), Tint::Warning);
+    lanes.events.insert(lanes.events.partition_point(|it| it.time <= time), forgets);
+    let back = arrivals(moment.past, &INFO, node, &["subscribed"]).last().and_then(|it| it.asked);
+    let is_missed = moment.storages[node.index()].node.is_some()
+        && told.args[1] == Topic::NewOrder.into()
+        && processed.iter().all(|it| it.2.args[0] != told.args[0]);
+    if let Some(from) = back.filter(|it| *it > time && is_missed) {
+        let cell = Cell::new(event_phrase("has-missed", told.args[0]), Tint::Warning, true);
+        lanes.bars.push(bar(node, from, None, cell));
+        lanes.filled_width = MISSED_WIDTH;
+    }
 }
 
 /// A bar for each event until the last of the shown subscribers has acknowledged it.
@@ -89,7 +151,7 @@ fn retained(moment: &Moment<'_>) -> Vec<Bar> {
     if !moment.storages[BROKER.index()].disk.broker.retained.is_empty() {
         for (time, _, told) in latest(moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL])) {
             if told.args[1] == Topic::Price.into() {
-                let cell = Cell::new(event_phrase("retains", told.args[0]), Tint::Hue(1), true);
+                let cell = Cell::new(Phrase::new("retains"), PRICE, true);
                 switch(&mut bars, BROKER, time, Some(cell));
             }
         }
@@ -97,22 +159,12 @@ fn retained(moment: &Moment<'_>) -> Vec<Bar> {
     bars
 }
 
-/// The events of which the broker keeps nothing for newcomers.
-fn not_retained(moment: &Moment<'_>) -> Vec<LaneEvent> {
-    let passed = latest(moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL]));
-    let event = |&(time, _, told): &PastNote| {
-        let words = event_phrase("does-not-retain", told.args[0]);
-        LaneEvent::new(BROKER, time, Some(words), Tint::Warning)
-    };
-    passed.iter().filter(|it| it.2.args[1] != Topic::Price.into()).map(event).collect()
-}
-
 /// The number by which a subscriber would recognise its last event.
 fn known(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
     let forgets = moment.config.sabotage.forget_numbers;
     let changes = notes.iter().filter(|it| it.2.kind != note::RECOGNISES).map(|it| {
         let words = event_phrase(if forgets { "knows-in-memory" } else { "knows" }, it.2.args[0]);
-        (it.0, it.1, Some(Cell::new(words, Tint::Good, !forgets)))
+        (it.0, it.1, Some(Cell::new(words, Tint::Hue(2), !forgets)))
     });
     if forgets {
         return state_bars(changes, moment.past);
@@ -122,22 +174,25 @@ fn known(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
     bars
 }
 
-/// A schedule: when each event was published, and how long each subscriber worked on it.
+/// An event in a colour of its own.
+pub(super) fn numbered(event: Value, filled: bool) -> Cell {
+    let hue = if let Value::Number(number) = event { number } else { 1 };
+    Cell::new(Phrase::of(event), Tint::Hue(hue), filled)
+}
+
+/// A schedule: when the broker got each event, and how long each subscriber worked on it.
 fn work(moment: &Moment<'_>, subscribers: &[NodeId], notes: &[PastNote]) -> Lanes {
-    let mut lanes = timeline([&[PUBLISHER], subscribers].concat(), &[]);
+    let mut lanes = timeline([&[BROKER], subscribers].concat(), &[]);
     lanes.messages = LaneMessages::None;
     lanes.title = Some(Phrase::new("schedule"));
-    let cell = |event: Value, filled| {
-        let hue = if let Value::Number(number) = event { number } else { 1 };
-        Cell::new(Phrase::of(event), Tint::Hue(hue), filled)
-    };
-    for (time, node, told) in latest(moment.past.notes(&[note::PUBLISHES])) {
-        let Cell { text, tint, .. } = cell(told.args[0], true);
+    lanes.has_wide_cards = true;
+    for (time, node, told) in latest(moment.past.notes(&[note::PASSES_ON, note::PASSES_TO_ALL])) {
+        let Cell { text, tint, .. } = numbered(told.args[0], true);
         lanes.events.push(LaneEvent::new(node, time, Some(text), tint));
     }
     for &(time, node, told) in notes.iter().filter(|it| PROCESSING.contains(&it.2.kind)) {
         let from = Time(time.0.saturating_sub(moment.config.work_of(node).0));
-        lanes.bars.push(bar(node, from, Some(time), cell(told.args[0], true)));
+        lanes.bars.push(bar(node, from, Some(time), numbered(told.args[0], true)));
     }
     for &node in subscribers {
         let Some(Node::Subscriber(it)) = &moment.storages[node.index()].node else { continue };
@@ -146,7 +201,7 @@ fn work(moment: &Moment<'_>, subscribers: &[NodeId], notes: &[PastNote]) -> Lane
         let earliest = Time(moment.now.0.saturating_sub(moment.config.work_of(node).0)).max(done);
         let deliveries = arrivals(moment.past, &INFO, node, &["deliver"]);
         let from = deliveries.iter().find(|it| it.time >= earliest).map_or(earliest, |it| it.time);
-        lanes.bars.push(bar(node, from, None, cell(event.number.into(), false)));
+        lanes.bars.push(bar(node, from, None, numbered(event.number.into(), false)));
     }
     lanes
 }

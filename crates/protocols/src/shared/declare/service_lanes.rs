@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Arrival, Band, Bar, Cell, LaneMessages, Lanes, Past, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, ProtocolInfo, Time, Value};
+use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 
 /// The stage on which a timeline of up to five lanes has space.
 pub(crate) const TIMELINE_STAGE: [u16; 2] = [750, 450];
@@ -16,6 +16,21 @@ pub(crate) fn timeline(nodes: Vec<NodeId>, messages: &'static [&'static str]) ->
     lanes.messages = LaneMessages::Only(messages);
     lanes.sets_others_aside = true;
     lanes
+}
+
+/// Gives lanes a true axis from shortly before a time, of a length within these bounds. Bars that
+/// have ended and are too short for their words on it lose them.
+pub(crate) fn to_scale(lanes: &mut Lanes, (from, now): (Time, Time), [least, most]: [Span; 2]) {
+    /// So many bars with words have space side by side.
+    const WORDS_MAX: u64 = 9;
+    let since = now.since(from).0;
+    let window = (since + since / 8).min(most.0).max(least.0);
+    lanes.window = Some(Span(window));
+    for bar in &mut lanes.bars {
+        if bar.until.is_some_and(|until| until.since(bar.from).0 < window / WORDS_MAX) {
+            bar.cell.text = Phrase::default();
+        }
+    }
 }
 
 /// A bar that may have ended.

@@ -1,10 +1,11 @@
 //! The circuit breaker over time: its state is a bar on the lane of the order service, and the
 //! calls for a charge leave that lane or stop at it.
 
-use crate::shared::declare::service_lanes::{arrivals, timeline};
-use crate::shop::Shop;
+use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_lanes::{self, arrivals, timeline};
 use crate::shop::config::{GATEWAY, ORDERS, PAYMENT};
 use crate::shop::protocol_info::{INFO, note};
+use crate::shop::{Message, Shop, Step};
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -17,7 +18,6 @@ use faultline_kernel::{Span, Time};
 const WINDOW_PAUSES: u64 = 2;
 /// How many of the latest things of each kind are looked at.
 const LATEST_MAX: usize = 48;
-const CHARGE: Tint = Tint::Hue(2);
 
 fn latest<T>(mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(LATEST_MAX))
@@ -26,15 +26,13 @@ fn latest<T>(mut all: Vec<T>) -> Vec<T> {
 pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
     let mut lanes = timeline(vec![GATEWAY, ORDERS, PAYMENT], &["charge"]);
     lanes.title = Some(Phrase::new("calls"));
-    let charges = arrivals(moment.past, &INFO, PAYMENT, &["charge"]);
-    lanes.arrows =
-        charges.iter().map(|it| LaneArrow::received(PAYMENT, it.time, None, CHARGE)).collect();
+    add_calls(&mut lanes, moment);
     let pause = moment.config.breaker_pause;
-    lanes.window = Some(Span(WINDOW_PAUSES * pause.0));
-    lanes.bars = moment.config.breaker.map(|_| states(moment)).unwrap_or_default();
+    lanes.window = Some(Span((WINDOW_PAUSES * pause.0).min(moment.now.0).max(pause.0 / 2)));
+    lanes.bars.extend(moment.config.breaker.map(|_| states(moment)).unwrap_or_default());
     // The calls that stop at an open breaker leave its bar no space for words.
-    for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.tint == Tint::Warning) {
-        let mut band = Band::new(bar.from, Phrase::new("breaker-is-open"), Tint::Warning);
+    for bar in lanes.bars.iter_mut().filter(|it| it.cell.text.id == Some("breaker-is-open")) {
+        let mut band = Band::new(bar.from, Phrase::new("blocks"), Tint::Warning);
         band.until = bar.until;
         lanes.bands.push(band);
         bar.cell = Cell::new(Phrase::default(), Tint::Warning, false);
@@ -43,18 +41,56 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
     for (time, node, told) in latest(moment.past.notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE])) {
         let is_open = |it: &Band| it.from < time && it.until.is_none_or(|until| time < until);
         let event = match told.kind {
-            note::FAILS_AT_ONCE => Some(("is-blocked", CHARGE)),
+            note::FAILS_AT_ONCE => Some(("is-blocked", Tint::Plain)),
             // An open breaker does not care about further timeouts.
-            _ => (!lanes.bands.iter().any(is_open)).then_some(("times-out", Tint::Warning)),
+            _ => (!lanes.bands.iter().any(is_open)).then_some(("timeouts", Tint::Warning)),
         };
         let Some((id, tint)) = event else { continue };
         // Of like dots in a row, the last one has the words.
+        let count = lanes.events.iter().rev().take_while(|it| it.tint == tint).count();
         if let Some(last) = lanes.events.last_mut().filter(|it| it.tint == tint) {
             last.words = None;
         }
-        lanes.events.push(LaneEvent::new(node, time, Some(Phrase::new(id)), tint));
+        lanes.events.push(LaneEvent::new(node, time, Some(counted(id, count + 1)), tint));
     }
     lanes
+}
+
+/// Calls that took long are warnings, and meanwhile Payment has a bar. A trial has words.
+fn add_calls(lanes: &mut Lanes, moment: &Illustrated<'_, Shop>) {
+    let trials = latest(moment.past.notes(&[note::TRIES_AGAIN]));
+    let (mut before, mut was_slow) = (Time::ZERO, false);
+    for call in arrivals(moment.past, &INFO, PAYMENT, &["charge"]) {
+        let began = call.asked.filter(|it| 2 * call.time.since(*it).0 > moment.config.timeout.0);
+        let is_trial = trials.iter().any(|it| before < it.0 && it.0 <= call.time);
+        let tint = if began.is_some() { Tint::Warning } else { Tint::Good };
+        let words = (is_trial && began.is_none()).then(|| Phrase::new("trial"));
+        lanes.arrows.push(LaneArrow::received(PAYMENT, call.time, words, tint));
+        match (began, lanes.bars.last_mut()) {
+            (Some(_), Some(slow)) if was_slow => slow.until = Some(call.time),
+            (Some(from), last) => {
+                let from = last.and_then(|it| it.until).map_or(from, |end| end.max(from));
+                let cell = Cell::new(Phrase::new("is-slow"), Tint::Warning, true);
+                lanes.bars.push(service_lanes::bar(PAYMENT, from, Some(call.time), cell));
+            }
+            (None, _) => {}
+        }
+        (before, was_slow) = (call.time, began.is_some());
+    }
+    // The calls that are on their way look like the last one that has arrived.
+    let tint = if was_slow { Tint::Warning } else { Tint::Good };
+    let since = arrivals(moment.past, &INFO, PAYMENT, &["charge"]).last().and_then(|it| it.asked);
+    for reply in arrivals(moment.past, &INFO, ORDERS, &["yes"]).iter().filter(|it| it.asked > since)
+    {
+        lanes.arrows.push(LaneArrow::sent(ORDERS, reply.time, None, tint).with_peer(PAYMENT));
+    }
+    let is_charge = |message: &Message| matches!(message, Message::Call(Step::Charge, _));
+    let lasts = was_slow && trials.iter().all(|it| it.0 < before);
+    if let Some(slow) =
+        lanes.bars.last_mut().filter(|_| lasts && moment.in_flight.iter().any(|it| is_charge(it.2)))
+    {
+        slow.until = None;
+    }
 }
 
 fn states(moment: &Illustrated<'_, Shop>) -> Vec<Bar> {
@@ -72,6 +108,7 @@ fn states(moment: &Illustrated<'_, Shop>) -> Vec<Bar> {
         let half_open = from + moment.config.breaker_pause;
         let mut state = match opens {
             true => bar(from, "breaker-is-open", Tint::Warning),
+            false if from > Time::ZERO => bar(from, "closed-again", Tint::Good),
             false => bar(from, "breaker-is-closed", Tint::Good),
         };
         if opens && half_open < until.unwrap_or(moment.now) {

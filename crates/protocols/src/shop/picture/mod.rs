@@ -16,12 +16,16 @@ use crate::shared::declare::service_cards::{cells, counted, dots};
 use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::Time;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Row,
     Sign, Structure, Tint, Trace,
 };
+use faultline_kernel::{Span, Time};
 
+/// The colour of a step that takes another one back.
+const UNDOING: Tint = Tint::Hue(2);
+/// Payment is slow if an order has waited so long for it.
+const SLOW_MIN: Span = Span::millis(100);
 /// The notes about the steps of an order, each with its word and its colour.
 const STEPS: [(u8, &str, Tint); 8] = [
     (note::RESERVES, "reserved", Tint::Hue(1)),
@@ -29,9 +33,9 @@ const STEPS: [(u8, &str, Tint); 8] = [
     (note::CHARGES, "charged", Tint::Hue(1)),
     (note::DECLINES, "declined", Tint::Warning),
     (note::COMPLETES, "complete", Tint::Good),
-    (note::CANCELS, "cancelled", Tint::Hue(2)),
-    (note::RETURNS_MONEY, "refunded", Tint::Hue(2)),
-    (note::WILL_NOT_CHARGE, "not-charged", Tint::Hue(2)),
+    (note::CANCELS, "cancelled", UNDOING),
+    (note::RETURNS_MONEY, "refunded", UNDOING),
+    (note::WILL_NOT_CHARGE, "not-charged", UNDOING),
 ];
 
 type Moment<'a> = Illustrated<'a, Shop>;
@@ -58,10 +62,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             _ => service_card(Sign::new("BookOpen"), "catalogue", "shows-goods"),
         };
         let has_rows = match moment.focus {
-            "saga" => member.id == ORDERS,
-            "waiting" => member.id == GATEWAY,
-            "workers" => false,
-            "breaker" => member.id != PAYMENT,
+            "waiting" | "breaker" => member.id == GATEWAY,
+            "saga" | "workers" => false,
+            "services" => matches!(member.id, DATABASE | PAYMENT),
             _ => true,
         };
         card.rows.retain(|_| has_rows);
@@ -81,6 +84,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let links = calls.into_iter().map(|(from, to)| Trace::line(from, to));
     picture.traces = Some(links.chain([payment_link]).collect());
     picture.stage_needed = Some(TIMELINE_STAGE);
+    mark_outage(&mut picture, moment);
     add_figure(&mut picture, moment, &steps);
     picture
 }
@@ -90,7 +94,7 @@ fn add_figure(picture: &mut Illustration, moment: &Moment<'_>, steps: &[PastNote
         "saga" => (Figure::Lanes(saga_lanes::lanes(moment, steps)), FigurePlace::Alone),
         "breaker" => (Figure::Lanes(breaker_lanes::lanes(moment)), FigurePlace::Alone),
         "waiting" => (Figure::Chart(waiting::chart(moment)), FigurePlace::Below(40)),
-        "workers" => (Figure::Grid(waiting::workers(moment)), FigurePlace::Below(34)),
+        "workers" => (Figure::Grid(waiting::workers(moment)), FigurePlace::Below(40)),
         _ => return,
     };
     if place != FigurePlace::Alone {
@@ -100,18 +104,52 @@ fn add_figure(picture: &mut Illustration, moment: &Moment<'_>, steps: &[PastNote
     }
     match moment.focus {
         "waiting" => picture.stage_needed = Some([800, 480]),
-        "workers" => mark_waits(picture, moment),
+        "workers" => mark_waits(picture, moment, steps),
         _ => {}
     }
     (picture.figure, picture.figure_place) = (Some(figure), place);
     picture.has_quiet_clients = true;
 }
 
+/// The numbers of the orders that wait for Payment to charge a card.
+fn charging<'a>(moment: &Moment<'a>) -> impl Iterator<Item = u32> + use<'a> {
+    let memory = &moment.storages[ORDERS.index()].node;
+    let open = if let Some(Node::Orders(orders)) = memory { Some(&orders.open) } else { None };
+    open.into_iter().flatten().filter(|it| it.1.step == Step::Charge).map(|it| *it.0)
+}
+
+fn warn(card: &mut Card, status: Phrase) {
+    (card.status, card.tint, card.is_filled) = (Some(status), Some(Tint::Warning), true);
+}
+
+/// While the database is down, the services that have called it in vain.
+fn mark_outage(picture: &mut Illustration, moment: &Moment<'_>) {
+    let crash = moment.past.crashes().into_iter().rfind(|it| it.1 == DATABASE);
+    let Some((since, _)) = crash.filter(|_| moment.storages[DATABASE.index()].node.is_none())
+    else {
+        return;
+    };
+    let count = |kind| moment.past.notes(&[kind]).iter().filter(|it| it.0 > since).count();
+    let (failures, repeats) = (count(note::GIVES_UP), count(note::CALLS_AGAIN));
+    if failures > 0 && count(note::ASKS_CATALOGUE) > 0 {
+        warn(&mut picture.cards[CATALOGUE.index()], Phrase::new("needs-database"));
+    }
+    if repeats > 0 {
+        warn(&mut picture.cards[ORDERS.index()], counted("repeats", repeats));
+    }
+}
+
 /// The orders that wait for Payment also wait on the way there, and so hold the gateway's workers.
-fn mark_waits(picture: &mut Illustration, moment: &Moment<'_>) {
+fn mark_waits(picture: &mut Illustration, moment: &Moment<'_>, steps: &[PastNote]) {
     picture.has_much_traffic = true;
-    let Some(Node::Orders(orders)) = &moment.storages[ORDERS.index()].node else { return };
-    let charging = orders.open.values().filter(|it| it.step == Step::Charge).count();
+    let oldest = charging(moment).next();
+    let reserved = steps.iter().rfind(|it| {
+        oldest.is_some_and(|own| it.2.args[0] == own.into()) && it.2.kind == note::RESERVES
+    });
+    if reserved.is_some_and(|it| moment.now.since(it.0) >= SLOW_MIN) {
+        warn(&mut picture.cards[PAYMENT.index()], Phrase::new("is-slow"));
+    }
+    let charging = charging(moment).count();
     for trace in picture.traces.iter_mut().flatten().filter(|_| charging > 0) {
         if [(GATEWAY, ORDERS), (ORDERS, PAYMENT)].contains(&(trace.from, trace.to)) {
             let arrow = Trace::arrow(trace.from, trace.to, Tint::Hue(2));
@@ -149,7 +187,10 @@ fn worker_cells(config: &Config, gateway: &Gateway) -> Vec<Cell> {
 fn gateway_card(config: &Config, gateway: &Gateway) -> Card {
     let (busy, waiting) = (gateway.visits.len(), &gateway.waiting);
     let mut card = Card::new(Sign::new("DoorOpen"), Some(Phrase::new("gateway")));
-    card.status = Some(counted("workers", busy).with("workers", config.workers as u64));
+    card.status = Some(match busy {
+        ..=1 if config.workers > 1 => Phrase::new("is-door"),
+        _ => counted("workers", busy).with("workers", config.workers as u64),
+    });
     card.is_filled = busy >= config.workers;
     card.tint = card.is_filled.then_some(Tint::Warning);
     let workers = worker_cells(config, gateway).into_iter();
@@ -207,7 +248,7 @@ fn record_rows<T: Copy>(
 ) -> Vec<Row> {
     let row = |(number, record): (&u32, &T)| {
         let (id, tint) = look(*number, *record);
-        let label = Phrase::new("order").with("number", *number);
+        let label = Phrase::new("latest-order");
         Row::new(label, Content::Words(Phrase::new(id), tint)).on_disk()
     };
     Vec::from([records.last_key_value().map_or_else(|| Row::disk("no-order", Content::Blank), row)])

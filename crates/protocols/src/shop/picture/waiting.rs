@@ -55,26 +55,23 @@ pub(super) fn workers(moment: &Moment<'_>) -> Grid {
     let empty = Gateway::default();
     let memory = &moment.storages[GATEWAY.index()].node;
     let gateway = if let Some(Node::Gateway(it)) = memory { it } else { &empty };
-    let row = vec![(Phrase::of(GATEWAY), Some(GATEWAY))];
-    let mut grid = Grid::with_rows(Phrase::new("at-gateway"), row);
+    let rows = [Phrase::new("in-work"), Phrase::new("in-queue")];
+    let rows = rows.map(|name| (name, Some(GATEWAY)));
+    let mut grid = Grid::with_rows(Phrase::new("at-gateway"), rows.into());
     let served = worker_cells(moment.config, gateway);
     let waiting = gateway.waiting.iter().take(PLACES).map(|it| request_cell(it.1)).collect();
-    let parts =
-        [("in-work", served, moment.config.workers), ("in-queue", waiting, gateway.waiting.len())];
-    for (id, mut cells, count) in parts {
-        if count > PLACES {
-            cells.truncate(PLACES - 1);
-            cells.push(Cell::new(counted("more", count + 1 - PLACES), Tint::Plain, false));
-        }
-        if let Some(last) = grid.columns.last_mut() {
-            last.line_after = Some(Phrase::new("the-workers"));
-        }
-        let column = |cell| Column::new(Phrase::new(id), vec![Some(cell)]);
-        grid.columns.extend(cells.into_iter().map(column));
+    let mut parts = [(served, moment.config.workers), (waiting, gateway.waiting.len())];
+    for (cells, count) in parts.iter_mut().filter(|it| it.1 > PLACES) {
+        cells.truncate(PLACES - 1);
+        cells.push(Cell::new(counted("more", *count + 1 - PLACES), Tint::Plain, false));
     }
+    let column = |place| {
+        Column::new(Phrase::default(), parts.iter().map(|it| it.0.get(place).cloned()).collect())
+    };
+    grid.columns = (0..parts[0].0.len().max(parts[1].0.len())).map(column).collect();
     let look = |id, tint| Cell::new(Phrase::new(id), tint, true);
     grid.key = vec![look("needs-payment", Tint::Hue(2)), look("needs-no-payment", Tint::Hue(1))];
-    grid.slots = moment.config.workers.min(PLACES) + PLACES;
+    grid.slots = PLACES;
     grid
 }
 

@@ -1,6 +1,10 @@
 //! The picture: the tree of all blocks, with each miner at the block on which it builds. A chain
 //! has the colour of the last payment in it, and of two branches each has its own. A miner with a
-//! payment for its next block stands at that block, which is hollow until it is found.
+//! payment for its next block stands at that block, which is hollow until it is found. The focuses
+//! show the chain large, the payments with one coin, or the copy of each miner.
+
+mod coins;
+mod copies;
 
 use super::Blockchain;
 use super::block_tree::BlockTree;
@@ -20,6 +24,9 @@ const HEIGHTS_MAX: u32 = 24;
 const BLOCKS_MAX: usize = 96;
 /// How many payments of a block are listed.
 const PAYMENTS_MAX: usize = 2;
+/// So many miners stand in one row, and so many blocks have space for all their words.
+const ROW_MAX: usize = 5;
+const WORDY_BLOCKS_MAX: usize = 10;
 /// The colour of a branch that leaves the trunk.
 const RIVAL: Tint = Tint::Hue(2);
 
@@ -68,17 +75,46 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
             card.is_filled = true;
             move_to_next_block(&mut tree, miner, &payment);
         }
+        if moment.focus == "coins" {
+            (card.rows, card.is_filled) = (coins::rows(node), false);
+            card.status = Some(Phrase::new("has-heard"));
+            node.into_iter().for_each(|node| coins::add_dropped(&mut tree, miner, node));
+        }
         picture.cards.push(card);
     }
+    if moment.focus == "chain" {
+        shorten(&mut tree);
+    }
     // A zigzag leaves space for messages in a flat area.
-    let places = (0..=u8::MAX).take(miners.len()).map(|column| [column, column % 2]);
+    let (rows, share) = match moment.focus {
+        "chain" | "copies" if miners.len() <= ROW_MAX => (1, 76),
+        "coins" if miners.len() <= ROW_MAX => (1, 62),
+        _ => (2, 62),
+    };
+    let places = (0..=u8::MAX).take(miners.len()).map(|column| [column, column % rows]);
     picture.structure = Structure::Places(places.collect());
     picture.traces = Some(Vec::new());
-    picture.figure = Some(Figure::Tree(tree));
-    picture.figure_place = FigurePlace::Below(62);
+    picture.figure = Some(match moment.focus {
+        "copies" => Figure::Grid(copies::grid(moment, &miners)),
+        _ => Figure::Tree(tree),
+    });
+    picture.figure_place = FigurePlace::Below(share);
     (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
     picture.stage_needed = Some([780, 460]);
     picture
+}
+
+/// In a long chain, blocks with nothing to tell are bare numbers, so that they can be counted.
+fn shorten(tree: &mut Tree) {
+    if tree.branches.len() <= WORDY_BLOCKS_MAX {
+        return;
+    }
+    tree.key.clear();
+    for branch in tree.branches.iter_mut().filter(|it| it.lines.is_empty() && it.remark.is_none()) {
+        if branch.cell.text.id == Some("block") {
+            (branch.cell.text.id, branch.cell.above) = (Some("height"), None);
+        }
+    }
 }
 
 /// A miner has the colour of the block on which it builds.
@@ -184,8 +220,15 @@ fn tree(miners: &[Miner<'_>], confirmations: u32) -> Tree {
     tree
 }
 
+/// Whether the payments that are listed for a block have the same coin.
+fn spends_twice(block: &Block) -> bool {
+    let mut coins = block.payments.iter().map(|it| it.coin);
+    coins.next().is_some_and(|first| coins.next() == Some(first))
+}
+
 fn lineage(block: &Block, parent: Lineage, place: usize) -> Lineage {
     let (tint, paid_at) = match block.payments.first() {
+        Some(_) if spends_twice(block) => (parent.tint, None),
         Some(payment) => (tint(payment), payment.to_shop.then_some(block.id.height)),
         None if !parent.has_child => (parent.tint, parent.paid_at),
         None => (if parent.tint == RIVAL { trunk() } else { RIVAL }, parent.paid_at),
@@ -210,6 +253,10 @@ fn branch(miners: &[Miner<'_>], block: &Block, tint: Tint, begins: bool) -> Bran
         branch.lines.push(Phrase::new("more").with("count", more as u64));
     }
     branch.remark = match top {
+        Some(_) if spends_twice(block) => Some(Phrase::new("spent-twice")),
+        None if !is_secret && block.payments.iter().any(|it| it.to_shop) => {
+            Some(Phrase::new("undone"))
+        }
         Some(top) if !block.payments.is_empty() => {
             Some(Phrase::new("confirmations").with("count", top + 1 - height))
         }
