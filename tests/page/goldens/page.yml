@@ -34,18 +34,17 @@
     - combobox "Picture":
       - option "Servers and logs" [selected]
       - option "What clients see"
+      - option "The logs, compared"
       - option "The copies"
-      - option "The latest write over time"
-      - option "Terms over time"
+      - option "Writes over time"
       - option "The logs, without terms"
       - option "A new server catches up"
       - option "How long requests take"
       - option "The end of a lease"
       - option "The logs, large"
       - option "The lists of voters"
-      - option "Commits over time"
       - option "One service"
-      - option "Snapshots over time"
+      - option "The parts of a snapshot"
       - option "Leaders and leases over time"
       - option "Who voted for whom"
   - list "What the diagram says":
@@ -69,15 +68,15 @@
       - row "n3":
         - rowheader "n3"
         - cell
-      - row "n4 term 1, empty, not known to be committed":
+      - row "n4 term 1, start, not known to be committed":
         - rowheader "n4"
-        - cell "term 1, empty, not known to be committed"
+        - cell "term 1, start, not known to be committed"
       - row "n5":
         - rowheader "n5"
         - cell
-      - row "copies too few, 1 of 5":
+      - row "copies":
         - rowheader "copies"
-        - cell "too few, 1 of 5"
+        - cell
   - group "Tools":
     - button "Cut"
     - button "Crash"

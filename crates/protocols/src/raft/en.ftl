@@ -39,7 +39,10 @@ raft-message-append-entries = AppendEntries
     .meaning = The leader sends entries for the follower’s log.
     .short = { $entries ->
         [one] { $entry ->
-            [none] Append empty entry
+            [none] { $prev-log-index ->
+                [0] Append first entry
+               *[other] Append after { $prev-log-index } (term { $prev-log-term })
+            }
            *[other] Append { $entry }
         }
        *[other] Append { $entries } entries
@@ -73,8 +76,8 @@ raft-message-install-snapshot = InstallSnapshot
     .meaning = The leader sends a snapshot of the data in place of entries that it has deleted.
     .short = { $offset ->
         [none] Snapshot up to { $snapshot-index }
-        [0] first part
-       *[other] next part
+       [0] Part with the header
+       *[other] Part with { $record }
     }
 raft-message-timeout-now = TimeoutNow
     .meaning = The leader tells the follower to start an election at once and take over.
@@ -368,7 +371,7 @@ raft-knob-read_mode = how reads are answered (0: through the log, 1: by read ind
        *[other] Reads by lease
     }
 raft-knob-clock_bound_percent = how much faster than another a clock may run without harm to leases, in percent
-    .premise = Clocks may differ by { $value } %
+    .premise = Assumed: clocks differ by at most { $value } %
 raft-knob-count_removed = leaders outside the configuration count their own copy
     .premise = { $value ->
         [0] A removed leader does not count its own copy
@@ -425,14 +428,13 @@ raft-picture-focus-joining = A new server catches up
 raft-picture-focus-clients = What clients see
 raft-picture-focus-latency = How long requests take
 raft-picture-focus-terms = Leaders and leases over time
-raft-picture-focus-snapshots = Snapshots over time
+raft-picture-focus-snapshots = The parts of a snapshot
 raft-picture-focus-leases = The end of a lease
-raft-picture-focus-elections = Terms over time
-raft-picture-focus-disks = The latest write over time
+raft-picture-focus-compared = The logs, compared
+raft-picture-focus-disks = Writes over time
 raft-picture-focus-service = One service
 raft-picture-focus-copies = The copies
 raft-picture-focus-entries = The logs, without terms
-raft-picture-focus-progress = Commits over time
 
 raft-picture-term = term { $it }
 raft-picture-votes = votes
@@ -442,19 +444,11 @@ raft-picture-voters = voters
 raft-picture-own-list = its list
 raft-picture-both-lists = old + new
 raft-picture-last-entry = last entry
-raft-picture-log-end = log ends at
-raft-picture-value = value
 raft-picture-stored = stored
-raft-picture-added = added, but behind
-raft-picture-its-client = its client
-raft-picture-unanswered = waiting
-raft-picture-refused = refused
-raft-picture-got = got { $it }
-raft-picture-done = done
+raft-picture-added = just added
 raft-picture-in-touch = replies
-raft-picture-lease = lease
-raft-picture-no-lease = none
-raft-picture-parts = snapshot parts: { $it }
+raft-picture-lease = lease left
+raft-picture-parts = The snapshot, in parts
 raft-picture-hands-over = hands over to { $it }
 raft-picture-catches-up = lets { $it } catch up
 raft-picture-index = index { $it }
@@ -467,19 +461,22 @@ raft-picture-is-committed = committed
 raft-picture-not-committed = not known to be committed
 raft-picture-unsaved = not on disk
 raft-picture-values = values
-raft-picture-in-snapshot = snapshot
+raft-picture-in-snapshot = snapshot up to { $it }
 raft-picture-deleted = deleted
-raft-picture-replaced = replaced by
 raft-picture-no-op = empty
+raft-picture-start = start
+raft-picture-confirmed = confirmed
+raft-picture-on-disk = on disk
+raft-picture-write-on-disk = { $it } on disk
 raft-picture-reads = read { $it }
+raft-picture-old-term = { $it }: old term
 raft-picture-list = { $kind } { $it }
 raft-picture-learner = learner
-raft-picture-round = end of round { $it }
-raft-picture-numbered = session { $it }, no. { $number }
-raft-picture-on-its-way = sent
-raft-picture-held-back = waits
-raft-picture-skipped = skipped
-raft-picture-applied-again = applied again
+raft-picture-round = round { $it }
+raft-picture-numbered = no. { $it }
+raft-picture-held-back = waiting
+raft-picture-skipped = no. { $it }: skipped
+raft-picture-applied-again = no. { $it }: applied again
 raft-picture-copies = copies
 raft-picture-share = { $it } of { $whole }
 raft-picture-majority = majority
@@ -492,7 +489,7 @@ raft-picture-new-list = new list
 raft-picture-ballots = Elections: { $it } of { $whole } votes win
 raft-picture-candidacy = { $it }, term { $term }
 raft-picture-pre-vote = { $it } only asks
-raft-picture-ran-out = { $it } waited
+raft-picture-ran-out = after { $it }
 raft-picture-own-vote = own vote
 raft-picture-for = for { $it }
 raft-picture-no = no:
@@ -503,9 +500,7 @@ raft-picture-elected = elected
 
 raft-picture-learners = learner: no vote
 raft-picture-list-of = list of { $it }
-raft-picture-following = with { $it }: { $count } of its { $whole } voters
 raft-picture-majority-of-list = { $list }: it takes { $it } of { $whole }
-raft-picture-votes-in-list = { $list }: { $it } of { $whole } have voted
 
 raft-picture-leads = leader, term { $it }
 raft-picture-stands = candidate
@@ -513,26 +508,47 @@ raft-picture-asks = asks first
 raft-picture-no-leader = no leader for { $it }
 raft-picture-no-commit = no commit for { $it }
 raft-picture-steps-down = steps down
-raft-picture-hears-leader = hears the leader
-raft-picture-says-no = no
-raft-picture-waits = must wait
+raft-picture-says-no = says no
+raft-picture-waits = timer: must wait
 raft-picture-ignores = ignores { $it }
 raft-picture-has-lease = leader with a lease
 raft-picture-heartbeat = heartbeat
 raft-picture-lease-over = lease over
 raft-picture-promise = elects no other
-raft-picture-takes-snapshot = snapshot up to { $it }
-raft-picture-discards = deletes its parts
 raft-picture-part = part { $it }
-raft-picture-installs = installs
-raft-picture-follows = follows { $it }
-raft-picture-commits = commits
+raft-picture-commits = commits { $it }
 raft-picture-two-leaders = two leaders
-raft-picture-unwon = term { $it }: no leader
-raft-picture-has-write = has { $it }
-raft-picture-is-writing = still writing { $it } to its disk
+raft-picture-has = has { $it }
+raft-picture-is-writing = still writing { $it }
 raft-picture-its-copy = its copy
 raft-picture-service = Inside: { $it } computers
 raft-picture-outside = From outside: one service
-raft-picture-progress = Committed entries
 raft-picture-resigned = has stepped down
+
+raft-picture-as-on = as on { $it }
+raft-picture-differs = not as on { $it }
+raft-picture-is-whole = whole, and in use
+raft-picture-not-whole = not usable yet
+raft-picture-entries = entries
+raft-picture-session = session { $it }: has no. { $number }
+raft-picture-removed = removed, unaware
+raft-picture-resigns-in = steps down in
+raft-picture-promised = promise left
+raft-picture-is-over = none
+raft-picture-backs = with { $it }
+raft-picture-no-voter = not a voter
+raft-picture-hears = hears { $it } of { $whole }
+raft-picture-silent = { $it } is silent
+raft-picture-number = { $it }
+raft-picture-header = header
+raft-picture-new-only = new
+raft-picture-is-down = { $it } is down
+raft-picture-millis = { $count } ms
+raft-picture-rounds = Rounds of catching up
+raft-picture-limit = a round must take less than { $it }
+raft-picture-entry = the entry
+raft-picture-never-saved = never saved
+raft-picture-yes = Yes
+raft-picture-silence = no heartbeat for { $it }
+raft-picture-overdue = the lease should be over
+raft-picture-cut-short = ends too soon

@@ -46,7 +46,7 @@ fn a_heartbeat_of_an_old_term_renews_no_promise() {
     // n3 begins a later term alone, and then hears n1 again.
     let keys = json!({
         "focus": "terms",
-        "config": { "servers": 3, "check_quorum": 1 },
+        "config": { "servers": 3, "read_mode": 2 },
         "inputs": [
             elect_n1(),
             { "at_us": 100_000, "do": "cut", "groups": [["n1", "n2"], ["n3"]] },
@@ -56,8 +56,9 @@ fn a_heartbeat_of_an_old_term_renews_no_promise() {
     });
     let Some(picture) = changed("raft", "first-leader", &keys, 718_000) else { return };
     let of_n3 = texts(&picture, |it| it == Subject::InFigure(NodeId(2)));
-    let heard = words::plain("raft-picture-hears-leader");
-    assert_eq!(of_n3.iter().filter(|it| **it == heard).count(), 1, "only before the partition");
+    let heard = words::plain("raft-picture-promise");
+    assert!(texts(&picture, |it| it == Subject::InFigure(NodeId(1))).contains(&heard.as_str()));
+    assert_eq!(of_n3.iter().filter(|it| **it == heard).count(), 0, "the last one ended long ago");
 }
 
 #[test]

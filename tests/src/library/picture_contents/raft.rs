@@ -31,9 +31,47 @@ fn bar(picture: &Picture, node: u32, words: &str) -> Rect {
 
 #[test]
 fn only_copies_on_disk_are_counted() {
+    let Some(picture) = picture_at("raft", "taken-back", 255_900) else { return };
+    assert!(
+        has(&in_figure(&picture), &["z=3 on disk", "1 of 3"]),
+        "n2 has deleted what it confirmed"
+    );
     let Some(picture) = picture_at("raft", "answered-too-soon", 160_700) else { return };
-    assert!(has(&in_row(&picture, 1), &["not on disk", "empty"]));
-    assert!(has(&in_figure(&picture), &["too few", "1 of 3"]));
+    assert!(in_row(&picture, 1).contains(&"still writing the entry"));
+    assert!(in_row(&picture, 0).contains(&"has the entry"));
+}
+
+#[test]
+fn a_leader_counts_confirmations_and_no_majority_for_an_old_term() {
+    let Some(picture) = picture_at("raft", "first-leader", 423_720) else { return };
+    assert!(has(&in_figure(&picture), &["confirmed", "3 of 5"]), "all five have it");
+    let Some(picture) = picture_at("raft", "figure-8-safe", 150_300) else { return };
+    assert!(has(&in_figure(&picture), &["x=2: old term", "3 of 5"]));
+}
+
+#[test]
+fn a_committed_entry_is_counted_among_the_voters_that_committed_it() {
+    let Some(picture) = picture_at("raft", "two-changes-at-once", 275_000) else { return };
+    assert!(has(&in_figure(&picture), &["confirmed", "2 of 3"]));
+}
+
+#[test]
+fn a_server_that_a_leader_cannot_reach_is_not_with_it() {
+    let Some(picture) = picture_at("raft", "two-changes-at-once", 176_000) else { return };
+    let is_with = |it| texts(&picture, |of| of == Subject::Node(NodeId(it))).contains(&"with n2");
+    assert_eq!([2, 3].map(is_with), [true, false]);
+}
+
+#[test]
+fn the_parts_of_another_leaders_snapshot_are_deleted() {
+    let Some(picture) = picture_at("raft", "snapshot-in-chunks", 604_000) else { return };
+    assert_eq!(in_row(&picture, 2), ["n3", "header", "deleted", "deleted", "deleted", "deleted"]);
+}
+
+#[test]
+fn rounds_of_catching_up_are_measured() {
+    let Some(picture) = picture_at("raft", "caught-up-first", 694_400) else { return };
+    assert!(["247 ms", "48 ms"].iter().all(|it| in_figure(&picture).contains(it)));
 }
 
 #[test]
@@ -49,35 +87,35 @@ fn the_commit_line_outlasts_the_leader_that_drew_it() {
 #[test]
 fn a_deleted_entry_leaves_a_trace() {
     let Some(picture) = picture_at("raft", "figure-8-lost", 342_600) else { return };
-    assert!(has(&in_row(&picture, 1), &["replaced by", "x=3"]));
+    assert!(has(&in_row(&picture, 1), &["x=2", "x=3"]));
     assert!(has(&in_row(&picture, 3), &["term 3", "x=3"]), "n4 had no entry there");
     let Some(picture) = picture_at("raft", "taken-back", 255_900) else { return };
-    assert!(has(&in_row(&picture, 1), &["x=1", "deleted"]));
+    assert!(has(&in_row(&picture, 1), &["x=1", "z=3"]));
 }
 
 #[test]
 fn entries_wait_behind_a_full_window() {
     let Some(picture) = picture_at("raft", "flow-control", 340_500) else { return };
-    let count = |words| in_row(&picture, 1).iter().filter(|it| **it == words).count();
-    assert_eq!([count("sent"), count("waits")], [2, 6]);
+    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["waiting", "6"]));
 }
 
 #[test]
 fn a_candidacy_says_how_long_its_timeout_was() {
     let Some(picture) = picture_at("raft", "split-vote", 370_000) else { return };
-    assert!(has(&in_figure(&picture), &["n1 waited", "207 ms"]), "{:?}", in_figure(&picture));
+    assert!(has(&in_row(&picture, 0), &["after 207 ms", "for n1"]));
 }
 
 #[test]
-fn a_card_says_what_its_client_was_told() {
-    let Some(picture) = picture_at("raft", "stale-leader", 847_300) else { return };
-    let card = |node| texts(&picture, |it| it == Subject::Node(NodeId(node)));
-    assert!(card(0).contains(&"waiting") && card(3).contains(&"got 2"));
+fn a_card_says_when_its_leader_will_step_down() {
+    let Some(picture) = picture_at("raft", "check-quorum", 395_000) else { return };
+    let card = texts(&picture, |it| it == Subject::Node(NodeId(0)));
+    assert!(has(&card, &["steps down in", "198 ms"]), "{card:?}");
 }
 
 #[test]
 fn a_repeated_write_is_marked_as_skipped_or_as_applied_again() {
-    for (story, mark) in [("duplicate-request", "skipped"), ("duplicate-applied", "applied again")]
+    for (story, mark) in
+        [("duplicate-request", "no. 1: skipped"), ("duplicate-applied", "no. 1: applied again")]
     {
         let Some(picture) = picture_at("raft", story, 430_000) else { return };
         assert!(has(&in_row(&picture, 1), &[mark, "x=1"]), "{story}");
@@ -96,7 +134,7 @@ fn a_forgotten_vote_leaves_the_card_and_is_given_twice() {
 #[test]
 fn a_joint_configuration_counts_votes_in_each_list() {
     let Some(picture) = picture_at("raft", "joint-election", 419_200) else { return };
-    let names = ["old list: 1 of 3 have voted", "new list: 2 of 3 have voted"];
+    let names = ["too few", "1 of 3", "majority", "2 of 3"];
     assert!(has(&in_figure(&picture), &names), "{:?}", in_figure(&picture));
 }
 
@@ -113,10 +151,10 @@ fn the_time_between_two_leaders_is_measured() {
 }
 
 #[test]
-fn each_term_has_a_band_that_says_if_nobody_won_it() {
-    let Some(picture) = picture_at("raft", "removed-disrupts", 480_000) else { return };
-    let names = in_figure(&picture);
-    assert!(["term 1", "term 2: no leader", "term 3"].iter().all(|it| names.contains(it)));
+fn only_a_removed_server_has_its_silence_measured() {
+    let Some(picture) = picture_at("raft", "removed-disrupts", 270_000) else { return };
+    let is_silent = |node| in_row(&picture, node).contains(&"no heartbeat for 156 ms");
+    assert_eq!([2, 3].map(is_silent), [false, true]);
 }
 
 #[test]
@@ -138,21 +176,21 @@ fn the_copies_of_two_sides_differ() {
 #[test]
 fn followers_have_a_write_that_their_leader_is_still_saving() {
     let Some(picture) = picture_at("raft", "slow-disk-in-parallel", 336_000) else { return };
-    assert!(in_row(&picture, 0).contains(&"still writing x=1 to its disk"));
+    assert!(in_row(&picture, 0).contains(&"still writing x=1"));
     assert!(in_row(&picture, 1).contains(&"has x=1"));
 }
 
 #[test]
-fn the_curve_of_commits_measures_its_stop() {
+fn a_stop_of_the_commits_is_measured() {
     let Some(picture) = picture_at("raft", "all-at-once", 2_529_200) else { return };
     assert!(in_figure(&picture).contains(&"no commit for 1.3 s"));
 }
 
 #[test]
-fn each_side_of_a_partition_follows_its_own_leader() {
+fn each_side_of_a_partition_has_its_own_leader() {
     let Some(picture) = picture_at("raft", "stale-leader-answers", 820_000) else { return };
-    let follows = |node| in_row(&picture, node).contains(&"follows n4");
-    assert_eq!([1, 2, 4].map(follows), [false, true, true]);
+    assert!(in_row(&picture, 0).contains(&"leader, term 1"));
+    assert!(in_row(&picture, 3).contains(&"leader, term 2"));
 }
 
 #[test]
@@ -184,6 +222,11 @@ fn a_lease_ends_before_the_promises_unless_a_clock_is_wrong() {
     for (story, time_us) in stories {
         let Some(picture) = picture_at("raft", story, time_us) else { return };
         let ends = [(0, "leader with a lease"), (1, "elects no other")];
+        let ends = if story == "lease-slow-clock" {
+            [(0, "the lease should be over"), ends[1]]
+        } else {
+            ends
+        };
         let [lease, promise] = ends.map(|(node, words)| bar(&picture, node, words).right);
         assert_eq!(lease < promise, story == "lease-read", "{story}");
     }

@@ -3,6 +3,7 @@
 
 mod ballots;
 mod cards;
+mod changes;
 mod disks;
 mod history;
 mod leases;
@@ -10,152 +11,112 @@ mod logs;
 mod plain;
 mod voters;
 
-use super::{Config, Raft};
+use super::{Config, Node, Raft, note};
+use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
+use faultline_kernel::illustration::FigurePlace::{Alone, Below, Beside, Right};
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Structure,
+    Figure, FigurePlace, Illustrated, Illustration, Lanes, PastNote, Phrase, Region, Structure,
+    Tint,
 };
 use faultline_kernel::{NodeId, Span, Value};
 
 type Moment<'a> = Illustrated<'a, Raft>;
+type Stage = (FigurePlace, [u16; 2]);
 
 /// For a figure of more servers than these, no stage has space.
 const SERVERS_MAX: usize = 40;
-/// How many notes a figure is made of: the latest.
-const NOTES_MAX: usize = 200;
-
-/// What a picture is about.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Focus {
-    Usual,
-    Votes,
-    Logs,
-    Members,
-    Joining,
-    Clients,
-    Latency,
-    Terms,
-    Snapshots,
-    Leases,
-    Elections,
-    Disks,
-    Service,
-    Copies,
-    Entries,
-    Progress,
-}
-
-impl Focus {
-    /// Whether it leaves out the terms.
-    fn is_plain(self) -> bool {
-        matches!(self, Self::Service | Self::Copies | Self::Entries | Self::Progress)
-    }
-}
 
 /// Without `HAS_FOCUS` it is the usual picture, and the compiler leaves out the others.
 pub(super) fn illustrate<const HAS_FOCUS: bool>(moment: &Moment<'_>) -> Illustration {
-    let count = moment.members.len();
-    let focus = match moment.focus {
-        _ if !HAS_FOCUS || count > SERVERS_MAX => Focus::Usual,
-        "votes" => Focus::Votes,
-        "logs" => Focus::Logs,
-        "members" => Focus::Members,
-        "joining" => Focus::Joining,
-        "clients" => Focus::Clients,
-        "latency" => Focus::Latency,
-        "terms" => Focus::Terms,
-        "snapshots" => Focus::Snapshots,
-        "leases" => Focus::Leases,
-        "elections" => Focus::Elections,
-        "disks" => Focus::Disks,
-        "service" => Focus::Service,
-        "copies" => Focus::Copies,
-        "entries" => Focus::Entries,
-        "progress" => Focus::Progress,
-        _ => Focus::Usual,
-    };
-    let mut picture = Illustration::default();
-    for member in moment.members {
-        picture.cards.push(cards::card::<HAS_FOCUS>(moment, focus, member.id));
+    let (mut picture, count) = (Illustration::default(), moment.members.len());
+    picture.cards = moment.members.iter().map(|member| cards::card(moment, member.id)).collect();
+    picture.hue_field = Some("term");
+    let mut stage = if count <= 3 { (Right(40), [780, 440]) } else { (Beside, [900, 520]) };
+    if count <= SERVERS_MAX && !(HAS_FOCUS && draw(moment, &mut picture, &mut stage).is_some()) {
+        picture.figure = Some(Figure::Grid(logs::usual(moment)));
     }
-    picture.hue_field = (!focus.is_plain()).then_some("term");
-    picture.has_much_traffic = focus != Focus::Usual;
-    picture.has_quiet_clients =
-        focus.is_plain() || matches!(focus, Focus::Snapshots | Focus::Elections);
-    // The links stay where it matters who can reach whom.
-    picture.traces = (!matches!(focus, Focus::Usual | Focus::Votes | Focus::Copies)).then(Vec::new);
-    picture.figure = (count <= SERVERS_MAX && focus != Focus::Copies).then(|| match focus {
-        Focus::Usual | Focus::Logs | Focus::Members | Focus::Joining => {
-            Figure::Grid(logs::grid(moment, focus))
-        }
-        Focus::Votes => Figure::Grid(ballots::grid(moment)),
-        Focus::Clients => Figure::Lanes(history::of_clients(2)),
-        Focus::Latency => Figure::Lanes(history::of_latency(moment)),
-        Focus::Terms => Figure::Lanes(history::of_terms(moment)),
-        Focus::Snapshots => Figure::Lanes(history::of_snapshots(moment)),
-        Focus::Leases => Figure::Lanes(history::of_leases(moment)),
-        Focus::Elections => Figure::Lanes(history::of_elections(moment)),
-        Focus::Disks => Figure::Lanes(disks::lanes(moment)),
-        Focus::Service | Focus::Copies => Figure::Lanes(plain::outside()),
-        Focus::Entries => Figure::Grid(plain::entries(moment)),
-        Focus::Progress => Figure::Chart(plain::progress(moment)),
-    });
-    let (place, needed) = stage(focus, count);
-    picture.figure_place = place;
-    picture.stage_needed = (count <= 5).then_some(needed);
-    if matches!(focus, Focus::Members | Focus::Joining) {
-        picture.regions = voters::regions(moment);
-    } else if focus == Focus::Service {
-        picture.regions.push(plain::service(moment));
-    }
-    let places = if HAS_FOCUS { places(moment, focus) } else { &[] };
-    if !places.is_empty() {
-        picture.structure = Structure::Places(places.to_vec());
-    }
+    (picture.figure_place, picture.stage_needed) = (stage.0, (count <= 5).then_some(stage.1));
     picture
 }
 
-/// Where the figure stands, and the stage that the picture needs.
-fn stage(focus: Focus, servers: usize) -> (FigurePlace, [u16; 2]) {
-    match (focus, servers) {
-        (Focus::Usual | Focus::Votes, ..=3) => (FigurePlace::Right(40), [780, 440]),
-        (Focus::Usual | Focus::Votes, _) => (FigurePlace::Beside, [900, 520]),
-        (Focus::Logs, ..=3) => (FigurePlace::Below(53), [780, 470]),
-        (Focus::Logs, 6..) => (FigurePlace::Right(56), [900, 520]),
-        (Focus::Logs, _) => (FigurePlace::Right(48), [880, 500]),
-        (Focus::Members, ..=3) => (FigurePlace::Right(36), [780, 440]),
-        (Focus::Members, _) => (FigurePlace::Right(38), [900, 520]),
-        (Focus::Joining, _) => (FigurePlace::Below(45), [880, 520]),
-        (Focus::Clients, _) => (FigurePlace::Below(24), [820, 500]),
-        (Focus::Latency, _) => (FigurePlace::Below(20), [820, 500]),
-        (Focus::Terms | Focus::Snapshots | Focus::Leases, _) => (FigurePlace::Alone, [820, 480]),
-        (Focus::Elections | Focus::Disks, _) => (FigurePlace::Alone, [780, 440]),
-        (Focus::Service, _) => (FigurePlace::Below(22), [740, 480]),
-        (Focus::Copies, _) => (FigurePlace::Beside, [700, 420]),
-        (Focus::Entries, ..=3) => (FigurePlace::Below(64), [760, 460]),
-        (Focus::Entries, _) => (FigurePlace::Right(58), [820, 480]),
-        (Focus::Progress, _) => (FigurePlace::Right(48), [860, 500]),
+/// Makes the picture of a focus, if there is one, with the place of its figure and its stage.
+fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> Option<()> {
+    let (focus, count) = (moment.focus, moment.members.len());
+    let of_logs = |percent| match count {
+        ..=3 => (Below(if focus == "logs" { 56 } else { 48 }), [760, 470]),
+        _ => (Right(percent), [860, 500]),
+    };
+    let (low, alone) = ((Below(25), [820, 500]), (Alone, [820, 480]));
+    let (figure, needed) = match focus {
+        "votes" => (Figure::Grid(ballots::grid(moment)), *stage),
+        "logs" => (Figure::Grid(changes::logs(moment, Some(u64::MAX), &|_, _, _| {})), of_logs(48)),
+        "compared" => (Figure::Grid(changes::compared(moment)), of_logs(62)),
+        "snapshots" => (Figure::Grid(changes::parts(moment)), of_logs(48)),
+        "entries" => (Figure::Grid(plain::entries(moment)), of_logs(58)),
+        "members" if count <= 3 => (Figure::Grid(voters::grid(moment)), (Right(38), [800, 450])),
+        "members" => (Figure::Grid(voters::grid(moment)), (Right(40), [880, 500])),
+        "joining" if moment.config.catch_up => (Figure::Bars(plain::rounds(moment)), low),
+        "joining" => (Figure::Grid(voters::grid(moment)), (Below(45), [880, 520])),
+        "latency" => (Figure::Lanes(history::of_clients(moment, 1)), low),
+        "clients" => (Figure::Lanes(history::of_clients(moment, 2)), low),
+        "service" => (Figure::Lanes(plain::outside(moment)), (Below(22), [740, 480])),
+        "copies" => (Figure::Lanes(Lanes::default()), (Beside, [700, 420])),
+        "terms" | "leases" => (Figure::Lanes(history::of_terms(moment)), alone),
+        "disks" => (Figure::Lanes(disks::lanes(moment)), alone),
+        _ => return None,
+    };
+    (picture.figure, *stage) = ((focus != "copies").then_some(figure), needed);
+    for (member, card) in moment.members.iter().zip(&mut picture.cards) {
+        cards::adapt(moment, member.id, card);
     }
+    if matches!(focus, "service" | "copies" | "entries" | "latency") {
+        picture.hue_field = (focus != "entries").then_some("entry");
+    }
+    picture.has_much_traffic = true;
+    picture.has_quiet_clients = !matches!(focus, "clients" | "votes");
+    // The links stay where it matters who can reach whom.
+    picture.traces = (!matches!(focus, "votes" | "copies")).then(Vec::new);
+    if matches!(focus, "members" | "joining") {
+        voters::draw(moment, picture);
+    } else if focus == "service" {
+        let name = saying("service", count as u64);
+        picture.regions.push(Region::new(name, all_servers(moment), Tint::Plain));
+    }
+    picture.structure = places(moment).map(|it| Structure::Places(it.to_vec())).unwrap_or_default();
+    Some(())
 }
 
 /// The column and row of each server; none for a ring. Where voters change, the likely lists are
 /// rectangles: in joint consensus the first server stands between the old and the new ones.
-fn places(moment: &Moment<'_>, focus: Focus) -> &'static [[u8; 2]] {
-    let Config { group, joint, .. } = *moment.config;
-    match (focus, moment.members.len()) {
-        (Focus::Logs | Focus::Entries, 3) => &[[0, 0], [2, 0], [1, 1]],
-        (Focus::Service | Focus::Entries, 5) => &[[2, 1], [0, 0], [0, 2], [4, 0], [4, 2]],
-        (Focus::Copies, 5) => &[[0, 1], [0, 5], [5, 1], [5, 5], [8, 1]],
-        (Focus::Latency, 5) => &[[0, 0], [0, 5], [2, 2], [2, 5], [5, 0]],
-        (Focus::Members, 3) if group == 2 => &[[0, 0], [0, 1], [1, 1]],
-        (Focus::Members, 3) => &[[0, 0], [1, 0], [1, 1]],
-        (Focus::Members, 4) => &[[1, 0], [0, 1], [2, 1], [1, 2]],
-        (Focus::Members, 5) if joint => &[[1, 1], [0, 0], [2, 0], [0, 2], [2, 2]],
-        (Focus::Members, 5) => &[[0, 2], [0, 0], [2, 0], [2, 1], [2, 3]],
-        (Focus::Joining, 4) => &[[0, 1], [1, 0], [1, 2], [2, 1]],
-        (Focus::Joining, 5) => &[[1, 1], [0, 0], [0, 2], [2, 0], [3, 2]],
-        _ => &[],
-    }
+fn places(moment: &Moment<'_>) -> Option<&'static [[u8; 2]]> {
+    let Config { group, joint, pre_vote, .. } = *moment.config;
+    Some(match (moment.focus, moment.members.len()) {
+        ("snapshots", 3) => &[[0, 0], [0, 2], [2, 1]],
+        ("logs" | "entries" | "compared", 3) => &[[0, 0], [2, 0], [1, 1]],
+        ("logs", 5) => &[[0, 0], [2, 0], [2, 3], [1, 5], [0, 3]],
+        ("votes", 5) if pre_vote => &[[1, 0], [1, 1], [2, 2], [0, 2], [0, 0]],
+        ("service" | "entries", 5) => &[[2, 1], [0, 0], [0, 2], [4, 0], [4, 2]],
+        ("copies" | "clients", 5) => &[[0, 1], [0, 5], [5, 1], [5, 5], [8, 1]],
+        ("latency", 5) => &[[0, 0], [0, 5], [2, 2], [2, 5], [5, 0]],
+        ("members", 3) if group == 2 => &[[0, 0], [0, 1], [1, 1]],
+        ("members", 3) => &[[0, 0], [1, 0], [1, 1]],
+        ("members", 4) => &[[1, 0], [0, 1], [2, 1], [1, 2]],
+        ("members", 5) if joint => &[[1, 1], [0, 0], [2, 0], [0, 2], [2, 2]],
+        ("members", 5) => &[[0, 2], [0, 0], [2, 0], [2, 1], [2, 3]],
+        ("joining", 4) => &[[1, 1], [0, 0], [0, 2], [3, 1]],
+        ("joining", 5) => &[[3, 0], [0, 0], [0, 1], [6, 1], [9, 0]],
+        _ => return None,
+    })
+}
+
+fn running<'a>(moment: &Moment<'a>) -> impl Iterator<Item = (NodeId, &'a Node)> {
+    moment.nodes().filter_map(|(member, node, _)| Some((member.id, node?)))
+}
+
+/// The leader with the highest term.
+fn leader<'a>(moment: &Moment<'a>) -> Option<(NodeId, &'a Node)> {
+    voters::foremost(moment).filter(|it| it.1.leader_state().is_some())
 }
 
 fn all_servers(moment: &Moment<'_>) -> Vec<NodeId> {
@@ -169,9 +130,7 @@ fn recently(moment: &Moment<'_>) -> Span {
 
 /// The latest notes of these kinds.
 fn latest_notes(moment: &Moment<'_>, kinds: &[u8]) -> Vec<PastNote> {
-    let mut notes = moment.past.notes(kinds);
-    notes.drain(..notes.len().saturating_sub(NOTES_MAX));
-    notes
+    latest(moment.past.notes(kinds))
 }
 
 /// The number in an argument of a note.

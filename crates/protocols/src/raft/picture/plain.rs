@@ -1,85 +1,96 @@
 //! Pictures without the words of Raft, for what all replicated services share: copies of a value,
-//! a log of writes, and progress that stops and goes on.
+//! a log of writes, and how long things take.
 
-use super::super::protocol_info::note;
 use super::super::{Command, Node};
-use super::{Focus, Moment, all_servers, history, logs, number, saying, voters};
-use crate::shared::declare::lane_bars::latest;
+use super::{Moment, changes, history, latest_notes, leader, logs, note, saying};
+
 use alloc::vec::Vec;
-use faultline_kernel::Time;
-use faultline_kernel::illustration::{
-    Chart, Content, Grid, Lanes, Phrase, Region, Row, Series, Tint,
-};
+use faultline_kernel::illustration::{Band, Bars, Cell, Content, Grid, Lanes, Phrase, Row, Tint};
+use faultline_kernel::{Span, Value};
 
-/// The hues of the indexes. The grey one is left to empty entries and snapshots.
-const HUES: [u64; 5] = [5, 0, 1, 2, 3];
+/// The hues of values. The grey one is left to empty entries.
+const HUES: [u64; 5] = [0, 1, 2, 3, 5];
 
-/// A server's first variable, in the colour that its value has on the lanes of clients.
+fn hue(value: u32) -> Tint {
+    Tint::Hue(HUES[value as usize % HUES.len()])
+}
+
+/// A server's variables, in the colours of their values.
 pub(super) fn copy(node: Option<&Node>) -> Row {
-    let value = node.and_then(|node| node.machine.variables.values().next());
-    let first = logs::variables(node).into_iter().zip(value).next();
-    let words = |(words, value): (Phrase, &u32)| Content::Words(words, Tint::Hue((*value).into()));
-    Row::memory("its-copy", first.map(words).unwrap_or_default())
+    let Some(machine) = node.map(|it| &it.machine).filter(|it| !it.variables.is_empty()) else {
+        return Row::memory("its-copy", Content::Nothing);
+    };
+    let all = logs::values_of(machine).into_iter().zip(machine.variables.values());
+    let cells: Vec<_> = all.map(|(words, value)| Cell::new(words, hue(*value), true)).collect();
+    let label = if cells.len() == 1 { Phrase::new("its-copy") } else { Phrase::default() };
+    Row::new(label, Content::Cells(cells, 0))
 }
 
-/// All servers as the one thing that clients use.
-pub(super) fn service(moment: &Moment<'_>) -> Region {
-    let name = saying("service", moment.members.len() as u64);
-    Region::new(name, all_servers(moment), Tint::Plain)
-}
-
-/// The service from outside.
-pub(super) fn outside() -> Lanes {
-    let mut lanes = history::of_clients(1);
+/// The service from outside, and since when its servers are down.
+pub(super) fn outside(moment: &Moment<'_>) -> Lanes {
+    let (mut lanes, crashes) = (history::of_clients(moment, 1), moment.past.crashes());
     lanes.title = Some(Phrase::new("outside"));
+    for (member, ..) in moment.nodes().filter(|it| it.1.is_none()) {
+        let crash = crashes.iter().rfind(|it| it.1 == member.id);
+        lanes.bands.extend(crash.map(|it| Band::new(it.0, saying("is-down", it.1), Tint::Warning)));
+    }
     lanes
 }
 
-/// The logs with a colour for each index, so that equal logs look equal, and without terms.
+/// The logs without terms, and with a colour for each value, so that equal writes look equal.
 pub(super) fn entries(moment: &Moment<'_>) -> Grid {
-    let mut grid = logs::grid(moment, Focus::Logs);
-    let all = || moment.storages.iter().map(|storage| logs::log_of(storage).0);
-    let last = all().map(|log| log.last_index()).max().unwrap_or(0);
-    let voters = voters::in_force(moment).1.voters;
-    let has_counts = grid.rows.len() == moment.members.len() + 1;
+    let repeats = latest_notes(moment, &[note::SKIPS_DUPLICATE, note::APPLIES_DUPLICATE]);
+    let is_few = moment.members.len() <= 3;
+    let mut grid = changes::logs(moment, (!is_few).then_some(0), &|server, index, cell| {
+        let entry = logs::log_of(&moment.storages[server.index()]).0.entry(index);
+        let Some((cell, entry)) = cell.as_mut().zip(entry) else { return };
+        if cell.above == Some(saying("term", entry.term)) {
+            cell.above = entry.command_id.map(|it| saying("numbered", it.sequence.get()));
+            cell.tint = if let Command::Put { value, .. } = entry.command {
+                hue(value)
+            } else {
+                Tint::Quiet
+            };
+        }
+        let repeat = repeats.iter().find(|it| it.1 == server && it.2.args[0] == index.into());
+        if let Some((.., it)) = repeat {
+            cell.is_struck = it.kind == note::SKIPS_DUPLICATE;
+            let id = if cell.is_struck { "skipped" } else { "applied-again" };
+            (cell.above, cell.tint) = (Some(saying(id, it.args[1])), Tint::Warning);
+        }
+    });
     grid.slots = 1;
-    for (column, index) in grid.columns.iter_mut().rev().zip((1..=last).rev()) {
-        let hue = HUES[(index % HUES.len() as u64) as usize];
-        for (cell, log) in column.cells.iter_mut().zip(all()) {
-            let Some((cell, entry)) = cell.as_mut().zip(log.entry(index)) else { continue };
-            if cell.above == Some(saying("term", entry.term)) {
-                let is_write = entry.command != Command::NoOp;
-                cell.tint = if is_write { Tint::Hue(hue) } else { Tint::Quiet };
-                cell.above = None;
-            }
-        }
-        let is_everywhere_kept = all().all(|log| log.before().index == 0);
-        if let Some(count) = column.cells.last_mut().filter(|_| has_counts && is_everywhere_kept) {
-            *count = Some(logs::copies(moment, voters, index));
-        }
-    }
-    grid
+    let counts =
+        grid.columns.iter_mut().flat_map(|it| it.cells.iter_mut().skip(moment.members.len()));
+    counts.for_each(|count| *count = count.take().map(logs::with_verdict));
+    if is_few { grid } else { logs::with_values(moment, grid) }
 }
 
-/// How many entries are committed. A mark ends each stop that outlasts any election timeout.
-pub(super) fn progress(moment: &Moment<'_>) -> Chart {
-    let (mut points, mut highest) = (Vec::new(), 0);
-    for (time, _, note) in latest(moment.past.notes(&[note::COMMITS, note::COMMITS_OLD_TERM])) {
-        highest = highest.max(number(note.args[0]));
-        points.push((time, highest));
-    }
-    let points_from = points.first().map_or(Time::ZERO, |it| it.0);
-    let mut marks = Vec::new();
-    for (place, (time, _)) in points.iter().enumerate() {
-        let end = points.get(place + 1).map_or(moment.now, |it| it.0);
-        let length = end.since(*time);
-        if length > moment.config.election_timeout.max {
-            marks.push((end, saying("no-commit", length), Tint::Warning));
+/// How long the last two rounds of the latest catching up have taken (diss. §4.2.1).
+pub(super) fn rounds(moment: &Moment<'_>) -> Bars {
+    let ends = [
+        note::STARTS_CATCH_UP,
+        note::STARTS_ROUND,
+        note::HAS_CAUGHT_UP,
+        note::NEW_SERVER_IS_SILENT,
+    ];
+    let (mut all, limit) = (Vec::new(), moment.config.election_timeout.min);
+    let bar = |name, took: Span, tint| (name, (took.0 + 500) / 1000, tint);
+    for (.., it) in latest_notes(moment, &ends) {
+        let tint = if it.kind == ends[2] { Tint::Good } else { Tint::Warning };
+        match it.args {
+            [round, Value::Span(took), ..] => all.push(bar(saying("round", round), took, tint)),
+            [_, node, Value::Span(took), _] => all.push(bar(saying("silent", node), took, tint)),
+            _ => all.clear(),
         }
     }
-    points.push((moment.now, highest));
-    let series = Series::steps(None, Tint::Good, points);
-    let mut chart = Chart::new(Phrase::new("progress"), [series].into());
-    (chart.marks, chart.window) = (marks, Some(moment.now.since(points_from)));
-    chart
+    all.extend(leader(moment).and_then(|(me, node)| {
+        let it = node.leader_state()?.catching_up.as_ref()?;
+        let took = moment.clocks[me.index()].since(it.since);
+        Some(bar(saying("round", it.round), took, Tint::Plain))
+    }));
+    let mut bars = Bars::new(Phrase::new("rounds"), all.split_off(all.len().saturating_sub(2)));
+    bars.bars.resize(2, Default::default());
+    (bars.unit, bars.level) = (Some("millis"), Some((limit.0 / 1000, saying("limit", limit))));
+    bars
 }
