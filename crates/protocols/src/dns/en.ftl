@@ -85,6 +85,7 @@ dns-request-set = { $client } gives { $name } the address { $address }, at { $no
 dns-answer-found = the address
     .short = has an address
 dns-answer-no-such-name = there is no such name
+    .short = no such name
 dns-answer-set = done
 dns-answer-ask-resolver = ask a resolver
 dns-answer-ask-owner = ask the server of “example.org”

@@ -88,7 +88,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
     // A zigzag leaves space for messages in a flat area.
     let (rows, share) = match moment.focus {
         "chain" | "copies" if miners.len() <= ROW_MAX => (1, 76),
-        "coins" if miners.len() <= ROW_MAX => (1, 62),
+        "coins" if miners.len() <= ROW_MAX => (1, 68),
         _ => (2, 62),
     };
     let places = (0..=u8::MAX).take(miners.len()).map(|column| [column, column % rows]);

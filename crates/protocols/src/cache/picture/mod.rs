@@ -37,7 +37,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             let share = if config.work.is_some() { 52 } else { 36 };
             (Figure::Bars(requests::waits(moment)), FigurePlace::Below(share), 1)
         }
-        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Below(82), 0),
+        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Alone, 0),
         "copies" => (Figure::Lanes(copies::over_time(moment)), FigurePlace::Alone, 0),
         "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
         _ if config.sabotage.renew_on_use => {
