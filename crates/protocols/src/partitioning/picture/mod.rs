@@ -100,10 +100,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     } else if config.hot > 0 {
         add_traffic(moment, &mut picture);
     }
+    // On a low stage the queues need the height of the count.
+    picture.tally.take_if(|_| moment.focus == "queues");
     let (is_small, has_rows) = (config.keys <= KEYS_SHOWN_MAX, config.servers <= ROWS_MAX);
     let (figure, percent) = match config.rule {
         _ if moment.focus == "queues" => {
-            (has_rows.then(|| Figure::Grid(tables::queues(moment))), 52)
+            (has_rows.then(|| Figure::Grid(tables::queues(moment))), 57)
         }
         _ if config.work.is_some() => (has_rows.then(|| Figure::Bars(load(moment))), 42),
         Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 50),
