@@ -1,22 +1,72 @@
 //! The picture: lanes with the leases, and the number in the store.
 
 mod leases;
+mod store_lane;
 
 use super::config::{LOCK_SERVICE, STORE};
 use super::{Config, Disk, Locks, Node, TaskPhase, WorkerTask};
 use faultline_kernel::illustration::{
     Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint,
 };
-use faultline_kernel::{NodeSpec, ShortText, Value};
+use faultline_kernel::{NodeId, NodeSpec, ShortText, Span, Time, Value};
+
+/// What the lanes are about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum View {
+    All,
+    /// The lock service with its disk, without the store.
+    Requests,
+    /// How long leases last, without the store and without tokens.
+    Leases,
+    /// Each lease by the clocks of both sides, and the tokens at the store.
+    Tokens,
+    /// A plain lock: neither leases nor tokens.
+    Writes,
+    /// The holders and the store, but not who waits.
+    Holders,
+}
+
+impl View {
+    fn of(focus: &str) -> Self {
+        match focus {
+            "requests" => Self::Requests,
+            "leases" => Self::Leases,
+            "tokens" => Self::Tokens,
+            "writes" => Self::Writes,
+            "holders" => Self::Holders,
+            _ => Self::All,
+        }
+    }
+
+    fn has_tokens(self) -> bool {
+        !matches!(self, Self::Leases | Self::Writes)
+    }
+
+    /// Whether the store's lane shows its highest token instead of its number.
+    fn has_fence(self, config: &Config) -> bool {
+        let checks = !config.compare_and_set && !config.sabotage.ignore_tokens;
+        checks && matches!(self, Self::Tokens | Self::Holders)
+    }
+}
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
-    picture
-        .cards
-        .extend(moment.nodes().map(|(it, node, disk)| card(moment.config, it, node, disk)));
+    let view = View::of(moment.focus);
+    for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
+        let mut card = card(moment.config, view, member, node, disk);
+        let is_timed = match member.id {
+            LOCK_SERVICE => matches!(view, View::Requests | View::Leases | View::Tokens),
+            STORE => false,
+            _ => view == View::Tokens,
+        };
+        if is_timed && !moment.config.compare_and_set {
+            card.rows.insert(0, lease_row(moment.config, node, *clock));
+        }
+        picture.cards.push(card);
+    }
     picture.hue_field = Some("token");
-    picture.figure = Some(Figure::Lanes(leases::lanes(moment, leases::View::of(moment.focus))));
+    picture.figure = Some(Figure::Lanes(leases::lanes(moment, view)));
     picture.stage_needed = match (moment.config.workers, moment.config.compare_and_set) {
         (..=2, true) => Some([740, 440]),
         (..=2, false) => Some([780, 460]),
@@ -31,11 +81,31 @@ fn tint(token: Value) -> Tint {
     if let Value::Number(token @ 1..) = token { Tint::Hue(token) } else { Tint::Plain }
 }
 
+/// Without a lock there are no tokens to give a worker its colour.
+fn own_tint(worker: NodeId) -> Tint {
+    Tint::Hue(worker.0.saturating_sub(STORE.0).into())
+}
+
+/// How much of a lease is over by the clock of this node.
+fn lease_row(config: &Config, node: Option<&Node>, clock: Time) -> Row {
+    let used = |until: Time, whole: Span| Span((clock.0 + whole.0).saturating_sub(until.0));
+    let used = match node {
+        Some(Node::LockService(it)) => it.record.holder.map(|_| used(it.until, config.lease)),
+        Some(Node::Store(_) | Node::Worker(_)) | None => {
+            task(node).and_then(|it| it.lease).map(|it| used(it.until, config.usable_lease()))
+        }
+    };
+    let words = used.map(|it| Phrase::new("used").with("used", it.0 / 1000));
+    let content = words.map_or(Content::Nothing, |it| Content::plain(it.with("all", config.lease)));
+    let part = used.map_or(0, |it| it.0.min(config.lease.0));
+    Row::memory("timer", content).with_bar(part, config.lease.0)
+}
+
 fn token(token: u64) -> Content {
     if token == 0 { Content::Nothing } else { Content::Words(Phrase::of(token), Tint::Hue(token)) }
 }
 
-fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
+fn card(config: &Config, view: View, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
     let named = |sign, id| Card::new(sign, Some(Phrase::new(id)));
     let mut card = match member.id {
         LOCK_SERVICE => {
@@ -51,7 +121,7 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
                 record.holder.map_or(Content::Nothing, |it| Content::plain(Phrase::of(it)));
             card.rows =
                 [Row::disk("holder", holder), Row::disk("last-token", token(record.token))].into();
-            card.rows.retain(|_| !config.compare_and_set);
+            card.rows.retain(|_| !config.compare_and_set && matches!(view, View::All | View::Requests));
             card
         }
         STORE => {
@@ -68,11 +138,14 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
             card.is_filled = card.tint.is_some();
             card.rows.push(Row::disk("number", Content::plain(Phrase::of(record.value))));
             card.rows.push(Row::disk("highest-token", token(record.highest_token)));
-            card.rows.truncate(if config.compare_and_set { 1 } else { 2 });
+            card.rows.truncate(if config.compare_and_set || view != View::All { 1 } else { 2 });
             card
         }
         _ => worker_card(member, task(node)),
     };
+    if member.id > STORE && card.is_filled && matches!(view, View::Requests | View::Leases) {
+        card.status = Some(Phrase::new("holds-lock"));
+    }
     card.tint.get_or_insert(Tint::Plain);
     card
 }
