@@ -21,7 +21,7 @@ multicast-message-multicast = message
     .meaning = A message to the whole group. Each of the other servers gets a copy.
     .short = { $number-of-sender ->
         [1] { $text }
-       *[other] no. { $number-of-sender }: { $text }
+       *[other] #{ $number-of-sender }: { $text }
     }
 multicast-message-number = number
     .article = a
@@ -114,9 +114,9 @@ multicast-knob-ignore_proposals = with agreed timestamps, the sender does not wa
 ## The picture
 
 multicast-picture-focus = Deliveries along the time
-multicast-picture-focus-balances = Balances along the time
-multicast-picture-focus-receiver = Balances, and what reaches the last server
-multicast-picture-focus-sequencer = Balances, and the sequencer’s messages
+multicast-picture-focus-balances = Balances of the first two servers
+multicast-picture-focus-receiver = Balances of the first and the last server
+multicast-picture-focus-sequencer = Balances, with the first server in the middle
 multicast-picture-focus-timestamps = The table of timestamps
 multicast-picture-sequencer = Sequencer
 multicast-picture-delivered = delivered
@@ -125,11 +125,11 @@ multicast-picture-balance = balance: { $balance }
 multicast-picture-last = last: “{ $text }”
 multicast-picture-empty = no messages yet
 multicast-picture-sends = sends
-multicast-picture-numbered = no. { $number }: { $text }
+multicast-picture-numbered = #{ $number }: { $text }
 multicast-picture-after = { $text } (after { $cause })
 multicast-picture-delivers = delivers
-multicast-picture-early = arrives early
-multicast-picture-needs-number = needs a number
+multicast-picture-early = held back
+multicast-picture-needs-number = waits for its number
 multicast-picture-no-number = no number
 multicast-picture-numbers = gives number { $number }
 multicast-picture-number = number { $number }
@@ -142,5 +142,19 @@ multicast-picture-too-early = delivers too early
 multicast-picture-makes = = { $balance }
 multicast-picture-proposals = The timestamp of each message
 multicast-picture-for = for { $text }
-multicast-picture-final = final
-multicast-picture-highest = { $clock }, from { $of }
+multicast-picture-final = highest
+multicast-picture-highest = { $clock }.{ $server }
+multicast-picture-focus-pair = The first and the last server
+multicast-picture-focus-outage = Since the sequencer’s last crash
+multicast-picture-waits-for = waits for { $text }
+multicast-picture-is-missing = lacks { $text }
+multicast-picture-in-order = delivers in order
+multicast-picture-passed-on = { $text }, passed on
+multicast-picture-copy = copy of { $text }
+multicast-picture-sum = { $before } { $first } { $second } = { $is }
+multicast-picture-proposal = proposes { $clock }.{ $server }
+multicast-picture-goes = { $place ->
+    [1] goes first
+    [2] goes second
+   *[other] place { $place }
+}

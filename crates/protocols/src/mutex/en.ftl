@@ -39,6 +39,7 @@ mutex-message-grant = grant
     .short = Grant
 mutex-message-fail = Fail
     .meaning = The receiver has to wait: another request goes first.
+    .short = Not first
 mutex-message-inquire = Inquire
     .meaning = A request has come that goes first. The sender asks whether it can have its grant back.
 mutex-message-relinquish = Relinquish
@@ -99,7 +100,7 @@ mutex-knob-algorithm = algorithm (0: coordinator, 1: token ring, 2: Lamport, 3: 
     .premise = { $value ->
         [0] one at a time: a coordinator lets servers in
         [1] one at a time: only the token lets a server in
-        [2] Lamport: the first in all queues may enter
+        [2] Lamport: the first in the queue enters once all have answered
         [3] Ricart and Agrawala: all others must reply
        *[other] Maekawa: only a server’s quorum must agree
     }
@@ -133,21 +134,20 @@ mutex-picture-has = has
 mutex-picture-holds = holds
 mutex-picture-needs = needs
 mutex-picture-grant-of = grant of { $nodes }
-mutex-picture-request-at = timestamp
-mutex-picture-last-sent = sent
+mutex-picture-request-at = Request, timestamp { $of }
 mutex-picture-token = token { $number }
 mutex-picture-clock = clock { $clock }
 mutex-picture-wants-token = wants the token
 mutex-picture-wants-grant = wants a grant
 mutex-picture-needs-from = needs { $nodes }
-mutex-picture-needs-more = needs { $count } more
 mutex-picture-with-token = inside, has token
 mutex-picture-way-of-token = The way of the token
-mutex-picture-messages = { $count ->
-    [0] No message has arrived yet
-   *[other] Messages that have arrived: { $count }
+mutex-picture-messages = { $turns ->
+    [0] No turn yet
+    [1] 1 turn, { $count } messages
+   *[other] { $turns } turns, { $count } messages
 }
-mutex-picture-many-messages = Messages that have arrived: { $count } or more
+mutex-picture-many-messages = { $count } or more messages
 mutex-picture-who-agrees = Who has to agree?
 mutex-picture-asks = { $node } asks
 mutex-picture-quorum-of = { $node }’s quorum
@@ -169,9 +169,9 @@ mutex-picture-inside = inside
 mutex-picture-turn = { $node }’s turn
 mutex-picture-two-inside = two are inside
 mutex-picture-timestamp = timestamp { $of }
-mutex-picture-takes-back = gives up on { $of }
+mutex-picture-takes-back = thinks { $of } has crashed
 mutex-picture-forgets = clock { $of } → 0
-mutex-picture-ignores = old copy
+mutex-picture-ignores = already had { $of }
 mutex-picture-accepts = accepts the copy
 mutex-picture-asks-again = request again
 mutex-picture-delayed-reply = delayed reply
@@ -181,3 +181,24 @@ mutex-picture-sent-request = Request
 mutex-picture-sent-release = Release
 mutex-picture-sent-grant = Grant
 mutex-picture-sent-acknowledge = Ack
+mutex-picture-idle = idle
+mutex-picture-has-of = has { $count } of { $all }
+mutex-picture-last-had = last had
+mutex-picture-consents = OK from
+mutex-picture-holds-back = holds reply to
+mutex-picture-rank = { $place ->
+    [1] 1st
+    [2] 2nd
+    [3] 3rd
+   *[other] no. { $place }
+}
+mutex-picture-silence = no token for { $span }
+mutex-picture-no-turn = no turn
+mutex-picture-waits-for-one = waits for { $of }
+mutex-picture-inside-at = inside, timestamp { $of }
+mutex-picture-lower = { $other } < { $own }: replies
+mutex-picture-granted = granted to { $of }
+mutex-picture-granted-to = granted to
+mutex-picture-queue-of = queue: { $nodes }
+mutex-picture-long-queue = queue: { $nodes }, …
+mutex-picture-alone-in-queue = first in its own queue

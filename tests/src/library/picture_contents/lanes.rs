@@ -59,14 +59,14 @@ fn a_paused_worker_holds_its_lease_beside_the_next_one_and_is_refused() {
     assert!(["holds token 1", "paused"].iter().all(|it| on_lane(&picture, 2).contains(it)));
     assert!(on_lane(&picture, 3).contains(&"holds token 2"));
     assert!(on_lane(&picture, 1).contains(&"refuses: 1 < 2"));
-    assert!(in_figure(&picture).contains(&"both believe they hold the lock"));
+    assert!(in_figure(&picture).contains(&"two holders"));
 }
 
 #[test]
 fn an_answer_is_held_back_while_its_question_is_in_flight() {
     let Some(picture) = picture_at("multicast", "question-first", 90_000) else { return };
     assert!(
-        ["arrives early", "Yes", "held back"].iter().all(|it| on_lane(&picture, 2).contains(it))
+        ["held back", "Yes", "waits for Tea?"].iter().all(|it| on_lane(&picture, 2).contains(it))
     );
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), ["Tea?"]);
 }

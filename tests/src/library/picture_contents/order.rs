@@ -15,13 +15,40 @@ fn count(picture: &Picture, words: &str) -> usize {
 }
 
 #[test]
-fn three_turns_need_three_nine_or_eighteen_consents() {
-    let stories = [("centralised", 3, 9), ("decentralised", 9, 19), ("distributed", 18, 36)];
-    for (story, consents, messages) in stories {
+fn three_turns_take_the_more_messages_the_more_servers_decide() {
+    for (story, messages) in [("centralised", 9), ("decentralised", 19), ("distributed", 36)] {
         let Some(picture) = picture_at("mutex", story, 399_000) else { return };
-        assert_eq!([count(&picture, "yes"), count(&picture, "got in")], [consents, 3], "{story}");
-        assert_eq!(count(&picture, &format!("Messages that have arrived: {messages}")), 1);
+        assert_eq!(count(&picture, &format!("3 turns, {messages} messages")), 1, "{story}");
     }
+}
+
+#[test]
+fn a_card_names_a_grant_only_until_its_release() {
+    for (time_us, is_named) in [(90_000, true), (399_000, false)] {
+        let Some(picture) = picture_at("mutex", "centralised", time_us) else { return };
+        let card = texts(&picture, |it| it == Subject::Node(NodeId(0)));
+        assert_eq!(["n2", "n4"].map(|it| card.contains(&it)), [is_named; 2], "{card:?}");
+    }
+}
+
+#[test]
+fn the_lane_of_a_coordinator_has_its_queue_during_each_turn() {
+    let Some(picture) = picture_at("mutex", "three-at-once", 262_000) else { return };
+    let lane = of_node(&picture, 0);
+    assert!(["queue: n3, n4", "queue: n4"].iter().all(|it| lane.contains(it)), "{lane:?}");
+}
+
+#[test]
+fn a_fast_clock_has_used_more_of_the_same_lease() {
+    let Some(picture) = picture_at("locks", "fast-clock", 99_000) else { return };
+    assert_eq!(["113 of 200 ms", "49 of 200 ms"].map(|it| count(&picture, it)), [1, 1]);
+}
+
+#[test]
+fn a_number_that_has_come_ahead_of_its_change_has_no_arrow() {
+    let Some(picture) = picture_at("multicast", "skipped-number", 110_000) else { return };
+    let words = texts(&picture, |it| it == Subject::Link(NodeId(0), NodeId(2)));
+    assert_eq!(words.iter().filter(|it| **it == "#1: +100").count(), 1, "{words:?}");
 }
 
 #[test]
@@ -52,7 +79,7 @@ fn a_slow_leader_leads_beside_the_next_one() {
 
 #[test]
 fn a_write_in_flight_says_on_which_condition_it_holds() {
-    for (story, words) in [("compare-and-set", "write 11 if 10"), ("lost-update", "write 11")] {
+    for (story, words) in [("compare-and-set", "write 11 if still 10"), ("lost-update", "writes 11")] {
         let Some(picture) = picture_at("locks", story, 133_000) else { return };
         assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), [words; 2]);
     }
@@ -68,7 +95,7 @@ fn a_receipt_shows_how_a_lamport_clock_came_to_its_number() {
 #[test]
 fn two_orders_lead_to_two_balances() {
     let Some(picture) = picture_at("multicast", "two-balances", 75_000) else { return };
-    for (node, last) in [(0, "1210"), (1, "1200"), (2, "1210")] {
+    for (node, last) in [(0, "1000 +100 +10% = 1210"), (1, "1000 +10% +100 = 1200")] {
         let lane = of_node(&picture, node);
         assert!(["1000", "1100", last].iter().all(|it| lane.contains(it)), "{lane:?}");
     }
@@ -86,8 +113,8 @@ fn a_client_that_asks_one_server_after_the_other_makes_a_cut_too() {
 #[test]
 fn only_the_copy_of_a_lost_token_says_its_number() {
     let Some(picture) = picture_at("mutex", "token-lost", 290_000) else { return };
-    let counts = ["Token 5 again", "Token 4 again", "old copy"].map(|it| count(&picture, it));
-    assert_eq!(counts, [1, 0, 3]);
+    let counts = ["Token 5 again", "Token 4 again", "already had 4"].map(|it| count(&picture, it));
+    assert_eq!(counts, [1, 0, 1]);
 }
 
 #[test]

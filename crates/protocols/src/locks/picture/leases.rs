@@ -1,13 +1,13 @@
 //! Lanes with each lease as the lock service sees it and as its holder does.
 
-use super::super::config::{LOCK_SERVICE, STORE};
+use super::super::config::{LOCK_SERVICE, STORE, Sabotage};
 use super::super::protocol_info::{INFO, note};
 use super::super::{Config, Locks};
 use super::{View, own_tint, store_lane, task, tint};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Band, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -17,7 +17,8 @@ fn messages(config: &Config, view: View) -> &'static [&'static str] {
     let shows_tokens = view.has_fence(config) && !config.sabotage.read_without_token;
     match view {
         _ if config.compare_and_set => &["value", "write", "refused"],
-        View::Requests | View::Leases => &["acquire", "taken", "grant", "release"],
+        View::Requests => &["acquire", "taken", "grant", "release"],
+View::Leases => &["acquire", "taken", "grant"],
         View::All | View::Writes => &["grant", "release", "value", "write", "refused"],
         View::Holders | View::Tokens if shows_tokens => &["grant", "read", "write"],
         View::Holders | View::Tokens => &["grant", "value", "write"],
@@ -45,6 +46,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
     let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
     let notes = latest(moment.past.notes(&kinds));
     let has_store = lanes.nodes.contains(&STORE);
+    let has_checks = has_store && !config.sabotage.read_without_token;
     // Beside reads and writes, only the requests since the last write are arrows.
     let written = notes.iter().rposition(|it| has_store && it.2.kind == note::STORES);
     for (place, told) in notes.iter().enumerate() {
@@ -52,7 +54,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
         match told.1 {
             LOCK_SERVICE => add_of_service(&mut lanes, view, *told, has_asks),
             STORE => {}
-            _ if told.2.kind == note::FINDS_LEASE_VALID && !has_store => {}
+            _ if told.2.kind == note::FINDS_LEASE_VALID && !has_checks => {}
             _ if is_in_time(told, &notes[place..]) => {}
             _ => add_of_worker(&mut lanes, config, view, *told, has_asks),
         }
@@ -70,7 +72,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
     if matches!(view, View::Holders | View::Tokens) {
         lanes.bars.retain(|bar| bar.cell.text.id != Some("waits"));
     }
-    let is_sound = !(config.sabotage.ignore_tokens || config.sabotage.read_without_token);
+    let is_sound = config.sabotage == Sabotage::default();
     if matches!(view, View::Leases | View::Tokens | View::Holders) && is_sound {
         // How long leases and pauses last is the subject, so equal times get equal widths.
         let whole = notes.first().map_or(Span(0), |first| moment.now.since(first.0));
@@ -105,24 +107,12 @@ fn end_bars(
     }
 }
 
-/// A bar is hollow from the end of its lease on, or all along if its compare-and-set has failed.
+/// Work whose compare-and-set has failed is hollow.
 fn mark_vain_work(lanes: &mut Lanes, config: &Config, notes: &[PastNote]) {
     for &(time, node, told) in notes {
         if told.kind == note::BEGINS_AGAIN && config.compare_and_set {
             let ended = lanes.bars.iter_mut().filter(|it| (it.node, it.until) == (node, Some(time)));
             ended.for_each(|it| it.cell = Cell::new(Phrase::new("wasted"), Tint::Warning, false));
-        }
-        let is_held = |it: &Bar| {
-            let lasts = it.from < time && it.until.is_none_or(|until| until > time);
-            told.args[0] == it.node.into() && it.cell.filled && lasts
-        };
-        if told.kind == note::LEASE_ENDS
-            && let Some(place) = lanes.bars.iter().position(is_held)
-        {
-            let mut rest = lanes.bars[place].clone();
-            (rest.from, rest.cell.text, rest.cell.filled) = (time, Phrase::new("believes"), false);
-            lanes.bars[place].until = Some(time);
-            lanes.bars.insert(place + 1, rest);
         }
     }
 }
@@ -196,7 +186,7 @@ fn add_of_worker(lanes: &mut Lanes, config: &Config, view: View, (time, node, to
                 .find(|bar| bar.node == node)
                 .is_some_and(|it| it.cell == waits)
             {
-                return lanes.arrows.push(LaneArrow::sent(node, time, None, Tint::Quiet));
+                return lanes.arrows.push(LaneArrow::sent(node, time, None, own_tint(node)));
             }
             let ask = LaneArrow::sent(node, time, Some(Phrase::new("sent-acquire")), own_tint(node));
             lanes.arrows.extend(asks.then(|| ask.stressed()));

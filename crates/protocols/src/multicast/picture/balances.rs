@@ -44,22 +44,32 @@ pub(super) fn add_stamps(lanes: &mut Lanes, disks: &[&Disk]) {
 }
 
 /// Makes each balance a bar. The last one is filled once all have delivered the same messages, and
-/// warns if it counts a message twice, or if most servers have another.
-pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk]) {
+/// warns if it counts a message twice, or if most servers have another. With `keeps_waits` it is
+/// the only one, behind the bars that are there.
+pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk], keeps_waits: bool) {
     let (lanes, plain) = (&mut drawing.lanes, |it| Cell::new(Phrase::of(it), Tint::Plain, false));
     let Some(first) = lanes.events.first().filter(|_| drawing.has_account) else { return };
     let begin = Time(first.time.0.saturating_sub(LEAD.0));
-    lanes.bars.clear();
-    lanes.filled_width = 36;
+    lanes.bars.retain(|_| keeps_waits);
+    lanes.filled_width = 130;
     for (node, disk) in (0..).map(NodeId).zip(disks) {
         let Some(changes) = changes(lanes, node, disk) else { continue };
-        switch(&mut lanes.bars, node, begin, Some(plain(FIRST_BALANCE)));
+        let mut bars = Vec::new();
+        switch(&mut bars, node, begin, Some(plain(FIRST_BALANCE)));
         for (place, balance) in changes {
-            switch(&mut lanes.bars, node, lanes.events[place].time, Some(plain(balance)));
+            switch(&mut bars, node, lanes.events[place].time, Some(plain(balance)));
         }
         let has_copies = |disk: &Disk| disk.deliveries as usize > disk.messages.len();
         let is_settled = disks.iter().all(|it| it.delivered == disk.delivered && it.deliveries > 0);
-        if let Some(bar) = lanes.bars.last_mut().filter(|_| is_settled) {
+        if let Some(bar) = bars.last_mut().filter(|_| is_settled) {
+            if let [first, second] = disk.last_deliveries(3)[..] {
+                let sum = Phrase::new("sum").with("before", FIRST_BALANCE).with("is", disk.balance);
+                let sum = sum.with("first", first.content.label());
+                let counts = [first, second].iter().all(|it| it.content.apply(None).is_some());
+                if counts {
+                    bar.cell.text = sum.with("second", second.content.label());
+                }
+            }
             bar.cell.filled = true;
             bar.cell.tint = match disks.iter().filter(|it| it.balance == disk.balance).count() {
                 _ if has_copies(disk) => Tint::Warning,
@@ -69,9 +79,10 @@ pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk]) {
                 _ => Tint::Warning,
             };
         }
+        lanes.bars.extend(bars.into_iter().filter(|it| it.cell.filled || !keeps_waits));
     }
     // The change itself says enough where a bar ends.
     for event in &mut lanes.events {
-        event.words.take_if(|words| matches!(words.id, Some("delivers" | "proposes" | "sends")));
+        event.words.take_if(|words| matches!(words.id, Some("proposes")));
     }
 }

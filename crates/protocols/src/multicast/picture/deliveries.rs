@@ -3,11 +3,11 @@
 use super::super::config::{Order, SEQUENCER};
 use super::super::protocol_info::{INFO, note};
 use super::super::{Content as Change, Disk, HistoryEvent, Multicast};
+use super::labels::numbered;
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
+    Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
@@ -15,7 +15,7 @@ use faultline_kernel::{NodeId, Time, Value};
 const HELD_MAX: usize = 32;
 const HISTORY_MAX: usize = 200;
 /// Up to so many requests are drawn even if they are older than all notes.
-const FEW: usize = 8;
+pub(super) const FEW: usize = 8;
 
 /// Whether a server has sent what a client asked for. One that was down has not.
 fn is_sent(request: &PastRequest, disk: &Disk) -> bool {
@@ -52,7 +52,15 @@ pub(super) struct Drawing {
     /// Whether a client has changed the account.
     pub(super) has_account: bool,
     /// The texts of messages, in the order of their colours.
-    texts: Vec<Value>,
+    pub(super) texts: Vec<Value>,
+    /// Texts with their numbers, from their sender or from the sequencer.
+    pub(super) numbers: Vec<(Value, Value)>,
+    /// Texts, each with the one that must be delivered just before it.
+    pub(super) needs: Vec<(Value, Value)>,
+    /// Which server has gone on when without which message.
+    pub(super) gaps: Vec<(NodeId, Time, Value)>,
+    /// The server whose copy of a message matters most, so that only its arrow has words.
+    aim: NodeId,
     /// Which server has sent a message when, the last time.
     sent: Option<(NodeId, Time)>,
 }
@@ -67,6 +75,14 @@ impl Drawing {
             order: moment.config.order,
             has_account: requests.iter().any(|it| matches!(it.args[0], Value::Number(_))),
             texts: Vec::new(),
+            numbers: Vec::new(),
+            needs: Vec::new(),
+            gaps: Vec::new(),
+            aim: match moment.focus {
+                "sequencer" => SEQUENCER,
+                "balances" => NodeId(1),
+                _ => moment.members.last().map_or(SEQUENCER, |member| member.id),
+            },
             sent: None,
         };
         drawing.lanes.has_wide_cards = true;
@@ -91,9 +107,12 @@ impl Drawing {
         notes.for_each(|told| drawing.add_note(*told));
         if drawing.order == Order::Sequencer {
             drawing.add_numbers(moment, &all);
-            drawing.add_receivers(moment);
+            if moment.focus != "sequencer" {
+                drawing.add_receivers(moment);
+            }
             drawing.add_outages(&latest(moment.past.crashes()), &all);
         }
+        drawing.add_gaps();
         drawing
     }
 
@@ -110,19 +129,33 @@ impl Drawing {
     fn add_request(&mut self, request: &PastRequest, number: Option<u32>) {
         let (node, time, text) = (request.node, request.asked, text_of(request));
         let mut earlier = self.lanes.events.iter().rev().filter(|event| event.node == node);
-        let cause = earlier.find_map(|event| event.stamp.last().filter(|cell| cell.filled));
+        let cause = match self.order {
+            Order::Fifo => earlier.find(|it| it.words == Some(Phrase::new("sends"))),
+            _ => earlier.find(|it| it.stamp.last().is_some_and(|cell| cell.filled)),
+        };
+        let cause = cause.and_then(|it| it.stamp.last()).map(|it| &it.text);
+        let cause = self.texts.iter().copied().find(|it| Some(&Phrase::of(*it)) == cause);
+        let cause = cause.filter(|_| matches!(self.order, Order::Fifo | Order::Causal));
+        self.needs.extend(cause.map(|cause| (text, cause)));
+        self.numbers.extend(number.map(|number| (text, number.into())));
         let words = match (number, cause.filter(|_| self.order == Order::Causal)) {
-            (Some(number), _) => Phrase::new("numbered").with("number", number).with("text", text),
-            (_, Some(cause)) => {
-                Phrase::new("after").with_phrase("cause", cause.text.clone()).with("text", text)
-            }
+            (Some(number), _) => numbered(number.into(), text),
+            (_, Some(cause)) => Phrase::new("after").with("cause", cause).with("text", text),
             (None, None) => Phrase::of(text),
         };
-        let is_worded = words.id.is_some();
         let mut event = LaneEvent::new(node, time, Some(Phrase::new("sends")), self.tint(text));
         event.stamp.push(self.cell(text, false));
-        let arrow = LaneArrow::sent(node, time, Some(words), event.tint);
-        self.lanes.arrows.push(if is_worded { arrow.stressed() } else { arrow });
+        let mut arrow = LaneArrow::sent(node, time, Some(words), event.tint);
+        // A timestamp may leave together with its message.
+        arrow.is_stressed = self.order != Order::AgreedTimestamps;
+        if node == self.aim {
+            self.lanes.arrows.push(arrow);
+        } else {
+            if self.aim != SEQUENCER || self.order != Order::Sequencer {
+                self.lanes.arrows.push(LaneArrow::sent(node, time, None, event.tint));
+            }
+            self.lanes.arrows.push(arrow.with_peer(self.aim));
+        }
         self.lanes.events.push(event);
         self.sent = Some((node, time));
         if self.order == Order::Sequencer && node != SEQUENCER {
@@ -138,6 +171,12 @@ impl Drawing {
         let is_delivery =
             matches!(told.kind, note::DELIVERS | note::DELIVERS_OWN | note::DELIVERS_COPY);
         let cell = self.cell(text, is_delivery);
+        if told.kind == note::NUMBERS {
+            self.needs.extend(self.numbers.last().map(|before| (text, before.0)));
+            self.numbers.push((text, third));
+        }
+        let missing = self.missing(node, text);
+        let awaited = missing.map(|it| Phrase::new("waits-for").with_phrase("text", self.label(it)));
         let Lanes { events, bars, arrows, .. } = &mut self.lanes;
         if events.last().is_none_or(|event| (event.node, event.time) != (node, time)) {
             events.push(LaneEvent::new(node, time, Some(Phrase::new("delivers")), tint));
@@ -154,7 +193,7 @@ impl Drawing {
                 return;
             }
             note::WAITS_FOR_EARLIER | note::WAITS_FOR_CAUSE => {
-                let words = Phrase::new("held-back");
+                let words = awaited.unwrap_or_else(|| Phrase::new("held-back"));
                 bars.push(Bar::new(node, time, Cell::new(words, tint, false)));
                 Phrase::new("early")
             }
@@ -164,77 +203,24 @@ impl Drawing {
             note::IGNORES_PROPOSALS => Phrase::new("decides").with("clock", second),
             mistake => {
                 event.tint = Tint::Warning;
+                let missing = missing.filter(|_| mistake != note::DELIVERS_COPY);
+                self.gaps.extend(missing.map(|it| (node, time, it)));
+                if let (note::DELIVERS_COPY, Some(copy)) = (mistake, event.stamp.last_mut()) {
+                    copy.tint = Tint::Warning;
+                    let words = Some(Phrase::new("copy").with("text", text));
+                    arrows.push(LaneArrow::received(node, time, words, Tint::Warning));
+                }
                 Phrase::new(if mistake == note::DELIVERS_COPY { "again" } else { "too-early" })
             }
         };
         event.words = Some(words);
         if !is_sender && matches!(told.kind, note::NUMBERS | note::PROPOSES | note::AGREES) {
-            let number = Phrase::new("numbered").with("number", third).with("text", text);
-            let words = (told.kind == note::NUMBERS).then_some(number);
-            arrows.push(LaneArrow::sent(node, time, words, tint));
-        }
-    }
-
-    /// A number that has left together with its message must not have the words of that.
-    fn add_numbers(&mut self, moment: &Illustrated<'_, Multicast>, notes: &[PastNote]) {
-        for node in moment.members.iter().map(|member| member.id) {
-            let all = arrived(moment.past, &INFO, node, "number");
-            for arrival in &all[all.len().saturating_sub(FEW)..] {
-                let number = number(&moment.past.carried(node, arrival.time), "number");
-                let is_it =
-                    |it: &&PastNote| it.2.kind == note::NUMBERS && it.2.args[2] == number.into();
-                let Some((.., told)) = notes.iter().rev().find(is_it) else { continue };
-                let words = Phrase::new("numbered").with("number", number);
-                let (words, tint) = (words.with("text", told.args[0]), self.tint(told.args[0]));
-                self.lanes.arrows.push(LaneArrow::received(node, arrival.time, Some(words), tint));
-            }
-        }
-    }
-
-    /// A server that has received a message waits for its number, as its sender does.
-    fn add_receivers(&mut self, moment: &Illustrated<'_, Multicast>) {
-        for node in moment.members.iter().map(|member| member.id).filter(|it| *it != SEQUENCER) {
-            let all = arrived(moment.past, &INFO, node, "multicast");
-            for arrival in &all[all.len().saturating_sub(FEW)..] {
-                let mut waiting = self.lanes.bars.iter().filter(|bar| {
-                    (bar.node, bar.cell.text.id) == (arrival.from, Some("needs-number"))
-                        && bar.from < arrival.time
-                        && bar.until.is_none_or(|until| until > arrival.time)
-                });
-                // Of several messages of one sender, it could be any.
-                let (Some(sent), None) = (waiting.next(), waiting.next()) else { continue };
-                let mut bar = Bar::new(node, arrival.time, sent.cell.clone());
-                let delivers = |it: &Cell| it.filled && it.tint == bar.cell.tint;
-                let own = self.lanes.events.iter().filter(|it| it.node == node);
-                let mut since = own.filter(|it| it.time >= sent.from);
-                bar.until = since.find(|it| it.stamp.iter().any(delivers)).map(|it| it.time);
-                let is_known =
-                    |it: &Bar| (it.node, &it.cell, it.until) == (node, &bar.cell, bar.until);
-                if bar.until.is_none_or(|it| it > bar.from) && !self.lanes.bars.iter().any(is_known)
-                {
-                    self.lanes.bars.push(bar);
-                }
-            }
-        }
-    }
-
-    /// The times from a crash of the sequencer to its next number. Who waits then stands out.
-    fn add_outages(&mut self, crashes: &[(Time, NodeId)], notes: &[PastNote]) {
-        for &(time, _) in crashes.iter().filter(|crash| crash.1 == SEQUENCER) {
-            let mut band = Band::new(time, Phrase::new("outage"), Tint::Warning);
-            let next = notes.iter().find(|it| it.2.kind == note::NUMBERS && it.0 > time);
-            band.until = next.map(|it| it.0);
-            let is_stuck = |bar: &&mut Bar| {
-                bar.until.is_none_or(|until| until > time)
-                    && band.until.is_none_or(|until| until > bar.from)
-            };
-            for bar in self.lanes.bars.iter_mut().filter(is_stuck) {
-                bar.cell = Cell::new(Phrase::new("no-number"), Tint::Warning, true);
-            }
-            self.lanes.filled_width = 70;
-            if self.lanes.bands.last().is_none_or(|last| last.until != band.until) {
-                self.lanes.bands.push(band);
-            }
+            let words = (told.kind == note::NUMBERS).then(|| numbered(third, text));
+            let arrow = LaneArrow::sent(node, time, words, tint);
+            arrows.push(if told.kind == note::NUMBERS { arrow.stressed() } else { arrow });
+        } else if told.kind == note::NUMBERS {
+            let own = arrows.iter_mut().filter(|it| (it.node, it.time) == (node, time));
+            own.filter_map(|it| it.words.as_mut()).for_each(|it| *it = numbered(third, text));
         }
     }
 }

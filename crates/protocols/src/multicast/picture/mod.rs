@@ -3,23 +3,25 @@
 
 mod balances;
 mod deliveries;
+mod labels;
 mod proposals;
+mod sequencing;
 
 use super::config::{Order, SEQUENCER};
 use super::content::FIRST_BALANCE;
 use super::{Disk, GroupMessage, Multicast};
 use alloc::vec::Vec;
 use deliveries::Drawing;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneMessages, Phrase,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Phrase,
     Row, Sign, Tint,
 };
+use faultline_kernel::{NodeId, Span, Time};
 
 /// How many messages a row of a card lists.
 const CELLS_MAX: usize = 8;
-/// How many of the latest arrivals at a server may be in sight.
-const ARRIVALS_MAX: usize = 32;
+/// How much of the time before an outage is shown.
+const LEAD: Span = Span::millis(10);
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
     let disks: Vec<&Disk> = moment.nodes().map(|it| it.1.map_or(it.2, |it| &it.durable)).collect();
@@ -27,51 +29,67 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
     for (member, disk) in moment.members.iter().zip(&disks) {
-        picture.cards.push(card(&drawing, member.id, disk, &disks));
+        picture.cards.push(card(&drawing, moment.focus, member.id, disk, &disks));
     }
-    picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
+    picture.stage_needed = match moment.focus {
+        "pair" => Some([640, 385]),
+        "balances" | "receiver" => Some([700, 420]),
+        _ => (moment.members.len() <= 3).then_some([740, 440]),
+    };
     if moment.focus == "timestamps" {
         picture.figure = Some(Figure::Grid(proposals::grid(moment, &drawing)));
-        picture.figure_place = FigurePlace::Right(40);
+        picture.figure_place = FigurePlace::Right(45);
+        picture.has_much_traffic = true;
         picture.stage_needed = (moment.members.len() <= 3).then_some([800, 480]);
         return picture;
     }
-    match moment.focus {
-        "balances" | "receiver" | "sequencer" => {
-            if moment.focus == "sequencer" && drawing.order == Order::Sequencer {
-                drawing.lanes.arrows.extend(past_the_sequencer(moment));
-            }
-            balances::add_bars(&mut drawing, &disks);
-            drawing.lanes.messages = match moment.members.last() {
-                Some(last) if moment.focus == "receiver" => LaneMessages::To(last.id),
-                _ => LaneMessages::Only(&["multicast", "number"]),
-            };
-        }
-        _ => balances::add_stamps(&mut drawing.lanes, &disks),
-    }
+    arrange(&mut drawing, moment, &disks);
+    drawing.finish();
     picture.figure = Some(Figure::Lanes(drawing.lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
 }
 
-/// No arrows for the messages between the other servers, which decide nothing about the order.
-fn past_the_sequencer(moment: &Illustrated<'_, Multicast>) -> Vec<LaneArrow> {
-    let mut hidden = Vec::new();
-    for node in moment.members.iter().map(|it| it.id).filter(|node| *node != SEQUENCER) {
-        let latest = moment.past.arrivals(node).into_iter().rev().take(ARRIVALS_MAX);
-        hidden.extend(latest.filter(|it| it.from != SEQUENCER).map(|it| {
-            LaneArrow::received(node, it.time, None, Tint::Quiet).with_peer(it.from).hidden()
-        }));
+/// Chooses the lanes, the arrows and the bars of a focus.
+fn arrange(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>, disks: &[&Disk]) {
+    let is_central = moment.focus == "sequencer" && drawing.order == Order::Sequencer;
+    match moment.focus {
+        "balances" | "receiver" | "sequencer" => {
+            balances::add_bars(drawing, disks, is_central);
+            drawing.lanes.messages = match is_central {
+                true => LaneMessages::Described,
+                false => LaneMessages::Only(&["multicast", "number"]),
+            };
+        }
+        _ => balances::add_stamps(&mut drawing.lanes, disks),
     }
-    hidden
+    let (lanes, last) = (&mut drawing.lanes, disks.len().saturating_sub(1));
+    lanes.sets_others_aside = true;
+    match moment.focus {
+        "balances" => lanes.nodes.truncate(2),
+        "receiver" | "pair" => lanes.nodes.retain(|it| [0, last].contains(&it.index())),
+        "sequencer" => lanes.nodes.swap(0, last.min(1)),
+        "outage" => {
+            lanes.nodes.swap(last.min(1), last);
+            let crash = moment.past.crashes().into_iter().rfind(|it| it.1 == SEQUENCER);
+            lanes.since = crash.map(|it| Time(it.0.0.saturating_sub(LEAD.0)));
+        }
+        _ => {}
+    }
 }
 
-/// Whether another server has delivered the same messages, and has another balance.
+/// Whether a server has delivered a message twice, so that most may be wrong.
+fn has_copies(all: &[&Disk]) -> bool {
+    all.iter().any(|it| it.deliveries as usize > it.messages.len())
+}
+
+/// Whether most of the servers that have delivered the same messages have another balance.
 fn differs(disk: &Disk, all: &[&Disk]) -> bool {
-    all.iter().any(|it| it.delivered == disk.delivered && it.balance != disk.balance)
+    let peers = all.iter().filter(|it| it.delivered == disk.delivered);
+    2 * peers.clone().filter(|it| it.balance == disk.balance).count() <= peers.count()
 }
 
-fn card(drawing: &Drawing, node: NodeId, disk: &Disk, all: &[&Disk]) -> Card {
+fn card(drawing: &Drawing, focus: &str, node: NodeId, disk: &Disk, all: &[&Disk]) -> Card {
     let mut card = match drawing.order == Order::Sequencer && node == SEQUENCER {
         true => Card::new(Sign::new("ListOrdered"), Some(Phrase::new("sequencer"))),
         false => Card::new(Sign::SERVER, None),
@@ -79,22 +97,29 @@ fn card(drawing: &Drawing, node: NodeId, disk: &Disk, all: &[&Disk]) -> Card {
     let cell = |it: &GroupMessage, filled| drawing.cell(it.content.label().into(), filled);
     let delivered = disk.last_deliveries(CELLS_MAX).into_iter();
     let delivered: Vec<_> = delivered.map(|it| cell(it, true)).collect();
-    let held = disk.held_back.iter().take(CELLS_MAX).filter_map(|id| disk.messages.get(id));
-    let held: Vec<_> = held.map(|it| cell(it, false)).collect();
+    // In the order of their places, as far as the server knows them.
+    let place = |it: &GroupMessage| disk.places.get(&it.id).map(|place| place.timestamp);
+    let mut held: Vec<&GroupMessage> = Vec::new();
+    for message in disk.held_back.iter().take(CELLS_MAX).filter_map(|id| disk.messages.get(id)) {
+        held.insert(held.partition_point(|it| place(it) <= place(message)), message);
+    }
+    let held: Vec<_> = held.into_iter().map(|it| cell(it, false)).collect();
     let before = u64::from(disk.deliveries).saturating_sub(delivered.len() as u64);
     let more = (disk.held_back.len() - held.len()) as u64;
     let balance = disk.balance.or(drawing.has_account.then_some(FIRST_BALANCE));
     card.status = match (balance, delivered.last()) {
         (Some(balance), _) => Some(Phrase::new("balance").with("balance", balance)),
-        _ if disk.early > 0 || !held.is_empty() => None,
+        (None, None) if !held.is_empty() => None,
         (None, Some(last)) => Some(Phrase::new("last").with_phrase("text", last.text.clone())),
         (None, None) => Some(Phrase::new("empty")),
     };
+    let has_balances = matches!(focus, "balances" | "receiver" | "sequencer");
     card.rows.push(Row::disk("delivered", Content::Log(delivered, before)));
-    if matches!(drawing.order, Order::Sequencer | Order::AgreedTimestamps) {
+    if matches!(drawing.order, Order::Sequencer | Order::AgreedTimestamps) && !has_balances {
         card.rows.push(Row::disk("held-back", Content::Cells(held, more)));
     }
-    let is_wrong = disk.early > 0 || differs(disk, all);
+    let is_wrong = disk.early > 0 || disk.deliveries as usize > disk.messages.len();
+    let is_wrong = is_wrong || (drawing.has_account && differs(disk, all) && !has_copies(all));
     card.tint = Some(if is_wrong { Tint::Warning } else { Tint::Plain });
     card
 }

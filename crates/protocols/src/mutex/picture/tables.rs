@@ -83,6 +83,7 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
         let outcome = Phrase::new(if own.is_some() { "inside" } else { "got-in" });
         let rows = asked.iter().map(|node| node.index()).collect();
         column.quorum = (turn.has_entered && !turn.has_skipped).then_some((rows, outcome));
+        column.quorum_tint = tint(turn.node);
         grid.columns.push(column);
     }
     grid

@@ -1,0 +1,111 @@
+//! A server's card: whether it is inside, whose consent it has, and whom it keeps waiting.
+
+use super::super::config::{Algorithm, COORDINATOR};
+use super::super::{Config, Disk, Mutex, Node, OwnRequest, Timestamp};
+use super::{FEW, TOKEN, View, names, queue, requests, tint};
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Card, Cell, Content, Illustrated, Phrase, Row, Sign, Tint};
+
+/// How many nodes a status names.
+const NAMED_MAX: usize = 2;
+
+pub(super) fn card(
+    moment: &Illustrated<'_, Mutex>,
+    view: View,
+    (id, node, disk): (NodeId, Option<&Node>, &Disk),
+) -> Card {
+    let (config, own) = (moment.config, node.and_then(|node| node.own.as_ref()));
+    let mut card = match config.algorithm == Algorithm::Coordinator && id == COORDINATOR {
+        true => Card::new(Sign::new("TrafficCone"), Some(Phrase::new("coordinator"))),
+        false => Card::new(Sign::SERVER, None),
+    };
+    card.rows = rows(config, view, id, node, disk);
+    if view == View::Timeline && config.has_clocks() && config.sabotage.forget_clock {
+        let clock = node.map_or(disk, |node| &node.durable).clock;
+        card.chip = Some((Phrase::new("clock").with("clock", clock), Tint::Plain));
+    }
+    let is_ranked = view == View::Waiting && config.has_clocks() && card.name.is_none();
+    if let Some(own) = own.filter(|_| is_ranked && requests(moment).count() > 1) {
+        let place = requests(moment).filter(|it| it.at <= own.at).count() as u64;
+        card.chip = Some((Phrase::new("rank").with("place", place), tint(id)));
+    }
+    card.status = Some(match own {
+        Some(own) => status(config, own),
+        None => Phrase::new(if card.name.is_some() { "decides" } else { "idle" }),
+    });
+    card.tint = Some(own.map_or(Tint::Plain, |_| tint(id)));
+    card.is_filled = own.is_some_and(|own| own.inside);
+    if card.is_filled {
+        card.sign = Some(Sign::new("Lock"));
+    }
+    if view == View::Ring && disk.has_token {
+        card.chip = Some((Phrase::new("token").with("number", disk.token), TOKEN));
+    }
+    card
+}
+
+fn status(config: &Config, own: &OwnRequest) -> Phrase {
+    let (missing, has) = (own.missing(config), own.permissions.len() as u64);
+    match missing.as_slice() {
+        _ if own.inside && config.algorithm == Algorithm::TokenRing => Phrase::new("with-token"),
+        _ if own.inside => Phrase::new("inside"),
+        [] => Phrase::new("wants-token"),
+        _ if config.algorithm == Algorithm::Coordinator => Phrase::new("wants-grant"),
+        few if !few.contains(&own.at.node) && few.len() <= NAMED_MAX && (config.algorithm == Algorithm::Maekawa || config.nodes <= FEW) => {
+            Phrase::new("needs-from").with_phrase("nodes", names(few.iter().copied()))
+        }
+        _ => Phrase::new("has-of").with("count", has).with("all", has + missing.len() as u64),
+    }
+}
+
+/// A node in its colour.
+fn cell(node: NodeId, filled: bool) -> Cell {
+    Cell::new(Phrase::of(node), tint(node), filled)
+}
+
+fn row(label: &'static str, cells: impl Iterator<Item = Cell>) -> Row {
+    Row::memory(label, Content::Cells(cells.collect(), 0))
+}
+
+fn rows(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Disk) -> Vec<Row> {
+    let own = node.and_then(|node| node.own.as_ref());
+    let queued = queue(config, node);
+    let listed = |&(at, is_granted): &(Timestamp, bool)| cell(at.node, is_granted);
+    let waiting = queued.iter().filter(|it| !it.1).map(listed);
+    let given = own.into_iter().flat_map(|own| own.permissions.iter().copied());
+    let holder = row("granted-to", queued.iter().filter(|it| it.1).map(listed));
+    match (view, config.algorithm) {
+        (View::Timeline, Algorithm::TokenRing) => {
+            let tint = if disk.has_token { TOKEN } else { Tint::Plain };
+            let had = disk.token.saturating_sub((!disk.has_token).into());
+            let token = Content::Words(Phrase::new("token").with("number", had), tint);
+            let token = if had == 0 { Content::Nothing } else { token };
+            [Row::disk(if disk.has_token { "has" } else { "last-had" }, token)].into()
+        }
+        (View::Timeline | View::Queues, Algorithm::Coordinator) => Vec::new(),
+        (_, Algorithm::Coordinator) if id == COORDINATOR => {
+            [row("queue", waiting), holder].into()
+        }
+        (View::Waiting, Algorithm::Maekawa) if config.nodes <= FEW => {
+            let grant = |from, filled| {
+                Cell::new(Phrase::new("grant-of").with("nodes", from), tint(from), filled)
+            };
+            let missing = own.into_iter().flat_map(|own| own.missing(config));
+            let needs = row("needs", missing.map(|it| grant(it, false)));
+            [row("holds", given.map(|it| grant(it, true))), needs].into()
+        }
+        (View::Waiting, Algorithm::Maekawa) => [holder].into(),
+        _ if config.nodes > FEW => Vec::new(),
+        (View::Timeline, Algorithm::Lamport | Algorithm::Maekawa) => {
+            [row("queue", queued.iter().map(listed))].into()
+        }
+        (View::Waiting, Algorithm::Lamport | Algorithm::RicartAgrawala) => {
+            let consents = row("consents", given.map(|it| Cell::new(Phrase::of(it), Tint::Good, false)));
+            let is_lamport = config.algorithm == Algorithm::Lamport;
+            let mut all = queued.iter().map(|it| it.0.node).map(|it| cell(it, is_lamport));
+            [row(if is_lamport { "queue" } else { "holds-back" }, &mut all), consents].into()
+        }
+        _ => Vec::new(),
+    }
+}
