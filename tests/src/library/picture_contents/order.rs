@@ -79,7 +79,9 @@ fn a_slow_leader_leads_beside_the_next_one() {
 
 #[test]
 fn a_write_in_flight_says_on_which_condition_it_holds() {
-    for (story, words) in [("compare-and-set", "write 11 if still 10"), ("lost-update", "writes 11")] {
+    for (story, words) in
+        [("compare-and-set", "write 11 if still 10"), ("lost-update", "writes 11")]
+    {
         let Some(picture) = picture_at("locks", story, 133_000) else { return };
         assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))), [words; 2]);
     }
@@ -95,10 +97,12 @@ fn a_receipt_shows_how_a_lamport_clock_came_to_its_number() {
 #[test]
 fn two_orders_lead_to_two_balances() {
     let Some(picture) = picture_at("multicast", "two-balances", 75_000) else { return };
-    for (node, last) in [(0, "1000 +100 +10% = 1210"), (1, "1000 +10% +100 = 1200")] {
+    for (node, last) in [(0, "1210"), (1, "1200")] {
         let lane = of_node(&picture, node);
         assert!(["1000", "1100", last].iter().all(|it| lane.contains(it)), "{lane:?}");
     }
+    let sums = ["1000 +100 +10% = 1210", "1000 +10% +100 = 1200"];
+    assert_eq!(sums.map(|it| count(&picture, it)), [1, 1]);
 }
 
 #[test]

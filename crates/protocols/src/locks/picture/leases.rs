@@ -18,7 +18,7 @@ fn messages(config: &Config, view: View) -> &'static [&'static str] {
     match view {
         _ if config.compare_and_set => &["value", "write", "refused"],
         View::Requests => &["acquire", "taken", "grant", "release"],
-View::Leases => &["acquire", "taken", "grant"],
+        View::Leases => &["acquire", "taken", "grant"],
         View::All | View::Writes => &["grant", "release", "value", "write", "refused"],
         View::Holders | View::Tokens if shows_tokens => &["grant", "read", "write"],
         View::Holders | View::Tokens => &["grant", "value", "write"],
@@ -111,7 +111,8 @@ fn end_bars(
 fn mark_vain_work(lanes: &mut Lanes, config: &Config, notes: &[PastNote]) {
     for &(time, node, told) in notes {
         if told.kind == note::BEGINS_AGAIN && config.compare_and_set {
-            let ended = lanes.bars.iter_mut().filter(|it| (it.node, it.until) == (node, Some(time)));
+            let ended =
+                lanes.bars.iter_mut().filter(|it| (it.node, it.until) == (node, Some(time)));
             ended.for_each(|it| it.cell = Cell::new(Phrase::new("wasted"), Tint::Warning, false));
         }
     }
@@ -168,13 +169,22 @@ fn add_of_service(lanes: &mut Lanes, view: View, (time, node, told): PastNote, h
             lanes.events.push(warning(words.unwrap_or_else(|| Phrase::new("expires"))));
             None
         }
-        note::FORGETS_LEASE => Some(Cell::new(Phrase::new("forgets"), Tint::Warning, false)),
+        note::FORGETS_LEASE => {
+            lanes.events.push(warning(Phrase::new("forgets")));
+            None
+        }
         _ => None,
     };
     switch(&mut lanes.bars, node, time, cell);
 }
 
-fn add_of_worker(lanes: &mut Lanes, config: &Config, view: View, (time, node, told): PastNote, asks: bool) {
+fn add_of_worker(
+    lanes: &mut Lanes,
+    config: &Config,
+    view: View,
+    (time, node, told): PastNote,
+    asks: bool,
+) {
     let (first, waits) = (told.args[0], Cell::new(Phrase::new("waits"), Tint::Quiet, false));
     let event = |id, tint| LaneEvent::new(node, time, Some(Phrase::new(id)), tint);
     let cell = match told.kind {
@@ -188,13 +198,14 @@ fn add_of_worker(lanes: &mut Lanes, config: &Config, view: View, (time, node, to
             {
                 return lanes.arrows.push(LaneArrow::sent(node, time, None, own_tint(node)));
             }
-            let ask = LaneArrow::sent(node, time, Some(Phrase::new("sent-acquire")), own_tint(node));
+            let ask =
+                LaneArrow::sent(node, time, Some(Phrase::new("sent-acquire")), own_tint(node));
             lanes.arrows.extend(asks.then(|| ask.stressed()));
             Some(waits)
         }
         note::HAS_LOCK => {
             let id = if view.has_tokens() { "holds" } else { "holds-lock" };
-Some(Cell::new(Phrase::new(id).with("token", first), tint(first), true))
+            Some(Cell::new(Phrase::new(id).with("token", first), tint(first), true))
         }
         note::WORKS => {
             let held = lanes.bars.iter().rev().find(|it| it.node == node && it.until.is_none());
@@ -222,4 +233,3 @@ Some(Cell::new(Phrase::new(id).with("token", first), tint(first), true))
     };
     switch(&mut lanes.bars, node, time, cell);
 }
-

@@ -121,7 +121,8 @@ fn card(config: &Config, view: View, member: &NodeSpec, node: Option<&Node>, dis
                 record.holder.map_or(Content::Nothing, |it| Content::plain(Phrase::of(it)));
             card.rows =
                 [Row::disk("holder", holder), Row::disk("last-token", token(record.token))].into();
-            card.rows.retain(|_| !config.compare_and_set && matches!(view, View::All | View::Requests));
+            card.rows
+                .retain(|_| !config.compare_and_set && matches!(view, View::All | View::Requests));
             card
         }
         STORE => {

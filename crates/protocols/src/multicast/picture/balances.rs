@@ -33,6 +33,14 @@ fn changes(lanes: &Lanes, node: NodeId, disk: &Disk) -> Option<Vec<(usize, u64)>
     Some(changes)
 }
 
+/// How a balance has come about, while that is short: by two changes.
+pub(super) fn sum(disk: &Disk) -> Option<Phrase> {
+    let [first, second] = disk.last_deliveries(3)[..] else { return None };
+    let balance = first.content.apply(None).and(second.content.apply(None)).and(disk.balance)?;
+    let sum = Phrase::new("sum").with("before", FIRST_BALANCE).with("is", balance);
+    Some(sum.with("first", first.content.label()).with("second", second.content.label()))
+}
+
 /// Puts the balance behind each change that was delivered.
 pub(super) fn add_stamps(lanes: &mut Lanes, disks: &[&Disk]) {
     for (node, disk) in (0..).map(NodeId).zip(disks) {
@@ -51,7 +59,7 @@ pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk], keeps_waits: bool
     let Some(first) = lanes.events.first().filter(|_| drawing.has_account) else { return };
     let begin = Time(first.time.0.saturating_sub(LEAD.0));
     lanes.bars.retain(|_| keeps_waits);
-    lanes.filled_width = 130;
+    lanes.filled_width = 44;
     for (node, disk) in (0..).map(NodeId).zip(disks) {
         let Some(changes) = changes(lanes, node, disk) else { continue };
         let mut bars = Vec::new();
@@ -62,14 +70,6 @@ pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk], keeps_waits: bool
         let has_copies = |disk: &Disk| disk.deliveries as usize > disk.messages.len();
         let is_settled = disks.iter().all(|it| it.delivered == disk.delivered && it.deliveries > 0);
         if let Some(bar) = bars.last_mut().filter(|_| is_settled) {
-            if let [first, second] = disk.last_deliveries(3)[..] {
-                let sum = Phrase::new("sum").with("before", FIRST_BALANCE).with("is", disk.balance);
-                let sum = sum.with("first", first.content.label());
-                let counts = [first, second].iter().all(|it| it.content.apply(None).is_some());
-                if counts {
-                    bar.cell.text = sum.with("second", second.content.label());
-                }
-            }
             bar.cell.filled = true;
             bar.cell.tint = match disks.iter().filter(|it| it.balance == disk.balance).count() {
                 _ if has_copies(disk) => Tint::Warning,

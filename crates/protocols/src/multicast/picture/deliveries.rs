@@ -176,7 +176,8 @@ impl Drawing {
             self.numbers.push((text, third));
         }
         let missing = self.missing(node, text);
-        let awaited = missing.map(|it| Phrase::new("waits-for").with_phrase("text", self.label(it)));
+        let awaited =
+            missing.map(|it| Phrase::new("waits-for").with_phrase("text", self.label(it)));
         let Lanes { events, bars, arrows, .. } = &mut self.lanes;
         if events.last().is_none_or(|event| (event.node, event.time) != (node, time)) {
             events.push(LaneEvent::new(node, time, Some(Phrase::new("delivers")), tint));

@@ -13,8 +13,8 @@ use super::{Disk, GroupMessage, Multicast};
 use alloc::vec::Vec;
 use deliveries::Drawing;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Phrase,
-    Row, Sign, Tint,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Phrase, Row, Sign,
+    Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
@@ -114,6 +114,7 @@ fn card(drawing: &Drawing, focus: &str, node: NodeId, disk: &Disk, all: &[&Disk]
         (None, None) => Some(Phrase::new("empty")),
     };
     let has_balances = matches!(focus, "balances" | "receiver" | "sequencer");
+    card.status = balances::sum(disk).filter(|_| has_balances).or(card.status);
     card.rows.push(Row::disk("delivered", Content::Log(delivered, before)));
     if matches!(drawing.order, Order::Sequencer | Order::AgreedTimestamps) && !has_balances {
         card.rows.push(Row::disk("held-back", Content::Cells(held, more)));

@@ -5,7 +5,9 @@ use super::super::config::SEQUENCER;
 use super::super::protocol_info::{INFO, note};
 use super::deliveries::{Drawing, FEW};
 use crate::shared::declare::past_messages::{arrived, number};
-use faultline_kernel::illustration::{Band, Bar, Cell, Illustrated, LaneArrow, PastNote, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Illustrated, LaneArrow, PastNote, Phrase, Tint,
+};
 use faultline_kernel::{NodeId, Time};
 
 impl Drawing {

@@ -52,7 +52,10 @@ fn status(config: &Config, own: &OwnRequest) -> Phrase {
         _ if own.inside => Phrase::new("inside"),
         [] => Phrase::new("wants-token"),
         _ if config.algorithm == Algorithm::Coordinator => Phrase::new("wants-grant"),
-        few if !few.contains(&own.at.node) && few.len() <= NAMED_MAX && (config.algorithm == Algorithm::Maekawa || config.nodes <= FEW) => {
+        few if !few.contains(&own.at.node)
+            && few.len() <= NAMED_MAX
+            && (config.algorithm == Algorithm::Maekawa || config.nodes <= FEW) =>
+        {
             Phrase::new("needs-from").with_phrase("nodes", names(few.iter().copied()))
         }
         _ => Phrase::new("has-of").with("count", has).with("all", has + missing.len() as u64),
@@ -84,9 +87,7 @@ fn rows(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Dis
             [Row::disk(if disk.has_token { "has" } else { "last-had" }, token)].into()
         }
         (View::Timeline | View::Queues, Algorithm::Coordinator) => Vec::new(),
-        (_, Algorithm::Coordinator) if id == COORDINATOR => {
-            [row("queue", waiting), holder].into()
-        }
+        (_, Algorithm::Coordinator) if id == COORDINATOR => [row("queue", waiting), holder].into(),
         (View::Waiting, Algorithm::Maekawa) if config.nodes <= FEW => {
             let grant = |from, filled| {
                 Cell::new(Phrase::new("grant-of").with("nodes", from), tint(from), filled)
@@ -101,7 +102,8 @@ fn rows(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Dis
             [row("queue", queued.iter().map(listed))].into()
         }
         (View::Waiting, Algorithm::Lamport | Algorithm::RicartAgrawala) => {
-            let consents = row("consents", given.map(|it| Cell::new(Phrase::of(it), Tint::Good, false)));
+            let consents =
+                row("consents", given.map(|it| Cell::new(Phrase::of(it), Tint::Good, false)));
             let is_lamport = config.algorithm == Algorithm::Lamport;
             let mut all = queued.iter().map(|it| it.0.node).map(|it| cell(it, is_lamport));
             [row(if is_lamport { "queue" } else { "holds-back" }, &mut all), consents].into()

@@ -62,7 +62,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
     picture.traces = Some(traces(moment));
     (picture.figure, picture.figure_place) = match view {
         View::Timeline => (Some(Figure::Lanes(turns::lanes(moment))), FigurePlace::Alone),
-        View::Ring => (Some(Figure::Lanes(token::beside_ring(turns::lanes(moment), moment))), FigurePlace::Right(50)),
+        View::Ring => (
+            Some(Figure::Lanes(token::beside_ring(turns::lanes(moment), moment))),
+            FigurePlace::Right(50),
+        ),
         View::Permissions => {
             let is_one_row = config.algorithm == Algorithm::Coordinator;
             let place = if is_one_row { FigurePlace::Below(31) } else { FigurePlace::Right(38) };
@@ -171,9 +174,13 @@ fn traces(moment: &Illustrated<'_, Mutex>) -> Vec<Trace> {
             }
         }
     }
-    let is_mesh = config.algorithm == Algorithm::RicartAgrawala && config.nodes > FEW && config.nodes <= MESH_MAX;
+    let is_mesh = config.algorithm == Algorithm::RicartAgrawala
+        && config.nodes > FEW
+        && config.nodes <= MESH_MAX;
     for from in ids() {
-        let is_link = |to: &NodeId| is_mesh || (config.algorithm, *to) == (Algorithm::Coordinator, COORDINATOR);
+        let is_link = |to: &NodeId| {
+            is_mesh || (config.algorithm, *to) == (Algorithm::Coordinator, COORDINATOR)
+        };
         for to in ids().filter(|to| *to < from).filter(is_link) {
             if !joins(&traces, (from, to)) && !joins(&traces, (to, from)) {
                 traces.insert(0, Trace::line(from, to));

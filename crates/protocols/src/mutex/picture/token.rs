@@ -26,7 +26,8 @@ pub(super) fn describe_copies(lanes: &mut Lanes, moment: &Illustrated<'_, Mutex>
         let arrivals = arrived(moment.past, &INFO, to, "token");
         let in_time = copy.time..Time(copy.time.0.saturating_add(moment.config.retry.0));
         let Some(arrival) = arrivals.iter().find(|it| in_time.contains(&it.time)) else { continue };
-        let is_there = |it: &LaneEvent| (it.node, it.time, it.is_refusal) == (to, arrival.time, true);
+        let is_there =
+            |it: &LaneEvent| (it.node, it.time, it.is_refusal) == (to, arrival.time, true);
         let token = number(&moment.past.carried(to, arrival.time), "token");
         (copy.words, copy.tint) = match lanes.events.iter().any(is_there) {
             true => (None, Tint::Quiet),

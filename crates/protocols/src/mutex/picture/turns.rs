@@ -79,7 +79,8 @@ fn describe_long_waits(lanes: &mut Lanes, moment: &Illustrated<'_, Mutex>) {
             _ => None,
         };
         if let Some(last) = last {
-            bar.cell = Cell::new(Phrase::new("waits-for-one").with("of", last), Tint::Warning, false);
+            bar.cell =
+                Cell::new(Phrase::new("waits-for-one").with("of", last), Tint::Warning, false);
         }
     }
 }
@@ -92,7 +93,8 @@ fn compare(lanes: &mut Lanes, moment: &Illustrated<'_, Mutex>, notes: &[PastNote
     };
     for arrow in lanes.arrows.iter_mut().filter(|it| it.is_sent) {
         if let Some((_, clock)) = asked(arrow.node, arrow.time).filter(|it| it.0 == arrow.time) {
-            (arrow.words, arrow.is_stressed) = (Some(Phrase::new("request-at").with("of", clock)), true);
+            (arrow.words, arrow.is_stressed) =
+                (Some(Phrase::new("request-at").with("of", clock)), true);
         }
     }
     for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.filled) {
@@ -100,7 +102,8 @@ fn compare(lanes: &mut Lanes, moment: &Illustrated<'_, Mutex>, notes: &[PastNote
         bar.cell.text = Phrase::new("inside-at").with("of", own);
         for request in latest(arrived(moment.past, &INFO, bar.node, "request")) {
             let (time, until) = (request.time, bar.until.unwrap_or(Time(u64::MAX)));
-            if let (Some((_, Value::Number(other))), Value::Number(own)) = (asked(request.from, time), own)
+            if let (Some((_, Value::Number(other))), Value::Number(own)) =
+                (asked(request.from, time), own)
                 && (bar.from..until).contains(&time)
                 && other < own
             {
@@ -126,7 +129,9 @@ fn add_coordinator(
     for &(time, _, told) in notes.iter().filter(|it| it.1 == COORDINATOR) {
         let Value::Node(of) = told.args[0] else { continue };
         let last = before.replace((time, told));
-        if last.is_some_and(|last| crashes.iter().any(|it| it.1 == COORDINATOR && (last.0..time).contains(&it.0))) {
+        if last.is_some_and(|last| {
+            crashes.iter().any(|it| it.1 == COORDINATOR && (last.0..time).contains(&it.0))
+        }) {
             queue.clear();
         }
         queue.retain(|it| *it != of);
@@ -144,7 +149,7 @@ fn add_coordinator(
             }
             (note::QUEUES, _) => {
                 queue.push(of);
-                // Requests that come in a crowd share a bar.
+                // Requests that come close together share a bar.
                 let is_old = |it: &&mut Bar| time.since(it.from).0 > moment.config.stay.0 / 10;
                 let lasts = |it: &&mut Bar| it.until.is_none_or(|until| until > time);
                 if let Some(bar) = bars.last_mut().filter(is_old).filter(lasts) {
