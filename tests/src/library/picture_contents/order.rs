@@ -24,10 +24,10 @@ fn three_turns_take_the_more_messages_the_more_servers_decide() {
 
 #[test]
 fn a_card_names_a_grant_only_until_its_release() {
-    for (time_us, is_named) in [(90_000, true), (399_000, false)] {
-        let Some(picture) = picture_at("mutex", "centralised", time_us) else { return };
-        let card = texts(&picture, |it| it == Subject::Node(NodeId(0)));
-        assert_eq!(["n2", "n4"].map(|it| card.contains(&it)), [is_named; 2], "{card:?}");
+    for (time_us, is_named) in [(75_000, true), (264_000, false)] {
+        let Some(picture) = picture_at("mutex", "quorums", time_us) else { return };
+        let card = texts(&picture, |it| it == Subject::Node(NodeId(4)));
+        assert_eq!(card.contains(&"n2") || card.contains(&"n4"), is_named, "{card:?}");
     }
 }
 

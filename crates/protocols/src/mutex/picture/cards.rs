@@ -77,7 +77,8 @@ fn rows(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Dis
     let listed = |&(at, is_granted): &(Timestamp, bool)| cell(at.node, is_granted);
     let waiting = queued.iter().filter(|it| !it.1).map(listed);
     let given = own.into_iter().flat_map(|own| own.permissions.iter().copied());
-    let holder = row("granted-to", queued.iter().filter(|it| it.1).map(listed));
+    let holder = node.map_or(disk, |node| &node.durable).granted.map(|it| it.request.node);
+    let holder = row("granted-to", holder.map(|it| cell(it, true)).into_iter()).on_disk();
     match (view, config.algorithm) {
         (View::Timeline, Algorithm::TokenRing) => {
             let tint = if disk.has_token { TOKEN } else { Tint::Plain };
@@ -87,7 +88,7 @@ fn rows(config: &Config, view: View, id: NodeId, node: Option<&Node>, disk: &Dis
             [Row::disk(if disk.has_token { "has" } else { "last-had" }, token)].into()
         }
         (View::Timeline | View::Queues, Algorithm::Coordinator) => Vec::new(),
-        (_, Algorithm::Coordinator) if id == COORDINATOR => [row("queue", waiting), holder].into(),
+        (_, Algorithm::Coordinator) if id == COORDINATOR => [row("queue", waiting)].into(),
         (View::Waiting, Algorithm::Maekawa) if config.nodes <= FEW => {
             let grant = |from, filled| {
                 Cell::new(Phrase::new("grant-of").with("nodes", from), tint(from), filled)
