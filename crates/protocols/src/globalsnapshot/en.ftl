@@ -97,12 +97,10 @@ globalsnapshot-knob-ignore_order = messages may overtake one another
 globalsnapshot-picture-focus = Markers and payments
 globalsnapshot-picture-focus-balances = Balances and payments
 globalsnapshot-picture-dollars = ${ $amount }
-globalsnapshot-picture-has = has now
+globalsnapshot-picture-has = has ${ $amount }
 globalsnapshot-picture-counted = counted
-globalsnapshot-picture-not-counted = not counted yet
-globalsnapshot-picture-has-said = has answered
-globalsnapshot-picture-awaits-one = needs { $node }’s marker
-globalsnapshot-picture-awaits = needs { $count } markers
+globalsnapshot-picture-not-counted = not counted
+globalsnapshot-picture-awaits-one = waits for { $node }
 globalsnapshot-picture-recording = collects markers
 globalsnapshot-picture-says = says ${ $amount }
 globalsnapshot-picture-records = records ${ $amount }
@@ -117,3 +115,6 @@ globalsnapshot-picture-in-transit = ${ $amount } in transit
 globalsnapshot-picture-so-far = Counted so far: { $terms }
 globalsnapshot-picture-right = Counted: { $terms } = ${ $sum }
 globalsnapshot-picture-miscounted = Counted: { $terms } = ${ $sum }, not ${ $all }
+globalsnapshot-picture-unknown = ?
+globalsnapshot-picture-neither = neither holds
+globalsnapshot-picture-listens = { $node } records what comes from { $from }

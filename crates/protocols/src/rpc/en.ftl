@@ -21,11 +21,14 @@ rpc-strip = orders
 rpc-message-call = call
     .article = a
     .meaning = The server is to pay for an order.
-    .short = Pay order { $order }
+    .short = { $time-left ->
+        [none] Pay order { $order }
+       *[other] Order { $order }: { $time-left } left
+    }
 rpc-message-reply = reply
     .article = a
     .meaning = The order is paid.
-    .short = { $order } is paid
+    .short = Paid
 rpc-message-refuse = refusal
     .article = a
     .meaning = The server has too much to do, and does not carry out this call.
@@ -107,6 +110,7 @@ rpc-knob-call_once = callers never call again
 rpc-picture-focus = Queues, and calls over time
 rpc-picture-focus-timeline = Each call and its reply
 rpc-picture-focus-waits = How long each order waited
+rpc-picture-focus-backlog = Unpaid orders over time
 rpc-picture-shop = { $number ->
     [none] Shop
    *[other] Shop { $number }
@@ -130,9 +134,9 @@ rpc-picture-queued = { $repeats ->
         }
    *[other] { $repeats } of { $count } are repeats
     }
-rpc-picture-pays = pays { $order }
-rpc-picture-pays-again = pays { $order } again
-rpc-picture-recognises = knows the key
+rpc-picture-pays = pays order { $order }
+rpc-picture-pays-again = pays it again
+rpc-picture-recognises = known key: no payment
 rpc-picture-gives-up = gives up
 rpc-picture-skips = skips { $order }
 rpc-picture-call = Pay order { $order }
@@ -140,23 +144,39 @@ rpc-picture-call-with-key = Pay, key { $key }
 rpc-picture-waits = waits
 rpc-picture-times-out = no reply in { $waited }
 rpc-picture-pauses = refused, pauses
-rpc-picture-paused = waits { $pause }
 rpc-picture-backs-off = pauses
 rpc-picture-backed-off = pause { $pause }
 rpc-picture-is-paid = paid
 rpc-picture-key-on-disk = key { $key } on disk
-rpc-picture-key-in-memory = key { $key } in memory
+rpc-picture-key-in-memory = { $key } in memory
 rpc-picture-is-unsaved = not on disk yet
 rpc-picture-was-unsaved = never stored
 rpc-picture-rates = Calls in the last second
 rpc-picture-all-calls = calls with retries
 rpc-picture-new-orders = new orders
-rpc-picture-capacity = what the bank can do
-rpc-picture-order-waits-title = From the call until the bank pays or skips it
+rpc-picture-capacity = the bank’s limit
+rpc-picture-order-waits-title = Time in the queue
 rpc-picture-order-is-paid = order { $order }: paid
 rpc-picture-order-is-skipped = order { $order }: skipped
 rpc-picture-order-waits = order { $order }: waits
 rpc-picture-millis = { $count } ms
-rpc-picture-deadline = deadline
+rpc-picture-deadline = after { $last }: too late to begin
 rpc-picture-stops = payments stop
 rpc-picture-goes-on = they go on
+rpc-picture-call-again = Order { $order } again
+rpc-picture-key = K{ $order }
+rpc-picture-keys-gone = key forgotten
+rpc-picture-no-reply = no reply
+rpc-picture-waited = { $waited }
+rpc-picture-has-waited = waits for { $waited }
+rpc-picture-has-paid = the bank has paid
+rpc-picture-has-not-paid = the bank has not paid
+rpc-picture-late-reply = reply after { $waited }
+rpc-picture-wave = { $count ->
+    [one] 1 call
+   *[other] { $count } calls
+    }
+rpc-picture-last-pauses = pauses
+rpc-picture-backlog = Orders that wait for their payment
+rpc-picture-unpaid = unpaid
+rpc-picture-order-in-work = order { $order }: in work

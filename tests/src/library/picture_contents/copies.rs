@@ -158,21 +158,26 @@ fn only_the_last_of_nine_copies_is_still_missing() {
 
 #[test]
 fn a_lost_removal_is_not_shown_as_agreement() {
-    let Some(picture) = picture_at("crdt", "forgotten-removal", 435_000) else { return };
+    let lanes = json!({ "focus": "history" });
+    let Some(picture) = super::other_runs::changed("crdt", "forgotten-removal", &lanes, 435_000)
+    else {
+        return;
+    };
     assert_has(&lane(&picture, 1), &["empty", "removes milk"]);
     assert_has(&lane(&picture, 1), &["bread", "milk", "removal lost"]);
     assert_eq!(count(&picture, "The copies agree, but a removal was lost"), 1);
     // Ann's list is no longer empty when she sends it to Bob.
-    assert_eq!(["copy: empty", "copy: bread, milk"].map(|text| count(&picture, text)), [1, 3]);
+    // Each of them has also sent one while offline, which was lost.
+    assert_eq!(["copy: empty", "copy: bread, milk"].map(|text| count(&picture, text)), [2, 4]);
 }
 
 #[test]
 fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
     let Some(counter) = picture_at("crdt", "separate-counts", 62_000) else { return };
     let rows = ["Lima had", "Oslo sent", "Lima has now", "2"];
-    assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
+    assert_eq!(rows.map(|text| count(&counter, text)), [1, 1, 1, 2]);
     assert_eq!(count(&counter, "0"), 5);
-    assert_has(&card(&counter, 3), &["counts", "1", "0", "1"]);
+    assert_has(&card(&counter, 3), &["counter", "2"]);
     let Some(set) = picture_at("crdt", "remembered-removal", 324_500) else { return };
     assert_eq!(["milk", "bread"].map(|text| count(&set, text)), [3, 2]);
     assert_has(&card(&set, 1), &["set", "bread"]);

@@ -32,7 +32,10 @@ fn played(protocol: &str, inputs: &Value) -> Session {
 
 #[test]
 fn each_event_has_its_vector() {
-    let Some(picture) = picture_at("clocks", "two-plans", 320_000) else { return };
+    let all = json!({ "focus": "" });
+    let Some(picture) = super::other_runs::changed("clocks", "two-plans", &all, 320_000) else {
+        return;
+    };
     assert_eq!(on_lane(&picture, 1), ["1", "2", "0", "0", "1", "0", "“8 pm”"]);
 }
 

@@ -3,6 +3,7 @@
 mod causes;
 mod clarity;
 mod copies;
+mod deciding_facts;
 mod epidemics;
 mod figures;
 mod graphs;

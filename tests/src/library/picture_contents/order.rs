@@ -91,7 +91,7 @@ fn a_write_in_flight_says_on_which_condition_it_holds() {
 fn a_receipt_shows_how_a_lamport_clock_came_to_its_number() {
     let Some(picture) = picture_at("clocks", "numbers", 354_000) else { return };
     assert!(of_node(&picture, 2).contains(&"max(2, 3) + 1"));
-    assert_eq!(count(&picture, "Chat at n3: “Tea?” (1) → “Yes” (3)"), 1);
+    assert_eq!(count(&picture, "All chats: “Tea?” (1) < “Yes” (3)"), 1);
 }
 
 #[test]

@@ -152,7 +152,7 @@ fn a_server_with_deadlines_shows_the_orders_that_it_skips() {
 fn remote_calls_show_a_second_payment_and_the_load_of_retries() {
     let Some(picture) = picture_at("rpc", "reply-lost", 400_000) else { return };
     assert_has(&card(&picture, 2), "paid|1|2|2");
-    assert!(figure(&picture).contains(&"pays 2 again"));
+    assert!(figure(&picture).contains(&"pays it again"));
     let Some(picture) = picture_at("rpc", "retry-storm", 3_050_000) else { return };
     let rate = |name: &str| {
         let mut numbers = figure(&picture).into_iter().filter_map(|text| text.strip_prefix(name));

@@ -1,12 +1,13 @@
-//! What has changed: each state of each replica on its lane, and the last change as a sum.
+//! Each state of each replica on its lane.
 
 use super::changes::{self, Cause, Change};
-use super::{Moment, merges, parts, tint, visible};
+use super::{Moment, sum, tint, visible};
 use crate::crdt::Data;
 use crate::crdt::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::switch;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Column, Grid, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -34,9 +35,20 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         if changes.get(place + 1).is_none_or(|next| (next.time, next.node) != (time, node)) {
             lanes.events.push(event);
         }
-        if matches!(cause, Cause::Request(_)) && !moment.config.by_operation {
-            // The copies that arrive get their words below.
-            lanes.arrows.push(LaneArrow::sent(node, time, None, tint(node)));
+        match cause {
+            Cause::Request(request) => {
+                let words = match moment.config.by_operation {
+                    true if after.data.counter.up.is_empty() => Phrase::of(request.args[0]),
+                    true => continue,
+                    false => Phrase::new("carries").with_phrase("data", listed(&after.data)),
+                };
+                lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint(node)).stressed());
+            }
+            Cause::Note(told) if told.kind == note::APPLIES_AGAIN => {
+                let words = Phrase::new("duplicate").with("what", told.args[0]);
+                lanes.arrows.push(LaneArrow::received(node, time, Some(words), Tint::Warning));
+            }
+            Cause::Note(_) => {}
         }
         if let Some((from, copy)) = received {
             let words = Some(Phrase::new("carries").with_phrase("data", listed(&copy.data)));
@@ -45,7 +57,7 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
     }
     let early = moment.past.notes(&[note::COMES_EARLY]);
     let held = |(time, node, early): &PastNote| {
-        let words = Phrase::new("held-back");
+        let words = Phrase::new("is-held").with("what", early.args[0]);
         let mut bar = Bar::new(*node, *time, Cell::new(words, Tint::Warning, true));
         let is_applied = |it: &&PastNote| it.0 >= *time && it.1 == *node && it.2.args == early.args;
         let crash = moment.past.crashes().into_iter().find(|it| it.0 >= *time && it.1 == *node);
@@ -55,7 +67,40 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
     };
     lanes.bars = early[early.len().saturating_sub(EARLY_MAX)..].iter().map(held).collect();
     lanes.filled_width = 70;
+    add_counters(&mut lanes, changes);
+    let nodes = lanes.nodes.clone();
+    lanes.events.retain(|event| nodes.contains(&event.node));
+    lanes.bars.retain(|bar| nodes.contains(&bar.node));
+    lanes.sets_others_aside = true;
     lanes
+}
+
+/// If there is nothing but a counter, its values are bars. One that is too high is a warning.
+fn add_counters(lanes: &mut Lanes, changes: &[Change]) {
+    let is_counter = |it: &Change| visible(&it.after.data).0 == "counter";
+    let Some(first) =
+        changes.first().filter(|_| changes.iter().all(is_counter) && lanes.bars.is_empty())
+    else {
+        return;
+    };
+    let value = |data: &Data, tint, filled| {
+        Some(Cell::new(Phrase::new("value").with_phrase("sum", sum(data)), tint, filled))
+    };
+    for node in lanes.nodes.iter().filter(|node| **node != first.node) {
+        switch(&mut lanes.bars, *node, first.time, value(&Data::default(), Tint::Plain, false));
+    }
+    for change in changes {
+        let is_again =
+            matches!(change.cause, Cause::Note(told) if told.kind == note::APPLIES_AGAIN);
+        let tint = if is_again { Tint::Warning } else { Tint::Hue(1) };
+        switch(
+            &mut lanes.bars,
+            change.node,
+            change.time,
+            value(&change.after.data, tint, is_again),
+        );
+    }
+    lanes.events.iter_mut().for_each(|event| event.stamp.clear());
 }
 
 fn cells(data: &Data) -> Vec<Cell> {
@@ -69,11 +114,11 @@ fn cells(data: &Data) -> Vec<Cell> {
     cells
 }
 
-fn listed(data: &Data) -> Phrase {
+pub(super) fn listed(data: &Data) -> Phrase {
     Phrase::list(cells(data).into_iter().map(|cell| cell.text))
 }
 
-fn words(cause: Cause) -> (Phrase, Tint) {
+pub(super) fn words(cause: Cause) -> (Phrase, Tint) {
     match cause {
         Cause::Request(request) => {
             let kind = Value::Word(INFO.requests[usize::from(request.kind)].id);
@@ -92,44 +137,4 @@ fn words(cause: Cause) -> (Phrase, Tint) {
             (Phrase::new(id), tint)
         }
     }
-}
-
-/// Three rows, like a sum: what a replica had, what came to it, and what it has now.
-pub(super) fn last_change(moment: &Moment<'_>, nodes: &[NodeId], change: Option<&Change>) -> Grid {
-    let Some(Change { node, cause, before, received, after, .. }) = change else {
-        let rows = ["before", "change", "after"].map(|id| (Phrase::new(id), None));
-        return Grid::with_rows(Phrase::new("no-change"), rows.into());
-    };
-    let copy = received.as_ref().map_or(before, |(_, copy)| copy);
-    let mut grid = parts::grid(moment.config, nodes, &[&before.data, &copy.data, &after.data]);
-    let named = |id, node: &NodeId| Phrase::new(id).with("replica", *node);
-    let middle = received.as_ref().map_or_else(|| words(*cause).0, |(from, _)| named("sent", from));
-    grid.rows = [named("had", node), middle, named("has", node)].map(|name| (name, None)).into();
-    let is_merge = received.is_some() && merges(moment.config);
-    grid.title = match (is_merge, grid.results.is_some()) {
-        (true, true) => named("last-merge-of-counts", node),
-        (true, false) => named("last-merge", node),
-        (false, _) => named("last-change", node),
-    };
-    if received.is_none() {
-        // The middle row has what is new; of a count, that is what was added.
-        let added = match cause {
-            Cause::Request(request) if before.data.counter != after.data.counter => {
-                Some(Phrase::new("added").with("what", request.args[0]))
-            }
-            Cause::Request(_) | Cause::Note(_) => None,
-        };
-        let has_counts = grid.results.is_some();
-        for Column { cells, .. } in &mut grid.columns {
-            cells[1] =
-                cells[2].clone().filter(|_| cells[0] != cells[2]).and_then(
-                    |new| match has_counts {
-                        true => Some(Cell::new(added.clone()?, new.tint, false)),
-                        false => Some(new),
-                    },
-                );
-        }
-        grid.results.iter_mut().for_each(|(_, sums)| sums[1].clear());
-    }
-    grid
 }

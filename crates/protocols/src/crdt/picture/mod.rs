@@ -3,6 +3,7 @@
 
 mod changes;
 mod history;
+mod merge;
 mod parts;
 
 use super::protocol_info::{INFO, note};
@@ -39,8 +40,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
     // The lanes and the last change tell of the requests.
-    picture.has_quiet_clients = ["history", "merge"].contains(&moment.focus);
-    picture.has_much_traffic = moment.focus == "merge";
+    picture.has_quiet_clients = !moment.focus.is_empty() || moment.config.overwrite;
+    picture.has_much_traffic = moment.focus == "merge" || moment.config.overwrite;
     for ((_, node, _), replica) in moment.nodes().zip(&replicas) {
         picture.cards.push(card(moment, node, replica, all.total()));
     }
@@ -49,22 +50,32 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     let changes = || changes::retrace(moment, &replicas);
     let (figure, place, stage) = match moment.focus {
-        "history" => (
-            Figure::Lanes(history::lanes(moment, nodes, &changes().unwrap_or_default())),
-            FigurePlace::Alone,
-            [820, 460],
-        ),
+        "history" | "pair" => {
+            let is_pair = moment.focus == "pair";
+            let shown = nodes.into_iter().take(if is_pair { 2 } else { usize::MAX }).collect();
+            let lanes = history::lanes(moment, shown, &changes().unwrap_or_default());
+            (
+                Figure::Lanes(lanes),
+                FigurePlace::Alone,
+                if is_pair { [640, 390] } else { [780, 460] },
+            )
+        }
         "merge" => {
             // A run that cannot be retraced has the parts of all copies instead.
             let grid = match changes() {
-                Some(changes) => history::last_change(moment, &nodes, changes.last()),
+                Some(changes) => {
+                    let (grid, sent) = merge::table(moment, &replicas, changes);
+                    picture.traces = Some(sent.into_iter().collect());
+                    grid
+                }
                 None => parts::grid(moment.config, &nodes, &data),
             };
-            (Figure::Grid(grid), FigurePlace::Right(48), [820, 440])
+            (Figure::Grid(grid), FigurePlace::Right(54), [780, 440])
         }
         _ => {
-            let grid = parts::grid(moment.config, &nodes, &data);
-            (Figure::Grid(grid), FigurePlace::Right(45), [820, 440])
+            let mut grid = parts::grid(moment.config, &nodes, &data);
+            parts::strike_lost(&mut grid, &nodes, &replicas);
+            (Figure::Grid(grid), FigurePlace::Right(50), [780, 440])
         }
     };
     (picture.figure, picture.figure_place) = (Some(figure), place);
@@ -106,14 +117,21 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
     card.status = Some(Phrase::new("updates").with("lacks", lacks));
     card.tint = (lacks > 0).then_some(Tint::Warning);
     let (mut label, cells, more) = visible(&replica.data);
+    let is_counting = |it: &PastRequest| INFO.requests[usize::from(it.kind)].id == "increment";
     let content = match label {
-        "set" if cells.is_empty() => Content::plain(Phrase::new("empty")),
-        "counter" if moment.focus == "merge" && replica.data.counter.down.is_empty() => {
-            let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
-            let counts = parts::counts(&nodes, &[&replica.data]).into_iter();
-            label = "parts";
-            Content::Cells(counts.flat_map(|column| column.cells).flatten().collect(), 0)
+        "data" if cells.is_empty() && moment.past.requests().last().is_some_and(is_counting) => {
+            label = "counter";
+            Content::Cells([Cell::new(sum(&replica.data), Tint::Plain, true)].into(), 0)
         }
+        // An empty set has space for its latest tombstone.
+        "set" if moment.focus == "merge" => {
+            let set = &replica.data.set;
+            let gone = set.entries.iter().rfind(|it| !set.has(it.0)).filter(|_| cells.is_empty());
+            let gone = gone
+                .map(|it| Cell::new(Phrase::new("gone").with("item", *it.1), Tint::Quiet, false));
+            Content::Cells(cells.into_iter().chain(gone).collect(), more)
+        }
+        "set" if cells.is_empty() => Content::plain(Phrase::new("empty")),
         // Beside a table that has the authors, more of a text fits without their colours.
         "text"
             if moment.focus != "history" && replica.data.text.visible().nth(TEXT_MAX).is_none() =>
@@ -123,7 +141,7 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
         _ => Content::Cells(cells, more),
     };
     card.rows.push(Row::disk(label, content));
-    if moment.config.by_operation && moment.focus != "history" {
+    if moment.config.by_operation && !moment.config.apply_at_once {
         let early = node.iter().flat_map(|node| node.early.values()).take(PARTS_MAX);
         let early = early.map(|it| Cell::new(Phrase::of(it.change.label()), Tint::Warning, true));
         card.rows.push(Row::memory("held-back", Content::Cells(early.collect(), 0)));

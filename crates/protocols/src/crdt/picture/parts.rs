@@ -1,7 +1,7 @@
 //! The table of the parts of the data that a merge treats one by one: counts, entries, characters.
 
 use super::{CHARACTERS_MAX, PARTS_MAX, spelled, sum, tint, words};
-use crate::crdt::{Character, Config, Data, RgaText, Stamp};
+use crate::crdt::{Character, Config, Data, Replica, RgaText, Stamp};
 use crate::shared::causality::incarnation::node_of;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
@@ -117,4 +117,34 @@ fn pieces(data: &[&Data]) -> Vec<Column> {
         Column::new(tag(first), states(first).map(|state| state.map(cell)).collect())
     };
     pieces.take(PARTS_MAX).map(column).collect()
+}
+
+/// Strikes out the counts that a replica has been told of and does not have. The grid has a row for
+/// each replica, and begins with a column for each.
+pub(super) fn strike_lost(grid: &mut Grid, nodes: &[NodeId], replicas: &[&Replica]) {
+    let counters = || replicas.iter().map(|it| &it.data.counter);
+    if counters().all(|it| it.up.is_empty())
+        || counters().any(|it| it.up.keys().any(|it| !nodes.contains(it)))
+    {
+        return;
+    }
+    let mut lost = None;
+    for ((column, author), own) in grid.columns.iter_mut().zip(nodes).zip(replicas) {
+        let Some(count) = own.data.counter.up.get(author) else { continue };
+        for (cell, replica) in column.cells.iter_mut().zip(replicas) {
+            if replica.seen.of(*author) >= own.seen.of(*author)
+                && !replica.data.counter.up.contains_key(author)
+            {
+                let mut struck = Cell::new(
+                    Phrase::new("lost-count").with("count", *count),
+                    Tint::Warning,
+                    false,
+                );
+                struck.is_struck = true;
+                *cell = Some(struck);
+                lost = Some(Cell::new(Phrase::new("dropped"), Tint::Warning, false));
+            }
+        }
+    }
+    grid.key.extend(lost);
 }

@@ -5,6 +5,7 @@ mod ring;
 mod terms;
 
 use super::config::Algorithm;
+use super::protocol_info::note;
 use super::{Config, Election, Node};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -31,6 +32,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Election>) -> Illustration {
         (_, Algorithm::Ring) => ring::add(&mut picture, moment),
         (_, Algorithm::Bully) => {
             picture.traces = Some(followers(moment));
+            mark_deposed(&mut picture, moment);
             picture.stage_needed = (moment.config.servers <= 5).then_some([640, 390]);
         }
     }
@@ -43,11 +45,24 @@ fn followers(moment: &Illustrated<'_, Election>) -> Vec<Trace> {
         let leader = node.filter(|node| !node.takes_part)?.leader?;
         let is_between = |from, to| [(from, to), (to, from)].contains(&(member.id, leader));
         let is_free = !moment.in_flight.iter().any(|it| is_between(it.0, it.1));
-        let arrow = Trace::arrow(member.id, leader, tint(moment.config, leader));
+        let is_higher = moment.config.number(member.id) > moment.config.number(leader);
+        let colour = if is_higher { Tint::Warning } else { tint(moment.config, leader) };
         let is_up = moment.storages.get(leader.index())?.node.is_some();
-        (is_up && is_free).then(|| arrow.saying(Phrase::new("is-follower")))
+        (is_up && is_free).then(|| Trace::arrow(member.id, leader, colour))
     };
     moment.nodes().filter_map(follows).collect()
+}
+
+/// A server whose last news is that it has lost the lead says so.
+fn mark_deposed(picture: &mut Illustration, moment: &Illustrated<'_, Election>) {
+    let notes = moment.past.notes(&[note::LEADS, note::FOLLOWS]);
+    for ((member, node, _), card) in moment.nodes().zip(&mut picture.cards) {
+        let mut own = notes.iter().rev().filter(|it| it.1 == member.id).map(|it| it.2.kind);
+        let has_given_way = (own.next(), own.next()) == (Some(note::FOLLOWS), Some(note::LEADS));
+        if has_given_way && node.is_some_and(|it| !it.takes_part && it.leader.is_some()) {
+            (card.status, card.tint) = (Some(Phrase::new("deposed")), Some(Tint::Warning));
+        }
+    }
 }
 
 /// The colour of a server's number. The highest ones have the strongest.
@@ -65,11 +80,18 @@ fn card(config: &Config, id: NodeId, node: Option<&Node>) -> Card {
     let mut card = Card::new(sign, Some(Phrase::new("server").with("number", config.number(id))));
     card.status = match leader {
         _ if node.is_none_or(|node| node.takes_part) || leader == Some(id) => None,
+        Some(leader) if config.number(leader) < config.number(id) => {
+            Some(Phrase::new("follows-lower").with("leader", config.number(leader)))
+        }
         Some(leader) => Some(Phrase::new("follows").with("leader", config.number(leader))),
         None => Some(Phrase::new("no-leader")),
     };
     if card.status.is_some() || leader == Some(id) {
-        card.tint = Some(leader.map_or(Tint::Plain, |leader| tint(config, leader)));
+        card.tint = Some(match leader {
+            Some(leader) if config.number(leader) < config.number(id) => Tint::Warning,
+            Some(leader) => tint(config, leader),
+            None => Tint::Plain,
+        });
     }
     card.is_filled = leader == Some(id);
     card

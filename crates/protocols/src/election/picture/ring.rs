@@ -1,7 +1,7 @@
 //! The ring with the number that each server has sent last, and how far each number has come.
 
 use super::super::protocol_info::note;
-use super::super::{Config, Election};
+use super::super::{Config, Election, Message, RingMessage};
 use super::hue;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -51,8 +51,10 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
         let next = config.after(member.id, 1);
         // A number may still wait for the message before it to be acknowledged.
         let waits = node.is_some_and(|node| node.outgoing.len() > 1);
-        let is_in_use =
-            waits || moment.in_flight.iter().any(|it| (it.0, it.1) == (member.id, next));
+        let mut on_way = moment.in_flight.iter().filter(|it| (it.0, it.1) == (member.id, next));
+        let is_in_use = waits
+            || on_way
+                .any(|it| matches!(it.2, Message::Ring { content: RingMessage::Candidate(_), .. }));
         traces.push(match own().find(is_sending).filter(|_| !is_in_use) {
             Some(&(.., number)) => {
                 Trace::arrow(member.id, next, hue(config, number)).saying(Phrase::of(number))
@@ -60,14 +62,18 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
             None => Trace::arrow(member.id, next, Tint::Quiet),
         });
         let takes_part = node.is_some_and(|node| node.takes_part);
-        if let Some(&(_, kind, number)) = own().next().filter(|_| takes_part) {
-            let id = match kind {
-                note::STARTS => "sends-own",
-                note::STOPS | note::REPLACES => "stops",
-                _ => "passes",
-            };
-            card.status = Some(Phrase::new(id).with("number", number));
-            card.tint = Some(if kind == note::PASSES_ALL { Tint::Warning } else { Tint::Plain });
+        // A server that replaces a number starts with its own in the same step.
+        let replaced = own().nth(1).filter(|it| {
+            it.1 == note::REPLACES && own().next().is_some_and(|it| it.1 == note::STARTS)
+        });
+        if let Some(&(_, kind, number)) = replaced.or(own().next()).filter(|_| takes_part) {
+            let (id, own) = (status(kind), config.number(member.id));
+            card.status = Some(Phrase::new(id).with("number", number).with("own", own));
+            card.tint = Some(match kind {
+                note::PASSES_ALL => Tint::Warning,
+                note::PASSES_ON => Tint::Plain,
+                _ => hue(config, own.into()),
+            });
         }
     }
     let sent = || deeds.iter().filter(is_sending);
@@ -79,7 +85,18 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
         true => Figure::Grid(ways(config, title, &deeds)),
         false => Figure::Bars(Bars::new(title, numbers(config).map(bar).collect())),
     });
-    (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(42));
+    picture.has_much_traffic = true;
+    (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(46));
+}
+
+fn status(kind: u8) -> &'static str {
+    match kind {
+        note::STARTS => "sends-own",
+        note::STOPS => "stops",
+        note::REPLACES => "replaces",
+        note::PASSES_ALL => "passes-lower",
+        _ => "passes",
+    }
 }
 
 fn numbers(config: &Config) -> impl Iterator<Item = u64> {
@@ -104,9 +121,9 @@ fn ways(config: &Config, title: Phrase, deeds: &[Deed]) -> Grid {
     let way = |number: u64| -> Vec<Cell> {
         let start = deeds.iter().rposition(|it| (it.1, it.2) == (note::STARTS, number));
         let reached = deeds[start.map_or(0, |it| it + 1)..].iter().filter(|it| it.2 == number);
-        let cell = |&(node, kind, _): &Deed| {
+        let cell = |&(_, kind, _): &Deed| {
             let tint = if kind == note::PASSES_ALL { Tint::Warning } else { hue(config, number) };
-            look(Phrase::of(config.number(node)), tint, kind)
+            look(Phrase::default(), tint, kind)
         };
         let is_under_way = deeds.iter().rfind(|it| it.2 == number).as_ref().is_some_and(is_sending);
         let next =
@@ -121,5 +138,10 @@ fn ways(config: &Config, title: Phrase, deeds: &[Deed]) -> Grid {
     }
     let key = [("key-passes", note::PASSES_ON), ("key-stops", note::STOPS)];
     grid.key = key.map(|(id, kind)| look(Phrase::new(id), Tint::Plain, kind)).into();
+    if deeds.iter().any(|it| it.1 == note::PASSES_ALL) {
+        grid.key[1] = look(Phrase::new("key-passes-all"), Tint::Warning, note::PASSES_ALL);
+    }
+    let hops = ways.iter().map(|way| Vec::from([Phrase::of(way.len() as u64)]));
+    grid.results = Some((Phrase::new("total"), hops.collect()));
     grid
 }

@@ -8,12 +8,14 @@ use crate::shared::declare::past_messages::arrived;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many checks at each server are drawn: the latest.
 const CHECKS_MAX: usize = 8;
+/// The time of how many checks the axis has at most.
+const WINDOW_CHECKS: u64 = 6;
 
 pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
     let (config, has_all) = (moment.config, moment.focus == "messages");
@@ -38,10 +40,12 @@ pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
                 let words = Some(Phrase::new("sent-leader"));
                 let arrow = LaneArrow::received(node, time, words, tint(config, leader));
                 let is_news = leaders[node.index()].replace(leader) != Some(leader);
-                lanes.arrows.extend(is_news.then(|| arrow.with_peer(leader)));
+                let matters =
+                    has_all || node == lowest || lanes.bars.iter().any(|it| it.node == node);
+                lanes.arrows.extend((is_news && matters).then(|| arrow.with_peer(leader)));
                 switch(&mut lanes.bars, node, time, None);
             }
-            (note::OBJECTS, _) => lanes.events.push(warning("objects")),
+            (note::OBJECTS, _) => lanes.events.extend(has_all.then(|| warning("objects"))),
             _ if has_all || node == lowest => lanes.events.push(warning("no-answer")),
             _ => {}
         }
@@ -49,7 +53,8 @@ pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
     end_at(&mut lanes.bars, &ends(moment));
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
     if !has_all {
-        add_checks(&mut lanes, moment, lowest);
+        let missed = add_timeout(&mut lanes, moment, lowest);
+        add_checks(&mut lanes, moment, lowest, missed);
     }
     lanes
 }
@@ -60,10 +65,39 @@ fn ends(moment: &Illustrated<'_, Election>) -> Vec<(Time, NodeId)> {
     starts.chain(latest(moment.past.crashes())).collect()
 }
 
-/// The checks of one server that have arrived or are on their way, and their answers.
-fn add_checks(lanes: &mut Lanes, moment: &Illustrated<'_, Election>, from: NodeId) {
+/// The last time that a server waited in vain, and its call to those that have led. The axis is
+/// even, and begins with this wait. Returns the leader that did not answer.
+fn add_timeout(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, Election>,
+    node: NodeId,
+) -> Option<NodeId> {
+    let (watch, misses) = (moment.config.watch, moment.past.notes(&[note::MISSES_LEADER]));
+    let miss = misses.iter().rfind(|it| it.1 == node);
+    let since = miss.map_or(0, |it| moment.now.since(it.0).0);
+    lanes.window = Some(Span((since + watch.0 + watch.0 / 10).min(WINDOW_CHECKS * watch.0)));
+    let &(time, _, told) = miss?;
+    for leader in lanes.bars.iter().map(|bar| bar.node) {
+        let call = LaneArrow::sent(node, time, Some(Phrase::new("sent-election")), Tint::Warning);
+        lanes.arrows.push(call.with_peer(leader));
+    }
+    let cell = Cell::new(Phrase::new("waits").with("span", watch), Tint::Warning, false);
+    let mut bar = Bar::new(node, Time(time.0.saturating_sub(watch.0)), cell);
+    bar.until = Some(time);
+    lanes.bars.push(bar);
+    if let Value::Node(leader) = told.args[0] { Some(leader) } else { None }
+}
+
+/// The checks of one server that have arrived or are on their way, and their answers. Once it has
+/// missed a leader, only those to that one.
+fn add_checks(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, Election>,
+    from: NodeId,
+    missed: Option<NodeId>,
+) {
     let words = |id| Some(Phrase::new(id));
-    for to in moment.members.iter().map(|member| member.id) {
+    for to in moment.members.iter().map(|it| it.id).filter(|to| missed.is_none_or(|it| it == *to)) {
         let checks = arrived(moment.past, &INFO, to, "check");
         for check in checks.iter().rev().filter(|it| it.from == from).take(CHECKS_MAX) {
             let asked = LaneArrow::received(to, check.time, words("sent-check"), Tint::Plain);

@@ -71,8 +71,11 @@ impl<'a> Count<'a> {
         let way: u64 = parts().map(|part| u64::from(part.part() - part.balance)).sum();
         let plus =
             |left, right| Phrase::new("plus").with_phrase("left", left).with_phrase("right", right);
-        let terms =
-            self.cut.iter().map(|it| dollars(it.balance)).filter(|_| disks.len() <= TERMS_MAX);
+        let term = |node| match self.cut.iter().find(|it| it.node.index() == node) {
+            Some(counted) => dollars(counted.balance),
+            None => Phrase::new("unknown"),
+        };
+        let terms = (0..disks.len()).map(term).filter(|_| disks.len() <= TERMS_MAX);
         let mut terms = terms.reduce(plus).unwrap_or_else(|| dollars(held));
         if way > 0 {
             terms = plus(terms, Phrase::new("in-transit").with("amount", way));

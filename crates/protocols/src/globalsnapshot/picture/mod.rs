@@ -1,5 +1,5 @@
-//! The picture: lanes with the payments, the cut of the last count, and its sum. The bars are the
-//! times in which servers wait for markers, or their balances.
+//! The picture: lanes with the payments, the markers of the last count or its cut, and its sum.
+//! The bars are the times in which servers wait for markers, or their balances.
 
 mod count;
 mod periods;
@@ -11,12 +11,13 @@ use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use count::Count;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent,
-    LaneMessages, Lanes, PastNote, PastRequest, Phrase, Row, Sign, Tint,
+    Card, Cell, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent, LaneMessages,
+    Lanes, PastNote, PastRequest, Phrase, Sign, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
-const MARKER: Tint = Tint::Hue(1);
+/// The colour that markers have in flight, too.
+const MARKER: Tint = Tint::Plain;
 const MONEY: Tint = Tint::Hue(2);
 /// How many markers at each server get their look: the latest.
 const MARKERS_MAX: usize = 16;
@@ -37,30 +38,42 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
-    lanes.has_wide_cards = true;
-    // A part of a cut would look like one more message.
-    if count.cut.len() == moment.members.len() {
-        lanes.cut = count.cut.iter().map(|it| (it.node, it.time)).collect();
-    }
     let began = count.cut.iter().map(|it| it.time).min();
-    lanes.events.extend(notes.iter().filter(|told| Some(told.0) >= began).map(event));
+    let own = || notes.iter().filter(|told| Some(told.0) >= began);
+    let is_sum = |told: &&PastNote| matches!(told.2.kind, note::ADDS_UP | note::MISCOUNTS);
+    let is_over = count.cut.len() == disks.len()
+        && (own().any(|it| is_sum(&it)) || count.cut.iter().all(|it| it.part.is_none()));
+    // The cut runs along the markers, so it takes their place, unless their order is in doubt.
+    let has_cut = has_balances && is_over && !moment.config.sabotage.ignore_order;
+    let (sum, tint) = count.sum(moment, &disks);
+    let shown = own().filter(|it| !has_balances || !is_sum(it));
+    lanes.events.extend(shown.map(|it| event(it, tint == Tint::Warning)));
     for PastRequest { node, asked, args, .. } in &payments {
         lanes.arrows.push(LaneArrow::sent(*node, *asked, Some(dollars(args[0])), MONEY).stressed());
     }
-    add_departures(&mut lanes, moment, &count);
-    add_markers(&mut lanes, moment, &notes);
+    if has_cut {
+        lanes.cut = count.cut.iter().map(|it| (it.node, it.time)).collect();
+    } else {
+        add_departures(&mut lanes, moment, &count);
+        add_markers(&mut lanes, moment, &notes, has_balances);
+    }
     if has_balances {
         lanes.messages = LaneMessages::Only(&["money"]);
+        lanes.since = began.map(periods::shortly_before);
         periods::add_balances(&mut lanes, moment, &disks, &payments);
+        periods::mark_counted(&mut lanes, &count, has_cut);
+        if !has_cut {
+            periods::add_open_channel(&mut lanes, moment, &count);
+        }
     } else {
         lanes.messages = LaneMessages::Only(&["money", "marker", "question"]);
         periods::add_recordings(&mut lanes, moment, &count);
     }
     for (member, disk) in moment.members.iter().zip(&disks) {
-        picture.cards.push(card(member.id, disk, &count));
+        picture.cards.push(card(member.id, disk, &count, has_balances));
     }
-    picture.tally = Some(count.sum(moment, &disks));
-    picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
+    picture.tally = Some((sum, tint));
+    picture.stage_needed = (moment.members.len() <= 3).then_some([660, 400]);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
@@ -79,59 +92,55 @@ fn awaited(part: &LocalSnapshot) -> Vec<NodeId> {
     (0..).map(NodeId).zip(&part.channels).filter(|it| it.1.is_open).map(|it| it.0).collect()
 }
 
-fn card(node: NodeId, disk: &Disk, count: &Count<'_>) -> Card {
-    let counted = count.cut.iter().find(|it| it.node == node);
-    let part = counted.and_then(|it| it.part);
-    let in_channels = part.map(|part| part.part() - part.balance).filter(|amount| *amount > 0);
-    let amounts = counted.map(|it| it.balance).into_iter().chain(in_channels.map(u64::from));
-    let cells = amounts.map(|amount| Cell::new(dollars(amount), Tint::Good, true));
+fn card(node: NodeId, disk: &Disk, count: &Count<'_>, has_balances: bool) -> Card {
+    let is_counted = count.cut.iter().any(|it| it.node == node);
     let mut card = Card::new(Sign::new("Landmark"), None);
-    card.rows = Vec::from([
-        Row::disk("has", Content::plain(dollars(disk.balance))),
-        Row::disk("counted", Content::Cells(cells.collect(), 0)),
-    ]);
-    card.status = match (counted, part.map(awaited).as_deref()) {
-        (None, _) => Some(Phrase::new("not-counted")),
-        (_, None) => Some(Phrase::new("has-said")),
-        (_, Some([])) => None,
-        (_, Some([one])) => Some(Phrase::new("awaits-one").with("node", *one)),
-        (_, Some(many)) => Some(Phrase::new("awaits").with("count", many.len() as u64)),
-    };
-    card.tint = card.status.as_ref().map(|_| Tint::Plain);
+    card.status = Some(match has_balances {
+        true => Phrase::new(if is_counted { "counted" } else { "not-counted" }),
+        false => Phrase::new("has").with("amount", disk.balance),
+    });
+    card.tint = Some(if is_counted { Tint::Good } else { Tint::Plain });
     card
 }
 
-fn event(&(time, node, told): &PastNote) -> LaneEvent {
-    let (words, tint) = match told.kind {
-        note::TELLS_BALANCE => ("says", Tint::Good),
-        note::RECORDS_BALANCE => ("records", Tint::Good),
-        note::RECORDS_MONEY => ("in-channel", Tint::Good),
-        note::ADDS_UP => ("sum", Tint::Good),
-        _ => ("sum", Tint::Warning),
+fn event(&(time, node, told): &PastNote, is_miscounted: bool) -> LaneEvent {
+    let words = match told.kind {
+        note::TELLS_BALANCE => "says",
+        note::RECORDS_BALANCE => "records",
+        note::RECORDS_MONEY => "in-channel",
+        _ => "sum",
     };
+    let is_wrong = is_miscounted || told.kind == note::MISCOUNTS;
+    let tint = if is_wrong { Tint::Warning } else { Tint::Good };
     let mut event = LaneEvent::new(node, time, None, tint);
     event.stamp.push(Cell::new(Phrase::new(words).with("amount", told.args[0]), tint, true));
     event
 }
 
-/// What a server sends when it records is quiet once its receiver has recorded, too. Until then it
-/// is drawn in every picture, and so is what begins a snapshot.
+/// What begins a snapshot is drawn in every picture, and so is what another server sends when it
+/// records, until its receiver has recorded too.
 fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, count: &Count<'_>) {
     for from in &count.cut {
         let Some(part) = from.part else { continue };
         let is_first = part.snapshot.initiator == from.node;
         let id = if moment.config.sabotage.no_markers { "sent-question" } else { "sent-marker" };
         for to in moment.members.iter().map(|member| member.id) {
-            let tint = if count.cut.iter().any(|it| it.node == to) { Tint::Quiet } else { MARKER };
+            let is_news = is_first || count.cut.iter().all(|it| it.node != to);
             let arrow =
-                LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), tint).with_peer(to);
-            lanes.arrows.push(if is_first || tint == MARKER { arrow.stressed() } else { arrow });
+                LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), MARKER).with_peer(to);
+            let is_elsewhere = !is_first && moment.config.sabotage.ignore_order;
+            lanes.arrows.extend((is_news && !is_elsewhere).then(|| arrow.stressed()));
         }
     }
 }
 
-/// A marker stands out if it makes its server record, or follows money that was recorded.
-fn add_markers(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, notes: &[PastNote]) {
+/// A marker that has arrived stays if it made its server record, or followed recorded money.
+fn add_markers(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, GlobalSnapshot>,
+    notes: &[PastNote],
+    has_balances: bool,
+) {
     for member in moment.members {
         let markers = arrived(moment.past, &INFO, member.id, "marker");
         for marker in markers.iter().rev().take(MARKERS_MAX) {
@@ -141,9 +150,9 @@ fn add_markers(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, note
             let mut since = own.take_while(|it| !is_record(it));
             let closes = since.any(|it| it.2.args[1] == marker.from.into());
             let arrow = |words, tint| LaneArrow::received(member.id, marker.time, words, tint);
-            lanes.arrows.push(match is_first || closes {
-                true => arrow(Some(Phrase::new("sent-marker")), MARKER).stressed(),
-                false => arrow(None, Tint::Quiet),
+            lanes.arrows.extend(match is_first || closes {
+                true => Some(arrow(Some(Phrase::new("sent-marker")), MARKER).stressed()),
+                false => (!has_balances).then(|| arrow(None, MARKER).hidden()),
             });
         }
     }

@@ -3,12 +3,14 @@
 use super::super::protocol_info::INFO;
 use super::super::{Disk, GlobalSnapshot, LocalSnapshot};
 use super::count::Count;
-use super::{MARKER, dollars};
+use super::{awaited, dollars};
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, Illustrated, Lanes, PastRequest, Phrase, Tint};
-use faultline_kernel::{Span, Time, Value};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Illustrated, Lanes, PastRequest, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// Up to so many payments, the lanes show the balance after each.
 const PAYMENTS_MAX: usize = 24;
@@ -29,8 +31,13 @@ pub(super) fn add_recordings(
         let markers = arrived(moment.past, &INFO, counted.node, "marker");
         let first = |from| markers.iter().find(|it| it.from == from && it.time >= counted.time);
         let last = moment.members.iter().filter_map(|it| first(it.id)).map(|it| it.time).max();
-        let cell = Cell::new(Phrase::new("recording"), MARKER, false);
-        let mut bar = Bar::new(counted.node, counted.time, cell);
+        let slowest = markers.iter().find(|it| Some(it.time) == last).map(|it| it.from);
+        let words = match (awaited(part).as_slice(), slowest) {
+            (&[node], _) | (&[], Some(node)) => Phrase::new("awaits-one").with("node", node),
+            _ => Phrase::new("recording"),
+        };
+        let mut bar =
+            Bar::new(counted.node, counted.time, Cell::new(words, Tint::Hue(1), false)).timed();
         bar.until = part.is_complete().then(|| last.unwrap_or(counted.time));
         if bar.until != Some(bar.from) {
             lanes.bars.push(bar);
@@ -61,8 +68,7 @@ pub(super) fn add_balances(
         let mut changes: Vec<(Time, i64)> = paid.chain(received).collect();
         changes.sort_unstable();
         let (mut bars, mut balance) = (Vec::new(), u64::from(moment.config.money));
-        for (time, change) in [(Time(first.0.saturating_sub(LEAD.0)), 0)].into_iter().chain(changes)
-        {
+        for (time, change) in [(shortly_before(first), 0)].into_iter().chain(changes) {
             balance = balance.saturating_add_signed(change);
             switch(&mut bars, node, time, Some(Cell::new(dollars(balance), Tint::Plain, false)));
         }
@@ -70,4 +76,49 @@ pub(super) fn add_balances(
             lanes.bars.append(&mut bars);
         }
     }
+}
+
+pub(super) fn shortly_before(time: Time) -> Time {
+    Time(time.0.saturating_sub(LEAD.0))
+}
+
+/// Colours the balances that were counted. If those of two servers never held at the same time, a
+/// band fills the gap between them.
+pub(super) fn mark_counted(lanes: &mut Lanes, count: &Count<'_>, has_cut: bool) {
+    let mut times = Vec::new();
+    for counted in &count.cut {
+        let held = |bar: &&mut Bar| bar.node == counted.node && bar.from <= counted.time;
+        if let Some(bar) = lanes.bars.iter_mut().rfind(held)
+            && bar.cell.text == dollars(counted.balance)
+        {
+            bar.cell.tint = Tint::Good;
+            times.push((bar.from, bar.until));
+        }
+    }
+    if let (true, 2, &[one, other]) = (has_cut, lanes.nodes.len(), times.as_slice()) {
+        let (ends, begins) = (one.1.into_iter().chain(other.1).min(), one.0.max(other.0));
+        if let Some(from) = ends.filter(|ends| *ends < begins) {
+            let mut band = Band::new(from, Phrase::new("neither"), Tint::Warning);
+            band.until = Some(begins);
+            lanes.bands.push(band);
+        }
+    }
+}
+
+/// The time in which a server listened to a channel, for the first one in which it found money.
+pub(super) fn add_open_channel(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, GlobalSnapshot>,
+    count: &Count<'_>,
+) {
+    lanes.bands.extend(count.cut.iter().find_map(|counted| {
+        let mut channels = (0..).map(NodeId).zip(&counted.part?.channels);
+        let (from, _) = channels.find(|it| it.1.on_the_way > 0)?;
+        let words = Phrase::new("listens").with("node", counted.node).with("from", from);
+        let markers = arrived(moment.past, &INFO, counted.node, "marker");
+        let marker = markers.iter().find(|it| it.from == from && it.time >= counted.time);
+        let mut band = Band::new(counted.time, words, Tint::Good);
+        band.until = marker.map(|it| it.time);
+        Some(band)
+    }));
 }

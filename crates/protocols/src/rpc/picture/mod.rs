@@ -1,6 +1,7 @@
 //! The picture: the orders for which each caller waits, the queue and the payments of the server,
 //! and the calls over time: one by one, or as a rate if the server is slow enough to be overloaded.
-//! The focus `timeline` has only the calls, and `waits` the time that each order took.
+//! The focus `timeline` has only the calls, `waits` the time that each order was queued, and
+//! `backlog` the unpaid orders.
 
 mod calls;
 mod load;
@@ -33,6 +34,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let are_few = config.callers <= CARDS_CALLERS_MAX;
     let (figure, place) = match moment.focus {
         "waits" => (Figure::Bars(load::waits(moment)), FigurePlace::Below(66)),
+        "backlog" => (Figure::Chart(load::backlog(moment)), FigurePlace::Below(58)),
         "timeline" => {
             let mut lanes = calls::lanes(moment);
             // What the client is told matters where that may be wrong, or never come.
@@ -57,6 +59,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         if place == FigurePlace::Alone {
             // The lanes show the open orders and the queue, which are the last rows.
             card.rows.pop();
+        } else if moment.focus == "backlog" && member.id != config.server() {
+            card.rows = vec![Row::memory("last-pauses", load::pauses(moment, member.id))];
         }
         picture.cards.push(card);
     }
@@ -66,14 +70,23 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-/// The number of the order, and a letter for the attempt if each has a key of its own.
+/// Keys play no part in a reply that comes too early.
+fn shows_keys(config: &Config) -> bool {
+    config.keys && !config.sabotage.reply_early
+}
+
+/// A letter and the number of the order. If each attempt has a key of its own, its letter differs.
 fn key_phrase(config: &Config, key: Key) -> Phrase {
     let Key { order, attempt } = key;
-    Phrase::of(match ('a'..='z').nth(attempt as usize) {
-        _ if !config.sabotage.change_key => ShortText::format(format_args!("{order}")),
-        Some(letter) => ShortText::format(format_args!("{order}{letter}")),
-        None => ShortText::format(format_args!("{order}/{attempt}")),
-    })
+    match ('A'..='Z').nth(attempt as usize) {
+        _ if !config.sabotage.change_key => Phrase::new("key").with("order", order),
+        Some(letter) => Phrase::of(ShortText::format(format_args!("{letter}{order}"))),
+        None => Phrase::of(ShortText::format(format_args!("{order}/{attempt}"))),
+    }
+}
+
+fn key_tint(config: &Config, key: Key) -> Tint {
+    Tint::Hue(1 + if config.sabotage.change_key { key.attempt.into() } else { 0 })
 }
 
 fn order_cell(order: u32, tint: Tint, filled: bool) -> Cell {
@@ -118,8 +131,8 @@ fn server_card(config: &Config, server: &Server, disk: &Disk, as_dots: bool) -> 
         let paid = log(payments, order, |it| order_cell(it.order, Tint::Good, true));
         card.rows.push(Row::disk("paid", paid));
     }
-    if config.keys && !as_dots {
-        let key = |key: &Key| Cell::new(key_phrase(config, *key), Tint::Hue(1), false);
+    if shows_keys(config) && !as_dots {
+        let key = |key: &Key| Cell::new(key_phrase(config, *key), key_tint(config, *key), true);
         card.rows.push(match config.sabotage.forget_keys {
             true => Row::memory("keys", cells(server.known.iter().map(key), server.known.len())),
             false => Row::disk("keys", log(payments, |it| *it, key)),

@@ -1,5 +1,8 @@
 //! The picture: a lane for each server, with the timestamp of every event by the clock that
-//! decides the order.
+//! decides the order. The other focuses have only the timestamps that lead to a post.
+
+mod brief;
+mod headline;
 
 use super::protocol_info::{INFO, note};
 use super::{Clocks, Config, Disk, Order, Post, post_order, wall_clock_sync};
@@ -14,9 +17,10 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many notes are drawn: the latest.
 const NOTES_MAX: usize = 60;
-/// How many posts stand above the lanes, and how many receipts show their sum: the latest.
-const POSTS_MAX: usize = 4;
+/// How many receipts are explained: the latest.
 const SUMS_MAX: usize = 8;
+/// From this error on, a wall clock is the first thing to see.
+const LARGE_ERROR: Span = Span::millis(10);
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Clocks>) -> Illustration {
     let mut picture = Illustration::default();
@@ -25,11 +29,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Clocks>) -> Illustration {
         let disk = node.map_or(disk, |node| &node.durable);
         picture.cards.push(card(moment, member.id, disk, wall_clock_sync::shown(disk, *clock)));
     }
-    picture.tally = moment
-        .nodes()
-        .take(shown(moment))
-        .last()
-        .map(|it| chat(moment.config.order, it.0.id, it.2));
+    picture.tally = Some(headline::of(moment));
     picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
     picture.figure = Some(Figure::Lanes(lanes(moment)));
     picture.figure_place = FigurePlace::Alone;
@@ -41,32 +41,6 @@ fn shown(moment: &Illustrated<'_, Clocks>) -> usize {
     if moment.focus == "pair" { 2 } else { moment.members.len() }
 }
 
-/// The end of the chat as one server shows it, with the timestamps that have put it in this order.
-fn chat(order: Order, node: NodeId, disk: &Disk) -> (Phrase, Tint) {
-    let (clock, field) = match order {
-        Order::WallClock => ("by-wall", 0),
-        Order::Lamport => ("by-lamport", 1),
-        Order::Vector => ("by-vector", 2),
-        Order::Hybrid => ("by-hybrid", 3),
-    };
-    let stamped = |post: &Post| {
-        Phrase::new("stamped")
-            .with("text", post.text)
-            .with("stamp", post.timestamps.values()[field])
-    };
-    let (latest, first) = (order.latest(&disk.posts), disk.posts.len().saturating_sub(POSTS_MAX));
-    let then = |one, next| Phrase::new("then").with_phrase("one", one).with_phrase("next", next);
-    let is_wrong = post_order::misplaced(&disk.posts).next().is_some() || latest.len() > 1;
-    let words = match (latest.as_slice(), disk.posts[first..].iter().map(stamped).reduce(then)) {
-        ([one, other, ..], _) => Phrase::new("conflict")
-            .with_phrase("one", stamped(one))
-            .with_phrase("other", stamped(other)),
-        (_, Some(posts)) => Phrase::new("shows").with_phrase("posts", posts),
-        (_, None) => Phrase::new(clock),
-    };
-    (words.with("node", node), if is_wrong { Tint::Warning } else { Tint::Plain })
-}
-
 fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time) -> Card {
     let Config { order, .. } = *moment.config;
     let latest = order.latest(&disk.posts);
@@ -76,7 +50,10 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
     let clock = |label, words| Row::disk(label, Content::plain(words));
     let time = Phrase::of(wall.since(Time::ZERO));
     let mut card = Card::new(Sign::new("MessagesSquare"), None);
-    card.rows.push(Row::disk("chat", Content::Log(disk.posts.iter().map(post).collect(), 0)));
+    // A hybrid clock needs the space for the wall clock beside it.
+    if moment.focus != "pair" && (order != Order::Hybrid || moment.focus.is_empty()) {
+        card.rows.push(Row::disk("chat", Content::Log(disk.posts.iter().map(post).collect(), 0)));
+    }
     match order {
         Order::WallClock => {}
         Order::Lamport => card.rows.push(clock("counter", Phrase::of(disk.clocks.lamport))),
@@ -92,9 +69,12 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
         true => ("ahead", wall.since(moment.now)),
         false => ("behind", moment.now.since(wall)),
     };
-    card.is_filled = has_time && error >= Span::millis(1);
+    card.is_filled = has_time && error >= LARGE_ERROR;
     let (status, tint) = match (post_order::misplaced(&disk.posts).next(), latest.as_slice()) {
         _ if card.is_filled => (Some(Phrase::new(side).with("error", error)), Tint::Warning),
+        _ if has_time && error >= Span::millis(1) => {
+            (Some(Phrase::new(side).with("error", error)), Tint::node(node))
+        }
         _ if has_time => (Some(Phrase::new("right")), Tint::node(node)),
         (Some(_), _) => (Some(Phrase::new("misplaced")), Tint::Warning),
         (None, [_, _, ..]) => (Some(Phrase::new("concurrent")), Tint::Warning),
@@ -113,14 +93,23 @@ fn cells(vector: &str, own: NodeId) -> Vec<Cell> {
     vector.split(' ').filter(|it| !it.is_empty()).zip((0..).map(NodeId)).map(cell).collect()
 }
 
+/// The time and the counter. Filled is the one that has moved on.
+fn hybrid_cells(hybrid: Value, node: NodeId) -> Vec<Cell> {
+    let Value::Label(text) = hybrid else { return Vec::new() };
+    let (time, counter) = text.as_str().split_once(" + ").unwrap_or((text.as_str(), "0"));
+    let counted = Phrase::new("count").with_phrase("counter", Phrase::text(counter.into()));
+    let parts = [(Phrase::text(time.into()), counter == "0"), (counted, counter != "0")];
+    parts.map(|(text, filled)| Cell::new(text, Tint::node(node), filled)).into()
+}
+
 /// The timestamp by the clock that decides. That of a post is filled, and that of a receipt hollow.
 fn stamp(order: Order, node: NodeId, clocks: [Value; 4], is_post: bool) -> Vec<Cell> {
     let [wall, lamport, vector, hybrid] = clocks;
     let shown = match (order, vector) {
         (Order::Vector, Value::Label(text)) => return cells(text.as_str(), node),
+        (Order::Hybrid, _) => return hybrid_cells(hybrid, node),
         (Order::WallClock, _) => wall,
         (Order::Lamport | Order::Vector, _) => lamport,
-        (Order::Hybrid, _) => hybrid,
     };
     [Cell::new(Phrase::of(shown), Tint::node(node), is_post)].into()
 }
@@ -154,7 +143,8 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
                 if let (Value::Span(estimate), Value::Span(error)) = (second, error) {
                     let told = Span(estimate.0.saturating_sub(error.0));
                     event.words = Some(Phrase::new("sets").with("told", told).with("half", error));
-                    event.stamp.push(Cell::new(Phrase::of(second), event.tint, true));
+                    let set = Phrase::new("about").with("time", second).with("error", error);
+                    event.stamp.push(Cell::new(set, event.tint, true));
                 }
                 let answers = arrived(moment.past, &INFO, node, "time");
                 let asked = answers.iter().rev().find(|it| it.time == time).and_then(|it| it.asked);
@@ -172,6 +162,9 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
     }
     if order == Order::Lamport {
         add_sums(&mut lanes, moment, notes);
+    }
+    if !moment.focus.is_empty() {
+        brief::reduce(&mut lanes, moment, notes);
     }
     lanes.events.retain(|event| event.node.index() < shown(moment));
     lanes.bars.retain(|bar| bar.node.index() < shown(moment));
@@ -196,9 +189,15 @@ fn add_sums(lanes: &mut Lanes, moment: &Illustrated<'_, Clocks>, notes: &[PastNo
         {
             let is_ignored = moment.config.sabotage.ignore_timestamps;
             let (id, from) = if is_ignored { ("adds", own) } else { ("higher", own.max(theirs)) };
-            let words = Phrase::new(id).with("own", own).with("theirs", theirs);
+            let words = Phrase::new(id)
+                .with("own", own)
+                .with("theirs", theirs)
+                .with("right", theirs.saturating_add(1));
             // A lost disk has reset the counter without a note.
             event.words = (after == from + 1 && (!is_ignored || theirs >= after)).then_some(words);
+            if is_ignored && event.words.is_some() {
+                event.tint = Tint::Warning;
+            }
         }
     }
 }

@@ -1,0 +1,30 @@
+//! The pictures of clocks, snapshots, calls, copies and elections draw what decides a story.
+
+use crate::library::pictures::{picture_at, texts};
+
+#[test]
+fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
+    let cases = [
+        ("clocks", "half-a-vector", 369_000, "should be 1 2 1", 1),
+        ("clocks", "lost-correction", 349_000, "wall clock < 400 ms", 2),
+        ("crdt", "counted-twice", 68_000, "+1 again", 1),
+        ("crdt", "forgotten-removal", 319_000, "A copy is on its way to Cem", 1),
+        ("crdt", "lost-counts", 56_000, "heard of, but thrown away", 0),
+        ("crdt", "lost-counts", 68_000, "heard of, but thrown away", 1),
+        ("crdt", "separate-counts", 67_000, "Lima sent again", 1),
+        ("election", "higher-ignored", 1_550_000, "higher, follows 2", 2),
+        ("election", "two-leaders", 670_000, "waits 200 ms", 1),
+        ("globalsnapshot", "markers", 335_000, "cut", 0),
+        ("globalsnapshot", "markers", 352_000, "Marker", 0),
+        ("globalsnapshot", "never-was", 325_000, "neither holds", 1),
+        ("rpc", "reply-lost", 400_000, "the bank has not paid", 1),
+        ("rpc", "reply-lost", 400_000, "the bank has paid", 1),
+        ("rpc", "waves", 890_000, "6 calls", 1),
+    ];
+    for (protocol, story, time_us, text, times) in cases {
+        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let all = texts(&picture, |_| true);
+        let found = all.iter().filter(|it| it.replace('\u{a0}', " ") == text).count();
+        assert_eq!(found, times, "{protocol}/{story}: {text} in {all:?}");
+    }
+}
