@@ -175,7 +175,7 @@ fn a_lost_removal_is_not_shown_as_agreement() {
 fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
     let Some(counter) = picture_at("crdt", "separate-counts", 62_000) else { return };
     let rows = ["Lima had", "Oslo sent", "Lima has now", "2"];
-    assert_eq!(rows.map(|text| count(&counter, text)), [1, 1, 1, 2]);
+    assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
     assert_eq!(count(&counter, "0"), 5);
     assert_has(&card(&counter, 3), &["counter", "2"]);
     let Some(set) = picture_at("crdt", "remembered-removal", 324_500) else { return };

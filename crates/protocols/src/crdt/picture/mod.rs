@@ -70,7 +70,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
                 }
                 None => parts::grid(moment.config, &nodes, &data),
             };
-            (Figure::Grid(grid), FigurePlace::Right(54), [780, 440])
+            (Figure::Grid(grid), FigurePlace::Right(48), [820, 440])
         }
         _ => {
             let mut grid = parts::grid(moment.config, &nodes, &data);
@@ -141,7 +141,7 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
         _ => Content::Cells(cells, more),
     };
     card.rows.push(Row::disk(label, content));
-    if moment.config.by_operation && !moment.config.apply_at_once {
+    if moment.config.by_operation && !["history", "pair"].contains(&moment.focus) {
         let early = node.iter().flat_map(|node| node.early.values()).take(PARTS_MAX);
         let early = early.map(|it| Cell::new(Phrase::of(it.change.label()), Tint::Warning, true));
         card.rows.push(Row::memory("held-back", Content::Cells(early.collect(), 0)));
