@@ -81,8 +81,8 @@ impl Guesses {
     /// The row of the resolver with the number that an answer needs.
     pub(super) fn row(&self) -> Row {
         let tint = if self.is_guessed { Tint::Warning } else { Tint::Hue(1) };
-        let cell = |it| Cell::new(Phrase::new("number").with("n", it), tint, true);
-        Row::memory("query", Content::Cells(self.query.map(cell).into_iter().collect(), 0))
+        let words = |it| Content::Words(Phrase::new("number").with("n", it), tint);
+        Row::memory("query", self.query.map_or(Content::Nothing, words))
     }
 
     /// Among many numbers: how few of them the stranger tries at a time.
