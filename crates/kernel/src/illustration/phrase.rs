@@ -139,6 +139,8 @@ pub struct Cell {
     pub is_struck: bool,
     /// In a grid: whether what is above its text is struck out, as what the text has replaced.
     pub is_above_struck: bool,
+    /// In a grid: whether it is one block with the cell at its right, which is filled alike.
+    pub joins_next: bool,
 }
 
 impl Cell {
@@ -153,6 +155,7 @@ impl Cell {
             filled,
             is_struck: false,
             is_above_struck: false,
+            joins_next: false,
         }
     }
 }

@@ -357,7 +357,8 @@ impl<'a> Table<'a> {
             };
             let (lines, rect) = (self.lines(cell), self.slot(row, left, width));
             let look = SmallBox::of(self.run, cell);
-            canvas.boxed(rect, 5.0, look.paint());
+            let right = rect.right + if cell.joins_next { 4.0 * GAP + 2.0 } else { 0.0 };
+            canvas.boxed(Rect { right, ..rect }, 5.0, look.paint());
             let mut centre = rect.centre();
             if let Some(sign) = cell.sign {
                 let widest = lines.iter().map(|it| it.1.width(&it.0)).fold(0.0, f32::max);

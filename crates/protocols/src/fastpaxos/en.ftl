@@ -155,7 +155,7 @@ fastpaxos-knob-bare_fast_quorum = fast quorums are only majorities
 fastpaxos-knob-forget_promise = acceptors forget their promise when they restart
     .premise = { $value ->
         [0] An acceptor keeps its promise
-       *[other] a restart erases the promise
+       *[other] a restart forgets the promise
     }
 fastpaxos-knob-ignore_accepted = coordinators ignore the values that acceptors report
     .premise = { $value ->
@@ -174,7 +174,6 @@ fastpaxos-badge = round { $number }
 ## The picture
 
 fastpaxos-picture-focus = Table of rounds
-fastpaxos-picture-focus-reports = Votes and reports
 fastpaxos-picture-focus-delays = Message delays
 fastpaxos-picture-focus-timeline = Timeline
 fastpaxos-picture-coordinator = { $count ->
@@ -187,18 +186,17 @@ fastpaxos-picture-learner = { $count ->
     [one] Learner
    *[other] Learner { $number }
     }
-fastpaxos-picture-agree = { $count } of { $enough } votes
 fastpaxos-picture-ballot = round { $ballot }
 fastpaxos-picture-stands-by = stands by
 fastpaxos-picture-prepares = starts round { $ballot }
 fastpaxos-picture-has-opened = fast round { $ballot }
-fastpaxos-picture-proposes = proposes { $value }
+fastpaxos-picture-proposes = round { $ballot }: { $value }
 fastpaxos-picture-preempted = was refused
 fastpaxos-picture-wishes = wants { $value }
 fastpaxos-picture-takes-any = takes any
 fastpaxos-picture-holds = has { $value }
 fastpaxos-picture-is-free = no promise
-fastpaxos-picture-waits = is listening
+fastpaxos-picture-waits = undecided
 fastpaxos-picture-knows = knows: { $value }
 fastpaxos-picture-is-bound = promised { $ballot }
 fastpaxos-picture-two-values = { $first }, { $last }
@@ -208,26 +206,42 @@ fastpaxos-picture-prepare = Prepare { $ballot }
 fastpaxos-picture-accept = Accept { $ballot }: { $value }
 fastpaxos-picture-accept-any = Accept { $ballot }: any
 fastpaxos-picture-has-promised = promised { $ballot }
-fastpaxos-picture-gives-promise = promises { $ballot }
-fastpaxos-picture-forgets = forgets promise { $ballot }
+fastpaxos-picture-forgets = forgot promise { $ballot }
 fastpaxos-picture-learns = learns { $value }
 fastpaxos-picture-chosen-band = { $value } is chosen
 fastpaxos-picture-chosen-too = { $value } is chosen too
-fastpaxos-picture-rounds = Votes needed: { $fast } in a fast round, else { $classic }
+fastpaxos-picture-rounds = A fast round needs { $fast } votes, a classic one { $classic }
 fastpaxos-picture-fast = fast round { $ballot }
 fastpaxos-picture-classic = round { $ballot }
-fastpaxos-picture-told = reported
-fastpaxos-picture-voted = accepted
-fastpaxos-picture-reported = as the coordinator sees it
+fastpaxos-picture-told = reports for { $ballot }
 fastpaxos-picture-no-report = nothing
-fastpaxos-picture-unheard = silent
+fastpaxos-picture-unheard = not heard
 fastpaxos-picture-from-round = round { $ballot }
 fastpaxos-picture-at-most = up to { $count } { $value }
-fastpaxos-picture-may-be-chosen = possible
-fastpaxos-picture-cannot-be-chosen = too few
+fastpaxos-picture-may-be-chosen = maybe chosen
+fastpaxos-picture-cannot-be-chosen = too few in { $ballot }
 fastpaxos-picture-proposal = round { $ballot }: { $value }
 fastpaxos-picture-has-accepted = round { $ballot }: { $value }
 fastpaxos-picture-delay = delay { $number }
 fastpaxos-picture-is-idle = no request
 fastpaxos-picture-perhaps = { $value }?
-fastpaxos-picture-none-chosen = none chosen
+fastpaxos-picture-none-chosen = { $count }, needs { $enough }
+fastpaxos-picture-focus-promises = Votes and promises
+fastpaxos-picture-attempt = round { $ballot }
+fastpaxos-picture-promised-twice = promised { $ballot } to both
+fastpaxos-picture-all-rounds = Even a fast round needs only { $fast } votes
+fastpaxos-picture-ignored = ignored
+fastpaxos-picture-shared = round { $ballot }: { $value }
+fastpaxos-picture-too-late = too late
+fastpaxos-picture-on-its-way = on its way
+fastpaxos-picture-is-forgotten = forgotten
+fastpaxos-picture-will-not-vote = will not vote
+fastpaxos-picture-in-spite-of = despite promise { $ballot }
+fastpaxos-picture-opens = opens fast round { $ballot }
+fastpaxos-picture-settles = collision: round { $ballot }
+fastpaxos-picture-has-enough = { $count } votes: learns { $value }
+fastpaxos-picture-no-round = No round is open yet
+fastpaxos-picture-votes-for = { $count } for { $value }
+fastpaxos-picture-score = Votes in { $round }: { $votes }
+fastpaxos-picture-classic-round = classic round { $ballot }
+fastpaxos-picture-no-votes = No votes yet in { $round }

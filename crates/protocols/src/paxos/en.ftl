@@ -38,7 +38,7 @@ paxos-message-promise = Promise (1b)
 paxos-message-report = Promise (1b) with an accepted value
     .meaning =
         The acceptor will accept nothing in a lower ballot. It reports the last value it accepted.
-    .short = Promise { $ballot } ({ $accepted-ballot }: { $accepted-value })
+    .short = Promise { $ballot }, reports { $accepted-value }
 paxos-message-prepare-refused = refusal of Prepare
     .meaning = The acceptor has already promised a higher ballot.
     .article = a
@@ -173,7 +173,7 @@ paxos-knob-leader_ms = how long a proposer waits for a heartbeat before it takes
 paxos-knob-forget_promise = acceptors forget their promise when they restart
     .premise = { $value ->
         [0] An acceptor keeps its promise: no lower ballot
-       *[other] a restart erases the promise
+       *[other] a restart forgets the promise
     }
 paxos-knob-ignore_accepted = proposers ignore the values that acceptors report
     .premise = { $value ->
@@ -194,15 +194,14 @@ paxos-badge = ballot { $number }
 
 paxos-picture-focus = Table of ballots
 paxos-picture-focus-phases = The two phases
-paxos-picture-focus-timeline = Timeline
+paxos-picture-focus-timeline = The way of a value
 paxos-picture-focus-duel = Timeline of a duel
-paxos-picture-focus-numbers = Ballot numbers
+paxos-picture-focus-numbers = Promises and ballot numbers
 paxos-picture-focus-decision = Proposals and the decision
 paxos-picture-focus-quorums = Quorums
 paxos-picture-proposer = Proposer { $letter }
 paxos-picture-acceptor = Acceptor { $number }
 paxos-picture-learner = Learner { $number }
-paxos-picture-promised = promised
 paxos-picture-ballot = ballot { $ballot }
 paxos-picture-prepares = { $value ->
     [none] in ballot { $ballot }
@@ -213,7 +212,6 @@ paxos-picture-preempted = ballot { $ballot } refused
 paxos-picture-is-free = no promise
 paxos-picture-promises = promises
 paxos-picture-accepted = accepted
-paxos-picture-vote = { $ballot }: { $value }
 paxos-picture-wants = wants
 paxos-picture-chosen = learned
 paxos-picture-waits = is listening
@@ -222,25 +220,24 @@ paxos-picture-is-bound = refuses below { $ballot }
 paxos-picture-two-values = { $first }, { $last }
 paxos-picture-reports = reports
 paxos-picture-refused = refused
-paxos-picture-is-chosen = chosen
+paxos-picture-is-chosen = { $value } chosen
 paxos-picture-prepare = Prepare { $ballot }
 paxos-picture-has-promised = promised { $ballot }
-paxos-picture-gives-promise = promises { $ballot }
-paxos-picture-refuses = refuses { $value }
-paxos-picture-forgets = forgets promise { $ballot }
+paxos-picture-forgets = forgot promise { $ballot }
 paxos-picture-learns = learns { $value }
 paxos-picture-backs-off = waits
 paxos-picture-gives-way = gives way
 paxos-picture-heartbeat = heartbeat
-paxos-picture-hears-no-leader = { $letter } hears no leader, and leads
-paxos-picture-hears-leader = { $letter } hears the leader
+paxos-picture-hears-no-leader = two leaders
+paxos-picture-hears-leader = one leader
 paxos-picture-chosen-band = { $value } is chosen
 paxos-picture-chosen-too = { $value } is chosen too
 paxos-picture-ballots = What the acceptors answered
-paxos-picture-accept = Accept { $ballot }
-paxos-picture-voted = accepted
+paxos-picture-accept = { $value ->
+    [none] Accept { $ballot }
+   *[other] Accept { $ballot }: { $value }
+    }
 paxos-picture-no-report = promise
-paxos-picture-quorum = quorum
 paxos-picture-proposal = proposes { $value }
 paxos-picture-has-accepted = accepted { $value }
 paxos-picture-phase-1 = Phase 1
@@ -248,12 +245,44 @@ paxos-picture-phase-2 = Phase 2
 paxos-picture-needs = A ballot needs { $promises } of { $acceptors } promises, then { $votes } of { $acceptors } votes
 paxos-picture-chose = chose { $value } in ballot { $ballot }
 paxos-picture-promisers = promised ballot { $ballot }
-paxos-picture-too-few = promised ballot { $ballot }: too few
-paxos-picture-request = Accept { $value }
-paxos-picture-waited = waits { $time } more
+paxos-picture-request = Accept { $ballot }: { $value }
+paxos-picture-waited = +{ $time }
 paxos-picture-is-idle = has no request
-paxos-picture-reply-promise = Promise
+paxos-picture-reply-promise = Promise: no value yet
 paxos-picture-reply-accepted = Accepted
-paxos-picture-too-low = refused: { $ballot } < { $promised }
+paxos-picture-too-low = { $promised ->
+    [none] refused
+   *[other] refused: { $ballot } < { $promised }
+    }
 paxos-picture-decides = decides { $value }
-paxos-picture-undecided = undecided
+paxos-picture-attempt = { $value ->
+    [none] ballot { $ballot }
+   *[other] ballot { $ballot }, wants { $value }
+    }
+paxos-picture-decided = { $value ->
+    [none] undecided
+   *[other] has decided
+    }
+paxos-picture-numbered = ballot { $ballot }: { $value }
+paxos-picture-accepts = accepts { $ballot }: { $value }
+paxos-picture-proposed = Accept { $ballot }: { $value }
+paxos-picture-comes-late = Prepare { $ballot } is too late
+paxos-picture-promised-twice = promised { $ballot } to both
+paxos-picture-reply-report = Promise, reports { $value }
+paxos-picture-ignored = ignored
+paxos-picture-enough-promises = { $count } of { $acceptors } promises
+paxos-picture-enough-votes = { $count } of { $acceptors }: { $value } is chosen
+paxos-picture-score = Ballots: { $ballots }. Values chosen: { $chosen }.
+paxos-picture-silence = hears no heartbeat
+paxos-picture-leads = leader
+paxos-picture-leads-too = leader too
+paxos-picture-own-ballots = ballots { $first }, { $second }, { $third } …
+paxos-picture-as-proposer = proposer
+paxos-picture-as-acceptor = acceptor
+paxos-picture-as-learner = learner
+paxos-picture-holds = has { $value }
+paxos-picture-replies = { $count }, needs { $enough }
+paxos-picture-unaware = these { $count } know nothing of { $value }
+paxos-picture-nth-vote = vote { $count }
+paxos-picture-decision = Decision: { $value }
+paxos-picture-candidates = Different values proposed: { $count }

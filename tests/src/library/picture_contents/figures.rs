@@ -37,8 +37,8 @@ fn has_pole(picture: &Picture, start: &str) -> bool {
 
 #[test]
 fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
-    let Some(before) = picture_at("paxos", "adopted-value", 90_000) else { return };
-    let Some(after) = picture_at("paxos", "adopted-value", 196_000) else { return };
+    let Some(before) = picture_at("paxos", "ignored-report", 90_000) else { return };
+    let Some(after) = picture_at("paxos", "ignored-report", 196_000) else { return };
     assert!(place(&after, "Prepare 2").left > place(&after, "Prepare 1").right);
     assert_eq!(place(&before, "Prepare 1"), place(&after, "Prepare 1"));
 }

@@ -52,7 +52,7 @@ fn areas(picture: &Picture) -> Vec<Vec<u32>> {
 fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
     let own = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(number - 1)));
     let ends = |shapes: &[Shape]| match shapes {
-        [Shape::Box(bar, ..), _, .., Shape::Text(_, text, ..)] if text == words => {
+        [Shape::Box(bar, ..), _, .., Shape::Text(_, text, ..)] if text.replace('\u{a0}', " ") == words => {
             Some([bar.left, bar.right])
         }
         _ => None,
@@ -62,16 +62,39 @@ fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
 
 #[test]
 fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
-    let Some(before) = picture_at("paxos", "adopted-value", 167_000) else { return };
+    let Some(mut session) = usual("paxos", "adopted-value", |_| {}) else { return };
+    go_to(&mut session, Time(167_000));
+    let before = session.picture(LAPTOP);
     let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
-    assert!(messages.contains(&"Promise 2 (1: blue)"), "{messages:?}");
+    assert!(messages.contains(&"Promise 2, reports blue"), "{messages:?}");
     let card = texts(&before, |it| it == Subject::Node(NodeId(2)));
-    let held = ["Acceptor 1", "refuses below 2", "promised", "ballot 2", "accepted", "1: blue"];
-    assert!(card.ends_with(&held), "{card:?}");
+    assert!(card.ends_with(&["Acceptor 1", "refuses below 2", "accepted", "blue"]), "{card:?}");
     assert_eq!(row(&before, 3), ["Acceptor 1", "promise", "blue", "reports", "blue"]);
-    assert_eq!(counts(&before, ["quorum", "chosen"]), [1, 0]);
-    let Some(after) = picture_at("paxos", "adopted-value", 196_000) else { return };
-    assert_eq!(counts(&after, ["blue", "quorum", "chosen"]), [5, 2, 1]);
+    assert_eq!(counts(&before, ["Accept 2", "blue chosen"]), [1, 0]);
+    go_to(&mut session, Time(196_000));
+    let words = ["blue", "Accept 2: blue", "blue chosen"];
+    assert_eq!(counts(&session.picture(LAPTOP), words), [5, 1, 1]);
+}
+
+#[test]
+fn a_forgotten_promise_is_a_bar_of_its_own() {
+    for (protocol, time_us) in [("paxos", 280_000), ("multipaxos", 330_000)] {
+        let Some(picture) = picture_at(protocol, "forgotten-promise", time_us) else { continue };
+        assert_eq!(counts(&picture, ["forgot promise 2"]), [1], "{protocol}");
+    }
+    let words = ["will not vote", "forgotten", "despite promise 4"];
+    for (time_us, count) in [(391_000, [1, 0, 0]), (403_500, [0, 1, 0]), (493_300, [0, 0, 1])] {
+        let Some(picture) = picture_at("fastpaxos", "forgotten-promise", time_us) else { return };
+        assert_eq!(counts(&picture, words), count, "at {time_us}");
+    }
+}
+
+#[test]
+fn a_server_with_all_roles_has_a_row_for_each_and_ballots_of_its_own() {
+    let Some(picture) = picture_at("paxos", "shared-nodes", 61_000) else { return };
+    let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));
+    let wanted = ["ballots 3, 6, 9 …", "proposer", "acceptor", "learner"];
+    assert!(wanted.iter().all(|it| card.contains(it)), "{card:?}");
 }
 
 #[test]
@@ -83,8 +106,8 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
         go_to(&mut session, Time(millis * 1_000));
         let picture = session.picture(LAPTOP);
         let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
-        let saved = on_cards.iter().filter(|text| text.contains(": ")).count();
-        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
+        let saved = on_cards.iter().filter(|text| **text == "blue").count();
+        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"blue chosen");
         assert!(saved >= 2 || !is_chosen, "at {millis} ms");
         seen[usize::from(is_chosen)] = true;
     }
@@ -95,31 +118,52 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
 fn a_value_is_chosen_with_the_vote_that_completes_a_majority() {
     for (time_us, count) in [(87_394, 0), (87_395, 1)] {
         let Some(picture) = picture_at("paxos", "two-phases", time_us) else { return };
-        assert_eq!(counts(&picture, ["Phase 1", "blue is chosen"]), [1, count]);
+        assert_eq!(counts(&picture, ["Phase 1", "2 of 3: blue is chosen"]), [1, count]);
     }
 }
 
 #[test]
 fn a_duel_has_promises_and_refusals_and_no_vote() {
     let Some(picture) = picture_at("paxos", "duelling-proposers", 102_000) else { return };
-    let words = ["promised 2", "refuses blue", "refuses red", "accepted blue", "accepted red"];
+    let words = ["promised 2", "refused: 1 < 2", "refused: 2 < 3", "accepted blue", "accepted red"];
     assert_eq!(counts(&picture, words), [1, 1, 1, 0, 0]);
 }
 
 #[test]
 fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
     let Some(picture) = picture_at("paxos", "duel-ended", 162_000) else { return };
-    assert_eq!(counts(&picture, ["waits 4 ms more", "waits 9 ms more"]), [1, 1]);
+    assert_eq!(counts(&picture, ["+5 ms", "+9 ms"]), [1, 1]);
 }
 
 #[test]
-fn one_column_of_promises_stands_before_all_slots() {
-    for (time_us, count) in [(26_000, [1, 0, 0]), (300_207, [5, 1, 1])] {
-        let Some(mut session) = usual("multipaxos", "one-leader", |_| {}) else { return };
-        session.set_focus("phases");
-        go_to(&mut session, Time(time_us));
-        let picture = session.picture(LAPTOP);
-        assert_eq!(counts(&picture, ["promised", "for all slots", "slot 3"]), count);
+fn a_row_says_what_a_new_leader_has_found_for_each_slot() {
+    for (time_us, count) in [(256_000, [1, 0]), (276_000, [1, 1])] {
+        let Some(picture) = picture_at("multipaxos", "new-leader-holes", time_us) else { return };
+        assert_eq!(counts(&picture, ["reported", "nothing"]), count);
+    }
+}
+
+#[test]
+fn a_slot_keeps_the_votes_of_each_ballot() {
+    let Some(picture) = picture_at("multipaxos", "ignored-report", 272_000) else { return };
+    assert_eq!(counts(&picture, ["x=1 chosen", "ignored", "x=2 chosen"]), [1, 2, 1]);
+}
+
+#[test]
+fn a_read_from_memory_says_if_a_newer_value_is_chosen() {
+    let words = ["read returns 1", "read returns 1, but x=2"];
+    for (story, time_us, count) in [("lease", 180_000, [1, 0]), ("broken-lease", 360_000, [0, 1])] {
+        let Some(picture) = picture_at("multipaxos", story, time_us) else { return };
+        assert_eq!(counts(&picture, words), count, "{story}");
+    }
+}
+
+#[test]
+fn a_shared_round_has_a_column_for_each_proposal() {
+    let words = ["round 2: red", "round 2: blue", "on its way", "too late"];
+    for (time_us, count) in [(340_500, [1, 1, 10, 0]), (370_000, [1, 1, 0, 5])] {
+        let Some(picture) = picture_at("fastpaxos", "shared-round", time_us) else { return };
+        assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
 }
 
@@ -147,7 +191,7 @@ fn different_proposals_end_in_one_decision_of_the_servers_that_run() {
 
 #[test]
 fn a_duel_of_leaders_lasts_while_one_does_not_hear_the_other() {
-    let words = ["B hears no leader, and leads", "B hears the leader"];
+    let words = ["two leaders", "one leader"];
     for (time_us, count) in [(49_000, [0, 0]), (166_000, [1, 0]), (258_000, [1, 1])] {
         let Some(picture) = picture_at("paxos", "duel-led", time_us) else { return };
         assert_eq!(counts(&picture, words), count, "at {time_us}");
@@ -197,9 +241,9 @@ fn logs_have_gaps_until_a_new_leader_fills_them() {
 
 #[test]
 fn a_log_says_what_became_of_a_repeated_request() {
-    for (story, count) in [("asked-twice", [2, 0]), ("applied-twice", [0, 2])] {
+    for (story, count) in [("asked-twice", [1, 0]), ("applied-twice", [0, 1])] {
         let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
-        assert_eq!(counts(&picture, ["repeat: skipped", "applied again"]), count);
+        assert_eq!(counts(&picture, ["skipped", "applied again"]), count);
     }
 }
 
@@ -216,7 +260,7 @@ fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
 #[test]
 fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
     let Some(fast) = picture_at("multipaxos", "lease-fast-clocks", 310_000) else { return };
-    assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "bound to n1")[0][1]);
+    assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "its “800 ms” took 70 ms")[0][1]);
     assert_eq!(counts(&fast, ["two leaders with a lease"]), [1]);
     let Some(safe) = picture_at("multipaxos", "lease", 320_000) else { return };
     let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "bound to n1"));
@@ -241,8 +285,8 @@ fn a_collision_doubles_the_message_delays() {
 }
 
 #[test]
-fn a_coordinator_counts_the_silent_acceptors_for_each_value() {
-    let words = ["silent", "up to 4 red", "up to 4 blue", "possible", "too few"];
+fn a_coordinator_counts_the_unheard_acceptors_for_each_value() {
+    let words = ["not heard", "up to 4 red", "up to 4 blue", "maybe chosen", "too few in 1"];
     for (story, count) in [("recovery", [4, 1, 0, 1, 1]), ("bare-majority", [4, 0, 1, 2, 0])] {
         let Some(picture) = picture_at("fastpaxos", story, 381_000) else { return };
         assert_eq!(counts(&picture, words), count, "{story}");

@@ -28,13 +28,19 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
         Some(Role::Coordinator(_) | Role::Acceptor(_) | Role::Learner(_)) | None => None,
     };
     let mut card = Card::new(sign, Some(name(id, member).with("count", count)));
-    card.status = node.map(|node| status(config, node));
+    card.status = node.map(|node| status(node));
+    if let Some(Role::Acceptor(acceptor)) = node.map(|node| &node.role)
+        && acceptor.promised < disk.promised
+        && disk.accepted.is_none()
+    {
+        card.status = Some(Phrase::new("forgets").with("ballot", disk.promised));
+    }
     card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
     fill(&mut card, node.and_then(|node| node.chosen).or(disk.accepted));
     card
 }
 
-fn status(config: &Config, node: &Node) -> Phrase {
+fn status(node: &Node) -> Phrase {
     if let Some(vote) = node.chosen {
         return Phrase::new("knows").with("value", vote.value);
     }
@@ -43,12 +49,7 @@ fn status(config: &Config, node: &Node) -> Phrase {
             Some(value) => Phrase::new("wishes").with("value", value),
             None => Phrase::new("is-idle"),
         },
-        Role::Learner(_) => match show::vote_count(node, config) {
-            Some(votes) => Phrase::new("agree")
-                .with("count", votes.yes.len() as u64)
-                .with("enough", votes.enough),
-            None => Phrase::new("waits"),
-        },
+        Role::Learner(_) => Phrase::new("waits"),
         Role::Acceptor(acceptor) => acceptor_status(acceptor),
         Role::Coordinator(coordinator) => {
             let phrase = match coordinator.phase {

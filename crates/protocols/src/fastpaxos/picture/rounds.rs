@@ -8,8 +8,8 @@ use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::Act;
 use crate::shared::consensus::ballot_table::{BallotTable, promise_cell};
 use alloc::vec::Vec;
-use faultline_kernel::Value;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Sign, Tint};
+use faultline_kernel::{NodeId, Value};
 
 /// What a coordinator has heard from an acceptor: `None` if nothing, and else its last vote.
 type Report = Option<Option<(Ballot, Value)>>;
@@ -19,33 +19,100 @@ const VALUES_MAX: usize = 2;
 
 pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
     let config = moment.config;
-    let title = Phrase::new("rounds").with("fast", config.fast_quorum.enough);
-    let title = title.with("classic", config.classic_quorum.enough);
-    let mut grid = Grid::new(title, table.acceptors).with_key("voted", "reported");
-    grid.slots = 2;
-    let rounds = table.ballots();
+    let (fast, classic) = (config.fast_quorum.enough, config.classic_quorum.enough);
+    let title = Phrase::new(if fast == classic { "all-rounds" } else { "rounds" });
+    let mut grid = Grid::new(title.with("fast", fast).with("classic", classic), table.acceptors);
+    let (rounds, has_promises) = (table.ballots(), moment.focus == "promises");
     for round in &rounds {
-        let heading = Phrase::new(if is_fast(*round) { "fast" } else { "classic" });
-        let mut votes = table.votes(*round, heading.with("ballot", *round));
+        let mut votes = votes(moment, table, *round);
         let has_votes = votes.cells.iter().any(Option::is_some);
-        if has_votes && votes.quorum.is_none() {
-            votes.quorum = Some((Vec::new(), Phrase::new("none-chosen")));
-        }
         let is_last = rounds.last() == Some(round);
-        if is_last && round.0 > 1 {
+        let proposals: Vec<_> = table.deeds.proposals(*round).collect();
+        if is_last && config.sabotage.share_ballots && round.0 > 1 && !proposals.is_empty() {
+            grid.columns.extend(proposals.iter().map(|it| share(moment, table, *round, *it)));
+            continue;
+        } else if has_promises && has_votes {
+            add_promises(table, *round, &mut votes);
+        } else if is_last && round.0 > 1 && !has_promises && !config.sabotage.share_ballots {
             grid.columns.extend(heard(moment, table, *round, has_votes));
         }
         // A round that came to nothing needs no column.
-        if has_votes || (is_last && grid.columns.is_empty()) {
+        let is_awaited = has_promises || config.sabotage.share_ballots || grid.columns.is_empty();
+        if has_votes || (is_last && is_awaited) {
             grid.columns.push(votes);
         }
     }
     grid
 }
 
+fn heading(round: Ballot) -> Phrase {
+    Phrase::new(if is_fast(round) { "fast" } else { "classic" }).with("ballot", round)
+}
+
+/// The votes of a round, and below them how many the leading value has, unless it is chosen.
+fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column {
+    let mut votes = table.votes(round, heading(round));
+    let cells = || votes.cells.iter().flatten();
+    let most = cells().map(|cell| cells().filter(|it| it.text == cell.text).count()).max();
+    if let Some(most) = most.filter(|_| votes.quorum.is_none()) {
+        let words = Phrase::new("none-chosen").with("count", most as u64);
+        votes.quorum = Some((Vec::new(), words.with("enough", moment.config.quorum(round).enough)));
+    }
+    votes
+}
+
+/// What has become of the value that one of the coordinators of a round has proposed.
+fn share(
+    moment: &Moment<'_>,
+    table: &BallotTable<'_>,
+    round: Ballot,
+    (from, value): (NodeId, Value),
+) -> Column {
+    let mut column =
+        table.votes(round, Phrase::new("shared").with("ballot", round).with("value", value));
+    for (cell, node) in column.cells.iter_mut().zip(table.acceptors) {
+        let is_on_its_way = moment.in_flight.iter().any(|it| {
+            (it.0, it.1) == (from, *node)
+                && matches!(it.2, Message::Accept(vote) if vote.ballot == round)
+        });
+        let hollow = |id| Some(Cell::new(Phrase::new(id), Tint::Of(value), false));
+        match cell {
+            Some(own) if own.text == Phrase::of(value) => {}
+            Some(_) => *cell = hollow("too-late"),
+            None => *cell = hollow("on-its-way").filter(|_| is_on_its_way),
+        }
+    }
+    column
+        .quorum
+        .take_if(|_| table.choices.iter().all(|it| (it.ballot, it.value) != (round, value)));
+    column
+}
+
+/// A lock where an acceptor has promised not to vote in this round, and what has become of it.
+fn add_promises(table: &BallotTable<'_>, round: Ballot, votes: &mut Column) {
+    for (cell, node) in votes.cells.iter_mut().zip(table.acceptors) {
+        let own = || table.deeds.0.iter().filter(|it| it.node == *node);
+        let vote = own().find(|it| it.ballot == round && matches!(it.act, Act::Accepts(_)));
+        let before =
+            own().filter(|it| it.ballot > round && vote.is_none_or(|vote| it.time < vote.time));
+        let mut before = before.filter(|it| matches!(it.act, Act::Promises(_) | Act::Forgets));
+        let Some(last) = before.next_back() else { continue };
+        let words = |id| Phrase::new(id).with("ballot", last.ballot);
+        let (id, tint, sign) = match last.act == Act::Forgets {
+            true => ("is-forgotten", Tint::Warning, Sign::new("LockOpen")),
+            false => ("will-not-vote", Tint::Plain, Sign::new("Lock")),
+        };
+        let is_struck = cell.is_none() && last.act == Act::Forgets;
+        let above = if cell.is_some() { "in-spite-of" } else { "has-promised" };
+        let cell = cell.get_or_insert(Cell::new(words(id), tint, false));
+        (cell.above, cell.sign) = (Some(words(above)), Some(sign));
+        cell.is_above_struck = is_struck;
+    }
+}
+
 /// The reports on which the coordinator of a round decides. From its decision to the first vote,
-/// the count for each value takes their place if they come from a fast round, except in the picture
-/// of the reports.
+/// the count for each value takes their place if they come from a fast round. If they come from
+/// several rounds, the count for the latest stands beside them.
 fn heard(
     moment: &Moment<'_>,
     table: &BallotTable<'_>,
@@ -69,29 +136,33 @@ fn heard(
         return Vec::new();
     }
     let is_one_round = votes().all(|vote| vote.0 == last);
-    if has_decided && !has_votes && is_fast(last) && is_one_round && moment.focus != "reports" {
-        let mut values = Vec::new();
-        for (_, value) in votes() {
-            values.extend((!values.contains(value)).then_some(*value));
-        }
-        let enough = moment.config.fast_quorum.enough as usize;
-        return values.iter().take(VALUES_MAX).map(|it| at_most(&reports, *it, enough)).collect();
+    let mut values = Vec::new();
+    for (_, value) in votes().filter(|vote| vote.0 == last && is_fast(last) && !has_votes) {
+        values.extend((!values.contains(value)).then_some(*value));
     }
+    let enough = moment.config.fast_quorum.enough as usize;
+    let counts = values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
+    if has_decided && is_one_round && !values.is_empty() {
+        return counts.collect();
+    }
+    let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
     let cell = |report: &Report| {
         let Some(vote) = report else {
             return Some(Cell::new(Phrase::new("unheard"), Tint::Quiet, false));
         };
-        let mut cell = promise_cell(*vote);
+        let mut cell = promise_cell(*vote, is_ignored);
         if !is_one_round {
             cell.above = vote.map(|vote| Phrase::new("from-round").with("ballot", vote.0));
         }
         Some(cell)
     };
-    [Column::new(Phrase::new("told"), reports.iter().map(cell).collect())].into()
+    let heading = Phrase::new("told").with("ballot", round);
+    let column = Column::new(heading, reports.iter().map(cell).collect());
+    core::iter::once(column).chain(counts.filter(|_| !is_one_round)).collect()
 }
 
 /// The acceptors that may have voted for a value: those that say so, and those that are unheard.
-fn at_most(reports: &[Report], value: Value, enough: usize) -> Column {
+fn at_most(reports: &[Report], (round, value): (Ballot, Value), enough: usize) -> Column {
     let cell = |report: &Report| match report {
         None => {
             let words = Phrase::new("perhaps").with("value", value);
@@ -99,16 +170,17 @@ fn at_most(reports: &[Report], value: Value, enough: usize) -> Column {
             cell.above = Some(Phrase::new("unheard"));
             Some(cell)
         }
-        Some(vote) => vote.is_none_or(|vote| vote.1 == value).then(|| promise_cell(*vote)),
+        Some(vote) => (*vote == Some((round, value))).then(|| promise_cell(*vote, false)),
     };
     let cells: Vec<Option<Cell>> = reports.iter().map(cell).collect();
-    let counts = |row: &usize| reports[*row].is_none_or(|it| it.is_some_and(|it| it.1 == value));
+    let counts = |row: &usize| reports[*row].is_none_or(|it| it == Some((round, value)));
     let mut rows: Vec<usize> = (0..cells.len()).filter(counts).collect();
     let is_enough = rows.len() >= enough;
     let verdict = Phrase::new(if is_enough { "may-be-chosen" } else { "cannot-be-chosen" });
     let heading = Phrase::new("at-most").with("value", value).with("count", rows.len() as u64);
     rows.retain(|_| is_enough);
     let mut column = Column::new(heading, cells);
-    column.quorum = Some((rows, verdict));
+    column.quorum = Some((rows, verdict.with("ballot", round)));
+    (column.quorum_tint, column.is_quorum_open) = (Tint::Of(value), true);
     column
 }

@@ -4,10 +4,11 @@ use super::super::node_state::{Node, Role};
 use super::super::{Config, Disk, lease, show};
 use super::{Focus, Moment, logs};
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_picture::ballot_phrase;
+use crate::shared::consensus::ballot_picture::{self, ballot_phrase};
 use crate::shared::kv::kv_picture;
+use crate::shared::kv::kv_store::CommandId;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
+use faultline_kernel::illustration::{Card, Cell, Content, Phrase, Row, Sign, Tint};
 use faultline_kernel::{Span, Time};
 
 /// How many of the last slots a card has; none has space for more.
@@ -15,18 +16,23 @@ const SLOTS_MAX: u64 = 6;
 
 pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
     let config = moment.config;
+    let last = moment.nodes().map(|(_, node, disk)| logs::of(node, disk).last()).fold(1, u64::max);
     let card = |((_, node, disk), clock): ((_, Option<&Node>, &Disk), &Time)| {
         let is_leader = node.is_some_and(|node| node.leading().is_some());
         let mut card = Card::new(if is_leader { Sign::CROWN } else { Sign::SERVER }, None);
         let promised = node.map_or(disk.promised, |node| node.promised);
-        card.chip = (promised != Ballot::NONE).then(|| (ballot_phrase(promised), Tint::Plain));
+        let has_ballots = !matches!(focus, Focus::Requests | Focus::Leases | Focus::Clients);
+        let is_shown = has_ballots && promised != Ballot::NONE;
+        card.chip = is_shown.then(|| (ballot_phrase(promised), Tint::Plain));
         card.rows = match focus {
-            Focus::Logs | Focus::Phases => {
-                [replies(config, node).unwrap_or_else(|| position(node))].into()
+            Focus::Logs | Focus::Phases | Focus::Votes => Vec::new(),
+            Focus::Requests => [variables(node), last_applied(node)].into(),
+            Focus::Clients => [variables(node)].into(),
+            Focus::Quorums if last > 1 => {
+                [slot_row(node, disk, last - 1), slot_row(node, disk, last)].into()
             }
-            Focus::Requests | Focus::Clients => [variables(node)].into(),
             Focus::Quorums => {
-                [log(node, disk), replies(config, node).unwrap_or_else(Row::blank)].into()
+                [slot_row(node, disk, 1), replies(config, node).unwrap_or_else(Row::blank)].into()
             }
             Focus::Rounds | Focus::Ballots => [log(node, disk)].into(),
             Focus::Leases => [lease_row(config, node, *clock)].into(),
@@ -39,16 +45,23 @@ pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
 /// The replies that a server is counting.
 fn replies(config: &Config, node: Option<&Node>) -> Option<Row> {
     let label = if matches!(node?.role, Role::Candidate(_)) { "promises" } else { "accepted" };
-    Some(Row::memory(label, Content::Votes(show::vote_count(node?, config)?)))
+    Some(Row::memory(label, ballot_picture::replies(&show::vote_count(node?, config)?)))
 }
 
-/// The next slot of a leader, or whom another server follows.
-fn position(node: Option<&Node>) -> Row {
-    if let Some(leader) = node.and_then(Node::leading) {
-        return Row::memory("next-slot", Content::plain(Phrase::of(leader.next_slot)));
-    }
-    let leader = node.and_then(|node| node.leader).map(Phrase::of).map(Content::plain);
-    Row::memory("follows", leader.unwrap_or_default())
+/// One slot of the log.
+fn slot_row(node: Option<&Node>, disk: &Disk, slot: u64) -> Row {
+    let content = logs::cell(node, disk, slot).map(|cell| Content::Cells([cell].into(), 0));
+    Row::new(Phrase::new("slot").with("slot", slot), content.unwrap_or_default()).on_disk()
+}
+
+/// The number of the last request of each client that a server has applied.
+fn last_applied(node: Option<&Node>) -> Row {
+    let cell = |id: CommandId| {
+        let words = Phrase::new("serial").with("client", id.client).with("serial", id.serial);
+        Cell::new(words, Tint::Plain, false)
+    };
+    let requests = node.into_iter().flat_map(|node| node.store.last_requests());
+    Row::memory("last-applied", Content::Cells(requests.map(cell).collect(), 0))
 }
 
 fn variables(node: Option<&Node>) -> Row {

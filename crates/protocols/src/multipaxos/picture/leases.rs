@@ -6,59 +6,88 @@
 
 use super::super::lease;
 use super::super::protocol_info::note;
-use super::{Moment, arrivals, notes, servers, timeline, tint_of};
+use super::{Moment, arrivals, clients, lease_events, notes, servers};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
-};
+use faultline_kernel::illustration::{Band, Bar, Cell, LaneMessages, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
-/// The least time that is shown, and the most in leases.
-const WINDOW_MIN: Span = Span::millis(100);
+/// The most time that is shown, in leases.
 const LEASES_SHOWN: u64 = 4;
 /// How many of the latest leaderships have their leases drawn.
 const LEADERSHIPS_MAX: usize = 8;
-/// Among more servers, a Prepare and the marks of waiting would hide the bars.
-const ARROWS_SERVERS_MAX: u32 = 3;
-/// Up to so many servers, the heartbeats that have arrived are drawn: each renews a lease.
-const ARRIVED_SERVERS_MAX: u32 = 5;
+/// Among more servers, equal times need not have equal widths.
+const TO_SCALE_SERVERS_MAX: u32 = 3;
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(servers(moment));
     let length = moment.config.lease.unwrap_or(moment.config.election_timeout.max);
-    let is_few = moment.config.servers <= ARROWS_SERVERS_MAX;
-    let shown = length.0.saturating_mul(LEASES_SHOWN);
-    lanes.window = Some(Span(moment.now.0.min(shown)).max(WINDOW_MIN));
-    lanes.messages = LaneMessages::None;
-    lanes.bars = timeline::leaderships(moment, false);
-    lanes.events = events(moment);
-    if moment.config.servers <= ARRIVED_SERVERS_MAX {
-        for node in servers(moment) {
-            let mut words = Some(Phrase::new("heartbeat"));
-            for (time, ..) in latest(arrivals(moment, node, &["heartbeat"])) {
-                // The first that is shown stands for all.
-                let words = words.take_if(|_| moment.now.since(time).0 < shown);
-                lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain).stressed());
-            }
-        }
+    let leaderships = clients::leaderships(moment, false);
+    let leaderships = &leaderships[leaderships.len().saturating_sub(LEADERSHIPS_MAX)..];
+    let oldest = Time(moment.now.0.saturating_sub(length.0.saturating_mul(LEASES_SHOWN)));
+    let since = origin(moment, leaderships).max(oldest);
+    (lanes.since, lanes.messages) = (Some(since), LaneMessages::Described);
+    lanes.is_to_scale = moment.config.servers <= TO_SCALE_SERVERS_MAX;
+    lease_events::add(moment, &mut lanes, leaderships, since);
+    let Some(length) = moment.config.lease else {
+        lanes.bars = leaderships.to_vec();
+        return lanes;
+    };
+    let mut bars = Vec::new();
+    for leadership in leaderships {
+        let held = held(moment, leadership, length);
+        // What is left of the leadership, if that is more than the time between two renewals.
+        let mut rest = leadership.clone();
+        rest.from = held.last().map_or(Some(rest.from), |it| it.until).unwrap_or(moment.now);
+        rest.cell.text = Phrase::new("has-no-lease");
+        let is_long =
+            rest.until.unwrap_or(moment.now).since(rest.from).0 > moment.config.heartbeat.0 / 3;
+        bars.extend(held.into_iter().chain(is_long.then_some(rest)));
     }
-    // The latest ballot after the first is the one that a lease has to hold back.
-    let challenge = notes(moment, &[note::PREPARES]).pop().filter(|_| is_few);
-    if let Some((time, node, told)) = challenge.filter(|it| it.2.args[0] != Value::Number(1)) {
-        let words = Phrase::new("prepare").with("ballot", told.args[0]);
-        lanes.arrows.push(LaneArrow::sent(node, time, Some(words), Tint::node(node)).stressed());
-    }
-    let Some(length) = moment.config.lease else { return lanes };
-    let leaderships = &lanes.bars[lanes.bars.len().saturating_sub(LEADERSHIPS_MAX)..];
-    let mut bars: Vec<Bar> = leaderships.iter().flat_map(|it| held(moment, it, length)).collect();
     bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&bars, "two-leases");
+    lanes.bands.extend(vacancies(moment, &bars));
     bars.extend(servers(moment).into_iter().flat_map(|node| granted(moment, node, length)));
     end_at(&mut bars, &latest(moment.past.crashes()));
-    lanes.bars.append(&mut bars);
-    lanes.bars.sort_by_key(|bar| bar.from);
+    // The words of what began earlier have no space.
+    for bar in bars
+        .iter_mut()
+        .filter(|it| it.until.is_some_and(|it| it.since(since).0 < moment.config.heartbeat.0 / 3))
+    {
+        bar.cell.text = Phrase::default();
+    }
+    bars.sort_by_key(|bar| bar.from);
+    lanes.bars = bars;
     lanes
+}
+
+/// The first heartbeat after the first write: what comes before only sets the scene.
+fn origin(moment: &Moment<'_>, leaderships: &[Bar]) -> Time {
+    let (Some(first), Some(write)) =
+        (leaderships.first(), moment.past.notes(&[note::IS_CHOSEN]).first().copied())
+    else {
+        return Time::ZERO;
+    };
+    let period = moment.config.heartbeat.0.max(1);
+    let heartbeat = first.from + Span(write.0.since(first.from).0.next_multiple_of(period));
+    if heartbeat < moment.now { Time(heartbeat.0.saturating_sub(period / 100)) } else { Time::ZERO }
+}
+
+/// A band for each time of more than a heartbeat in which no server has a lease any more.
+fn vacancies(moment: &Moment<'_>, bars: &[Bar]) -> Vec<Band> {
+    let (mut bands, mut end) = (Vec::new(), None::<Time>);
+    let leases = bars.iter().filter(|bar| bar.cell.filled).map(|it| (Some(it.from), it.until));
+    for (from, until) in leases.chain([(None, None)]) {
+        if let Some(end) =
+            end.filter(|it| from.unwrap_or(moment.now).since(*it) > moment.config.heartbeat)
+        {
+            let mut band = Band::new(end, Phrase::new("no-leases"), Tint::Quiet);
+            band.until = from;
+            bands.push(band);
+        }
+        end = end.max(Some(until.unwrap_or(moment.now)));
+    }
+    bands
 }
 
 /// Adds a time to the last bar if it goes on from that, or else as a new one.
@@ -117,7 +146,7 @@ fn granted(moment: &Moment<'_>, node: NodeId, length: Span) -> Vec<Bar> {
         &[note::REFUSES, note::PREPARES, note::PROMISES, note::PROMISES_AND_REPORTS, note::LEADS];
     let mut own = notes(moment, KINDS);
     own.retain(|it| it.1 == node);
-    let mut bars = Vec::new();
+    let (mut bars, mut last_renewal) = (Vec::new(), Vec::new());
     for (time, leader, _) in latest(arrivals(moment, node, &["heartbeat"])) {
         if own.iter().any(|it| it.0 == time && it.2.kind == note::REFUSES) {
             continue;
@@ -131,53 +160,39 @@ fn granted(moment: &Moment<'_>, node: NodeId, length: Span) -> Vec<Bar> {
         let cell =
             Cell::new(Phrase::new("is-bound").with("leader", leader), Tint::node(leader), false);
         extend(&mut bars, Bar::new(node, time, cell), until);
+        last_renewal.truncate(bars.len() - 1);
+        last_renewal.push(time);
     }
     let lease = moment.storages[node.index()].node.as_ref().and_then(|it| it.granted_lease);
     let lease = lease.filter(|it| it.leader.is_some_and(|leader| leader != node));
     settle(moment, &mut bars, lease.map(|it| it.until));
-    bars
+    let crashes = moment.past.crashes();
+    let has_crashed = crashes.iter().any(|it| it.1 == node);
+    let parts = |(bar, renewed)| with_end(moment, bar, renewed, length).into_iter().flatten();
+    if has_crashed { bars } else { bars.into_iter().zip(last_renewal).flat_map(parts).collect() }
 }
 
-/// Reads and writes, and what leases prevent. Of repeated ballots only the latest is marked, and of
-/// repeated obstacles only the latest has words.
-fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
-    const KINDS: &[u8] = &[
-        note::READS_BY_LEASE,
-        note::READS_WITHOUT_LEASE,
-        note::IS_CHOSEN,
-        note::PROPOSES,
-        note::WAITS_FOR_LEASE,
-        note::KEEPS_LEASE,
-        note::BREAKS_LEASE,
-        note::LOSES_LEASE,
-        note::PREPARES,
-    ];
-    let mut events: Vec<LaneEvent> = Vec::new();
-    for (time, node, told) in notes(moment, KINDS) {
-        let [first, second, third, _] = told.args;
-        let warning = |id| (Phrase::new(id), Tint::Warning);
-        let is_read = matches!(first, Value::Label(it) if it.as_str().contains("read "));
-        let (words, tint) = match told.kind {
-            note::IS_CHOSEN => (Phrase::new("has-chosen").with("command", third), tint_of(third)),
-            note::PROPOSES if is_read => warning("cannot-read"),
-            note::PROPOSES => continue,
-            note::PREPARES if first == Value::Number(1) => continue,
-            note::PREPARES => (Phrase::new("starts"), Tint::Plain),
-            // Among many servers, the bars say it.
-            note::WAITS_FOR_LEASE if moment.config.servers > ARROWS_SERVERS_MAX => continue,
-            note::WAITS_FOR_LEASE => warning("must-wait"),
-            note::KEEPS_LEASE => warning("no-reply"),
-            note::BREAKS_LEASE => warning("breaks"),
-            note::LOSES_LEASE => warning("steps-down"),
-            _ => (Phrase::new("answers").with("value", second), Tint::Good),
-        };
-        let is_repeat = |it: &LaneEvent| it.node == node && it.words.as_ref() == Some(&words);
-        match events.iter().rposition(is_repeat) {
-            Some(earlier) if tint == Tint::Plain => drop(events.remove(earlier)),
-            Some(earlier) if tint == Tint::Warning => events[earlier].words = None,
-            Some(_) | None => {}
-        }
-        events.push(LaneEvent::new(node, time, Some(words), tint));
+/// A grant that has ended says how long it lasted after its last renewal.
+fn with_end(moment: &Moment<'_>, mut bar: Bar, renewed: Time, length: Span) -> [Option<Bar>; 2] {
+    let Some(lasted) = bar.until.map(|until| until.since(renewed)) else {
+        return [Some(bar), None];
+    };
+    let id = match lasted < length {
+        false => "was-bound",
+        true if moment.config.sabotage.break_lease => "was-broken",
+        true => "was-short",
+    };
+    let mut last = bar.clone();
+    last.from = renewed;
+    last.cell.text.id = Some(id);
+    if lasted < length {
+        last.cell.tint = Tint::Warning;
     }
-    events
+    last.cell.text = last
+        .cell
+        .text
+        .with("length", length)
+        .with("lasted", Span::millis((lasted.0 + 500) / 1_000));
+    bar.until = Some(renewed);
+    [Some(bar), Some(last)]
 }

@@ -5,12 +5,13 @@ use super::super::log::{Log, Vote};
 use super::super::node_state::Node;
 use super::super::protocol_info::note;
 use super::super::{Disk, show};
-use super::{Moment, notes, servers};
+use super::{Moment, notes, servers, tint_of};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_picture::ballot_phrase;
 use crate::shared::kv::kv_picture;
+use crate::shared::kv::kv_store::{CommandId, KvStore};
 use alloc::vec::Vec;
-use faultline_kernel::Value;
+use core::ops::RangeInclusive;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
 
 /// How many of the last slots the grid has; no stage has space for more.
@@ -20,75 +21,90 @@ pub(super) fn of<'a>(node: Option<&'a Node>, disk: &'a Disk) -> &'a Log {
     node.map_or(&disk.log, |node| &node.log)
 }
 
-/// With `by_request`, a cell names the request of its command instead of the ballot.
+/// With `by_request`, a cell names the request of its command. Otherwise it names its ballot, if
+/// the logs have several.
 pub(super) fn grid(moment: &Moment<'_>, by_request: bool) -> Grid {
     let logs = || moment.nodes().map(|(_, node, disk)| of(node, disk));
-    let last = logs().map(Log::last).max().unwrap_or(0);
-    let chosen = logs().map(Log::chosen).max().unwrap_or(0);
+    let (slots, chosen) = (slots(moment), logs().map(Log::chosen).max().unwrap_or(0));
     let grid = Grid::new(Phrase::new("logs"), &servers(moment));
     let mut grid = grid.with_key("known-chosen", "not-chosen");
-    grid.slots = 4;
-    let repeats = notes(moment, &[note::SKIPS_DUPLICATE, note::APPLIES_TWICE]);
-    for slot in last.saturating_sub(SLOTS_MAX) + 1..=last {
-        let cells = moment.nodes().map(|(member, node, disk)| {
-            let mut cell = cell(node, disk, slot)?;
-            if let Some(vote) = of(node, disk).vote(slot).filter(|_| by_request) {
-                let mut own = repeats.iter().filter(|it| it.1 == member.id);
-                let repeat = own.rfind(|it| it.2.args[1] == Value::Number(slot));
-                name_request(&mut cell, vote, repeat.map(|it| it.2.kind));
+    grid.slots = if by_request || moment.config.collect_after > 0 { 4 } else { 3 };
+    let votes = logs().flat_map(|log| slots.clone().filter_map(|slot| log.vote(slot)));
+    let ballots: Vec<Ballot> = votes.map(|vote| vote.ballot).collect();
+    let has_ballots = ballots.windows(2).any(|two| two[0] != two[1]);
+    for slot in slots.clone() {
+        let cells = moment.nodes().map(|(_, node, disk)| {
+            let log = of(node, disk);
+            let missing = || Cell::new(Phrase::new("missing"), Tint::Warning, false);
+            // What it has heard that the leader knows.
+            let is_missed = node.is_some_and(|node| slot <= node.leader_chosen);
+            let mut cell = cell(node, disk, slot).or_else(|| is_missed.then(missing))?;
+            match log.vote(slot) {
+                Some(vote) if by_request => {
+                    let is_same = |it| log.vote(it).is_some_and(|it| it.command == vote.command);
+                    let id = if (*slots.start()..slot).any(is_same) { "retry" } else { "request" };
+                    let name = |it: CommandId| {
+                        Phrase::new(id).with("client", it.client).with("serial", it.serial)
+                    };
+                    cell.above = vote.command.command_id.map(name);
+                    let is_skipped = !moment.config.sabotage.apply_twice && slot <= log.chosen();
+                    cell.is_struck = id == "retry" && cell.above.is_some() && is_skipped;
+                }
+                Some(vote) if has_ballots => cell.above = Some(ballot_phrase(vote.ballot)),
+                Some(_) | None => {}
             }
             Some(cell)
         });
         let mut column = Column::new(Phrase::new("slot").with("slot", slot), cells.collect());
-        column.line_after = (slot == chosen).then(|| Phrase::new("is-chosen"));
         column.quorum = quorum(moment, slot).filter(|_| slot > chosen);
         grid.columns.push(column);
     }
-    let values = |(_, node, _): (_, Option<&Node>, _)| -> Vec<Phrase> {
-        let variables = node.into_iter().flat_map(|node| kv_picture::variables(&node.store));
-        variables.map(|cell| cell.text).collect()
-    };
-    let results: Vec<_> = moment.nodes().map(values).collect();
-    if !by_request && results.iter().any(|values| !values.is_empty()) {
-        grid.results = Some((Phrase::new("values"), results));
+    grid
+}
+
+fn slots(moment: &Moment<'_>) -> RangeInclusive<u64> {
+    let last = moment.nodes().map(|(_, node, disk)| of(node, disk).last()).max().unwrap_or(0);
+    last.saturating_sub(SLOTS_MAX) + 1..=last
+}
+
+/// The logs above a row of what the latest leader has found in the promises.
+pub(super) fn with_reports(moment: &Moment<'_>) -> Grid {
+    let mut grid = grid(moment, false);
+    grid.rows.push((Phrase::new("reported"), None));
+    let since = notes(moment, &[note::LEADS]).pop().map(|it| it.0);
+    let found = notes(moment, &[note::ADOPTS, note::FILLS, note::IGNORES]);
+    for (slot, column) in slots(moment).zip(&mut grid.columns) {
+        let told = found.iter().rfind(|it| Some(it.0) >= since && it.2.args[0] == slot.into());
+        column.cells.push(told.map(|(.., told)| match told.kind {
+            note::FILLS => Cell::new(Phrase::new("nothing"), Tint::Plain, false),
+            _ => Cell::new(Phrase::of(told.args[1]), tint_of(told.args[1]), false),
+        }));
     }
     grid
 }
 
-/// The logs after a column of the promises, which hold for all slots.
-pub(super) fn with_promises(moment: &Moment<'_>) -> Grid {
-    let mut grid = grid(moment, false);
-    let promised: Vec<Ballot> = moment.nodes().map(|(_, _, disk)| disk.promised).collect();
-    let cell = |ballot: &Ballot| {
-        let mut cell = Cell::new(ballot_phrase(*ballot), Tint::Plain, false);
-        cell.above = Some(Phrase::new("promise"));
-        (*ballot != Ballot::NONE).then_some(cell)
-    };
-    let mut column = Column::new(Phrase::new("phase-1"), promised.iter().map(cell).collect());
-    let leaders =
-        moment.nodes().filter_map(|(_, node, _)| node.filter(|it| it.leading().is_some()));
-    column.quorum = leaders.map(|leader| leader.promised).max().map(|ballot| {
-        let rows = (0..promised.len()).filter(|row| promised[*row] == ballot);
-        (rows.collect(), Phrase::new("for-all-slots"))
-    });
-    grid.columns.insert(0, column);
-    grid.results = None;
+/// The logs by request, above a row of the variables after each chosen slot.
+pub(super) fn with_effects(moment: &Moment<'_>) -> Grid {
+    let mut grid = grid(moment, true);
+    grid.rows.push((Phrase::new("afterwards"), None));
+    let disks = moment.nodes().map(|(.., disk)| disk);
+    let longest = disks.max_by_key(|disk| disk.log.chosen());
+    let longest = longest.filter(|disk| disk.log.collected() + 1 >= *slots(moment).start());
+    let mut store = longest.map(|disk| KvStore::clone(&disk.store)).unwrap_or_default();
+    let skips = !moment.config.sabotage.apply_twice;
+    for (slot, column) in slots(moment).zip(&mut grid.columns) {
+        let vote = longest.filter(|it| slot <= it.log.chosen()).and_then(|it| it.log.vote(slot));
+        column.cells.push(vote.map(|Vote { command, .. }| {
+            let is_repeat = store.is_duplicate(command);
+            store.apply(command, skips);
+            let tint = store.variables().next().map_or(Tint::Plain, |it| Tint::Hue(it.1.into()));
+            let mut cell = Cell::new(Phrase::of(store.label()), tint, false);
+            cell.above =
+                is_repeat.then(|| Phrase::new(if skips { "skipped" } else { "applied-again" }));
+            cell
+        }));
+    }
     grid
-}
-
-/// `repeat` is the kind of the note with which its server has found that it is one.
-fn name_request(cell: &mut Cell, vote: Vote, repeat: Option<u8>) {
-    cell.above = match repeat {
-        Some(note::SKIPS_DUPLICATE) => {
-            cell.tint = Tint::Quiet;
-            Some(Phrase::new("skipped"))
-        }
-        Some(_) => Some(Phrase::new("applied-again")),
-        None => vote
-            .command
-            .command_id
-            .map(|id| Phrase::new("request").with("client", id.client).with("serial", id.serial)),
-    };
 }
 
 /// The servers whose disks have chosen the command of a slot, whether or not any of them knows it.
@@ -108,13 +124,13 @@ pub(super) fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> 
         cell.above = Some(Phrase::new("in-snapshot"));
         return Some(cell);
     } else if slot <= log.collected() {
-        return Some(Cell::new(Phrase::new("deleted"), Tint::Quiet, false));
+        let mut cell = Cell::new(Phrase::default(), Tint::Good, true);
+        cell.joins_next = slot < log.collected();
+        return Some(cell);
     }
     let Some(vote) = log.vote(slot) else {
         return (slot < log.last()).then(|| Cell::new(Phrase::new("gap"), Tint::Warning, false));
     };
     let is_chosen = slot <= log.chosen() || show::leader_knows_chosen(node, slot);
-    let mut cell = kv_picture::command(vote.command, is_chosen);
-    cell.above = Some(ballot_phrase(vote.ballot));
-    Some(cell)
+    Some(kv_picture::command(vote.command, is_chosen))
 }

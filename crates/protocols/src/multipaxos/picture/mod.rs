@@ -1,12 +1,15 @@
 //! The pictures: the servers beside their logs, by ballot, by request or after phase 1; the quorums
 //! as areas; and timelines of round trips, of ballots, of leases and of clients.
 
+mod ballots;
 mod cards;
+mod clients;
+mod lease_events;
 mod leases;
 mod logs;
 mod quorums;
 mod rounds;
-mod timeline;
+mod votes;
 
 use super::MultiPaxos;
 use crate::shared::declare::lane_bars::latest;
@@ -24,6 +27,7 @@ enum Focus {
     Logs,
     Phases,
     Requests,
+    Votes,
     Quorums,
     Rounds,
     Ballots,
@@ -35,6 +39,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let focus = match moment.focus {
         "phases" => Focus::Phases,
         "requests" => Focus::Requests,
+        "votes" => Focus::Votes,
         "quorums" => Focus::Quorums,
         "rounds" => Focus::Rounds,
         "ballots" => Focus::Ballots,
@@ -44,17 +49,27 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     };
     let (mut picture, config) = (Illustration::default(), moment.config);
     picture.cards = cards::all(moment, focus);
-    picture.has_much_traffic = true;
+    (picture.has_much_traffic, picture.hue_field) = (true, Some("command"));
+    picture.has_quiet_clients = focus != Focus::Clients;
     let servers = u16::try_from(config.servers).unwrap_or(u16::MAX);
     picture.stage_needed = Some([820, servers.saturating_mul(50).saturating_add(230)]);
     let lanes = match focus {
-        Focus::Logs | Focus::Phases | Focus::Requests => {
-            let grid = match focus == Focus::Phases {
-                true => logs::with_promises(moment),
-                false => logs::grid(moment, focus == Focus::Requests),
+        Focus::Logs | Focus::Phases | Focus::Requests | Focus::Votes => {
+            let grid = if focus == Focus::Phases {
+                logs::with_reports(moment)
+            } else if focus == Focus::Requests {
+                logs::with_effects(moment)
+            } else if focus == Focus::Votes {
+                votes::grid(moment)
+            } else {
+                logs::grid(moment, false)
             };
             (picture.figure, picture.traces) = (Some(Figure::Grid(grid)), Some(Vec::new()));
-            let (share, stage) = if servers <= 3 { (55, [750, 450]) } else { (48, [900, 500]) };
+            if servers == 3 && focus != Focus::Logs {
+                // Each stands at the height of its row.
+                picture.structure = Structure::Places([[0, 0], [1, 1], [0, 2]].into());
+            }
+            let (share, stage) = if servers <= 3 { (52, [780, 450]) } else { (52, [900, 500]) };
             (picture.figure_place, picture.stage_needed) = (FigurePlace::Right(share), Some(stage));
             return picture;
         }
@@ -68,13 +83,12 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         Focus::Ballots => {
             picture.stage_needed = Some(if servers <= 3 { [820, 460] } else { [900, 500] });
-            timeline::ballots(moment)
+            ballots::lanes(moment)
         }
         Focus::Rounds => rounds::lanes(moment),
         Focus::Leases => leases::lanes(moment),
-        Focus::Clients => timeline::clients(moment),
+        Focus::Clients => clients::lanes(moment),
     };
-    picture.has_quiet_clients = focus != Focus::Clients;
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     picture
 }

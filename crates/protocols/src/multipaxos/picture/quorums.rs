@@ -17,15 +17,21 @@ struct Choice {
     servers: Vec<NodeId>,
 }
 
+/// The colour of those who promised, which is far from those of the first commands.
+const PROMISED: Tint = Tint::Hue(0);
+
 /// How many of the latest choices are looked at.
 const CHOICES_MAX: usize = 16;
 
 /// In a zigzag, quorums of neighbours lie side by side. Where a leader needs four of five, they
-/// stand as on a die, so that an area around four can avoid a corner.
+/// stand as on a die, so that an area around four can avoid a corner. Four stand in two halves.
 pub(super) fn places(moment: &Moment<'_>) -> Vec<[u8; 2]> {
     let servers = moment.config.servers;
     if servers == 5 && moment.config.phase1_quorum.enough == 4 {
         return [[0, 0], [0, 2], [1, 1], [2, 2], [2, 0]].into();
+    }
+    if servers == 4 {
+        return [[0, 0], [0, 1], [1, 0], [1, 1]].into();
     }
     let place = |it: u32| [it, it % 2].map(|it| u8::try_from(it).unwrap_or(u8::MAX));
     (0..servers).map(place).collect()
@@ -49,7 +55,8 @@ pub(super) fn regions(moment: &Moment<'_>) -> Vec<Region> {
     let starts =
         before.filter(|_| moment.config.sabotage.quorums_may_miss).into_iter().chain(highest);
     let later = starts.filter(|start| shown.iter().all(|it| it.ballot < ballot(start)));
-    shown.iter().map(chose).chain(later.map(|start| promisers(moment, start))).collect()
+    let later = later.filter_map(|start| promisers(moment, start, inherited));
+    shown.iter().map(chose).chain(later).collect()
 }
 
 fn choices(moment: &Moment<'_>) -> Vec<Choice> {
@@ -67,8 +74,13 @@ fn choices(moment: &Moment<'_>) -> Vec<Choice> {
     chosen[chosen.len().saturating_sub(CHOICES_MAX)..].iter().filter_map(choice).collect()
 }
 
-/// The candidate of a ballot, and those whose promises it has counted.
-fn promisers(moment: &Moment<'_>, (start, candidate, told): &PastNote) -> Region {
+/// The candidate of a ballot, and those whose promises it has counted. While they are too few, the
+/// servers that have no part in a choice show why so many are needed.
+fn promisers(
+    moment: &Moment<'_>,
+    (start, candidate, told): &PastNote,
+    choice: Option<&Choice>,
+) -> Option<Region> {
     let ends = notes(moment, &[note::LEADS, note::PREPARES, note::IS_PREEMPTED]);
     let end = ends.iter().find(|it| {
         it.1 == *candidate && (it.0 > *start || it.2.kind == note::LEADS && it.0 == *start)
@@ -78,7 +90,17 @@ fn promisers(moment: &Moment<'_>, (start, candidate, told): &PastNote) -> Region
         let is_in_time = asked >= Some(*start) && end.is_none_or(|end| time <= end.0);
         servers.extend((is_in_time && !servers.contains(&from)).then_some(from));
     }
-    let is_enough = servers.len() >= moment.config.phase1_quorum.enough as usize;
-    let (id, tint) = if is_enough { ("promisers", Tint::Good) } else { ("too-few", Tint::Warning) };
-    Region::new(Phrase::new(id).with("ballot", told.args[0]), servers, tint).tight()
+    let enough = moment.config.phase1_quorum.enough as usize;
+    if servers.len() >= enough {
+        let running = servers.iter().filter(|it| moment.storages[it.index()].node.is_some());
+        let name = Phrase::new("promisers").with("ballot", told.args[0]);
+        let is_news = choice.is_some() || running.count() >= enough;
+        return is_news.then(|| Region::new(name, servers, PROMISED).tight());
+    }
+    let choice = choice.filter(|_| servers.len() + 1 == enough && enough > 2)?;
+    let mut others = super::servers(moment);
+    others.retain(|it| !choice.servers.contains(it));
+    let name = Phrase::new("unaware").with("command", choice.command);
+    let name = name.with("count", others.len() as u64);
+    (others.len() > 1).then(|| Region::new(name, others, Tint::Warning).tight())
 }

@@ -1,28 +1,24 @@
 //! Round trips along the time: one for the promises, and then one for each slot.
 
+use super::super::Message;
 use super::super::protocol_info::note;
-use super::{Moment, notes, servers, tint_of};
+use super::{Moment, arrivals, notes, servers, tint_of};
+use crate::shared::consensus::quorum::Quorum;
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
-use faultline_kernel::illustration::{Band, Cell, LaneArrow, LaneMessages, Lanes, Phrase, Tint};
-use faultline_kernel::{Time, Value};
+use faultline_kernel::illustration::{
+    Band, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Time, Value};
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
-    const KINDS: &[u8] = &[
-        note::PREPARES,
-        note::PROMISES,
-        note::PROMISES_AND_REPORTS,
-        note::LEADS,
-        note::IS_PREEMPTED,
-        note::PROPOSES,
-        note::ACCEPTS,
-        note::IS_CHOSEN,
-    ];
+    const KINDS: &[u8] =
+        &[note::PREPARES, note::LEADS, note::IS_PREEMPTED, note::PROPOSES, note::IS_CHOSEN];
     let mut lanes = Lanes::new(servers(moment));
-    lanes.messages = LaneMessages::Only(&["prepare", "promise", "report", "accept", "accepted"]);
+    lanes.messages = LaneMessages::Described;
     // The first and the last slot of those that are under way together.
     let mut open: Option<[Value; 2]> = None;
     for (time, node, told) in notes(moment, KINDS) {
-        let [first, second, _, fourth] = told.args;
+        let [first, second, third, fourth] = told.args;
         let sent = |words, tint| LaneArrow::sent(node, time, words, tint);
         match told.kind {
             note::PREPARES => {
@@ -32,16 +28,20 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
                 let words = Phrase::new("prepare").with("ballot", first);
                 lanes.arrows.push(sent(Some(words), Tint::Warning));
                 switch(&mut lanes.bars, node, time, None);
+                let replies = (&["promise", "report"][..], moment.config.phase1_quorum);
+                add_replies(moment, &mut lanes, (node, time), replies, Tint::Warning);
             }
             note::LEADS => {
                 end_band(&mut lanes, time);
-                let cell = Cell::new(Phrase::new("leads-all"), Tint::Plain, true);
+                let cell = Cell::new(Phrase::new("leads-all"), Tint::Plain, false);
                 switch(&mut lanes.bars, node, time, Some(cell));
             }
             note::IS_PREEMPTED => switch(&mut lanes.bars, node, time, None),
             note::PROPOSES => {
                 let words = Phrase::new("proposal").with("command", first);
                 lanes.arrows.push(sent(Some(words), tint_of(first)));
+                let replies = (&["accepted"][..], moment.config.phase2_quorum);
+                add_replies(moment, &mut lanes, (node, time), replies, tint_of(first));
                 let begun = lanes.bands.pop_if(|band| open.is_some() && band.until.is_none());
                 let lowest = open.map_or(second, |it| it[0]);
                 open = Some([lowest, second]);
@@ -49,20 +49,42 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
                 let words = Phrase::new(id).with("slot", lowest).with("last", second);
                 lanes.bands.push(Band::new(begun.map_or(time, |it| it.from), words, Tint::Good));
             }
-            note::ACCEPTS => lanes.arrows.push(sent(None, tint_of(first))),
-            note::IS_CHOSEN => {
+            _ => {
+                // Of slots that are under way together, the last speaks for all.
                 if open.take_if(|it| it[1] == fourth).is_some() {
                     end_band(&mut lanes, time);
+                    let words = Phrase::new("enough").with("count", first).with("servers", second);
+                    lanes.events.push(LaneEvent::new(node, time, Some(words), tint_of(third)));
                 }
-            }
-            _ => {
-                let words = (lanes.nodes.last() == Some(&node)).then(|| Phrase::new("promise"));
-                lanes.arrows.push(sent(words, Tint::Warning));
             }
         }
     }
+    for (from, to, message) in &moment.in_flight {
+        let leader = moment.storages[to.index()].node.as_ref();
+        let is_awaited = matches!(message, Message::Promise(_))
+            && leader.is_some_and(|it| it.leading().is_none())
+            || matches!(message, Message::Accepted { .. }) && open.is_some();
+        let words = Some(Phrase::new("reply"));
+        lanes
+            .arrows
+            .extend(is_awaited.then(|| LaneArrow::in_flight(*from, *to, words, Tint::Quiet)));
+    }
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
     lanes
+}
+
+/// The replies to what a server sent at a time, until it has a quorum with its own.
+fn add_replies(
+    moment: &Moment<'_>,
+    lanes: &mut Lanes,
+    (node, sent): (NodeId, Time),
+    (ids, quorum): (&[&str], Quorum),
+    tint: Tint,
+) {
+    let replies = arrivals(moment, node, ids).into_iter().filter(|it| it.2 == Some(sent));
+    for (time, from, _) in replies.take(quorum.enough as usize - 1) {
+        lanes.arrows.push(LaneArrow::received(node, time, None, tint).with_peer(from));
+    }
 }
 
 fn end_band(lanes: &mut Lanes, time: Time) {

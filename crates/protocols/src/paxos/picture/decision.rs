@@ -5,11 +5,14 @@ use crate::shared::consensus::ballot_deeds::{Act, Choice, Deeds};
 use crate::shared::consensus::ballot_lanes::chosen_bands;
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
 
 pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
-    (lanes.messages, lanes.bands) = (LaneMessages::None, chosen_bands(choices));
+    (lanes.messages, lanes.bands) = (LaneMessages::Described, chosen_bands(choices));
+    lanes.is_to_scale = true;
     let requests = latest(moment.past.requests());
     let mut changes: Vec<_> =
         requests.iter().map(|it| (it.asked, it.node, it.args[0], false)).collect();
@@ -31,6 +34,28 @@ pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) -> L
             switch(&mut lanes.bars, node, time, Some(cell));
         }
     }
+    // The votes that made the choice.
+    for choice in choices {
+        let (tint, enough) = (Tint::Of(choice.value), moment.config.phase2_quorum.enough as usize);
+        let votes =
+            deeds.in_ballot(choice.ballot).filter(|it| it.act == Act::Accepts(choice.value));
+        for (count, vote) in (1..=enough).zip(votes) {
+            let words = Phrase::new("nth-vote").with("count", count as u64);
+            lanes.events.push(LaneEvent::new(vote.node, vote.time, Some(words), tint));
+            let is_own = deeds.proposals(choice.ballot).any(|it| it.0 == vote.node);
+            lanes
+                .arrows
+                .extend((!is_own).then(|| LaneArrow::received(vote.node, vote.time, None, tint)));
+        }
+    }
+    let mut values = Vec::new();
+    for request in &requests {
+        values.extend((!values.contains(&request.args[0])).then_some(request.args[0]));
+    }
+    lanes.title = Some(match choices.first() {
+        Some(choice) => Phrase::new("decision").with("value", choice.value),
+        None => Phrase::new("candidates").with("count", values.len() as u64),
+    });
     end_at(&mut lanes.bars, &crashes);
     lanes
 }

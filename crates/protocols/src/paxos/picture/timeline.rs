@@ -3,14 +3,14 @@
 use super::super::leader::heartbeat_period;
 use super::super::protocol_info::note;
 use super::Moment;
+use super::arrows::Arrows;
 use crate::shared::consensus::ballot_deeds::{Act, Choice, Deed, Deeds};
-use crate::shared::consensus::ballot_lanes::{BallotLanes, chosen_bands, stages};
-use crate::shared::consensus::ballot_picture::name;
+use crate::shared::consensus::ballot_lanes::{BallotLanes, Style, chosen_bands, stages};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -23,13 +23,13 @@ const WAIT_MIN: Span = Span::millis(1);
 /// How much a timeline shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Timeline {
-    /// Every message between proposers and acceptors.
+    /// The round trips of the first proposer.
     Phases,
-    /// The requests, and the promises that report a value.
+    /// The way of a value from ballot to ballot.
     Requests,
-    /// The same for many ballots, as the first acceptor sees them.
+    /// Many ballots, as the first acceptor sees them.
     Duel,
-    /// The proposals alone, and the numbers by which acceptors refuse them.
+    /// The promises that acceptors keep, and the proposals that they accept or refuse by them.
     Numbers,
 }
 
@@ -48,55 +48,33 @@ impl Timeline {
         let roles = moment.config.roles;
         let acceptors: Vec<NodeId> = nodes(roles.acceptors()).collect();
         let mut lanes = Lanes::new(self.order(moment));
-        lanes.sets_others_aside = true;
-        lanes.messages = LaneMessages::Only(match self {
-            Self::Phases => &[
-                "prepare",
-                "promise",
-                "report",
-                "prepare-refused",
-                "accept",
-                "accepted",
-                "accept-refused",
-            ],
-            Self::Requests => &["prepare", "report", "accept"],
-            Self::Duel => &["prepare", "accept"],
-            Self::Numbers => &["accept"],
-        });
-        if self == Self::Phases {
-            lanes.bands = phases(deeds, choices.first().map(|choice| choice.time));
-        }
-        lanes.bands.extend(chosen_bands(choices));
+        (lanes.sets_others_aside, lanes.messages) = (true, LaneMessages::Described);
+        lanes.has_wide_cards = roles.shared;
         // A ballot has the colour of the value that its proposer was asked for, unless the colours
         // tell the phases apart.
         let requests = latest(moment.past.requests());
-        let tint_of = |node: NodeId, time: Time| {
+        let wish = |node: NodeId, time: Time| {
             let request = requests.iter().rfind(|it| it.node == node && it.asked <= time);
-            let request = request.filter(|_| self != Self::Phases);
-            request.map_or(Tint::Plain, |it| Tint::Of(it.args[0]))
+            request.filter(|_| self != Self::Phases).map_or(Value::Nothing, |it| it.args[0])
         };
+        let learns_alone = |node| roles.proposes(node) && !roles.shared;
         let is_shown = |deed: &Deed| {
-            let is_news = !matches!(deed.act, Act::Learns(_)) || roles.proposes(deed.node);
+            let is_news = !matches!(deed.act, Act::Learns(_)) || learns_alone(deed.node);
             is_news && lanes.nodes.contains(&deed.node)
         };
         let shown: Vec<Deed> = deeds.0.iter().copied().filter(is_shown).collect();
-        if self == Self::Duel {
-            // Equal times have equal widths, since a duel is a matter of rhythm.
-            let first = shown.first().map_or(moment.now, |deed| deed.time);
-            let retry = moment.config.retry.0;
-            lanes.window = Some(Span(moment.now.since(first).0.clamp(retry, retry * 9 / 4)));
-            add_heartbeats(moment, &mut lanes, &shown, choices.first().map(|choice| choice.time));
-        }
-        if self == Self::Phases {
-            lanes.arrows.extend(shown.iter().filter_map(|deed| reply(deed, &acceptors)));
-        }
-        let mut drawn = BallotLanes::new(lanes, &acceptors, &tint_of);
-        drawn.is_brief = self == Self::Duel;
+        lanes.arrows = Arrows { moment, timeline: self, deeds, wish: &wish }.of(&shown);
+        let style = match self {
+            Self::Phases | Self::Requests => Style::Votes,
+            Self::Duel => Style::Brief,
+            Self::Numbers => Style::Promises,
+        };
+        let drawn = BallotLanes::new(lanes, style, &acceptors, &wish);
         let mut lanes = drawn.with(&shown, &moment.past.crashes());
-        if self == Self::Duel && moment.config.backoff > Span::ZERO {
-            add_waits(moment, &mut lanes);
-        } else if self == Self::Numbers {
-            lanes.events = refusals(moment);
+        match self {
+            Self::Phases => add_phases(moment, &mut lanes, &shown, choices.first()),
+            Self::Duel => add_duel(moment, &mut lanes, deeds, choices),
+            Self::Requests | Self::Numbers => lanes.bands = chosen_bands(choices),
         }
         lanes
     }
@@ -109,40 +87,53 @@ impl Timeline {
         }
         let all = roles.acceptors();
         let acceptors = if self == Self::Duel { all.start..all.start + 1 } else { all };
-        [0..1, acceptors, 1..roles.proposers].into_iter().flat_map(nodes).collect()
+        let rivals = if self == Self::Phases { 0..0 } else { 1..roles.proposers };
+        [0..1, acceptors, rivals].into_iter().flat_map(nodes).collect()
     }
 }
 
-/// Each refused proposal, with its ballot and the higher one that was promised.
-fn refusals(moment: &Moment<'_>) -> Vec<LaneEvent> {
-    let event = |(time, node, told): PastNote| {
-        let words = Phrase::new("too-low").with("ballot", told.args[2]);
-        LaneEvent::new(node, time, Some(words.with("promised", told.args[3])), Tint::Warning)
+/// A band for each round trip, and the reply or the vote that completes a quorum.
+fn add_phases(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], choice: Option<&Choice>) {
+    let (config, mut beginnings) = (moment.config, Vec::new());
+    let count = |id, count: u32| {
+        Phrase::new(id).with("count", count).with("acceptors", config.roles.acceptors)
     };
-    latest(moment.past.notes(&[note::REFUSES_ACCEPT])).into_iter().map(event).collect()
+    for deed in deeds {
+        if deed.act == Act::Starts {
+            beginnings.push((deed.time, Phrase::new("phase-1"), Tint::Quiet));
+        } else if let Act::Proposes(value) = deed.act {
+            beginnings.push((deed.time, Phrase::new("phase-2"), Tint::Of(value)));
+            let words = count("enough-promises", config.phase1_quorum.enough);
+            lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words), Tint::Plain));
+        }
+    }
+    let enough = config.phase2_quorum.enough;
+    if let Some(choice) = choice
+        && let Some(last) = choice.acceptors.get(enough as usize - 1)
+    {
+        let words = count("enough-votes", enough).with("value", choice.value);
+        lanes.events.push(LaneEvent::new(*last, choice.time, Some(words), Tint::Good));
+    }
+    lanes.events.sort_by_key(|event| event.time);
+    let end = deeds.iter().find(|deed| matches!(deed.act, Act::Learns(_)));
+    lanes.bands = stages(beginnings, end.map(|deed| deed.time));
 }
 
-/// Like replies have their words once, at the last acceptor.
-fn reply(deed: &Deed, acceptors: &[NodeId]) -> Option<LaneArrow> {
-    let (id, tint) = if let Act::Accepts(value) = deed.act {
-        ("reply-accepted", Tint::Of(value))
-    } else if deed.act == Act::Promises(None) {
-        ("reply-promise", Tint::Plain)
-    } else {
-        return None;
-    };
-    let words = (acceptors.last() == Some(&deed.node)).then(|| Phrase::new(id));
-    Some(LaneArrow::sent(deed.node, deed.time, words, tint))
-}
-
-/// The two phases of each ballot, until a value is chosen.
-fn phases(deeds: &Deeds, chosen: Option<Time>) -> Vec<Band> {
-    let beginning = |deed: &Deed| {
-        let first = (deed.act == Act::Starts).then_some(("phase-1", Tint::Quiet));
-        let second = matches!(deed.act, Act::Proposes(_)).then_some(("phase-2", Tint::Hue(1)));
-        first.or(second).map(|(id, tint)| (deed.time, Phrase::new(id), tint))
-    };
-    stages(deeds.0.iter().filter_map(beginning).collect(), chosen)
+/// Equal times have equal widths, since a duel is a matter of rhythm.
+fn add_duel(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &Deeds, choices: &[Choice]) {
+    let config = moment.config;
+    let starts = deeds.0.iter().filter(|deed| deed.act == Act::Starts);
+    let first = starts.clone().next().map_or(moment.now, |deed| deed.time);
+    let longest = config.retry.0 * if config.backoff > Span::ZERO { 7 } else { 8 } / 4;
+    lanes.window = Some(Span(moment.now.since(first).0.clamp(config.retry.0, longest)));
+    add_heartbeats(moment, lanes, &deeds.0, choices.first().map(|choice| choice.time));
+    lanes.bands.extend(chosen_bands(choices));
+    if config.backoff > Span::ZERO {
+        add_waits(moment, lanes);
+    } else if config.leader_timeout.is_none() {
+        let title = Phrase::new("score").with("ballots", starts.count() as u64);
+        lanes.title = Some(title.with("chosen", choices.len() as u64));
+    }
 }
 
 /// Bands that say whether a proposer hears the leader. Of the heartbeats only those have arrows
@@ -157,15 +148,25 @@ fn add_heartbeats(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], chosen
     lanes.arrows.extend(early.map(|count| sent(count).stressed()));
     let (mut beginnings, mut rival) = (Vec::new(), None);
     for deed in deeds.iter().filter(|deed| deed.node != leader) {
-        let member = &moment.members[deed.node.index()];
         if deed.act == Act::Starts && rival.is_none() {
             rival = Some(deed.node);
-            beginnings.push((deed.time, name("hears-no-leader", member), Tint::Warning));
+            beginnings.push((deed.time, Phrase::new("hears-no-leader"), Tint::Quiet));
         } else if deed.act == Act::Defers && rival == Some(deed.node) {
             rival = None;
-            beginnings.push((deed.time, name("hears-leader", member), Tint::Quiet));
+            beginnings.push((deed.time, Phrase::new("hears-leader"), Tint::Good));
             let heard = LaneArrow::received(deed.node, deed.time, words.clone(), Tint::Plain);
             lanes.arrows.push(heard.with_peer(leader).stressed());
+        }
+    }
+    // Until its first ballot, a proposer that has heard nothing at all counts the silence.
+    for node in nodes(1..moment.config.roles.proposers) {
+        let until = deeds.iter().find(|deed| deed.node == node).map(|deed| deed.time);
+        let mut heard = moment.past.arrivals(node).into_iter().filter(|it| it.from == leader);
+        if heard.next().is_none_or(|it| until.is_some_and(|until| until < it.time)) {
+            let cell = Cell::new(Phrase::new("silence"), Tint::Warning, false);
+            let mut bar = Bar::new(node, Time::ZERO, cell);
+            bar.until = until;
+            lanes.bars.insert(0, bar);
         }
     }
     let on_its_way = |rival| LaneArrow::in_flight(leader, rival, words, Tint::Plain);
@@ -185,7 +186,7 @@ fn add_waits(moment: &Moment<'_>, lanes: &mut Lanes) {
         let Some(last) = last.filter(|bar| bar.from < from && extra >= WAIT_MIN) else { continue };
         last.until = Some(from);
         let words = Phrase::new("waited").with("time", Span::millis((extra.0 + 500) / 1_000));
-        let mut bar = Bar::new(node, from, Cell::new(words, Tint::Good, true));
+        let mut bar = Bar::new(node, from, Cell::new(words, Tint::Plain, false));
         bar.until = Some(time);
         lanes.bars.push(bar);
     }

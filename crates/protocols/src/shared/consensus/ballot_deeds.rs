@@ -77,7 +77,7 @@ impl Deeds {
             Deed { time: *time, node: *node, ballot: ballot_of(ballot), act }
         };
         let mut deeds = Vec::new();
-        for notes in [moment.past.notes_made_known(saved), moment.past.notes(others)] {
+        for notes in [moment.past.notes(others), moment.past.notes_made_known(saved)] {
             deeds.extend(notes[notes.len().saturating_sub(NOTES_MAX)..].iter().map(deed));
         }
         deeds.sort_by_key(|deed| deed.time);
@@ -113,6 +113,14 @@ impl Deeds {
 
     pub(crate) fn in_ballot(&self, ballot: Ballot) -> impl Iterator<Item = &Deed> + Clone {
         self.0.iter().filter(move |deed| deed.ballot == ballot)
+    }
+
+    /// The values that were proposed in a ballot, each with its proposer.
+    pub(crate) fn proposals(&self, ballot: Ballot) -> impl Iterator<Item = (NodeId, Value)> {
+        self.in_ballot(ballot).filter_map(|deed| {
+            let Act::Proposes(value) = deed.act else { return None };
+            (value != Value::Nothing).then_some((deed.node, value))
+        })
     }
 
     /// Every choice, the earliest first. `enough` says how many acceptors make one in a ballot.

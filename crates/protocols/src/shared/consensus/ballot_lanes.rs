@@ -6,20 +6,32 @@ use crate::shared::consensus::ballot_deeds::{Act, Choice, Deed};
 use crate::shared::declare::lane_bars::{end_at, switch};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Band, Bar, Cell, LaneEvent, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the latest deeds are drawn.
 const DEEDS_MAX: usize = 200;
 
+/// What the bars say.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Style {
+    /// The bar of an acceptor is its vote, or else its promise.
+    Votes,
+    /// The same, and the bars of proposers name their requests, so that arrows need no words.
+    Brief,
+    /// The bar of an acceptor is the promise that it keeps, and a vote is a stamp on it.
+    Promises,
+}
+
 /// What is known while the deeds are gone through.
 pub(crate) struct BallotLanes<'a> {
     lanes: Lanes,
-    /// Whether there are so many ballots that bars name the requests, and arrows have no words.
-    pub(crate) is_brief: bool,
-    /// The colour of a ballot that a node starts at a time.
-    tint_of: &'a dyn Fn(NodeId, Time) -> Tint,
-    tints: BTreeMap<Ballot, Tint>,
+    style: Style,
+    /// The value that a node wants at a time, which gives its ballots their colour.
+    wish: &'a dyn Fn(NodeId, Time) -> Value,
+    /// The colour of each ballot; none if two proposers share it.
+    tints: BTreeMap<Ballot, Option<Tint>>,
+    promised: BTreeMap<NodeId, Ballot>,
     /// The bars of acceptors. They tell of the disk, so a crash does not end them.
     saved: Vec<Bar>,
     /// The nodes that are acceptors, whose lanes have no space for other bars.
@@ -29,84 +41,93 @@ pub(crate) struct BallotLanes<'a> {
 impl<'a> BallotLanes<'a> {
     pub(crate) fn new(
         lanes: Lanes,
+        style: Style,
         acceptors: &'a [NodeId],
-        tint_of: &'a dyn Fn(NodeId, Time) -> Tint,
+        wish: &'a dyn Fn(NodeId, Time) -> Value,
     ) -> Self {
-        Self {
-            lanes,
-            is_brief: false,
-            tint_of,
-            tints: BTreeMap::new(),
-            saved: Vec::new(),
-            acceptors,
-        }
+        let (tints, promised) = (BTreeMap::new(), BTreeMap::new());
+        Self { lanes, style, wish, tints, promised, saved: Vec::new(), acceptors }
     }
 
     /// The lanes with these deeds and crashes.
     pub(crate) fn with(mut self, deeds: &[Deed], crashes: &[(Time, NodeId)]) -> Lanes {
+        let crashes = &crashes[crashes.len().saturating_sub(DEEDS_MAX)..];
         for deed in &deeds[deeds.len().saturating_sub(DEEDS_MAX)..] {
-            self.add(deed);
+            self.add(deed, crashes);
         }
-        end_at(&mut self.lanes.bars, &crashes[crashes.len().saturating_sub(DEEDS_MAX)..]);
+        end_at(&mut self.lanes.bars, crashes);
         self.saved.retain(|bar| bar.until != Some(bar.from));
         self.lanes.bars.append(&mut self.saved);
         self.lanes.bars.sort_by_key(|bar| bar.from);
         self.lanes
     }
 
-    fn add(&mut self, deed: &Deed) {
+    fn add(&mut self, deed: &Deed, crashes: &[(Time, NodeId)]) {
         let words = |id| Phrase::new(id).with("ballot", deed.ballot);
         let filled = |id, value| Cell::new(words(id).with("value", value), Tint::Of(value), true);
         let quiet = |id| Some(Cell::new(Phrase::new(id), Tint::Quiet, false));
+        let [starts, proposes] = match self.style {
+            Style::Votes => ["attempt", "proposal"],
+            Style::Brief => ["prepare", "request"],
+            Style::Promises => ["ballot", "numbered"],
+        };
         match deed.act {
             Act::Starts => {
-                let tint = (self.tint_of)(deed.node, deed.time);
-                // A ballot that two proposers share has the colour of neither.
-                self.tints.entry(deed.ballot).and_modify(|it| *it = Tint::Plain).or_insert(tint);
-                let prepare = (!self.is_brief).then(|| words("prepare"));
-                self.lanes.arrows.push(LaneArrow::sent(deed.node, deed.time, prepare, tint));
-                let id = if self.is_brief { "prepare" } else { "ballot" };
-                self.switch(deed, Some(Cell::new(words(id), tint, false)));
+                let wish = (self.wish)(deed.node, deed.time);
+                let tint = Tint::Of(wish);
+                self.tints.entry(deed.ballot).and_modify(|it| *it = None).or_insert(Some(tint));
+                self.switch(deed, Some(Cell::new(words(starts).with("value", wish), tint, false)));
             }
             Act::Proposes(Value::Nothing) => {
-                self.switch(deed, Some(Cell::new(words("has-opened"), Tint::Good, false)));
+                self.switch(deed, Some(Cell::new(words("has-opened"), Tint::Plain, false)));
             }
-            Act::Proposes(value) if self.is_brief => {
-                self.lanes.arrows.push(LaneArrow::sent(
-                    deed.node,
-                    deed.time,
-                    None,
-                    Tint::Of(value),
-                ));
-                self.switch(deed, Some(filled("request", value)));
-            }
-            Act::Proposes(value) => self.switch(deed, Some(filled("proposal", value))),
+            Act::Proposes(value) => self.switch(deed, Some(filled(proposes, value))),
             Act::Stops => self.switch(deed, None),
             Act::Waits => self.switch(deed, quiet("backs-off")),
             Act::Defers => self.switch(deed, quiet("gives-way")),
             Act::Sends(_) => {}
-            Act::Promises(Some(_)) if self.is_brief => {}
-            Act::Promises(None) => {
-                let tint = self.tints.get(&deed.ballot).copied().unwrap_or_default();
-                self.save(deed, Cell::new(words("has-promised"), tint, false));
+            Act::Promises(report) => self.promise(deed, report.is_some()),
+            Act::Accepts(value) if self.style == Style::Promises => {
+                let mut event = LaneEvent::new(deed.node, deed.time, None, Tint::Of(value));
+                event.stamp.push(filled("accepts", value));
+                self.lanes.events.push(event);
             }
-            // The bar of its vote goes on.
-            Act::Promises(Some(_)) => self.event(deed, words("gives-promise"), Tint::Plain),
             Act::Accepts(value) => self.save(deed, filled("has-accepted", value)),
-            Act::Refuses(value) => {
-                self.event(deed, words("refuses").with("value", value), Tint::Warning);
+            Act::Refuses(_) => {
+                let promised = self.promised.get(&deed.node).filter(|it| **it > deed.ballot);
+                let words = words("too-low").with("promised", promised.copied());
+                let event = LaneEvent::new(deed.node, deed.time, Some(words), Tint::Warning);
+                self.lanes.events.push(event.refusal());
             }
             Act::Forgets => {
-                let last = self.saved.iter().rfind(|bar| bar.node == deed.node);
-                if last.is_some_and(|bar| !bar.cell.filled) {
-                    switch(&mut self.saved, deed.node, deed.time, None);
-                }
-                self.event(deed, words("forgets"), Tint::Warning);
+                let crash = crashes.iter().rfind(|it| it.1 == deed.node && it.0 <= deed.time);
+                switch(&mut self.saved, deed.node, crash.map_or(deed.time, |it| it.0), None);
+                self.promised.remove(&deed.node);
+                self.save(deed, Cell::new(words("forgets"), Tint::Plain, false));
             }
             Act::Learns(value) => {
-                let words = words("learns").with("value", value);
                 self.switch(deed, None);
-                self.event(deed, words, Tint::Of(value));
+                self.event(deed, words("learns").with("value", value), Tint::Of(value));
+            }
+        }
+    }
+
+    fn promise(&mut self, deed: &Deed, has_voted: bool) {
+        let words = |id| Phrase::new(id).with("ballot", deed.ballot);
+        let is_repeated = self.promised.insert(deed.node, deed.ballot) == Some(deed.ballot);
+        let tint = self.tints.get(&deed.ballot).copied();
+        match self.style {
+            // The bar of its vote goes on.
+            Style::Brief if has_voted => self.event(deed, words("comes-late"), Tint::Plain),
+            Style::Votes if has_voted => {}
+            _ if is_repeated && tint == Some(None) => {
+                if let Some(bar) = self.saved.iter_mut().rfind(|bar| bar.node == deed.node) {
+                    bar.cell = Cell::new(words("promised-twice"), Tint::Plain, false);
+                }
+            }
+            Style::Votes | Style::Brief | Style::Promises => {
+                let tint = tint.flatten().unwrap_or_default();
+                self.save(deed, Cell::new(words("has-promised"), tint, false));
             }
         }
     }
@@ -121,7 +142,8 @@ impl<'a> BallotLanes<'a> {
     }
 
     fn save(&mut self, deed: &Deed, cell: Cell) {
-        if self.saved.iter().rfind(|bar| bar.node == deed.node).is_none_or(|it| it.cell != cell) {
+        let last = self.saved.iter().rfind(|bar| bar.node == deed.node && bar.until.is_none());
+        if last.is_none_or(|it| it.cell != cell) {
             switch(&mut self.saved, deed.node, deed.time, Some(cell));
         }
     }
@@ -131,12 +153,12 @@ impl<'a> BallotLanes<'a> {
     }
 }
 
-/// A band from the first choice of each value on.
+/// A band in the colour of each value, from its first choice on.
 pub(crate) fn chosen_bands(choices: &[Choice]) -> Vec<Band> {
     let band = |(place, choice): (usize, &Choice)| {
-        let (id, tint) =
-            if place == 0 { ("chosen-band", Tint::Good) } else { ("chosen-too", Tint::Warning) };
-        let mut band = Band::new(choice.time, Phrase::new(id).with("value", choice.value), tint);
+        let words = Phrase::new(if place == 0 { "chosen-band" } else { "chosen-too" });
+        let mut band =
+            Band::new(choice.time, words.with("value", choice.value), Tint::Of(choice.value));
         band.until = choices.get(place + 1).map(|next| next.time);
         band
     };

@@ -1,8 +1,8 @@
 //! What the pictures of single values share: names, values and the card of an acceptor.
 
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
-use faultline_kernel::illustration::{Card, Content, Phrase, Row, Tint};
-use faultline_kernel::{NodeSpec, ShortText};
+use faultline_kernel::illustration::{Card, Content, Phrase, Tint};
+use faultline_kernel::{NodeSpec, ShortText, VoteCount};
 
 /// The name of a member, which may use its `$number` or its `$letter`.
 pub(crate) fn name(id: &'static str, member: &NodeSpec) -> Phrase {
@@ -20,17 +20,10 @@ pub(crate) fn ballot_phrase(ballot: Ballot) -> Phrase {
     Phrase::new("ballot").with("ballot", ballot)
 }
 
-/// What an acceptor has on its disk.
-pub(crate) fn acceptor_rows(promised: Ballot, accepted: Option<Vote>) -> [Row; 2] {
-    let promised = match promised {
-        Ballot::NONE => Content::Nothing,
-        ballot => Content::plain(ballot_phrase(ballot)),
-    };
-    let accepted = accepted.map_or(Content::Nothing, |vote| {
-        let phrase = Phrase::new("vote").with("ballot", vote.ballot).with("value", vote.value);
-        Content::Words(phrase, Tint::Of(vote.value.into()))
-    });
-    [Row::disk("promised", promised), Row::disk("accepted", accepted)]
+/// How many replies a node has, and how many it needs.
+pub(crate) fn replies(votes: &VoteCount) -> Content {
+    let count = Phrase::new("replies").with("count", votes.yes.len() as u64);
+    Content::plain(count.with("enough", votes.enough))
 }
 
 /// Fills the heading of a card with the value that its node has accepted or knows to be chosen.

@@ -58,17 +58,19 @@ impl BallotTable<'_> {
         let choice = self.choices.iter().find(|choice| choice.ballot == ballot);
         column.quorum = choice
             .map(|it| (self.rows(&it.acceptors), Phrase::new("is-chosen").with("value", it.value)));
+        column.quorum_tint = choice.map_or(Tint::Good, |it| Tint::Of(it.value));
         column
     }
 }
 
 /// A promise, in the colour of the value that it reports.
-pub(crate) fn promise_cell(report: Option<(Ballot, Value)>) -> Cell {
+pub(crate) fn promise_cell(report: Option<(Ballot, Value)>, is_ignored: bool) -> Cell {
     let Some((_, value)) = report else {
         return Cell::new(Phrase::new("no-report"), Tint::Plain, false);
     };
     let mut cell = Cell::new(Phrase::of(value), Tint::Of(value), false);
-    cell.above = Some(Phrase::new("reports"));
+    cell.above = Some(Phrase::new(if is_ignored { "ignored" } else { "reports" }));
+    cell.is_struck = is_ignored;
     cell
 }
 

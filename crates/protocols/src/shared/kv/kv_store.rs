@@ -224,6 +224,11 @@ impl KvStore {
         self.values.iter().copied()
     }
 
+    /// The last request of each client that was applied.
+    pub(crate) fn last_requests(&self) -> impl Iterator<Item = CommandId> + '_ {
+        self.sessions.iter().map(|session| session.0)
+    }
+
     /// How often any variable was set.
     pub(crate) fn writes(&self) -> u64 {
         self.writes

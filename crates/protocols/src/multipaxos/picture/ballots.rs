@@ -1,0 +1,218 @@
+//! Along the time: whose ballot ends whose.
+
+use super::super::Message;
+use super::super::protocol_info::note;
+use super::{Moment, arrivals, notes, servers, tint_of};
+use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, switch};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
+
+/// How many of the latest ballots that ended another have an arrow to their rival, if servers
+/// wait between them.
+const CHALLENGES_MAX: usize = 2;
+
+/// A bar for each ballot, in the colour of its server: hollow while that collects promises and at
+/// those who give them, and filled while it leads.
+pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
+    // The first two are the likeliest rivals, so the others lie between them.
+    let mut order = servers(moment);
+    if let [_, rest @ ..] = &mut order[..]
+        && !rest.is_empty()
+    {
+        rest.rotate_left(1);
+    }
+    let mut lanes = Lanes::new(order);
+    lanes.messages = LaneMessages::Described;
+    lanes.is_to_scale = moment.config.insist && moment.config.backoff > Span::ZERO;
+    if moment.config.sabotage.forget_promise {
+        // The first election only sets the scene.
+        let first = moment.past.notes(&[note::PROPOSES]).first().map(|it| it.0);
+        lanes.since = first.map(|it| Time(it.0.saturating_sub(moment.config.heartbeat.0 / 10)));
+    }
+    add_bars(moment, &mut lanes);
+    add_phase_1(moment, &mut lanes);
+    add_commands(moment, &mut lanes);
+    lanes
+}
+
+fn add_bars(moment: &Moment<'_>, lanes: &mut Lanes) {
+    const KINDS: &[u8] = &[
+        note::PREPARES,
+        note::LEADS,
+        note::IS_PREEMPTED,
+        note::LOSES_LEASE,
+        note::BACKS_OFF,
+        note::PROMISES,
+        note::PROMISES_AND_REPORTS,
+        note::FOLLOWS,
+        note::HAS_PROMISED,
+        note::FORGETS_PROMISE,
+    ];
+    for (time, node, told) in latest_changes(moment.past.notes(KINDS)) {
+        let [first, second, ..] = told.args;
+        let cell =
+            |id, tint, filled| Some(Cell::new(Phrase::new(id).with("ballot", first), tint, filled));
+        let state = match (told.kind, first) {
+            (note::PREPARES, _) => cell("ballot", Tint::node(node), false),
+            (note::LEADS, _) => cell("leads", Tint::node(node), true),
+            (note::BACKS_OFF, Value::Span(wait)) if wait.0 > 1 => {
+                Some(Cell::new(Phrase::new("backs-off").with("wait", wait), Tint::Warning, false))
+            }
+            (note::HAS_PROMISED, _) => cell("has-promised", Tint::Plain, false),
+            (note::FORGETS_PROMISE, _) => cell("forgets", Tint::Warning, false),
+            (note::IS_PREEMPTED | note::LOSES_LEASE | note::BACKS_OFF, _) => None,
+            (_, Value::Node(owner)) => {
+                let last = lanes.bars.iter_mut().rfind(|it| it.node == node && it.until.is_none());
+                let words = |id| Phrase::new(id).with("ballot", second);
+                let cell = Cell::new(words("has-promised"), Tint::node(owner), false);
+                let twice = Cell::new(words("promised-twice"), Tint::Plain, false);
+                match last {
+                    Some(bar)
+                        if bar.cell.text == cell.text
+                            && bar.cell.tint != cell.tint
+                            && bar.cell.tint != Tint::Plain =>
+                    {
+                        bar.cell = twice;
+                        continue;
+                    }
+                    // The promise that ended its own ballot does not hide the wait that follows.
+                    Some(bar) if bar.cell.tint == Tint::node(node) || bar.from == time => continue,
+                    Some(bar) if bar.cell.text == cell.text || bar.cell == twice => continue,
+                    Some(bar) if bar.cell.text.id == Some("backs-off") => {
+                        bar.cell.text.id = Some("wait-cut-short");
+                        let words =
+                            Some(Phrase::new("heartbeat")).filter(|_| told.kind == note::FOLLOWS);
+                        lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain));
+                    }
+                    Some(_) | None => {}
+                }
+                Some(cell)
+            }
+            _ => None,
+        };
+        switch(&mut lanes.bars, node, time, state);
+    }
+    end_at(&mut lanes.bars, &latest(moment.past.crashes()));
+    // A server that tries again at once has hardly been bound.
+    lanes.bars.retain(|bar| bar.until.is_none_or(|until| until.since(bar.from).0 > 1));
+}
+
+/// Each Prepare that a server without a ballot of its own has promised, the latest that have ended
+/// another ballot, and the promise that made the latest leader.
+fn add_phase_1(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let (starts, ends) = (notes(moment, &[note::PREPARES]), notes(moment, &[note::IS_PREEMPTED]));
+    let prepare = |ballot| Some(Phrase::new("prepare").with("ballot", ballot));
+    let is_rival = |node, time| starts.iter().any(|it| it.1 == node && it.0 <= time);
+    let count = if moment.config.backoff > Span::ZERO { CHALLENGES_MAX } else { 1 };
+    let recent = &ends[ends.len().saturating_sub(count)..];
+    let is_shared = moment.config.sabotage.share_ballots;
+    let has_votes = |time| notes(moment, &[note::PROPOSES]).last().is_some_and(|it| it.0 > time);
+    for (time, node, told) in notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]) {
+        let [Value::Node(owner), ballot, ..] = told.args else { continue };
+        if !is_rival(node, time) || recent.iter().any(|it| (it.0, it.1) == (time, node)) {
+            lanes.arrows.push(LaneArrow::received(node, time, prepare(ballot), Tint::node(owner)));
+            let reply = LaneArrow::sent(node, time, None, Tint::Quiet).with_peer(owner);
+            lanes.arrows.extend(is_shared.then_some(reply));
+        }
+    }
+    for (from, to, message) in &moment.in_flight {
+        if let Message::Prepare { ballot } = message
+            && !is_rival(*to, moment.now)
+            && moment.storages[to.index()].node.is_some()
+        {
+            lanes.arrows.push(LaneArrow::in_flight(
+                *from,
+                *to,
+                prepare((*ballot).into()),
+                Tint::node(*from),
+            ));
+        }
+    }
+    let leader = notes(moment, &[note::LEADS]).pop().filter(|it| !is_shared && !has_votes(it.0));
+    let words = Some(Phrase::new("reply-promise"));
+    lanes.arrows.extend(leader.map(|it| LaneArrow::received(it.1, it.0, words, Tint::Quiet)));
+}
+
+fn proposal(command: Value, ballot: Value) -> Option<Phrase> {
+    Some(Phrase::new("proposal-in").with("command", command).with("ballot", ballot))
+}
+
+/// Whether a server had a ballot of its own at a time, which is not above this one.
+fn competes(bars: &[Bar], node: NodeId, time: Time, ballot: Value) -> bool {
+    let own = Phrase::new("leads").with("ballot", ballot);
+    bars.iter().any(|it| it.node == node && it.from <= time && it.cell.text == own)
+}
+
+/// What becomes of each command. Lost copies are drawn only until something else happens.
+fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
+    const KINDS: &[u8] = &[note::PROPOSES, note::ACCEPTS, note::REFUSES, note::IS_CHOSEN];
+    let accepts = |node: &NodeId| arrivals(moment, *node, &["accept"]);
+    let accepts: Vec<_> = servers(moment).iter().map(accepts).collect();
+    let (all, last_start) = (notes(moment, KINDS), notes(moment, &[note::PREPARES]).pop());
+    for (place, &(time, node, told)) in all.iter().enumerate() {
+        let [first, second, third, _] = told.args;
+        let mut event = LaneEvent::new(node, time, None, Tint::Warning);
+        match told.kind {
+            note::PROPOSES => {
+                let is_news = place + 1 == all.len() && last_start.is_none_or(|it| it.0 <= time);
+                let is_alone =
+                    moment.in_flight.iter().all(|it| !matches!(it.2, Message::Accept { .. }));
+                let arrow = LaneArrow::sent(node, time, proposal(first, third), tint_of(first));
+                lanes.arrows.extend((is_news && is_alone).then_some(arrow));
+                continue;
+            }
+            note::ACCEPTS if !competes(&lanes.bars, node, time, third) => {
+                lanes.arrows.push(LaneArrow::received(
+                    node,
+                    time,
+                    proposal(first, third),
+                    tint_of(first),
+                ));
+                event.words = Some(Phrase::new("accepts").with("command", first));
+                event.tint = tint_of(first);
+            }
+            note::IS_CHOSEN => {
+                event.tint = tint_of(third);
+                event.stamp.push(Cell::new(
+                    Phrase::new("has-chosen").with("command", third),
+                    event.tint,
+                    true,
+                ));
+            }
+            note::REFUSES if accepts[node.index()].iter().any(|it| it.0 == time) => {
+                let is_it = |it: &&PastNote| it.2.kind == note::PROPOSES && it.2.args[2] == second;
+                let command = all[..place].iter().rfind(is_it).map(|it| it.2.args[0]);
+                let words = command.and_then(|it| proposal(it, second));
+                let tint = command.map_or(Tint::Plain, tint_of);
+                lanes.arrows.push(LaneArrow::received(node, time, words, tint));
+                event.is_refusal = true;
+                event.words =
+                    Some(Phrase::new("refuses").with("ballot", second).with("promised", third));
+            }
+            _ => continue,
+        }
+        lanes.events.push(event);
+    }
+    add_accepts_in_flight(moment, lanes, all.last());
+}
+
+fn add_accepts_in_flight(moment: &Moment<'_>, lanes: &mut Lanes, last: Option<&PastNote>) {
+    for (from, to, message) in &moment.in_flight {
+        if let Message::Accept { vote, .. } = message
+            && !competes(&lanes.bars, *to, moment.now, vote.ballot.into())
+            && moment.storages[to.index()].node.is_some()
+        {
+            let command = vote.command.value();
+            let words = proposal(command, vote.ballot.into());
+            // A heartbeat may be on the same way.
+            let proposed = last.filter(|it| it.1 == *from && it.2.kind == note::PROPOSES && it.2.args[0] == command);
+            lanes.arrows.push(match proposed {
+                Some(it) => LaneArrow::sent(*from, it.0, words, tint_of(command)).with_peer(*to).stressed(),
+                None => LaneArrow::in_flight(*from, *to, words, tint_of(command)),
+            });
+        }
+    }
+}
