@@ -8,7 +8,7 @@ use super::pointing::Pointing;
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
-use crate::base::scene::{CutLink, LinkKind, Scene};
+use crate::base::scene::{Condition, CutLink, LinkKind, Scene};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Trace;
 
@@ -33,11 +33,13 @@ pub(super) fn draw(
         None => links(canvas, scene, nodes, flights),
         Some(parts) => (parts.draw_traces)(canvas, run, nodes, flights),
     }
-    let is_web = run.illustration.has_much_traffic && scene.cut_links.len() > CUTS_ASIDE_MAX;
     for link in &scene.cut_links {
         let (from, to) = cut_direction(link);
         let is_pointed = |way| step.is_at_message(way, Some(""));
-        if is_web && step.is_pointing() && !is_pointed((from, to)) && !is_pointed((to, from)) {
+        let is_idle = scene.nodes[from.index()].condition == Condition::Down;
+        let is_web = scene.cut_links.len() > CUTS_ASIDE_MAX;
+        let is_aside = run.illustration.has_much_traffic && (is_web || is_idle);
+        if is_aside && step.is_pointing() && !is_pointed((from, to)) && !is_pointed((to, from)) {
             continue;
         }
         let is_stopped = flights.iter().any(|it| it.joins(from, to) && it.is_blocked);

@@ -52,7 +52,9 @@ fn areas(picture: &Picture) -> Vec<Vec<u32>> {
 fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
     let own = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(number - 1)));
     let ends = |shapes: &[Shape]| match shapes {
-        [Shape::Box(bar, ..), _, .., Shape::Text(_, text, ..)] if text.replace('\u{a0}', " ") == words => {
+        [Shape::Box(bar, ..), _, .., Shape::Text(_, text, ..)]
+            if text.replace('\u{a0}', " ") == words =>
+        {
             Some([bar.left, bar.right])
         }
         _ => None,

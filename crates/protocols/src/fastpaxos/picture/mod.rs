@@ -35,21 +35,22 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     } else {
         // All others talk to the acceptors, which stand beside their rows.
         let first = roles.proposers().start;
-        let others = [
-            first..first + 1,
-            roles.coordinators(),
-            first + 1..roles.proposers().end,
-            roles.learners(),
-        ];
-        let others = others.into_iter().flat_map(nodes).collect();
-        picture.structure = Structure::Tiers([others, acceptors.clone()].into());
+        let others = [first..first + 1, roles.coordinators(), first + 1..roles.proposers().end];
+        let others: Vec<NodeId> = others.into_iter().flat_map(nodes).collect();
+        let is_full = others.len() >= acceptors.len();
+        let mut tiers = Vec::from([others, acceptors.clone()]);
+        match is_full {
+            true => tiers.push(nodes(roles.learners()).collect()),
+            false => tiers[0].extend(nodes(roles.learners())),
+        }
+        picture.structure = Structure::Tiers(tiers);
         // Among several coordinators, the learners are beside the point.
         for learner in nodes(roles.learners()).filter(|_| roles.coordinators().len() > 1) {
             picture.cards[learner.index()].is_idle = true;
         }
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
-        picture.figure_place = FigurePlace::Right(54);
+        picture.figure_place = FigurePlace::Right(if is_full { 48 } else { 54 });
         picture.traces = Some(acceptors.iter().filter_map(|it| source(&deeds, *it)).collect());
     }
     picture.stage_needed = Some([900, 520]);

@@ -208,9 +208,13 @@ fn add_accepts_in_flight(moment: &Moment<'_>, lanes: &mut Lanes, last: Option<&P
             let command = vote.command.value();
             let words = proposal(command, vote.ballot.into());
             // A heartbeat may be on the same way.
-            let proposed = last.filter(|it| it.1 == *from && it.2.kind == note::PROPOSES && it.2.args[0] == command);
+            let proposed = last.filter(|it| {
+                it.1 == *from && it.2.kind == note::PROPOSES && it.2.args[0] == command
+            });
             lanes.arrows.push(match proposed {
-                Some(it) => LaneArrow::sent(*from, it.0, words, tint_of(command)).with_peer(*to).stressed(),
+                Some(it) => {
+                    LaneArrow::sent(*from, it.0, words, tint_of(command)).with_peer(*to).stressed()
+                }
                 None => LaneArrow::in_flight(*from, *to, words, tint_of(command)),
             });
         }

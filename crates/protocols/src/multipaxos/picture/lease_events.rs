@@ -97,7 +97,9 @@ fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
             note::PREPARES if !is_past && first != Value::Number(1) => {
                 (Phrase::new("starts"), Tint::Plain)
             }
-            note::WAITS_FOR_LEASE if !is_past && !has_started && moment.config.servers < HEARTBEATS_SERVERS_MAX => {
+            note::WAITS_FOR_LEASE
+                if !is_past && !has_started && moment.config.servers < HEARTBEATS_SERVERS_MAX =>
+            {
                 warning("must-wait")
             }
             note::KEEPS_LEASE if ignored < IGNORED_MAX && time > since => {

@@ -66,7 +66,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.cards = cards::all(moment, Rows::Few);
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(ballots(moment, &table)));
-        picture.figure_place = FigurePlace::Right(50);
+        picture.figure_place = FigurePlace::Right(55);
         if !roles.shared {
             let others = [0..1, 1..roles.proposers, roles.learners()];
             let others = others.into_iter().flat_map(nodes).collect();

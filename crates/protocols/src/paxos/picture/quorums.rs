@@ -58,7 +58,7 @@ pub(super) fn structure(moment: &Moment<'_>) -> Structure {
     }
     let is_split = moment.config.sabotage.quorums_may_miss;
     if is_split && (roles.proposers, roles.acceptors, roles.learners) == (2, 4, 1) {
-        return Structure::Places([[0, 0], [5, 0], [0, 3], [2, 3], [5, 3], [7, 3], [2, 0]].into());
+        return Structure::Places([[0, 0], [2, 0], [0, 1], [1, 1], [2, 1], [3, 1], [1, 0]].into());
     }
     let others = roles.proposers + roles.learners;
     let width = (roles.acceptors - 1).max(1) * (others - 1).max(1);
