@@ -220,7 +220,7 @@ paxos-picture-is-bound = refuses below { $ballot }
 paxos-picture-two-values = { $first }, { $last }
 paxos-picture-reports = reports
 paxos-picture-refused = refused
-paxos-picture-is-chosen = { $value } chosen
+paxos-picture-is-chosen = chosen
 paxos-picture-prepare = Prepare { $ballot }
 paxos-picture-has-promised = promised { $ballot }
 paxos-picture-forgets = forgot promise { $ballot }
@@ -233,10 +233,7 @@ paxos-picture-hears-leader = one leader
 paxos-picture-chosen-band = { $value } is chosen
 paxos-picture-chosen-too = { $value } is chosen too
 paxos-picture-ballots = What the acceptors answered
-paxos-picture-accept = { $value ->
-    [none] Accept { $ballot }
-   *[other] Accept { $ballot }: { $value }
-    }
+paxos-picture-accept = Accept { $ballot }
 paxos-picture-no-report = promise
 paxos-picture-proposal = proposes { $value }
 paxos-picture-has-accepted = accepted { $value }

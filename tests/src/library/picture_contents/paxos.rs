@@ -72,17 +72,18 @@ fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen(
     let card = texts(&before, |it| it == Subject::Node(NodeId(2)));
     assert!(card.ends_with(&["Acceptor 1", "refuses below 2", "accepted", "blue"]), "{card:?}");
     assert_eq!(row(&before, 3), ["Acceptor 1", "promise", "blue", "reports", "blue"]);
-    assert_eq!(counts(&before, ["Accept 2", "blue chosen"]), [1, 0]);
+    assert_eq!(counts(&before, ["Accept 2", "chosen"]), [1, 0]);
     go_to(&mut session, Time(196_000));
-    let words = ["blue", "Accept 2: blue", "blue chosen"];
+    let words = ["blue", "Accept 2", "chosen"];
     assert_eq!(counts(&session.picture(LAPTOP), words), [5, 1, 1]);
 }
 
 #[test]
 fn a_forgotten_promise_is_a_bar_of_its_own() {
-    for (protocol, time_us) in [("paxos", 280_000), ("multipaxos", 330_000)] {
+    let cases = [("paxos", 280_000, "forgot promise 2"), ("multipaxos", 330_000, "no promise")];
+    for (protocol, time_us, words) in cases {
         let Some(picture) = picture_at(protocol, "forgotten-promise", time_us) else { continue };
-        assert_eq!(counts(&picture, ["forgot promise 2"]), [1], "{protocol}");
+        assert_eq!(counts(&picture, [words]), [1], "{protocol}");
     }
     let words = ["will not vote", "forgotten", "despite promise 4"];
     for (time_us, count) in [(391_000, [1, 0, 0]), (403_500, [0, 1, 0]), (493_300, [0, 0, 1])] {
@@ -109,7 +110,7 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
         let picture = session.picture(LAPTOP);
         let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
         let saved = on_cards.iter().filter(|text| **text == "blue").count();
-        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"blue chosen");
+        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
         assert!(saved >= 2 || !is_chosen, "at {millis} ms");
         seen[usize::from(is_chosen)] = true;
     }

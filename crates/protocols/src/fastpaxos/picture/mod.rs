@@ -40,7 +40,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let is_full = others.len() >= acceptors.len();
         let mut tiers = Vec::from([others, acceptors.clone()]);
         match is_full {
-            true => tiers.push(nodes(roles.learners()).collect()),
+            true => {
+                tiers[0] = nodes(roles.proposers()).collect();
+                tiers.push(nodes(roles.coordinators()).chain(nodes(roles.learners())).collect());
+            }
             false => tiers[0].extend(nodes(roles.learners())),
         }
         picture.structure = Structure::Tiers(tiers);
@@ -51,7 +54,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
         picture.figure_place = FigurePlace::Right(if is_full { 48 } else { 54 });
-        picture.traces = Some(acceptors.iter().filter_map(|it| source(&deeds, *it)).collect());
+        let sources = acceptors.iter().filter(|_| !is_full).filter_map(|it| source(&deeds, *it));
+        picture.traces = Some(sources.collect());
     }
     picture.stage_needed = Some([900, 520]);
     picture

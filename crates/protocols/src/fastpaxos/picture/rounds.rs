@@ -112,7 +112,7 @@ fn add_promises(table: &BallotTable<'_>, round: Ballot, votes: &mut Column) {
 
 /// The reports on which the coordinator of a round decides. From its decision to the first vote,
 /// the count for each value takes their place if they come from a fast round. If they come from
-/// several rounds, the count for the latest stands beside them.
+/// several rounds, the count for the latest stands below them.
 fn heard(
     moment: &Moment<'_>,
     table: &BallotTable<'_>,
@@ -141,7 +141,8 @@ fn heard(
         values.extend((!values.contains(value)).then_some(*value));
     }
     let enough = moment.config.fast_quorum.enough as usize;
-    let counts = values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
+    let mut counts =
+        values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
     if has_decided && is_one_round && !values.is_empty() {
         return counts.collect();
     }
@@ -157,8 +158,9 @@ fn heard(
         Some(cell)
     };
     let heading = Phrase::new("told").with("ballot", round);
-    let column = Column::new(heading, reports.iter().map(cell).collect());
-    core::iter::once(column).chain(counts.filter(|_| !is_one_round)).collect()
+    let mut column = Column::new(heading, reports.iter().map(cell).collect());
+    column.quorum = counts.next().filter(|_| !is_one_round).map(|it| (Vec::new(), it.heading));
+    [column].into()
 }
 
 /// The acceptors that may have voted for a value: those that say so, and those that are unheard.

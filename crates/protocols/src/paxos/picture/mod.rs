@@ -66,7 +66,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.cards = cards::all(moment, Rows::Few);
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(ballots(moment, &table)));
-        picture.figure_place = FigurePlace::Right(55);
+        picture.figure_place = FigurePlace::Right(50);
         if !roles.shared {
             let others = [0..1, 1..roles.proposers, roles.learners()];
             let others = others.into_iter().flat_map(nodes).collect();
@@ -122,7 +122,7 @@ fn ballots(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
     grid.slots = 4;
     for ballot in table.ballots() {
         let proposed = table.deeds.proposals(ballot).next().map(|it| it.1);
-        let heading = |id| Phrase::new(id).with("ballot", ballot).with("value", proposed);
+        let heading = |id| Phrase::new(id).with("ballot", ballot);
         let is_ignored = moment.config.sabotage.ignore_accepted && proposed.is_some();
         let cell = |report: Option<_>| report.map(|it| promise_cell(it, is_ignored));
         let cells = table.reports(ballot).into_iter().map(cell).collect();
