@@ -109,15 +109,31 @@ detector-picture-silent = silence
 detector-picture-silence-of = How long { $observer } has not heard from { $node }, in ms
 detector-picture-counts-old = old, but counted
 detector-picture-ignores-old = old: ignored
-detector-picture-new-generation = new generation
-detector-picture-unusual = late (φ = 1)
+detector-picture-new-generation = { $new } > { $old }: newer
+detector-picture-unusual = 1 in 10, φ = 1
 detector-picture-false-alarm = false alarm
 detector-picture-focus-observer = What n1 hears of the others
 detector-picture-listens = listens
 detector-picture-heard = What { $observer } has heard: the latest heartbeats
-detector-picture-beat = heard
+detector-picture-beat = ♥
 detector-picture-no-beat = silence
-detector-picture-unsent = none
+detector-picture-unsent = no ♥
 detector-picture-suspected = suspected
 detector-picture-trusted = trusted
-detector-picture-weak-trace-in-observer = the way of heartbeats
+detector-picture-focus-numbers-n2 = The numbers of n2’s heartbeats
+detector-picture-focus-numbers-n3 = The numbers of n3’s heartbeats
+detector-picture-latest = latest
+detector-picture-earlier = earlier
+detector-picture-verdict = verdict
+detector-picture-ran-out = timeout: { $timeout } ms
+detector-picture-timeout-at = timeout, φ = { $phi }
+detector-picture-suspected-after = suspected after { $silence } ms
+detector-picture-back-after = back after { $silence } ms
+detector-picture-number = ♥ { $number }
+detector-picture-last = last counted
+detector-picture-generation = generation
+detector-picture-disk = disk
+detector-picture-empty = empty
+detector-picture-trusts-again = trusts { $node } again
+detector-picture-beat-of = ♥ { $number } of generation { $started }
+detector-picture-generation-of = generation { $started }

@@ -126,7 +126,7 @@ leaderless-answer-found = { $value ->
    *[other] the value is { $value }
     }
 leaderless-answer-siblings = there are several values, { $value }
-    .short = several: { $value }
+    .short = the siblings { $value }
 leaderless-answer-no-quorum = too few replicas have answered
     .short = no quorum
 leaderless-answer-busy = busy, too many clients are waiting
@@ -162,7 +162,7 @@ leaderless-knob-read_context = with vector clocks: a write replaces only what th
 ## The picture
 
 leaderless-picture-unpromised = “{ $property }” does not hold for this answer of { $node }, and was not promised: its client has asked for too few copies.
-leaderless-picture-focus = Quorums and versions
+leaderless-picture-focus = Quorums
 leaderless-picture-focus-history = Timeline of two clients
 leaderless-picture-focus-choices = Timeline of three clients
 leaderless-picture-focus-waits = The waits of the last requests
@@ -172,29 +172,27 @@ leaderless-picture-is-no-replica = not a replica
 leaderless-picture-hint = keeps it for { $replica }
 leaderless-picture-is-in-both = in both quorums
 leaderless-picture-copy = copy
-leaderless-picture-version = version
 leaderless-picture-time = stamp
 leaderless-picture-reading = reads { $key }: { $has } of { $enough } copies
 leaderless-picture-asking = writes { $key }: { $has } of { $enough } replies
 leaderless-picture-writing = writes { $key }: { $has } of { $enough } stored
 leaderless-picture-writing-back = writes back: { $has } of { $enough }
 leaderless-picture-write-set = write quorum: { $key }={ $value }
-leaderless-picture-stored-so-far = { $key }={ $value } stored so far
 leaderless-picture-read-set = read quorum
 leaderless-picture-only-reads = A read needs R = { $read } of N = { $all } replicas
 leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
-leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all }: a read may miss a write
+leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W ≤ N
 leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
 leaderless-picture-told = What the clients asked, and what they were told
 leaderless-picture-weak = not promised to be fresh
-leaderless-picture-stamps = { $copy } stamped { $time }
+leaderless-picture-stamps = { $copy }, stamp { $time }
 leaderless-picture-ignores = ignores { $copy }
 leaderless-picture-versions = The versions, and who keeps them
 leaderless-picture-clock = clock { $entries }
 leaderless-picture-clock-entry = { $node }:{ $counter }
-leaderless-picture-replaced = write { $node }:{ $counter }
+leaderless-picture-replaced = write { $node }:{ $counter }, replaced
 leaderless-picture-millis = { $count } ms
-leaderless-picture-copy-waits = How long a request waits for its copies, on average
+leaderless-picture-copy-waits = How long requests have waited for their copies
 leaderless-picture-copies = { $count ->
     [one] 1 copy
    *[other] { $count } copies
@@ -205,10 +203,9 @@ leaderless-picture-copies-may-be-old = { $count ->
     }: may be old
 leaderless-picture-copies-are-fresh = { $count } copies: up to date
 leaderless-picture-copies-need-all = { $count } copies: none may fail
-leaderless-picture-round-trip = fastest reply
+leaderless-picture-round-trip = { $count } ms there and back
 leaderless-picture-is-awaited = has not replied yet
-leaderless-picture-is-slow = replied late
-leaderless-picture-waited = after { $millis } ms
+leaderless-picture-is-slow = is late
 leaderless-picture-copies-missing = { $count }, still waiting
 leaderless-picture-waits = How long the last three requests have waited
 leaderless-picture-request = { $kind ->
@@ -232,3 +229,11 @@ leaderless-picture-no-answer = waiting
 leaderless-picture-timeout = timeout
 leaderless-picture-is-behind = out of date
 leaderless-picture-was-behind = was out of date
+leaderless-picture-has = has { $copy }
+leaderless-picture-still-has = still { $copy }
+leaderless-picture-reached = { $count } of { $all }: enough
+leaderless-picture-is-older = { $older } < { $own }: ignored
+leaderless-picture-has-replied = has replied
+leaderless-picture-behind-for = { $node } out of date for { $time }
+leaderless-picture-trace = link
+leaderless-picture-weak-trace = no reply yet

@@ -26,7 +26,10 @@ primarybackup-message-ping = ping
 primarybackup-message-new-view = new view
     .article = a
     .meaning = The view service says who is the primary from now on, and who the backups are.
-    .short = View { $view }: { $primary } is primary
+    .short = View { $view }: { $primary }{ $backups ->
+        [none] {" "}alone
+       *[other] {" "}with { $backups }
+    }
 primarybackup-message-copy = copy of the data
     .article = a
     .meaning = At the beginning of a view, the primary sends its backups all updates that it has.
@@ -50,7 +53,7 @@ primarybackup-message-agree = “still primary” reply
 primarybackup-message-refuse = refusal
     .article = a
     .meaning = The server is in a newer view. It tells the sender who the primary is there.
-    .short = Refused: view { $view }
+    .short = Refused: now view { $view }
 primarybackup-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not confirmed.
 primarybackup-timer-silence = silence
@@ -176,10 +179,7 @@ primarybackup-picture-view = view { $view }
 primarybackup-picture-no-view = knows no view
 primarybackup-picture-view-service = View service
 primarybackup-picture-silent = presumed down
-primarybackup-picture-is-silent = presumes { $server } down
 primarybackup-picture-value = data
-primarybackup-picture-pending = pending
-primarybackup-picture-none = none
 primarybackup-picture-updates = disk
 primarybackup-picture-is-outside = not in the view
 primarybackup-picture-no-op = no-op
@@ -194,4 +194,17 @@ primarybackup-picture-drops = deletes { $count ->
    *[other] { $count } updates
     }
 primarybackup-picture-sent-new-view = New view
-primarybackup-picture-waited = after { $millis } ms
+primarybackup-picture-has = has { $update }
+primarybackup-picture-silence = no ping from { $server } for { $time }
+primarybackup-picture-old-view = old view { $view }
+primarybackup-picture-backups = backups
+primarybackup-picture-is-repeat = knows { $update }: a repeat
+primarybackup-picture-waits = waits for { $backups }
+primarybackup-picture-no-primary = no primary for { $time }
+primarybackup-picture-drops-one = deletes { $update }
+primarybackup-picture-differ = Split brain: { $first } at { $one }, but { $second } at { $other }
+primarybackup-picture-primaries = { $count ->
+    [0] No server acts as the primary
+    [one] One server acts as the primary
+   *[other] { $count } servers act as the primary
+    }

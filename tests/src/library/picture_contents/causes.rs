@@ -35,7 +35,7 @@ fn the_cause_stands_beside_its_effect() {
         ("queue", "burst", 1_660_000, "recorded: 40", 1),
         ("shop", "slow-payment", 3_150_000, "look", 3),
         ("shop", "slow-payment", 3_150_000, "4 wait", 2),
-        ("leaderless", "fast-or-fresh", 399_000, "out of date", 1),
+        ("leaderless", "fast-or-fresh", 399_000, "still x=1", 1),
         ("leaderless", "two-of-three", 185_000, "was out of date", 1),
         ("mapreduce", "eight-machines", 90_000, "a woodchuck chuck", 1),
         ("mapreduce", "straggler", 564_000, "idle for 245 ms", 1),

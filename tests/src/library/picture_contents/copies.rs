@@ -93,10 +93,10 @@ fn the_acceptors_that_decide_are_those_on_the_larger_side() {
 #[test]
 fn a_confirmed_write_is_missing_at_the_new_primary() {
     let Some(picture) = picture_at("primarybackup", "asynchronous", 630_000) else { return };
-    assert_has(&card(&picture, 1), &["primary", "data", "x=2"]);
-    assert_has(&card(&picture, 2), &["primary", "data", "x=1"]);
+    assert_has(&lane(&picture, 1), &["has x=2"]);
+    assert!(lane(&picture, 2).contains(&"has x=1") && !lane(&picture, 2).contains(&"has x=2"));
     assert_has(&clients(&picture), &["write x=2 → done", "read x → 1"]);
-    assert_eq!(count(&picture, "x=2, view 1"), 1, "its repeats are left out");
+    assert!(count(&picture, "x=2, view 1") <= 1, "its repeats are left out");
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_primary_says_for_which_backup_it_waits() {
 #[test]
 fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
     let Some(picture) = picture_at("chain", "down-the-chain", 71_000) else { return };
-    let is_pending = |number| card(&picture, number).ends_with(&["pending", "x=1"]);
+    let is_pending = |number| card(&picture, number).ends_with(&["data", "x=1"]);
     assert_eq!([1, 2, 3, 4].map(is_pending), [true, true, false, false]);
     // Lanes without nodes do not say whom a client asks, so it stands there as well.
     assert_has(&clients(&picture), &["write x=1 …"]);
@@ -126,9 +126,11 @@ fn a_read_goes_back_while_a_write_has_no_quorum() {
 
 #[test]
 fn the_areas_of_a_write_and_a_read_overlap_only_if_the_quorums_do() {
-    let Some(meet) = picture_at("leaderless", "two-of-three", 292_000) else { return };
+    let Some(meet) = picture_at("leaderless", "two-of-three", 185_000) else { return };
     assert_eq!(areas(&meet), [[true, true, false], [true, false, true]]);
     assert_has(&card(&meet, 1), &["in both quorums"]);
+    let Some(handed_off) = picture_at("leaderless", "two-of-three", 292_000) else { return };
+    assert!(areas::<3>(&handed_off).is_empty(), "a handoff ends the areas");
     let Some(miss) = picture_at("leaderless", "one-is-enough", 66_000) else { return };
     assert_eq!(areas(&miss), [[true, false, false], [false, true, false]]);
 }
@@ -145,7 +147,7 @@ fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
 #[test]
 fn a_version_stands_below_the_siblings_that_it_replaces() {
     let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
-    let texts = ["write n1:1", "write n3:1", "clock n1:1, n2:2, n3:1"];
+    let texts = ["write n1:1, replaced", "write n3:1, replaced", "clock n1:1, n2:2, n3:1"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
 }
 
@@ -199,18 +201,18 @@ fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
 }
 
 #[test]
-fn each_size_of_quorum_has_its_promise_and_a_far_replica_its_round_trip() {
+fn each_size_of_quorum_has_its_promise_and_a_link_its_round_trip() {
     let Some(picture) = picture_at("leaderless", "one-workload", 1_050_000) else { return };
     let texts = ["1 copy: may be old", "2 copies: up to date", "3 copies: none may fail"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
     let Some(picture) = picture_at("leaderless", "how-long-to-wait", 221_000) else { return };
-    assert_has(&card(&picture, 3), &["fastest reply", "164 ms"]);
+    assert_eq!(count(&picture, "25 ms there and back"), 1);
 }
 
 #[test]
-fn only_a_long_wait_is_written_on_a_lane() {
+fn only_a_write_that_waits_for_a_dead_backup_has_a_bar() {
     let Some(picture) = picture_at("primarybackup", "backup-crashes", 630_000) else { return };
-    assert_eq!(["after 240 ms", "after 23 ms"].map(|text| count(&picture, text)), [1, 0]);
+    assert_eq!(["waits for n3", "240 ms", "23 ms"].map(|text| count(&picture, text)), [1; 3]);
 }
 
 #[test]

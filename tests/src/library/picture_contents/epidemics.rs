@@ -136,15 +136,20 @@ fn swim_draws_the_probe_that_fails_and_not_those_of_other_members() {
 #[test]
 fn swim_shows_a_suspicion_until_the_refutation_arrives() {
     let Some(picture) = picture_at("swim", "refuted", 880_000) else { return };
-    assert!(row(&picture, 1).contains(&"suspects n3") && row(&picture, 3).contains(&"refutes: #1"));
-    assert!(link(&picture, 3, 4).contains(&"n3 alive #1"));
+    assert!(
+        row(&picture, 1).contains(&"suspects n3 #0") && row(&picture, 3).contains(&"refutes: #1")
+    );
+    assert!(row(&picture, 4).contains(&"n3 alive #1"));
 }
 
 #[test]
-fn swim_shows_only_the_accuser_and_the_member_that_does_not_refute() {
+fn swim_shows_the_accusers_and_the_member_that_does_not_refute() {
     let Some(picture) = picture_at("swim", "silent", 900_000) else { return };
-    assert!(row(&picture, 1).contains(&"suspects n3") && link(&picture, 3, 1).contains(&"Ack"));
-    assert!(row(&picture, 3).contains(&"does not refute") && !has_link(&picture, 1, 4));
+    assert!(
+        row(&picture, 1).contains(&"suspects n3, allows 800 ms")
+            && link(&picture, 3, 1).contains(&"Ack")
+    );
+    assert!(row(&picture, 3).contains(&"does not refute") && has_link(&picture, 4, 3));
 }
 
 #[test]
@@ -168,7 +173,9 @@ fn a_detector_suspects_when_phi_reaches_the_threshold() {
 fn a_timeout_runs_out_after_the_last_heartbeat() {
     let Some(picture) = picture_at("detector", "crash", 1_550_000) else { return };
     assert!(link(&picture, 3, 1).contains(&"♥ 12") && link(&picture, 1, 3).is_empty());
-    assert!(["156 ms", "suspects n3"].iter().all(|words| row(&picture, 1).contains(words)));
+    assert!(
+        ["timeout: 156 ms", "suspects n3"].iter().all(|words| row(&picture, 1).contains(words))
+    );
 }
 
 #[test]

@@ -158,12 +158,11 @@ fn operation(picture: &Picture, words: &str) -> (Rect, bool) {
 #[test]
 fn a_stale_read_follows_a_fresh_one_while_the_write_is_open() {
     let Some(picture) = picture_at("primarybackup", "reads-at-backups", 164_100) else { return };
-    let [done, open, fresh, stale] =
-        ["write x=1 → done", "write x=2 …", "read x → 2", "read x → 1"]
-            .map(|words| operation(&picture, words));
-    assert!(done.0.right < open.0.left && open.0.left < fresh.0.left);
+    let [open, fresh, stale] =
+        ["write x=2 …", "read x → 2", "read x → 1"].map(|words| operation(&picture, words));
+    assert!(open.0.left < fresh.0.left);
     assert!(fresh.0.right < stale.0.left && open.0.bottom < fresh.0.top);
-    assert_eq!([done.1, open.1, fresh.1, stale.1], [false, false, false, true]);
+    assert_eq!([open.1, fresh.1, stale.1], [false, false, true]);
     // The clients stand nowhere else.
     assert!(!texts(&picture, |_| true).iter().any(|text| text.starts_with("c1:")));
 }

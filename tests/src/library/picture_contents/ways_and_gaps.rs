@@ -19,7 +19,7 @@ fn a_crash_a_cut_link_and_a_pause_leave_the_same_row() {
 
 #[test]
 fn a_heartbeat_is_missing_only_once_it_was_due() {
-    let missing = |time_us| Some(count(&picture_at("detector", "crash", time_us)?, "none"));
+    let missing = |time_us| Some(count(&picture_at("detector", "crash", time_us)?, "no ♥"));
     let Some(at_first) = missing(1_250_000) else { return };
     assert_eq!((at_first, missing(1_550_000)), (0, Some(3)));
 }

@@ -1,6 +1,7 @@
 //! The pictures: how long each node has heard nothing from each other, and the curve of that
 //! silence, or of φ, against the threshold.
 
+mod numbers;
 mod observer;
 mod watch;
 
@@ -30,10 +31,12 @@ const POINTS_PER_INTERVAL: u64 = 12;
 pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
     let watched = |id: u32| NodeId(id.min(moment.config.nodes - 1));
     match moment.focus {
-        "beats-n2" => watch::with_lanes(moment, watched(1)),
-        "beats-n3" => watch::with_lanes(moment, watched(2)),
-        "silences-n2" => watch::with_chart(moment, watched(1)),
-        "silences-n3" => watch::with_chart(moment, watched(2)),
+        "beats-n2" => watch::with_lanes(moment, watched(1), false),
+        "beats-n3" => watch::with_lanes(moment, watched(2), false),
+        "numbers-n2" => watch::with_lanes(moment, watched(1), true),
+        "numbers-n3" => watch::with_lanes(moment, watched(2), true),
+        "silences-n2" => watch::with_chart(moment, watched(1), false),
+        "silences-n3" => watch::with_chart(moment, watched(2), true),
         "observer" => observer::illustrate(moment),
         _ => overview(moment),
     }

@@ -11,7 +11,7 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, Span, Time};
 
 /// How many of the latest heartbeats of each node have a cell.
-const BEATS_SHOWN: usize = 8;
+const BEATS_SHOWN: usize = 7;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
     let mut picture = Illustration::default();
@@ -25,7 +25,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
         picture.cards.push(card);
     }
     let others = moment.members.iter().skip(1);
-    picture.traces = Some(others.map(|it| Trace::line(it.id, OBSERVER).weak()).collect());
+    picture.traces = Some(others.map(|it| Trace::line(it.id, OBSERVER)).collect());
     picture.structure = match u8::try_from(moment.members.len() - 1) {
         Ok(others) if usize::from(others) <= PEERS_MAX => {
             let below = (0..others).map(|place| [2 * place, 1]);
@@ -34,7 +34,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
         Ok(_) | Err(_) => Structure::Ring,
     };
     picture.figure = Some(Figure::Grid(heard(moment)));
-    (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(44), Some([740, 470]));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(46), Some([740, 470]));
     picture.has_much_traffic = true;
     picture
 }
@@ -59,18 +59,25 @@ fn heard(moment: &Illustrated<'_, Detector>) -> Grid {
         peers.iter().map(|it| arrivals(&beats[it.index()], moment.now, interval)).collect();
     let mut grid = Grid::new(Phrase::new("heard").with("observer", OBSERVER), &peers);
     let cell = |has_come: &bool| match has_come {
-        true => Cell::new(Phrase::new("beat"), Tint::Good, true),
+        true => Cell::new(Phrase::new("beat"), Tint::Good, false),
         false => Cell::new(Phrase::new("no-beat"), Tint::Warning, false),
     };
     for place in (0..BEATS_SHOWN).rev() {
         let cells = rows.iter().map(|row| row.get(place).map(cell)).collect();
-        grid.columns.push(Column::new(Phrase::default(), cells));
+        let heading = match place {
+            0 => Phrase::new("latest"),
+            _ if place + 1 == BEATS_SHOWN => Phrase::new("earlier"),
+            _ => Phrase::default(),
+        };
+        grid.columns.push(Column::new(heading, cells));
     }
     let observer = moment.storages[OBSERVER.index()].node.as_ref();
     let verdict = |about: &NodeId| {
-        let is_suspected = observer.map(|node| node.peers[about.index()].suspected);
-        Vec::from_iter(is_suspected.map(|it| Phrase::new(if it { "suspected" } else { "trusted" })))
+        Some(match observer?.peers[about.index()].suspected {
+            true => Cell::new(Phrase::new("suspected"), Tint::Warning, true),
+            false => Cell::new(Phrase::new("trusted"), Tint::Good, true),
+        })
     };
-    grid.results = Some((Phrase::default(), peers.iter().map(verdict).collect()));
+    grid.columns.push(Column::new(Phrase::new("verdict"), peers.iter().map(verdict).collect()));
     grid
 }

@@ -1,18 +1,22 @@
-//! One node as the observer hears it: its heartbeats, the silences between them, and the timeout.
+//! One node as the observer hears it: the silences between its heartbeats, and the timeout.
 
 use super::super::protocol_info::note;
 use super::super::{Config, Detector, Peer};
-use super::{OBSERVER, beats, millis, replay};
+use super::{OBSERVER, beats, millis, numbers, replay};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration,
-    LaneEvent, LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
+    Bar, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration, LaneEvent,
+    LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many heartbeat intervals the lanes show, and how many the chart.
 const LANE_INTERVALS: u64 = 7;
 const CHART_INTERVALS: u64 = 36;
+/// Up to so many nodes stand in a row above the chart.
+const ROW_MAX: usize = 4;
+/// A silence is long if it lasts so many timeouts.
+const LONG_FACTOR: u64 = 3;
 
 /// The time between two heartbeats that have counted, or since the last one.
 struct Silence {
@@ -23,9 +27,15 @@ struct Silence {
     unusual: Span,
     /// When the observer began to suspect the node.
     suspected: Option<Time>,
+    /// Whether a heartbeat of the same generation has ended that suspicion.
+    was_wrong: bool,
 }
 
-fn peer<'a>(moment: &Illustrated<'a, Detector>, of: NodeId, about: NodeId) -> Option<&'a Peer> {
+pub(super) fn peer<'a>(
+    moment: &Illustrated<'a, Detector>,
+    of: NodeId,
+    about: NodeId,
+) -> Option<&'a Peer> {
     moment.storages[of.index()].node.as_ref().map(|node| &node.peers[about.index()])
 }
 
@@ -36,21 +46,22 @@ fn silences(moment: &Illustrated<'_, Detector>, about: NodeId, intervals: u64) -
     let lenient = Config { threshold: 1_000, ..config.clone() };
     let mut suspicions = moment.past.notes(&[note::SUSPECTS, note::SUSPECTS_BY_PHI]);
     suspicions.retain(|(_, node, told)| *node == OBSERVER && told.args[0] == Value::Node(about));
+    let mistakes = moment.past.notes(&[note::TRUSTS_AGAIN]);
     let begin = Time(moment.now.0.saturating_sub(intervals * config.heartbeat_interval.0));
     replay(moment, peer, &beats(moment)[about.index()], &mut |from, to, window| {
         if to >= begin {
             let suspected = suspicions.iter().map(|it| it.0).find(|it| from < *it && *it <= to);
             let [timeout, unusual] = [config, &lenient].map(|it| window.suspicion_timeout(it));
-            all.push(Silence { from, to, timeout, unusual, suspected });
+            let was_wrong = mistakes.iter().any(|it| (it.0, it.1) == (to, OBSERVER));
+            all.push(Silence { from, to, timeout, unusual, suspected, was_wrong });
         }
     });
     all
 }
 
-/// Each node says what it thinks of the watched one.
+/// The watched node, and what the observer thinks of it. The others play no part.
 fn cards(moment: &Illustrated<'_, Detector>, about: NodeId) -> Illustration {
     let mut picture = Illustration::default();
-    let mut links = Vec::new();
     for member in moment.members {
         let is_watched = member.id == about;
         let sign = if is_watched { Sign::new("HeartPulse") } else { Sign::new("Ear") };
@@ -63,51 +74,38 @@ fn cards(moment: &Illustrated<'_, Detector>, about: NodeId) -> Illustration {
             false => ("trusts-it", Tint::Good),
         };
         (card.status, card.tint) = (Some(Phrase::new(status).with("node", about)), Some(tint));
-        links.push(match card.is_filled {
-            true => Trace::arrow(member.id, about, Tint::Warning),
-            false => Trace::line(member.id, about),
-        });
         picture.cards.push(card);
     }
-    (picture.structure, picture.traces) = (Structure::Ring, Some(links));
+    picture.traces = Some(Vec::from([Trace::line(about, OBSERVER)]));
+    picture.structure = Structure::Ring;
     picture
 }
 
-pub(super) fn with_lanes(moment: &Illustrated<'_, Detector>, about: NodeId) -> Illustration {
+/// The heartbeats of a node, with the silences between them or with their `numbers`.
+pub(super) fn with_lanes(
+    moment: &Illustrated<'_, Detector>,
+    about: NodeId,
+    has_numbers: bool,
+) -> Illustration {
     let mut picture = cards(moment, about);
-    let timeout = peer(moment, OBSERVER, about).map(|peer| {
-        let left = peer
-            .suspicion_timeout
-            .0
-            .saturating_sub(moment.clocks[OBSERVER.index()].since(peer.received_at).0);
-        let row = Row::memory("timeout", Content::plain(duration(peer.suspicion_timeout)));
-        row.with_bar(left, peer.suspicion_timeout.0)
-    });
-    let timeout = timeout.unwrap_or_else(|| Row::memory("timeout", Content::Nothing));
-    picture.cards[OBSERVER.index()].rows.push(timeout);
     let mut lanes = Lanes::new(Vec::from([about, OBSERVER]));
     (lanes.messages, lanes.sets_others_aside) = (LaneMessages::To(OBSERVER), true);
-    lanes.window = Some(window(moment, LANE_INTERVALS));
-    let begin = Time(moment.now.0.saturating_sub(window(moment, LANE_INTERVALS).0));
-    for silence in silences(moment, about, LANE_INTERVALS) {
-        lanes.bars.extend(bars(&silence, about, begin, moment.now));
-        lanes.bands.extend(silence.suspected.map(|until| {
-            let mut band = Band::new(silence.from, Phrase::new("timeout"), Tint::Warning);
-            band.until = Some(until);
-            band
-        }));
-    }
-    lanes.events.extend(unsent(moment, about));
-    let notes = moment.past.notes(&[note::ACCEPTS_OLD, note::IGNORES_OLD, note::HAS_RESTARTED]);
-    for (time, _, told) in
-        notes.iter().filter(|it| it.1 == OBSERVER && it.2.args[0] == about.into())
-    {
-        let (words, tint) = match told.kind {
-            note::ACCEPTS_OLD => ("counts-old", Tint::Warning),
-            note::IGNORES_OLD => ("ignores-old", Tint::Quiet),
-            _ => ("new-generation", Tint::Good),
-        };
-        lanes.events.push(LaneEvent::new(OBSERVER, *time, Some(Phrase::new(words)), tint));
+    let intervals = LANE_INTERVALS + if moment.config.accept_old { 2 } else { 0 };
+    lanes.window = Some(window(moment, intervals));
+    if has_numbers {
+        numbers::add(moment, about, &mut picture.cards, &mut lanes);
+    } else {
+        let timeout = peer(moment, OBSERVER, about).map(|it| duration(it.suspicion_timeout));
+        let row = Row::memory("timeout", timeout.map(Content::plain).unwrap_or_default());
+        picture.cards[OBSERVER.index()].rows.push(row);
+        let begin = Time(moment.now.0.saturating_sub(window(moment, intervals).0));
+        for silence in silences(moment, about, intervals) {
+            lanes.bars.extend(bars(&silence, about, begin, moment.now));
+            let words = Some(Phrase::new("false-alarm"));
+            let alarm = |time| LaneEvent::new(OBSERVER, time, words, Tint::Warning);
+            lanes.events.extend(silence.suspected.filter(|_| silence.was_wrong).map(alarm));
+        }
+        lanes.events.extend(unsent(moment, about));
     }
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     picture.stage_needed = Some([720, 400]);
@@ -124,74 +122,122 @@ fn unsent(moment: &Illustrated<'_, Detector>, about: NodeId) -> Vec<LaneEvent> {
     let interval = moment.config.heartbeat_interval.0;
     let due = (1..=LANE_INTERVALS).map(|count| Time(last.0 + count * interval));
     let due = due.filter(|time| crashed < *time);
-    let event = |time| LaneEvent::new(about, time, Some(Phrase::new("unsent")), Tint::Warning);
+    let event =
+        |time| LaneEvent::new(about, time, Some(Phrase::new("unsent")), Tint::Quiet).refusal();
     due.take_while(|time| *time <= moment.now).map(event).collect()
 }
 
 /// So many intervals, or less while the run is young.
 fn window(moment: &Illustrated<'_, Detector>, intervals: u64) -> Span {
     let whole = intervals * moment.config.heartbeat_interval.0;
-    Span(moment.now.0.clamp(whole / 2, whole))
+    Span(moment.now.0.clamp(whole / 4, whole))
 }
 
 fn duration(span: Span) -> Phrase {
     Phrase::new("too-long").with("silence", millis(span))
 }
 
-/// A silence as long as it was tolerated, and the suspicion after that.
+/// A silence, and the suspicion that it has caused.
 fn bars(silence: &Silence, about: NodeId, begin: Time, now: Time) -> impl Iterator<Item = Bar> {
-    let Silence { from, to, suspected, .. } = *silence;
-    let (end, tint) = suspected.map_or((to, Tint::Good), |time| (time, Tint::Warning));
-    // The words of a silence that has only begun, or is mostly out of sight, would stand beside it.
-    let is_short = end == now && end.since(from).0 < silence.timeout.0 / 3;
-    let is_cut = from < begin && suspected.is_none();
-    let words = if is_short || is_cut { Phrase::default() } else { duration(end.since(from)) };
-    let mut tolerated = Bar::new(OBSERVER, from, Cell::new(words, tint, false));
-    tolerated.until = Some(end);
+    let Silence { from, to, suspected, timeout, was_wrong, .. } = *silence;
+    let tint = if suspected.is_some() { Tint::Warning } else { Tint::Good };
+    let end = suspected.filter(|_| !was_wrong).unwrap_or(to);
+    let words = match suspected {
+        Some(_) if !was_wrong => Phrase::new("ran-out").with("timeout", millis(end.since(from))),
+        // The words of one that has only begun, or is mostly out of sight, would stand beside it.
+        None if from < begin || (end == now && end.since(from).0 < timeout.0 / 3) => {
+            Phrase::default()
+        }
+        None if end == now => Phrase::new("silence")
+            .with("silence", millis(end.since(from)))
+            .with("timeout", millis(timeout)),
+        Some(_) | None => duration(end.since(from)),
+    };
+    let mut whole = Bar::new(OBSERVER, from, Cell::new(words, tint, false));
+    whole.until = (end < now || suspected.is_some()).then_some(end);
     let suspicion = suspected.map(|since| {
-        let words = Phrase::new("suspects-it").with("node", about);
-        let mut bar = Bar::new(OBSERVER, since, Cell::new(words, Tint::Warning, true));
+        let words = (!was_wrong).then(|| Phrase::new("suspects-it").with("node", about));
+        let mut bar = Bar::new(OBSERVER, since, Cell::new(words.unwrap_or_default(), tint, true));
         bar.until = (to < now).then_some(to);
         bar
     });
-    core::iter::once(tolerated).chain(suspicion)
+    core::iter::once(whole).chain(suspicion)
 }
 
-pub(super) fn with_chart(moment: &Illustrated<'_, Detector>, about: NodeId) -> Illustration {
+/// The silences of a node against the timeout, and with `has_phi` against that of φ = 1.
+pub(super) fn with_chart(
+    moment: &Illustrated<'_, Detector>,
+    about: NodeId,
+    has_phi: bool,
+) -> Illustration {
     let silences = silences(moment, about, CHART_INTERVALS);
-    let curve = |name, tint, heights: fn(&Silence) -> [Span; 2]| {
-        let points = silences.iter().flat_map(|it| [it.from, it.to].into_iter().zip(heights(it)));
-        let points = points.map(|(time, height)| (time, millis(height))).collect();
-        let mut series = Series::steps(Some(Phrase::new(name)), tint, points);
-        (series.is_joined, series.is_comparison) = (true, name != "silent");
+    let curve = |name: Option<Phrase>, tint, corners: &dyn Fn(&Silence) -> Vec<(Time, Span)>| {
+        let points = silences.iter().flat_map(corners).map(|it| (it.0, millis(it.1)));
+        let mut series = Series::steps(name, tint, points.collect());
+        series.is_joined = true;
         series
     };
+    let level = |name: Phrase, tint, height: fn(&Silence) -> Span| {
+        let corners = |it: &Silence| Vec::from([(it.from, height(it)), (it.to, height(it))]);
+        let mut series = curve(Some(name), tint, &corners);
+        series.is_comparison = true;
+        series
+    };
+    let tooth = |it: &Silence| Vec::from([(it.from, Span::ZERO), (it.to, it.to.since(it.from))]);
+    let has_phi = has_phi && moment.config.accrual;
+    let phi = Phrase::new("timeout-at").with("phi", moment.config.threshold / 1_000);
+    let timeout = if has_phi { phi } else { Phrase::new("timeout") };
     let mut series = Vec::from([
-        curve("silent", Tint::Hue(1), |it| [Span::ZERO, it.to.since(it.from)]),
-        curve("timeout", Tint::Warning, |it| [it.timeout; 2]),
+        curve(Some(Phrase::new("silent")), Tint::Hue(1), &tooth),
+        level(timeout, Tint::Warning, |it| it.timeout),
     ]);
-    if moment.config.accrual {
-        series.push(curve("unusual", Tint::Quiet, |it| [it.unusual; 2]));
-    }
+    series.extend(has_phi.then(|| level(Phrase::new("unusual"), Tint::Quiet, |it| it.unusual)));
     let title = Phrase::new("silence-of").with("observer", OBSERVER).with("node", about);
     let mut chart = Chart::new(title, series);
-    chart.marks = marks(moment, about);
+    chart.marks = marks(moment, about, &silences);
     chart.window = Some(window(moment, CHART_INTERVALS));
+    if !moment.config.accrual {
+        let longest = silences.iter().map(|it| millis(it.to.since(it.from))).max();
+        chart.whole = longest.max(Some(millis(moment.config.timeout) * 3 / 2));
+    }
     let mut picture = cards(moment, about);
-    (picture.figure, picture.figure_place) = (Some(Figure::Chart(chart)), FigurePlace::Below(64));
-    picture.stage_needed = Some([840, 500]);
+    let share = if moment.members.len() <= ROW_MAX { 76 } else { 64 };
+    if moment.members.len() <= ROW_MAX {
+        let mut idle = 5..;
+        let column = |id| match id {
+            OBSERVER => 3,
+            _ if id == about => 0,
+            _ => idle.next().unwrap_or_default(),
+        };
+        let columns: Vec<u8> = moment.members.iter().map(|it| it.id).map(column).collect();
+        picture.cards.iter_mut().zip(&columns).for_each(|(card, it)| card.is_idle = *it > 3);
+        picture.structure = Structure::Places(columns.into_iter().map(|it| [it, 0]).collect());
+    }
+    (picture.figure, picture.figure_place) =
+        (Some(Figure::Chart(chart)), FigurePlace::Below(share));
+    picture.stage_needed = Some([780, 460]);
     picture
 }
 
-/// The crashes of a node, and the suspicions that the observer has taken back.
-fn marks(moment: &Illustrated<'_, Detector>, about: NodeId) -> Vec<(Time, Phrase, Tint)> {
+/// The crashes of a node, when the observer began to suspect it, and the end of a long silence.
+fn marks(
+    moment: &Illustrated<'_, Detector>,
+    about: NodeId,
+    silences: &[Silence],
+) -> Vec<(Time, Phrase, Tint)> {
     let crashes = moment.past.crashes().into_iter().filter(|(_, node)| *node == about);
     let crash = |(time, node)| (time, Phrase::new("crashes").with("node", node), Tint::Plain);
-    let notes = moment.past.notes(&[note::TRUSTS_AGAIN]).into_iter();
-    let mistakes =
-        notes.filter(|(_, node, told)| *node == OBSERVER && told.args[0] == about.into());
-    let mistakes = mistakes.map(|(time, ..)| (time, Phrase::new("false-alarm"), Tint::Warning));
-    let mut marks: Vec<_> = crashes.map(crash).chain(mistakes).collect();
+    let mut marks: Vec<_> = crashes.map(crash).collect();
+    for silence in silences {
+        let Some(time) = silence.suspected else { continue };
+        let length = silence.to.since(silence.from);
+        let is_long = silence.was_wrong && length.0 > LONG_FACTOR * silence.timeout.0;
+        let id = if silence.was_wrong && !is_long { "false-alarm" } else { "suspected-after" };
+        let words = Phrase::new(id).with("silence", millis(time.since(silence.from)));
+        marks.push((time, words, Tint::Warning));
+        let back = Phrase::new("back-after").with("silence", millis(length));
+        marks.extend(is_long.then_some((silence.to, back, Tint::Good)));
+    }
     marks.sort_by_key(|(time, ..)| *time);
     marks
 }

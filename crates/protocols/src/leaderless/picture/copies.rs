@@ -6,7 +6,7 @@ use crate::leaderless::protocol_info::INFO;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Arrival, Bars, Content, Illustration, PastRequest, Phrase, Row, Tint,
+    Arrival, Bars, Illustration, PastRequest, Phrase, Tint, Trace,
 };
 
 /// Of how many of the latest requests the mean is taken.
@@ -18,8 +18,8 @@ fn is_copy_for(request: &PastRequest, reply: &Arrival) -> bool {
     reply.asked == Some(request.asked) && INFO.messages[usize::from(reply.kind)].id == "found"
 }
 
-/// Writes on each card the shortest of its latest round trips to another replica. A disc has only
-/// its colour to say that it is slow, or that a read still waits for it.
+/// Links the first replica with all others, and writes the shortest of their latest
+/// round trips there. A disc says by its colour that it is slow, or that a read still waits for it.
 pub(super) fn mark_round_trips(
     moment: &Moment<'_>,
     requests: &[PastRequest],
@@ -44,19 +44,32 @@ pub(super) fn mark_round_trips(
         }
     }
     let limit = trips.iter().min().map_or(0, |best| best.saturating_mul(SLOW_FACTOR));
-    for ((card, trip), is_awaited) in picture.cards.iter_mut().zip(trips).zip(awaited) {
-        let (trip, is_slow) = (Some(trip).filter(|it| *it < u64::MAX), trip > limit);
-        let tint = if is_slow { Tint::Warning } else { Tint::Plain };
-        let words = |trip: u64| Phrase::new("millis").with("count", (trip + 500) / 1_000);
-        let content = trip.map_or(Content::Nothing, |trip| Content::Words(words(trip), tint));
-        card.rows.push(Row::new(Phrase::new("round-trip"), content));
+    let hub = moment.members[0].id;
+    let waited = requests.iter().rev().take(REQUESTS_MAX).rfind(|it| it.answer.is_none());
+    let is_late = waited.is_some_and(|it| moment.now.since(it.asked).0 > limit);
+    let mut spokes = Vec::new();
+    for (place, (member, card)) in moment.members.iter().zip(&mut picture.cards).enumerate() {
+        let trip = Some(trips[place]).filter(|it| *it < u64::MAX);
+        let is_slow = trip.map_or(awaited[place] && is_late, |trip| trip > limit);
+        let mut spoke = Trace::line(hub, member.id);
+        spoke.is_weak = awaited[place];
         if picture.discs {
-            let status = if is_awaited { "is-awaited" } else { "is-slow" };
-            card.is_filled = is_awaited || (is_slow && trip.is_some());
-            card.status = card.is_filled.then(|| Phrase::new(status));
-            card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Plain });
+            let (status, tint) = match (is_slow, awaited[place]) {
+                (true, _) => (Some("is-slow"), Tint::Warning),
+                (false, true) => (Some("is-awaited"), Tint::Quiet),
+                (false, false) => (trip.map(|_| "has-replied"), Tint::Good),
+            };
+            card.status = status.filter(|_| member.id != hub).map(Phrase::new);
+            card.tint = Some(if card.status.is_some() { tint } else { Tint::Plain });
+            card.is_filled = is_slow;
+        } else {
+            spoke.words =
+                trip.map(|it| Phrase::new("round-trip").with("count", (it + 500) / 1_000));
+            card.rows.retain(|_| moment.focus == "copies");
         }
+        spokes.extend((member.id != hub).then_some(spoke));
     }
+    picture.traces = Some(spokes);
 }
 
 /// What a read of so many copies is promised.
@@ -71,7 +84,8 @@ fn promise(moment: &Moment<'_>, count: u32) -> (&'static str, Tint) {
     }
 }
 
-pub(super) fn waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
+/// For each number of copies, how many microseconds the latest requests have waited for so many.
+fn mean_waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Vec<Option<u64>> {
     let requests = &requests[requests.len().saturating_sub(REQUESTS_MAX)..];
     let arrivals: Vec<_> = moment.members.iter().map(|it| moment.past.arrivals(it.id)).collect();
     // For each rank, the sum of the waits and their number.
@@ -88,18 +102,27 @@ pub(super) fn waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
             }
         }
     }
-    let so_far = requests.first().map_or(0, |request| moment.now.since(request.asked).0);
-    let all = moment.config.replica_count();
-    let bar = |(count, (sum, number)): (u32, (u64, u64))| {
-        let (id, micros, tint) = match sum.checked_div(number) {
-            // Beside many nodes, the bars have no space for more words.
-            Some(mean) if all == 3 => (promise(moment, count).0, mean, promise(moment, count).1),
-            Some(mean) => ("copies", mean, Tint::Hue(1)),
-            None => ("copies-missing", so_far, Tint::Quiet),
-        };
+    sums.into_iter().map(|(sum, number): (u64, u64)| sum.checked_div(number)).collect()
+}
+
+pub(super) fn waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
+    let means = mean_waits(moment, requests);
+    let oldest = requests.get(requests.len().saturating_sub(REQUESTS_MAX));
+    let so_far = oldest.map_or(0, |request| moment.now.since(request.asked).0);
+    let limit = means.get(1).copied().flatten().map_or(u64::MAX, |it| it * SLOW_FACTOR);
+    let bar = |(count, mean): (u32, &Option<u64>)| {
+        let (id, micros) = mean.map_or(("copies-missing", so_far), |mean| ("copies", mean));
+        let usual = if mean.is_some() { Tint::Good } else { Tint::Quiet };
+        let tint = if micros > limit { Tint::Warning } else { usual };
+        // Beside many nodes, the bars have no space for more words.
+        let (id, tint) =
+            if mean.is_some() && means.len() == 3 { promise(moment, count) } else { (id, tint) };
         (Phrase::new(id).with("count", count), (micros + 500) / 1_000, tint)
     };
-    let mut bars = Bars::new(Phrase::new("copy-waits"), (1..).zip(sums).map(bar).collect());
+    let mut bars = Bars::new(Phrase::new("copy-waits"), (1..).zip(&means).map(bar).collect());
     bars.unit = Some("millis");
+    if means.len() > 3 {
+        bars.axis_min = moment.config.timeout.0 / 1_000;
+    }
     bars
 }

@@ -3,50 +3,158 @@
 use super::Moment;
 use super::quorums::is_read;
 use crate::leaderless::protocol_info::{INFO, note};
-use crate::shared::declare::service_lanes::bar;
-use crate::shared::kv::kv_picture;
+use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::service_lanes::arrivals;
+use crate::shared::kv::kv_picture::{self, field, hue_of};
+use crate::shared::kv::kv_store::Key;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, ShortText, Span, Time, Value};
 
 /// Of how many of the latest requests the arrows are told apart.
 const REQUESTS_MAX: usize = 12;
 /// How many arrivals at a node the past has at most.
 const ARRIVALS_KNOWN: usize = 512;
-/// The messages that bring a copy to be stored.
+/// The messages that bring a copy to be stored, and how many of the latest are looked at.
 const WRITES: [&str; 3] = ["store", "repair", "handoff"];
+const WRITES_MAX: usize = 6;
+/// The timeline of three clients begins after the last such pause between requests, and so long
+/// before the next request.
+const PAUSE: Span = Span(200_000);
+const LEAD: Span = Span(20_000);
 
 pub(super) fn lanes(
     moment: &Moment<'_>,
     requests: &[PastRequest],
     weak_reads: &[(Time, NodeId)],
 ) -> Lanes {
+    let (is_choices, by_clock) =
+        (moment.focus == "choices", moment.config.relaxations.clock_versions);
     let mut nodes: Vec<_> = moment.members.iter().map(|member| member.id).collect();
-    if moment.focus == "choices" && nodes.len() == 3 {
+    if is_choices && nodes.len() == 3 {
         // The second replica stands next to the two clients below, who read there.
         nodes.swap(1, 2);
     }
-    let mut lanes = kv_picture::history(nodes, &["found", "store", "repair", "handoff"]);
-    for request in &requests[requests.len().saturating_sub(REQUESTS_MAX)..] {
+    let messages: &[&str] = match (by_clock, is_choices) {
+        (true, _) => &["store", "repair", "handoff"],
+        (false, true) => &["read", "found", "store", "repair", "handoff"],
+        (false, false) => &["read", "found", "store", "stored", "repair", "handoff"],
+    };
+    let mut lanes = kv_picture::history(nodes, messages);
+    let latest = &requests[requests.len().saturating_sub(REQUESTS_MAX)..];
+    let hidden = |node, time| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
+    for request in latest {
         lanes.arrows.extend(unused_copies(moment, request));
-    }
-    if moment.focus == "choices" {
-        lanes.clients_below = 2;
+        // The question for versions before a write would look like a read, and a read that was
+        // answered at once has not waited for its questions.
+        let is_idle = !is_read(request) || request.answer.is_some_and(|it| it.0 == request.asked);
+        lanes.arrows.extend(is_idle.then(|| hidden(request.node, request.asked)));
     }
     // What a read writes back would look like a write of its own.
-    let back = |it: PastNote| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden();
-    lanes.arrows.extend(moment.past.notes(&[note::WRITES_BACK]).into_iter().map(back));
-    let cell = || Cell::new(Phrase::new("is-behind"), Tint::Warning, false);
-    let behind = out_of_date(moment, requests).into_iter();
-    lanes.bars.extend(behind.map(|(node, from, until)| bar(node, from, until, cell())));
+    let back = moment.past.notes(&[note::WRITES_BACK]);
+    lanes.arrows.extend(back.iter().map(|it| hidden(it.1, it.0)));
+    if is_choices {
+        let after_pause = latest.windows(2).rfind(|it| it[1].asked.since(it[0].asked) > PAUSE);
+        lanes.since = after_pause.map(|it| Time(it[1].asked.0.saturating_sub(LEAD.0)));
+        (lanes.clients_below, lanes.times_operations) = (2, true);
+    }
+    let behind = out_of_date(moment, requests);
+    lanes.bars = moment.config.replicas().flat_map(|it| holdings(moment, it, &behind)).collect();
+    if by_clock {
+        add_stamps(moment, &mut lanes);
+    } else if !is_choices {
+        kv_picture::add_events(&mut lanes, quorums_reached(moment, latest));
+    }
+    let is_old = |(time, node): &&(Time, NodeId)| {
+        behind.iter().any(|it| it.0 == *node && it.1 <= *time && it.2.is_none_or(|end| *time < end))
+    };
     let weak = |&(time, node)| LaneEvent::new(node, time, Some(Phrase::new("weak")), Tint::Warning);
-    let notes = moment.past.notes(&[note::WRITES_BY_CLOCK, note::IGNORES_OLDER]);
-    lanes.events = notes.iter().map(event).collect();
-    kv_picture::add_events(&mut lanes, weak_reads.iter().map(weak));
-    kv_picture::add_events(&mut lanes, kv_picture::long_waits(requests));
+    kv_picture::add_events(&mut lanes, weak_reads.iter().filter(is_old).map(weak));
     lanes
+}
+
+/// The copies that a replica has had of its only variable, each from its arrival on. There are none
+/// if they do not lead to what is on its disk.
+fn copies_of(moment: &Moment<'_>, node: NodeId) -> Vec<(Time, Value)> {
+    let disk = &moment.storages[node.index()].disk.copies;
+    let Some((key, present)) = disk.iter().next().filter(|_| disk.len() == 1) else {
+        return Vec::new();
+    };
+    let (present, mut all) = (Value::from(present.label(*key)), Vec::new());
+    let writes = arrivals(moment.past, &INFO, node, &WRITES);
+    if writes.len() <= WRITES_MAX {
+        let first = if writes.is_empty() { Some(present) } else { first_copy(moment, node, *key) };
+        all.extend(first.map(|copy| (Time::ZERO, copy)));
+    }
+    let ignored = moment.past.notes(&[note::IGNORES_OLDER]);
+    for write in &writes[writes.len().saturating_sub(WRITES_MAX)..] {
+        let copy = stored_copy(moment, node, write.time, write.from == node);
+        let is_ignored = ignored.iter().any(|it| (it.0, it.1) == (write.time, node));
+        if !is_ignored && copy != Value::Nothing && all.last().is_none_or(|it| it.1 != copy) {
+            all.push((write.time, copy));
+        }
+    }
+    if all.last().is_some_and(|it| it.1 == present) { all } else { Vec::new() }
+}
+
+/// What a node was given to store at this time. If it sent that itself, its note tells.
+fn stored_copy(moment: &Moment<'_>, node: NodeId, time: Time, is_own: bool) -> Value {
+    if !is_own {
+        return field(&moment.past.carried(node, time), "copy");
+    }
+    let notes = moment.past.notes(&[note::WRITES, note::WRITES_BY_CLOCK, note::WRITES_BACK]);
+    notes.iter().rfind(|it| it.1 == node && it.0 <= time).map_or(Value::Nothing, |it| it.2.args[0])
+}
+
+/// The copy with which a replica began, if its reply to the first request has told it.
+fn first_copy(moment: &Moment<'_>, node: NodeId, key: Key) -> Option<Value> {
+    let asker = moment.past.requests().first()?.node;
+    let reply =
+        arrivals(moment.past, &INFO, asker, &["found"]).into_iter().find(|it| it.from == node)?;
+    let fields = moment.past.carried(asker, reply.time);
+    let Value::Label(value) = field(&fields, "value") else { return None };
+    let is_first = node != asker && field(&fields, "version") == Value::Number(0);
+    is_first.then(|| ShortText::format(format_args!("{key}={value}")).into())
+}
+
+/// A bar for each copy of a replica, which warns while that is out of date.
+fn holdings(
+    moment: &Moment<'_>,
+    node: NodeId,
+    behind: &[(NodeId, Time, Option<Time>)],
+) -> Vec<Bar> {
+    let (copies, mut bars) = (copies_of(moment, node), Vec::new());
+    let since = behind.iter().find(|it| it.0 == node).map(|it| it.1);
+    for (place, &(time, copy)) in copies.iter().enumerate() {
+        let cell = |id, tint| Some(Cell::new(Phrase::new(id).with("copy", copy), tint, false));
+        switch(&mut bars, node, time, cell("has", hue_of(copy)));
+        let lasts =
+            |since: &Time| time <= *since && copies.get(place + 1).is_none_or(|it| *since < it.0);
+        if let Some(since) = since.filter(lasts) {
+            switch(&mut bars, node, since, cell("still-has", Tint::Warning));
+        }
+    }
+    bars
+}
+
+/// The moments at which writes had their quorums, and reads theirs.
+fn quorums_reached(
+    moment: &Moment<'_>,
+    requests: &[PastRequest],
+) -> impl Iterator<Item = LaneEvent> {
+    let mut notes = moment.past.notes(&[note::FINDS, note::IS_STORED]);
+    notes.retain(|(time, node, told)| {
+        let answers =
+            |it: &PastRequest| it.node == *node && it.answer.is_some_and(|it| it.0 == *time);
+        requests.iter().any(|it| answers(it) && is_read(it) == (told.kind == note::FINDS))
+    });
+    let all = moment.config.replica_count();
+    notes.into_iter().map(move |(time, node, told)| {
+        let words = Phrase::new("reached").with("count", told.args[0]).with("all", all);
+        LaneEvent::new(node, time, Some(words), Tint::Good)
+    })
 }
 
 /// The replicas that no write had reached since the last confirmed one was asked for, each from
@@ -83,10 +191,28 @@ fn unused_copies(moment: &Moment<'_>, request: &PastRequest) -> Vec<LaneArrow> {
     unused.map(|reply| hidden(reply.time).with_peer(reply.from)).collect()
 }
 
-fn event((time, node, note): &PastNote) -> LaneEvent {
-    let (words, tint) = match note.kind {
-        note::WRITES_BY_CLOCK => (Phrase::new("stamps").with("time", note.args[1]), Tint::Plain),
-        _ => (Phrase::new("ignores"), Tint::Warning),
-    };
-    LaneEvent::new(*node, *time, Some(words.with("copy", note.args[0])), tint)
+/// The stamp of each write, on its arrows too, and why a replica has ignored it.
+fn add_stamps(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let notes = moment.past.notes(&[note::WRITES_BY_CLOCK, note::IGNORES_OLDER]);
+    let notes = &notes[notes.len().saturating_sub(4 * REQUESTS_MAX)..];
+    for (place, &(time, node, told)) in notes.iter().enumerate() {
+        let stamp = |copy: Value| {
+            let is_it = |it: &&PastNote| it.2.kind == note::WRITES_BY_CLOCK && it.2.args[0] == copy;
+            Some(notes[..place].iter().rfind(is_it)?.2.args[1])
+        };
+        let [copy, second, ..] = told.args;
+        if told.kind == note::WRITES_BY_CLOCK {
+            let words = Phrase::new("stamps").with("copy", copy).with("time", second);
+            lanes.arrows.push(LaneArrow::sent(node, time, Some(words), hue_of(copy)).stressed());
+            continue;
+        }
+        let words = match stamp(copy).zip(stamp(second)) {
+            Some((older, own)) => Phrase::new("is-older").with("older", older).with("own", own),
+            None => Phrase::new("ignores").with("copy", copy),
+        };
+        // Where a replica ignores its own write, the others' reasons say it all.
+        let is_own = notes[..place].last().is_some_and(|it| (it.0, it.1) == (time, node));
+        let words = (!is_own).then_some(words);
+        lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning).refusal());
+    }
 }

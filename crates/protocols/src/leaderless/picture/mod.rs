@@ -9,14 +9,15 @@ mod siblings;
 use super::node_state::{CoordinatedRequest, Disk, Node, RequestPhase};
 use super::versions::{Version, Versions};
 use super::{Config, Leaderless};
+use crate::shared::declare::service_lanes::band;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_requests::name;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastRequest, Phrase, Row,
-    Sign, Structure, Tint,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Lanes, PastRequest,
+    Phrase, Row, Sign, Structure, Tint,
 };
-use faultline_kernel::{NodeId, Span};
+use faultline_kernel::{NodeId, Span, Time};
 
 type Moment<'a> = Illustrated<'a, Leaderless>;
 
@@ -28,29 +29,34 @@ const CARDS_MAX: usize = 7;
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     let requests = moment.past.requests();
-    let is_usual = !["history", "choices", "waits", "copies"].contains(&moment.focus);
+    let has_lanes = ["history", "choices"].contains(&moment.focus);
     for (member, node, disk) in moment.nodes() {
-        picture.cards.push(card(config, member.id, node, disk, is_usual));
+        picture.cards.push(card(config, member.id, node, disk));
     }
     picture.discs = moment.members.len() > CARDS_MAX;
     // In a row, the areas of two quorums overlap as sets do in a diagram.
     let is_row = moment.members.len() == 3;
-    let row = [2, 0, 1].map(|node| Vec::from([NodeId(node)]));
+    let row =
+        if config.siblings { [1, 0, 2] } else { [2, 0, 1] }.map(|node| Vec::from([NodeId(node)]));
     picture.structure = if is_row { Structure::Tiers(row.into()) } else { Structure::Ring };
     picture.hue_field = Some("copy value");
     picture.unpromised = quorums::weak_reads(config, &requests);
-    picture.has_much_traffic = !["history", "choices"].contains(&moment.focus);
+    picture.has_much_traffic = !has_lanes;
+    picture.traces = Some(Vec::new());
     if ["waits", "copies"].contains(&moment.focus) {
         // There are no areas, and on a phone a column has no space for the rows.
         (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
         copies::mark_round_trips(moment, &requests, &mut picture);
-        if !picture.discs {
+        if moment.focus == "copies" && !picture.discs {
             mark_behind(&mut picture, moment, &requests);
         }
     }
     let (figure, place, stage) = match moment.focus {
         "history" | "choices" => {
             let lanes = history::lanes(moment, &requests, &picture.unpromised);
+            if !config.relaxations.clock_versions {
+                picture.cards.iter_mut().for_each(|card| card.rows.clear());
+            }
             let stage = if moment.focus == "history" { [780, 480] } else { [860, 500] };
             (Figure::Lanes(lanes), FigurePlace::Alone, stage)
         }
@@ -60,8 +66,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             (Figure::Bars(bars), FigurePlace::Below(40), [750, 420])
         }
         "copies" => {
-            let place = if is_row { FigurePlace::Below(40) } else { FigurePlace::Right(45) };
-            (Figure::Bars(copies::waits(moment, &requests)), place, [750, 420])
+            let place = if is_row { FigurePlace::Below(42) } else { FigurePlace::Right(45) };
+            (Figure::Bars(copies::waits(moment, &requests)), place, [790, 450])
         }
         _ if config.siblings => {
             (Figure::Tree(siblings::tree(moment)), FigurePlace::Below(48), [750, 440])
@@ -71,12 +77,25 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             picture.regions = quorums::regions(moment, &requests);
             mark_overlap(&mut picture);
             mark_behind(&mut picture, moment, &requests);
-            (Figure::Lanes(kv_picture::told()), FigurePlace::Below(26), [750, 430])
+            (Figure::Lanes(told(moment, &requests)), FigurePlace::Below(28), [790, 460])
         }
     };
     (picture.figure, picture.figure_place) = (Some(figure), place);
     picture.stage_needed = (moment.members.len() <= 4 || picture.discs).then_some(stage);
     picture
+}
+
+/// What the clients were told, over the time in which the replica of a read was out of date.
+fn told(moment: &Moment<'_>, requests: &[PastRequest]) -> Lanes {
+    let mut lanes = kv_picture::told();
+    let read = requests.iter().rfind(|it| quorums::is_read(it));
+    let behind = history::out_of_date(moment, requests).into_iter();
+    let gaps = behind.filter(|it| read.is_some_and(|read| read.node == it.0));
+    lanes.bands.extend(gaps.map(|(node, from, until)| {
+        let time = Span::millis((until.unwrap_or(moment.now).since(from).0 + 500) / 1_000);
+        band(from, until, Phrase::new("behind-for").with("node", node).with("time", time))
+    }));
+    lanes
 }
 
 /// A replica that is in both areas is why the read finds the write.
@@ -86,9 +105,14 @@ fn mark_overlap(picture: &mut Illustration) {
         let card = &mut picture.cards[node.index()];
         if card.status.is_none() {
             card.status = Some(Phrase::new("is-in-both"));
-            (card.tint, card.is_filled) = (Some(Tint::Good), true);
+            card.tint = Some(Tint::Good);
         }
     }
+}
+
+/// Whether a read began within these times, and was not answered before the second.
+fn is_repaired_by(read: &PastRequest, from: Time, end: Time) -> bool {
+    (from..end).contains(&read.asked) && read.answer.is_none_or(|it| end <= it.0)
 }
 
 /// A replica that has missed the last write says so, also if the last read has repaired it.
@@ -97,7 +121,7 @@ fn mark_behind(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Past
     for (node, from, until) in history::out_of_date(moment, requests) {
         let id = match until {
             None => "is-behind",
-            Some(end) if read.is_some_and(|it| (from..end).contains(&it.asked)) => "was-behind",
+            Some(end) if read.is_some_and(|it| is_repaired_by(it, from, end)) => "was-behind",
             Some(_) => continue,
         };
         let card = &mut picture.cards[node.index()];
@@ -107,7 +131,7 @@ fn mark_behind(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Past
     }
 }
 
-fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk, has_versions: bool) -> Card {
+fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
     let mut card = match config.is_replica(me) {
         true => Card::new(Sign::new("Database"), None),
         false => Card::new(Sign::new("Handshake"), Some(Phrase::new("stand-in"))),
@@ -116,38 +140,33 @@ fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk, has_versi
     let more = all().count().saturating_sub(VERSIONS_MAX) as u64;
     let values = all().take(VERSIONS_MAX).map(|(key, it)| kv_picture::variable(key, it.value));
     card.rows.push(Row::disk("copy", Content::Cells(values.collect(), more)));
-    // A copy with which a run begins has no time.
-    let has_version =
-        |it: &(_, &Version)| !config.relaxations.clock_versions || it.1.stamp.counter > 0;
-    let versions = all().take(VERSIONS_MAX).filter(has_version).map(|(_, it)| version(config, it));
-    let label = if config.relaxations.clock_versions { "time" } else { "version" };
-    // Vector clocks are in the tree, and a sloppy quorum needs the space for its fourth node.
-    if (has_versions || config.relaxations.clock_versions)
-        && !(config.siblings || config.relaxations.sloppy)
-    {
-        card.rows.push(Row::disk(label, Content::Cells(versions.collect(), more)));
+    if config.relaxations.clock_versions {
+        // A copy with which a run begins has no time.
+        let stamped = all().take(VERSIONS_MAX).filter(|it| it.1.stamp.counter > 0);
+        let stamps = stamped.map(|(_, it)| stamp(it)).collect();
+        card.rows.push(Row::disk("time", Content::Cells(stamps, more)));
     }
     let mut operations = node.iter().flat_map(|node| node.operations.values());
     let stands_in = (!config.is_replica(me)).then(|| hint(node.map_or(disk, |it| &it.durable)));
     card.status = operations.find_map(|operation| status(config, operation)).or(stands_in);
-    card.tint = Some(Tint::Plain);
+    card.tint = Some(if config.is_replica(me) { Tint::Plain } else { Tint::Hue(3) });
     card
 }
 
-/// What orders a version: its number, or its time.
-fn version(config: &Config, Version { stamp, value, .. }: &Version) -> Cell {
-    let text = match config.relaxations.clock_versions {
-        true => Phrase::of(Span(stamp.counter)),
-        false => Phrase::of(stamp.counter),
-    };
-    Cell::new(text, Tint::Hue((*value).into()), false)
+fn stamp(Version { stamp, value, .. }: &Version) -> Cell {
+    Cell::new(Phrase::of(Span(stamp.counter)), Tint::Hue((*value).into()), false)
 }
 
-fn clock(version: &Version) -> Phrase {
+/// A vector clock, with an entry for each replica if there are three.
+fn clock(config: &Config, version: &Version) -> Phrase {
+    let mut clock = Versions::of(version.clone()).joined_clock();
+    for replica in config.replicas().filter(|_| config.replica_count() <= 3) {
+        clock.entry(replica).or_default();
+    }
     let entry = |(node, counter): (&NodeId, &u64)| {
         Phrase::new("clock-entry").with("node", *node).with("counter", *counter)
     };
-    Phrase::list(Versions::of(version.clone()).joined_clock().iter().map(entry))
+    Phrase::list(clock.iter().map(entry))
 }
 
 /// The replica for which the stand-in keeps a copy.

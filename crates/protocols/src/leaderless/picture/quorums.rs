@@ -4,6 +4,7 @@ use super::Moment;
 use crate::leaderless::Config;
 use crate::leaderless::node_state::RequestPhase;
 use crate::leaderless::protocol_info::INFO;
+use crate::shared::declare::service_lanes::arrivals;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, PastRequest, Phrase, Region, Tint};
 use faultline_kernel::{NodeId, Time, Value};
@@ -70,23 +71,27 @@ pub(super) fn regions(moment: &Moment<'_>, requests: &[PastRequest]) -> Vec<Regi
     // A read has to meet only the writes of its variable that came before it.
     let read = read.filter(|read| write.is_none_or(|write| write.asked <= read.asked));
     let write = write.filter(|write| read.is_none_or(|read| read.args[0] == write.args[0]));
+    // After a handoff, who took part in a request no longer says who has the copy.
+    let handoffs = moment
+        .members
+        .iter()
+        .flat_map(|it| arrivals(moment.past, &INFO, it.id, &["handoff"]).pop());
+    let handed_off = handoffs.map(|it| it.time).max();
+    let [write, read] = [write, read].map(|it| it.filter(|it| Some(it.asked) > handed_off));
     let written = write.map(|write| {
         let [key, value, _] = write.args;
         let tint = if let Value::Number(value) = value { Tint::Hue(value) } else { Tint::Plain };
         let nodes = write_set(moment, write, write_size);
-        let name =
-            Phrase::new(if nodes.len() < write_size { "stored-so-far" } else { "write-set" });
-        Region::new(name.with("key", key).with("value", value), nodes, tint)
+        Region::new(Phrase::new("write-set").with("key", key).with("value", value), nodes, tint)
     });
     let found = read.and_then(|read| {
         let replies = replies(moment, read, "found");
         // The question leaves when the request comes, so it is the earliest one.
         let asked = replies.iter().filter_map(|reply| reply.asked).min();
         let nodes = senders(moment.config, &replies, asked, read_size);
-        (nodes.len() >= read_size)
-            .then(|| Region::new(Phrase::new("read-set"), nodes, Tint::Hue(0)))
+        (nodes.len() >= read_size).then(|| Region::new(Phrase::new("read-set"), nodes, Tint::Good))
     });
-    written.into_iter().chain(found).collect()
+    written.filter(|it| it.nodes.len() >= write_size).into_iter().chain(found).collect()
 }
 
 /// The nodes that have confirmed a write. Once it is done, only its replies still tell.

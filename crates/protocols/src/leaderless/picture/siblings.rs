@@ -9,7 +9,7 @@ use crate::shared::kv::kv_store::Key;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
+use faultline_kernel::illustration::{Branch, Cell, Phrase, Tree};
 use faultline_kernel::{NodeId, Value};
 
 /// How many of the latest versions are shown, and how many of the latest writes that are replaced.
@@ -40,7 +40,8 @@ pub(super) fn tree(moment: &Moment<'_>) -> Tree {
         let is_replaced = kept.iter().any(|it| knows(*it.0, &write))
             && kept.iter().all(|((version, _), _)| version.stamp != write.0);
         if is_replaced && stamps.len() < REPLACED_MAX {
-            let mut branch = Branch::new(Cell::new(Phrase::of(copy), Tint::Quiet, false), None);
+            let mut branch =
+                Branch::new(Cell::new(Phrase::of(copy), kv_picture::hue_of(copy), false), None);
             branch.lines.push(Phrase::new("replaced").with("node", *by).with("counter", counter));
             tree.branches.push(branch);
             stamps.push(write);
@@ -51,7 +52,9 @@ pub(super) fn tree(moment: &Moment<'_>) -> Tree {
         branch.parents =
             (0..stamps.len()).filter(|it| knows((version, key), &stamps[*it])).collect();
         if version.stamp.counter > 0 {
-            branch.lines.push(Phrase::new("clock").with_phrase("entries", clock(version)));
+            branch
+                .lines
+                .push(Phrase::new("clock").with_phrase("entries", clock(moment.config, version)));
         }
         branch.nodes.clone_from(nodes);
         let copy = Versions::of(version.clone()).label(key);

@@ -7,12 +7,10 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, PastRequest, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Protocol, ShortText, Span, Value};
+use faultline_kernel::{NodeId, Protocol, ShortText, Value};
 
 /// How many of the latest requests are listed.
 const REQUESTS_MAX: usize = 3;
-/// From how long on a wait is written on a lane.
-const LONG_WAIT: Span = Span(100_000);
 
 /// A variable with its value.
 pub(crate) fn variable(key: Key, value: u32) -> Cell {
@@ -75,14 +73,16 @@ pub(crate) fn history(nodes: Vec<NodeId>, messages: &'static [&'static str]) -> 
     lanes
 }
 
-/// How long the slow ones of the latest requests took, since lanes shorten the time of a wait.
-pub(crate) fn long_waits(requests: &[PastRequest]) -> impl Iterator<Item = LaneEvent> {
-    requests[requests.len().saturating_sub(2 * REQUESTS_MAX)..].iter().filter_map(|request| {
-        let (time, ..) = request.answer?;
-        let wait = Some(time.since(request.asked)).filter(|wait| *wait >= LONG_WAIT)?;
-        let words = Phrase::new("waited").with("millis", (wait.0 + 500) / 1_000);
-        Some(LaneEvent::new(request.node, time, Some(words), Tint::Warning))
-    })
+/// The field of a message with this id.
+pub(crate) fn field(fields: &[(&'static str, Value)], id: &str) -> Value {
+    fields.iter().find(|it| it.0 == id).map_or(Value::Nothing, |it| it.1)
+}
+
+/// The colour of the value in which a label such as `x=2` ends.
+pub(crate) fn hue_of(label: Value) -> Tint {
+    let Value::Label(label) = label else { return Tint::Plain };
+    let digits = label.as_str().rsplit(|it: char| !it.is_ascii_digit()).next();
+    digits.and_then(|it| it.parse().ok()).map_or(Tint::Plain, Tint::Hue)
 }
 
 /// Adds events to those of lanes, each at its place in time.

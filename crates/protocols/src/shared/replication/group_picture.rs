@@ -2,13 +2,11 @@
 
 use crate::shared::kv::kv_picture;
 use crate::shared::replication::replica::Replica;
-use crate::shared::replication::replica_group::{Disk, GroupConfig, names};
+use crate::shared::replication::replica_group::{Disk, names};
 use crate::shared::replication::view_service::ViewService;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{
-    Card, Content, LaneEvent, PastNote, Phrase, Row, Sign, Tint, Trace,
-};
+use faultline_kernel::illustration::{Card, Content, LaneEvent, PastNote, Phrase, Row, Sign, Tint};
 
 /// How many updates a row lists; no card has space for more.
 const UPDATES_MAX: u64 = 6;
@@ -17,34 +15,20 @@ fn view_phrase(view: u64) -> Option<Phrase> {
     (view > 0).then(|| Phrase::new("view").with("view", view))
 }
 
-/// A server with its view, its variables, and the updates that it has not carried out: in two rows,
-/// or in one if it `is_low`. One that is down has only the updates on its disk.
-pub(crate) fn server_card(
-    sign: Sign,
-    replica: Option<&Replica>,
-    disk: &Disk,
-    is_low: bool,
-) -> Card {
+/// A server with its view, its variables, and hollow the updates that it has not carried out. One
+/// that is down has only the updates on its disk.
+pub(crate) fn server_card(sign: Sign, replica: Option<&Replica>, disk: &Disk) -> Card {
     let Disk { view, log, .. } = replica.map_or(disk, |replica| &replica.durable);
     let applied = replica.map_or(0, |replica| replica.applied);
     let hidden = log.len().saturating_sub(UPDATES_MAX).max(applied);
     let updates = log.after(hidden).map(|(_, update)| kv_picture::command(update.command, false));
     let (updates, earlier): (Vec<_>, _) = (updates.collect(), hidden - applied);
-    let data = |cells, more| Row::memory("value", Content::Cells(cells, more));
     let mut card = Card::new(sign, None);
     card.chip = view_phrase(view.number).map(|words| (words, Tint::Plain));
-    card.rows = match replica.map(|replica| kv_picture::variables(&replica.store)) {
-        None => Vec::from([Row::disk("updates", Content::Log(updates, earlier))]),
-        Some(values) if is_low => Vec::from([data([values, updates].concat(), earlier)]),
-        Some(values) if updates.is_empty() => {
-            let none = Content::Words(Phrase::new("none"), Tint::Plain);
-            Vec::from([data(values, 0), Row::memory("pending", none)])
-        }
-        Some(values) => {
-            Vec::from([data(values, 0), Row::memory("pending", Content::Log(updates, earlier))])
-        }
-    };
-    card.rows.resize(if is_low { 1 } else { 2 }, Row::blank());
+    card.rows.push(match replica.map(|replica| kv_picture::variables(&replica.store)) {
+        None => Row::disk("updates", Content::Log(updates, earlier)),
+        Some(values) => Row::memory("value", Content::Cells([values, updates].concat(), earlier)),
+    });
     card
 }
 
@@ -62,11 +46,25 @@ pub(crate) fn service_card(sign: Sign, service: Option<&ViewService>, rows: Vec<
     card
 }
 
-/// A line from the view service to each server that it takes to have crashed.
-pub(crate) fn presumed_down(config: &GroupConfig, service: &ViewService) -> Vec<Trace> {
-    let line = |server| Trace::arrow(config.view_service(), server, Tint::Warning).weak();
-    let silent = config.servers().filter(|server| !service.running.contains(server));
-    silent.map(|server| line(server).saying(Phrase::new("silent"))).collect()
+/// Tags a server that the view service presumes down: one that runs is in an old view.
+/// Returns whether it does.
+pub(crate) fn mark_dropped(
+    card: &mut Card,
+    server: NodeId,
+    replica: Option<&Replica>,
+    service: Option<&ViewService>,
+) -> bool {
+    let Some(service) = service.filter(|it| !it.running.contains(&server)) else { return false };
+    let view = replica.map(|it| it.durable.view.number);
+    let old = view.filter(|view| (1..service.durable.view.number).contains(view));
+    let words = old.map(|view| Phrase::new("old-view").with("view", view));
+    if view.is_none() || old.is_some() {
+        card.chip = Some((words.unwrap_or_else(|| Phrase::new("silent")), Tint::Warning));
+    }
+    if old.is_some() {
+        card.tint = Some(Tint::Warning);
+    }
+    old.is_some()
 }
 
 /// The moment of a note `is-silent` on the lane of the view service.

@@ -6,6 +6,7 @@ mod timeline;
 
 use super::lifeguard::suspicion_time;
 use super::node_state::Suspicion;
+use super::protocol_info::note;
 use super::{Config, Node, Opinion, State, Swim};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -35,83 +36,92 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
         Some(arrow.saying(Phrase::new("no-ack")))
     });
     picture.traces = Some(unanswered.collect());
-    let rows = match moment.focus {
-        "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, 0..size, 0),
-        "n1-n2" => with_lanes(moment, &mut picture, 0..2, 1),
-        "n1-n3" => with_lanes(moment, &mut picture, [0, size.min(3) - 1].into_iter(), usize::MAX),
-        "first-four" => with_lanes(moment, &mut picture, 0..4, 1),
-        "n3-n4" => with_lanes(moment, &mut picture, size.min(4) - 2..size.min(4), usize::MAX),
+    match moment.focus {
+        "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, &[4, 0, 3, 1, 2]),
+        "n1-n2" => with_lanes(moment, &mut picture, &[0, 1]),
+        "n1-n3" => with_lanes(moment, &mut picture, &[0, 3, 2]),
+        "first-four" => with_lanes(moment, &mut picture, &[1, 0, 3, 2]),
+        "n3-n4" => with_lanes(moment, &mut picture, &[2, 3]),
+        "n3-n5" => with_lanes(moment, &mut picture, &[4, 3, 2]),
         "probes" => {
             (picture.discs, picture.stage_needed) = (true, Some([620, 370]));
-            0
+            (picture.cards, picture.traces) = (probes::discs(moment), Some(Vec::new()));
         }
         "news" => {
             let (arrows, chart) = news::of(moment);
             (picture.traces, picture.figure) = (Some(arrows), Some(Figure::Chart(chart)));
-            picture.figure_place = FigurePlace::Below(34);
+            picture.figure_place = FigurePlace::Below(36);
             picture.cards = news::discs(moment);
             picture.discs = true;
-            0
         }
         "lists" if size <= ROWS_MAX => {
             picture.figure = Some(Figure::Grid(lists(moment)));
             (picture.figure_place, picture.stage_needed) =
-                (FigurePlace::Right(46), Some([820, 480]));
-            picture.traces = Some(Vec::new());
-            for card in picture.cards.iter_mut().filter(|card| !card.is_filled) {
-                card.status = None;
-            }
-            surround_group(moment, &mut picture);
-            0
+                (FigurePlace::Right(50), Some([820, 480]));
+            (picture.traces, picture.regions) = (Some(Vec::new()), groups(moment));
+            (picture.discs, picture.has_quiet_clients) = (true, true);
+            picture.cards = alloc::vec![Card::default(); size];
         }
         _ => {
             picture.figure = Some(match size {
                 ..=ROWS_MAX => Figure::Grid(beliefs(moment)),
                 _ => Figure::Bars(counted_beliefs(moment)),
             });
-            usize::MAX
         }
-    };
+    }
     picture.has_much_traffic = matches!(moment.focus, "probes" | "news" | "lists");
-    picture.cards.iter_mut().for_each(|card| card.rows.truncate(rows));
     picture
 }
 
-/// The lanes of these members as the whole stage. Returns how many rows their cards keep.
-fn with_lanes(
-    moment: &Illustrated<'_, Swim>,
-    picture: &mut Illustration,
-    members: impl Iterator<Item = usize>,
-    rows: usize,
-) -> usize {
-    let members: Vec<NodeId> = members.filter_map(|it| Some(moment.members.get(it)?.id)).collect();
-    let needed = if members.len() > 2 { [880, 500] } else { [800, 440] };
-    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members)));
+/// Lanes as the whole stage: for those of these members that there are, and in the general timeline
+/// for all further ones. Any other is about the doubts of the member with the last lane.
+fn with_lanes(moment: &Illustrated<'_, Swim>, picture: &mut Illustration, order: &[usize]) {
+    let is_general = moment.focus == "timeline";
+    let further = (order.len()..moment.members.len()).filter(|_| is_general);
+    let all = further.chain(order.iter().copied());
+    let members: Vec<NodeId> = all.filter_map(|it| Some(moment.members.get(it)?.id)).collect();
+    let subject = members.last().copied().filter(|_| !is_general);
+    for ((member, node, _), card) in moment.nodes().zip(&mut picture.cards) {
+        let own = node.map(|node| Content::plain(incarnation(node.opinion(member.id))));
+        card.rows.clear();
+        if subject == Some(member.id) && !moment.config.sabotage.others_raise {
+            card.rows.push(Row::memory("incarnation", own.unwrap_or_default()));
+        } else {
+            card.chip = None;
+        }
+        let is_removed = |it: &&NodeId| {
+            subject.is_none_or(|subject| subject == **it)
+                && node.is_some_and(|node| node.opinion(**it).state() == State::Faulty)
+        };
+        let removed = members.iter().find(is_removed);
+        card.status = Some(
+            removed
+                .map_or(Phrase::new("runs"), |it| Phrase::new("has-removed").with("member", *it)),
+        );
+        (card.is_filled, card.tint) = (false, Some(Tint::Plain));
+    }
+    let needed = if members.len() > 3 { [860, 490] } else { [780, 440] };
+    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members, subject)));
     (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(needed));
-    rows
 }
 
-/// The founders stand in two columns. Where some join later, they stand below them, and the members
-/// have an area around them.
-fn surround_group(moment: &Illustrated<'_, Swim>, picture: &mut Illustration) {
-    let founders = moment.config.founders.min(moment.config.members);
-    if picture.discs {
-        return;
-    }
-    let place = |id: u32| match id.checked_sub(founders) {
-        None => [id % 2 * 2, id / 2],
-        Some(later) => [2 - later % 2 * 2, founders.div_ceil(2) + later],
+/// An area around the members that have one another on their lists, directly or through others.
+fn groups(moment: &Illustrated<'_, Swim>) -> Vec<Region> {
+    let lists = |one: NodeId, other| {
+        let node = moment.storages[one.index()].node.as_ref();
+        node.is_some_and(|node| node.is_member(one) && node.is_member(other))
     };
-    let places = moment.members.iter().map(|member| place(member.id.0).map(|it| it as u8));
-    picture.structure = Structure::Places(places.collect());
-    if founders == moment.config.members {
-        return;
+    let mut groups: Vec<Vec<NodeId>> = Vec::new();
+    for member in moment.members.iter().map(|it| it.id) {
+        let is_linked =
+            |group: &Vec<NodeId>| group.iter().any(|it| lists(*it, member) && lists(member, *it));
+        let (linked, others): (Vec<_>, _) = groups.into_iter().partition(is_linked);
+        groups = others;
+        groups.push(linked.into_iter().flatten().chain([member]).collect());
     }
-    let is_in = |id, node: &Node| node.is_member(id) && !node.is_alone();
-    let members =
-        moment.nodes().filter(|(it, node, _)| node.is_some_and(|node| is_in(it.id, node)));
-    let members = members.map(|(member, ..)| member.id).collect();
-    picture.regions.push(Region::new(Phrase::new("group"), members, Tint::Good).tight());
+    groups.retain(|group| group.len() > 1);
+    let name = Phrase::new(if groups.len() == 1 { "group" } else { "one-of-groups" });
+    groups.into_iter().map(|group| Region::new(name.clone(), group, Tint::Good).tight()).collect()
 }
 
 fn card(config: &Config, me: NodeId, node: Option<&Node>, clock: Time) -> Card {
@@ -201,19 +211,38 @@ fn beliefs(moment: &Illustrated<'_, Swim>) -> Grid {
     grid
 }
 
-/// The beliefs of a small group as lists: a member that counts as alive stands there by its name.
+/// The beliefs of a small group as lists of names. The one that joined last stands out.
 fn lists(moment: &Illustrated<'_, Swim>) -> Grid {
     let mut grid = beliefs(moment);
     if moment.members.len() > COLUMNS_MAX {
         return grid;
     }
     grid.title = Phrase::new("lists");
-    for column in &mut grid.columns {
-        for cell in column.cells.iter_mut().flatten().filter(|it| it.tint == Tint::Good) {
-            (cell.text, cell.sign) = (column.heading.clone(), None);
+    let changed = moment.past.notes(&[note::JOINS, note::LEAVES]).pop();
+    let changed = changed.filter(|it| it.2.kind == note::JOINS).map(|it| it.1);
+    for (about, column) in moment.members.iter().map(|it| it.id).zip(&mut grid.columns) {
+        for (cell, storage) in column.cells.iter_mut().zip(moment.storages) {
+            let (Some(cell), Some(node)) = (cell, &storage.node) else { continue };
+            let generation = node.opinion(about).generation;
+            cell.text = column.heading.clone();
+            cell.above = (generation > 1)
+                .then(|| Phrase::new("short-generation").with("number", generation));
+            cell.is_struck = cell.tint == Tint::Quiet;
+            if cell.tint == Tint::Good {
+                cell.filled = changed == Some(about);
+            }
+            cell.sign = None;
         }
     }
-    grid.key.iter_mut().filter(|it| it.tint == Tint::Good).for_each(|it| it.sign = None);
+    for (name, node) in &mut grid.rows {
+        *name = Phrase::new("list-of").with("member", *node);
+    }
+    let cells = || grid.columns.iter().flat_map(|it| it.cells.iter().flatten());
+    let is_used = |key: &Cell| {
+        key.tint == Tint::Good || cells().any(|it| (it.tint, it.filled) == (key.tint, key.filled))
+    };
+    grid.key = grid.key.iter().filter(|it| is_used(it)).cloned().collect();
+    grid.key.iter_mut().for_each(|it| it.sign = None);
     grid
 }
 

@@ -1,13 +1,13 @@
 //! The messages of single probes, as in figure 1 of the paper. No member remembers them, so they
 //! are pieced together from notes and arrivals.
 
-use super::super::Swim;
 use super::super::protocol_info::{INFO, note};
+use super::super::{Node, Swim};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Arrival, Bar, Cell, Illustrated, LaneArrow, Lanes, PastNote, Phrase, Tint,
+    Arrival, Bar, Card, Cell, Illustrated, LaneArrow, Lanes, PastNote, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time, Value};
+use faultline_kernel::{NodeId, NodeSpec, Span, Time, Value};
 
 pub(super) const PINGS: [u8; 2] = [INFO.message_kind("ping"), INFO.message_kind("ping-news")];
 pub(super) const ACKS: [u8; 2] = [INFO.message_kind("ack"), INFO.message_kind("ack-news")];
@@ -26,20 +26,20 @@ struct Failed {
     asked: Option<Time>,
 }
 
-/// Adds a probe that went well, and those that have begun a doubt. Where all members have lanes,
-/// the first doubt about a member stands for the later ones.
+/// Adds the probes that have begun a doubt, or else one that went well. Where all members have
+/// lanes, the first doubt about a member stands for the later ones.
 pub(super) fn draw(
     moment: &Illustrated<'_, Swim>,
     notes: &[PastNote],
     arrivals: &[Vec<Arrival>],
+    subject: Option<NodeId>,
     lanes: &mut Lanes,
 ) {
     let mut failed = failed(moment, notes);
-    let first_failure = failed.first().map_or(moment.now, |probe| probe.sent);
-    let example = lanes.nodes.iter().find_map(|member| {
+    failed.retain(|probe| subject.is_none_or(|it| it == probe.target));
+    let example = lanes.nodes.iter().filter(|_| failed.is_empty()).find_map(|member| {
         let is_it = |it: &&Arrival| ACKS.contains(&it.kind) && lanes.nodes.contains(&it.from);
-        let ack =
-            arrivals[member.index()].iter().find(is_it).filter(|it| it.time <= first_failure)?;
+        let ack = arrivals[member.index()].iter().find(is_it)?;
         Some((*member, ack.asked?, ack))
     });
     if let Some((member, sent, ack)) = example {
@@ -59,8 +59,34 @@ pub(super) fn draw(
         // Where some members have no lane, the help of others could be shown only in part.
         let asked = probe.asked.filter(|_| !lanes.sets_others_aside);
         draw_messages(&Failed { asked, ..*probe }, arrivals, &mut lanes.arrows);
-        lanes.bars.push(waiting(moment, notes, probe));
+        let mut bar = waiting(moment, notes, probe);
+        bar.is_timed = subject.is_some();
+        lanes.bars.push(bar);
     }
+}
+
+/// Discs that say who waits in vain for an ack, and who has just had one through a helper.
+pub(super) fn discs(moment: &Illustrated<'_, Swim>) -> Vec<Card> {
+    let helped = moment.past.notes(&[note::REACHED_THROUGH]);
+    let disc = |(member, node, _): (&NodeSpec, Option<&Node>, _)| {
+        let mut card = Card::default();
+        let is_recent = |it: &PastNote| moment.now.since(it.0).0 < moment.config.period.0 / 2;
+        let was_helped =
+            helped.iter().rev().take_while(|it| is_recent(it)).any(|it| it.1 == member.id);
+        let (status, tint) = match node {
+            None => return card,
+            Some(node) if !node.suspicions.is_empty() => ("role-suspicious", Tint::Warning),
+            Some(_) if was_helped => ("was-helped", Tint::Good),
+            Some(node) if node.probe.as_ref().is_some_and(|it| it.asked.is_some()) => {
+                ("asks-helpers", Tint::Hue(2))
+            }
+            Some(_) => ("runs", Tint::Plain),
+        };
+        (card.status, card.tint) = (Some(Phrase::new(status)), Some(tint));
+        card.is_filled = tint != Tint::Plain;
+        card
+    };
+    moment.nodes().map(disc).collect()
 }
 
 fn sending(member: NodeId, time: Time, words: &'static str, tint: Tint) -> LaneArrow {
