@@ -152,11 +152,15 @@ antientropy-picture-focus-history = What each site held
 antientropy-picture-focus-exchanges = Every message
 antientropy-picture-holds = { $key } = { $value }
 antientropy-picture-certificate = death certificate
-antientropy-picture-dormant-certificate = dormant
+antientropy-picture-dormant-certificate = dormant certificate
 antientropy-picture-written = { $time ->
     [none] written
    *[other] written, timestamp { $time }
     }
-antientropy-picture-offers = timestamp of { $key }
+antientropy-picture-offers = I have key { $key }
+antientropy-picture-lacks = I lack key { $key }
+antientropy-picture-keeps = keeps { $value }
+antientropy-picture-comparing = comparing
+antientropy-picture-values = values
 antientropy-picture-awakens = awakens
 antientropy-picture-clock = clock

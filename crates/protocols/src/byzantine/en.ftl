@@ -145,3 +145,16 @@ byzantine-picture-received = { $count ->
     [one] 1 message has arrived
    *[other] { $count } messages have arrived
 }
+byzantine-picture-focus = All generals
+byzantine-picture-focus-one-lieutenant = What one lieutenant hears
+byzantine-picture-tie = a tie, so retreats
+byzantine-picture-signed-twice = signed by both: “{ $order }”
+byzantine-picture-messages = { $count ->
+    [one] 1 message
+   *[other] { $count } messages
+}
+byzantine-picture-received-by = Messages so far: { $count }, of which { $own } to { $general }
+byzantine-picture-what-each-said = What each told { $general }, directly or by way of …
+byzantine-picture-direct = direct
+byzantine-picture-most = most
+byzantine-picture-counts-as-retreat = nothing: counts as retreat

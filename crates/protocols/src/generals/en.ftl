@@ -124,8 +124,19 @@ generals-picture-night-count = { $count ->
     [one] 1 night
    *[other] { $count } nights
 }
-generals-picture-messengers = What became of each messenger
-generals-picture-sending = Night { $night }: { $message }
-generals-picture-arrived = there
-generals-picture-on-way = runs
-generals-picture-caught = lost
+generals-picture-messengers = The messengers of each night
+generals-picture-sending = { $night }: { $number ->
+    [1] plan
+   *[other] reply
+}
+generals-picture-arrived = arrived
+generals-picture-on-way = on his way
+generals-picture-caught = caught
+generals-picture-attacks-alone = attacks alone
+generals-picture-rule = { $wanted ->
+    [0] needs only the plan
+    [one] needs a confirmation
+   *[other] needs { $wanted } confirmations
+}
+generals-picture-plans-arrived = { $arrived } of { $sent } plans arrive
+generals-picture-replies-arrived = { $arrived } of { $sent } replies arrive

@@ -7,9 +7,9 @@ use super::{Config, Generals, KnownPlan};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated,
-    Illustration, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint,
+    Illustration, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Row, Sign, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the latest nights are counted.
 const NIGHTS_MAX: u64 = 1_000;
@@ -26,14 +26,26 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Generals>) -> Illustration {
     for (general, node, _) in moment.nodes() {
         picture.cards.push(card(config, general.id, node.and_then(|node| node.plan)));
     }
+    if let [alone] = &mut picture.cards.iter_mut().filter(|it| it.is_filled).collect::<Vec<_>>()[..]
+    {
+        alone.tint = Some(Tint::Warning);
+    }
     picture.has_quiet_clients = true;
     if moment.focus == "nights" {
         let notes = moment.past.notes(&[note::PLANS, note::ATTACKS, note::STAYS]);
         picture.figure = Some(Figure::Bars(nights(&notes)));
+        for (card, wanted) in picture.cards.iter_mut().zip(config.wanted) {
+            (card.sign, card.tint) = (Some(Sign::new("Tent")), Some(Tint::Plain));
+            (card.status, card.is_filled) =
+                (Some(Phrase::new("rule").with("wanted", wanted)), false);
+            card.rows.clear();
+        }
+        (picture.traces, picture.has_much_traffic) = (Some(first_messages(moment)), true);
         picture.figure_place = FigurePlace::Below(55);
         picture.stage_needed = Some([660, 390]);
     } else if moment.focus == "messengers" {
         picture.figure = Some(Figure::Grid(messengers(moment)));
+        (picture.traces, picture.has_much_traffic) = (Some(Vec::new()), true);
         picture.figure_place = FigurePlace::Below(58);
         picture.stage_needed = Some([800, 460]);
     } else {
@@ -63,6 +75,36 @@ fn card(config: &Config, general: NodeId, plan: Option<KnownPlan>) -> Card {
     card
 }
 
+/// How many of the latest plans have arrived, and how many of the first confirmations.
+fn first_messages(moment: &Illustrated<'_, Generals>) -> Vec<Trace> {
+    let notes = moment.past.notes(&[note::PLANS, note::LEARNS_PLAN, note::IS_CONFIRMED]);
+    let mut counts = [0_u64; 3];
+    for number in notes.iter().rev().filter_map(number_of).filter(|it| *it <= 3) {
+        if counts[0] < NIGHTS_MAX {
+            counts[number as usize - 1] += 1;
+        }
+    }
+    let arrow = |from: u32, id| {
+        let [sent, arrived] = [from, from + 1].map(|it| counts[it as usize]);
+        let words = Phrase::new(id).with("sent", sent).with("arrived", arrived);
+        Trace::arrow(NodeId(from), NodeId(1 - from), Tint::node(NodeId(from))).saying(words)
+    };
+    let arrows = [arrow(0, "plans-arrived"), arrow(1, "replies-arrived")];
+    arrows.into_iter().take(moment.config.last_message() as usize).collect()
+}
+
+/// What became of a messenger, as a sign.
+fn fate(words: Phrase, fate: usize) -> Cell {
+    let (sign, tint) = [
+        (Sign::new("Check"), Tint::Good),
+        (Sign::new("Footprints"), Tint::Plain),
+        (Sign::new("X"), Tint::Warning),
+    ][fate];
+    let mut cell = Cell::new(words, tint, fate == 0);
+    cell.sign = Some(sign);
+    cell
+}
+
 /// How the nights have ended. One is over when the first general has decided.
 fn nights(notes: &[PastNote]) -> Bars {
     let (mut counts, mut counted) = ([[0_u64; 2]; 2], 0);
@@ -81,7 +123,7 @@ fn nights(notes: &[PastNote]) -> Bars {
     let bars = [
         (Phrase::new("both"), both, Tint::Good),
         (Phrase::new("neither"), neither, Tint::Quiet),
-        (alone(FIRST), first, Tint::Warning),
+        (alone(FIRST), first, if first > 0 { Tint::Warning } else { Tint::Quiet }),
         (alone(NodeId(1)), second, Tint::Warning),
     ];
     let mut bars = Bars::new(Phrase::new("nights").with("nights", counted), bars.into());
@@ -111,16 +153,14 @@ fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
         let arrived = arrivals.iter().filter(|it| is_own(it.time)).count();
         let on_way = moment.in_flight.iter().filter(|it| it.0 == general && next.is_none()).count();
         let name = Phrase::new("sending").with("night", night);
-        let message = Phrase::new("message").with("number", number);
-        grid.rows.push((name.with_phrase("message", message), None));
+        grid.rows.push((name.with("number", number), None));
         for (rank, column) in grid.columns.iter_mut().rev().enumerate() {
-            column.cells.push(Some(match rank.checked_sub(arrived) {
-                None => Cell::new(Phrase::new("arrived"), Tint::node(general), true),
-                Some(rest) if rest < on_way => Cell::new(Phrase::new("on-way"), Tint::Plain, false),
-                Some(_) => Cell::new(Phrase::new("caught"), Tint::Warning, false),
-            }));
+            let kind = usize::from(rank >= arrived) + usize::from(rank >= arrived + on_way);
+            column.cells.push(Some(fate(Phrase::default(), kind)));
         }
     }
+    let fates = ["arrived", "on-way", "caught"].into_iter().enumerate();
+    grid.key = fates.map(|(kind, id)| fate(Phrase::new(id), kind)).collect();
     grid.rows.resize(ROWS_MAX, (Phrase::default(), None));
     grid.columns.iter_mut().for_each(|column| column.cells.resize(ROWS_MAX, None));
     grid
@@ -161,6 +201,13 @@ fn bands(notes: &[PastNote]) -> Vec<Band> {
     bands
 }
 
+/// Whether only one general has attacked in the night that has this time.
+fn is_alone(notes: &[PastNote], time: Time) -> bool {
+    let night =
+        notes.split(|it| it.2.kind == note::PLANS).find(|it| it.iter().any(|it| it.0 == time));
+    night.is_some_and(|it| it.iter().filter(|it| it.2.kind == note::ATTACKS).count() == 1)
+}
+
 /// For each general, since when he is unsure or will attack, and what he did in the end.
 fn lanes(moment: &Illustrated<'_, Generals>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|general| general.id).collect());
@@ -187,6 +234,9 @@ fn lanes(moment: &Illustrated<'_, Generals>) -> Lanes {
             let (words, tint) = match (is_ready, told.kind) {
                 (Some(true), _) => (Phrase::new("ready"), Tint::Good),
                 (Some(false), _) => (Phrase::new("unsure"), Tint::Warning),
+                (None, note::ATTACKS) if is_alone(notes, time) => {
+                    (Phrase::new("attacks-alone"), Tint::Warning)
+                }
                 (None, note::ATTACKS) => (Phrase::new("attacks"), Tint::Good),
                 (None, _) => (Phrase::new("stays"), Tint::Plain),
             };

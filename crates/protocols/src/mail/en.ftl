@@ -84,7 +84,10 @@ mail-picture-first = Ann’s server
 mail-picture-last = Ben’s server
 mail-picture-only-relay = Relay
 mail-picture-relay = Relay { $number }
-mail-picture-client = Sender { $client }
+mail-picture-client = { $client ->
+    [c1] Sender
+   *[other] Sender { $client }
+}
 mail-picture-keeps = { $count ->
     [one] keeps 1 email
    *[other] keeps { $count } emails
@@ -103,5 +106,7 @@ mail-picture-delivers-again = twice in the inbox
 mail-picture-delivers-bounce = bounce in the inbox
 mail-picture-discards = same ID: dropped
 mail-picture-gives-up = gives up
-mail-picture-deletes = deletes it
+mail-picture-deletes = deletes its copy
+mail-picture-on-no-disk = the email is on no disk
+mail-picture-sends-again = no reply: sends again
 mail-picture-with-id = “{ $text }”, ID { $id }

@@ -248,13 +248,13 @@ pbft-picture-focus-numbers = The order of requests
 pbft-picture-focus-quorums = Quorums
 pbft-picture-focus-replies = Replies
 pbft-picture-told = #{ $number } is { $command }
-pbft-picture-reports = prepared { $command }
+pbft-picture-reports = prepared #{ $number }: { $command }
 pbft-picture-numbers = The order of requests at each correct replica
 pbft-picture-number = number { $number }
 pbft-picture-is-executed = executed
 pbft-picture-not-executed = not yet
 pbft-picture-only-told = only told
-pbft-picture-votes = { $count } of { $enough } votes
+pbft-picture-votes = has { $count }, needs { $enough }
 pbft-picture-agree = agree
 pbft-picture-believes-number = told #{ $number }: { $command }
 pbft-picture-has-executed = executed { $command }
@@ -267,4 +267,6 @@ pbft-picture-equal-replies = { $count ->
     [one] a single reply
    *[other] { $count } equal replies
     }
-pbft-picture-waits = waits for { $command }
+pbft-picture-waits = { $command } waits { $time }
+pbft-picture-committed = committed
+pbft-picture-differ = stories differ

@@ -151,7 +151,29 @@ rumour-picture-focus-cost = What it costs
 rumour-picture-focus-first-two = The first two sites
 rumour-picture-round = round { $number }
 rumour-picture-missed = missed
-rumour-picture-pushed = push
+rumour-picture-pushed = by push
+rumour-picture-pulled = by pull
+rumour-picture-ways = How the sites have heard it
+rumour-picture-focus-ways = Push or pull
+rumour-picture-trace-in-ways = pushed: sent unasked
+rumour-picture-weak-trace-in-ways = pulled: asked for
+rumour-picture-focus-questions = The questions of a round
+rumour-picture-trace-in-questions = answered with news
+rumour-picture-weak-trace-in-questions = asked, no news
+rumour-picture-focus-answers = Lost answers
+rumour-picture-weak-trace-in-answers = its answer was lost
+rumour-picture-lost-answers = Answers lost: { $lost } of { $all }
+rumour-picture-focus-coins = When each site stops
+rumour-picture-tosses = The coin after each message ({ $count } so far)
+rumour-picture-decisions = The decision after each message ({ $count } so far)
+rumour-picture-attempt = { $number ->
+    [1] 1st
+    [2] 2nd
+    [3] 3rd
+   *[other] { $number }th
+}
+rumour-picture-stops = stop
+rumour-picture-goes-on = go on
 rumour-picture-unknown = No site knows the rumour
 rumour-picture-growth = Sites that know it: { $counts }
 rumour-picture-then = { $before } → { $count }

@@ -77,8 +77,10 @@ fn a_rumour_that_dies_early_is_a_tree_whose_sites_have_stopped() {
 #[test]
 fn a_push_is_told_from_a_pull() {
     let Some(picture) = picture_at("rumour", "push-and-pull", 665_000) else { return };
-    assert_eq!(link(&picture, 1, 5), ["push"]);
     assert!(has_link(&picture, 1, 3) && link(&picture, 1, 3).is_empty());
+    let Some(first_round) = picture_at("rumour", "push-and-pull", 171_000) else { return };
+    assert_in_figure(&first_round, "by push: 1");
+    assert_in_figure(&first_round, "by pull: 4");
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn a_traitor_is_silent_only_when_the_loyal_have_reported() {
         Some(on_links.iter().filter(|it| **it == "silent").count())
     };
     let Some(early) = silences(116_000) else { return };
-    assert_eq!((early, silences(130_000)), (0, Some(3)));
+    assert_eq!((early, silences(130_000)), (0, Some(1)));
 }
 
 #[test]

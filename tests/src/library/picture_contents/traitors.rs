@@ -2,7 +2,7 @@
 
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Subject};
+use faultline_lab::picture::{Picture, Shape, Subject};
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
@@ -72,13 +72,13 @@ fn what_a_traitor_told_each_replica_has_too_few_votes() {
     let Some(picture) = picture_at("pbft", "two-stories", 130_000) else { return };
     let told = [2, 3, 4].map(|replica| link(&picture, 1, replica));
     assert_eq!(told, [["#1 is x=2"], ["#1 is x=1"], ["#2 is x=2"]]);
-    assert_eq!(row(&picture, 3), ["n3", "2 of 3 votes", "x=1"]);
+    assert_eq!(row(&picture, 3), ["n3", "has 2, needs 3", "x=1"]);
 }
 
 #[test]
 fn a_new_primary_is_told_what_was_prepared() {
     let Some(picture) = picture_at("pbft", "prepared-survives", 345_000) else { return };
-    assert_has(&link(&picture, 3, 2), &["prepared x=1"]);
+    assert_has(&link(&picture, 3, 2), &["prepared #1: x=1"]);
     assert_eq!(row(&picture, 1), ["n1", "executed", "x=1"]);
 }
 
@@ -129,8 +129,36 @@ fn a_write_keeps_its_timestamp_after_it_was_lost() {
 fn each_messenger_has_arrived_is_on_his_way_or_is_lost() {
     for (time_us, count) in [(64_500, [6, 10, 4]), (601_000, [12, 0, 28])] {
         let Some(picture) = picture_at("generals", "ten-messengers", time_us) else { return };
-        let cells = texts(&picture, |it| it == Subject::Figure);
-        let count_of = |word| cells.iter().filter(|it| **it == word).count();
-        assert_eq!(["there", "runs", "lost"].map(count_of), count, "at {time_us}");
+        let is_figure = |it| matches!(it, Subject::Figure | Subject::Legend);
+        let marks = picture.marks.iter().filter(|it| is_figure(it.subject));
+        let signs = marks.flat_map(|it| &it.shapes).filter_map(|it| match it {
+            Shape::Sign(rect, drawing, _) => Some((rect.right - rect.left, *drawing)),
+            _ => None,
+        });
+        // The signs of the key are smaller than those of the cells.
+        let widest = signs.clone().map(|it| it.0).fold(0.0, f32::max);
+        let (cells, key): (Vec<_>, Vec<_>) = signs.partition(|it| it.0 > 0.9 * widest);
+        let counts = key.iter().map(|sign| cells.iter().filter(|it| it.1 == sign.1).count());
+        assert_eq!(counts.collect::<Vec<_>>(), count, "at {time_us}");
     }
+}
+
+#[test]
+fn a_lieutenant_counts_the_messages_from_each_general() {
+    let Some(picture) = picture_at("byzantine", "seven-generals", 240_000) else { return };
+    assert_eq!([link(&picture, 1, 2), link(&picture, 6, 2)], [["1 message"], ["5 messages"]]);
+}
+
+#[test]
+fn the_bytes_for_values_are_told_from_those_for_comparing() {
+    let Some(picture) = picture_at("antientropy", "by-list", 1_970_000) else { return };
+    assert_has(&card(&picture, 1), &["values", "22 bytes"]);
+    assert_has(&card(&picture, 2), &["values", "6 bytes"]);
+}
+
+#[test]
+fn a_vote_that_a_crash_has_taken_leaves_a_promised_place_free() {
+    let Some(picture) = picture_at("commit", "vote-not-on-disk", 180_000) else { return };
+    let is_free = |company| row(&picture, company).contains(&"free, though promised");
+    assert_eq!([2, 3, 4].map(is_free), [false, true, false]);
 }

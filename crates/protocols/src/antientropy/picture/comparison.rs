@@ -1,15 +1,21 @@
 //! The two sites of the last exchange side by side: their Merkle trees, or their keys.
 
 use crate::antientropy::item::{Key, Store};
-use crate::antientropy::protocol_info::note;
+use crate::antientropy::protocol_info::{INFO, note};
 use crate::antientropy::{AntiEntropy, Message, merkle_tree};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Branch, Cell, Column, Grid, Illustrated, Phrase, Tint, Tree};
+use faultline_kernel::illustration::{
+    Branch, Cell, Column, Content, Grid, Illustrated, Phrase, Row, Tint, Tree,
+};
 use faultline_kernel::{NodeId, ShortText, Value};
 
 /// The table has a block for each site, with so many rows of so many keys.
 const ROWS: u16 = 8;
 const COLUMNS: u16 = 8;
+/// Up to so many messages with versions are looked up, to tell their bytes from those of lists.
+const LOOKUPS_MAX: usize = 4;
+/// The bars of bytes have space for at least so many.
+const BYTES_MIN: u64 = 7_200;
 
 fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
     match moment.past.notes(&[note::COMPARES]).pop().map(|(_, site, note)| (site, note.args[0])) {
@@ -18,11 +24,38 @@ fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
     }
 }
 
+/// The bytes that a site has sent for comparing, and for values; after many values, only the sum.
+pub(super) fn costs(moment: &Illustrated<'_, AntiEntropy>, site: NodeId) -> Vec<Row> {
+    let all = moment.storages[site.index()].node.as_ref().map_or(0, |node| node.bytes_sent);
+    let row = |label, count: u64| {
+        let words = Content::plain(Phrase::new("bytes").with("count", count));
+        Row::memory(label, words).with_bar(count, all.max(BYTES_MIN))
+    };
+    let mut arrived = Vec::new();
+    for to in moment.members.iter().map(|it| it.id) {
+        let own = moment.past.arrivals(to).into_iter().filter(|it| it.from == site);
+        let values = own.filter(|it| !INFO.messages[usize::from(it.kind)].routine);
+        arrived.extend(values.map(|it| (to, it.time)));
+    }
+    if arrived.len() > LOOKUPS_MAX || moment.past.crashes().iter().any(|it| it.1 == site) {
+        return Vec::from([row("sent", all), Row::blank()]);
+    }
+    let fields = arrived.into_iter().flat_map(|(to, time)| moment.past.carried(to, time));
+    let bytes = fields.filter_map(|field| match field {
+        ("bytes", Value::Number(bytes)) => Some(bytes),
+        _ => None,
+    });
+    let coming =
+        moment.in_flight.iter().filter(|it| it.0 == site && matches!(it.2, Message::Items { .. }));
+    let values = bytes.chain(coming.map(|it| it.2.bytes())).sum::<u64>().min(all);
+    Vec::from([row("comparing", all - values), row("values", values)])
+}
+
 fn legend() -> Vec<Cell> {
     let looks = [
         ("equal", Tint::Good, false),
         ("differs", Tint::Warning, false),
-        ("being-sent", Tint::Plain, true),
+        ("being-sent", Tint::Good, true),
     ];
     looks.map(|(id, tint, filled)| Cell::new(Phrase::new(id), tint, filled)).into()
 }

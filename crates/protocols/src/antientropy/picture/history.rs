@@ -1,6 +1,6 @@
 //! A lane for each site, with a bar for what it held, and an arrow for each version that was sent.
 
-use super::{tally, tint_of};
+use super::{returns, tally, tint_of};
 use crate::antientropy::item::{Key, Store};
 use crate::antientropy::protocol_info::note;
 use crate::antientropy::{AntiEntropy, Message};
@@ -70,20 +70,20 @@ pub(super) fn show(
         None => WINDOW_MAX,
     };
     lanes.window = (!shows_all).then(|| moment.now.since(Time::ZERO).min(longest));
-    // A version that brought nothing new is quiet.
-    let kept = moment.past.notes(&[note::KEEPS]).into_iter().rev().take(CHANGES_MAX);
-    lanes
-        .arrows
-        .extend(kept.map(|(time, site, _)| LaneArrow::received(site, time, None, Tint::Quiet)));
     let histories = histories(moment, stores, keys, &mut lanes);
     // Once a key is deleted, the way in which its value once spread only distracts.
     // Where values are swapped for ever, so do all but the latest exchanges.
     let lately = Time(moment.now.0.saturating_sub(LATELY.0));
     let swaps = (!moment.past.notes(&[note::TAKES_EARLIER]).is_empty()).then_some(lately);
+    let newest = lanes.events.last().map(|event| event.tint).filter(|_| swaps.is_some());
     if let Some(begin) = deleted.max(swaps).filter(|_| !shows_all) {
         for arrow in &mut lanes.arrows {
-            arrow.is_hidden = arrow.time < begin;
+            arrow.is_hidden = arrow.time < begin && Some(arrow.tint) != newest;
         }
+    }
+    refusals(moment, &histories, &mut lanes);
+    if !shows_all {
+        returns::show(moment, &mut lanes);
     }
     lanes.arrows.extend(in_flight(moment, keys));
     let crashes = moment.past.crashes();
@@ -102,9 +102,42 @@ pub(super) fn show(
         }
         picture.cards[member.id.index()] = card;
     }
+    if let Some(newest) = newest {
+        lanes.bars.iter_mut().for_each(|bar| bar.cell.filled &= bar.cell.tint == newest);
+    }
+    // Where values compete among many sites, each meeting needs its space.
+    if keys.len() == 1
+        && stores.len() > CLOCKS_MAX
+        && deleted.is_none()
+        && moment.past.notes(&[note::WRITES]).len() > 1
+    {
+        lanes.window = None;
+    }
+    returns::mark_gaps(moment, &mut lanes);
+    lanes.events.sort_by_key(|event| event.time);
     picture.tally = Some((tally(stores, keys), Tint::Plain));
     picture.stage_needed = (stores.len() <= CLOCKS_MAX).then_some([790, 440]);
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+}
+
+/// A version that brought nothing new is left out, unless it was another value than the site's.
+fn refusals(moment: &Moment<'_>, histories: &[Vec<(Time, Holdings)>], lanes: &mut Lanes) {
+    for (time, site, told) in moment.past.notes(&[note::KEEPS]).into_iter().rev().take(CHANGES_MAX)
+    {
+        let Value::Node(from) = told.args[1] else { continue };
+        let held = |site: NodeId| histories[site.index()].iter().rfind(|it| it.0 <= time);
+        let mut arrow = LaneArrow::received(site, time, None, Tint::Quiet);
+        arrow.is_hidden = lanes.messages != LaneMessages::All;
+        if let [Some(Held::Value(own, _)), Some(Held::Value(other, tint))] =
+            [site, from].map(|it| held(it).map(|it| it.1[0]))
+            && own != other
+        {
+            (arrow.tint, arrow.is_hidden) = (tint, false);
+            let words = Phrase::new("keeps").with("value", own);
+            lanes.events.push(LaneEvent::new(site, time, Some(words), tint).refusal());
+        }
+        lanes.arrows.push(arrow);
+    }
 }
 
 /// The versions on their way, and the timestamps that are about to meet a dormant certificate.
@@ -120,7 +153,8 @@ fn in_flight(moment: &Moment<'_>, keys: &[Key]) -> Vec<LaneArrow> {
             Message::Timestamps { timestamps, .. } => {
                 let dormant = &moment.storages[to.index()].node.as_ref()?.dormant;
                 let (key, _) = timestamps.iter().find(|(key, _)| dormant.contains_key(key))?;
-                (Phrase::new("offers").with("key", *key), Tint::Plain)
+                let item = moment.storages[from.index()].disk.items.get(key);
+                (Phrase::new("offers").with("key", *key), item.map_or(Tint::Plain, super::tint))
             }
             Message::Digests { .. } => return None,
         };
@@ -242,9 +276,9 @@ fn look(holdings: Holdings, keys: &[Key]) -> Option<Cell> {
             Held::Nothing => return None,
             Held::Value(value, tint) => (Phrase::new("holds").with("value", value), tint),
             Held::Certificate => (Phrase::new("certificate"), Tint::Plain),
-            Held::Dormant => (Phrase::new("dormant-certificate"), Tint::Plain),
+            Held::Dormant => (Phrase::new("dormant-certificate"), Tint::Hue(1)),
         };
-        Some(Cell::new(words.with("key", *key), tint, *held != Held::Dormant))
+        Some(Cell::new(words.with("key", *key), tint, true))
     };
     let mut cells: Vec<Cell> = holdings.iter().zip(keys).filter_map(cell).collect();
     if cells.len() < 2 {

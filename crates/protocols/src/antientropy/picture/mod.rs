@@ -4,6 +4,7 @@
 
 mod comparison;
 mod history;
+mod returns;
 
 use super::item::{Item, Key, Store};
 use super::node_state::Node;
@@ -38,7 +39,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         card.status = Some(status(node, store, &keys, is_compared));
         card.is_filled = !is_compared && keys.iter().any(|key| store.contains_key(key));
         card.rows.push(versions(moment, member.id, store, &keys));
-        if is_compared {
+        if is_compared && !moment.config.digests {
+            card.rows = comparison::costs(moment, member.id);
+        } else if is_compared {
             let sent = Phrase::new("bytes").with("count", node.map_or(0, |node| node.bytes_sent));
             card.rows.insert(0, Row::memory("sent", Content::plain(sent)));
         }
@@ -49,6 +52,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         return picture;
     }
     let mut traces = in_flight(moment);
+    for trace in traces.iter_mut().filter(|_| is_compared && !moment.config.digests) {
+        (trace.is_arrow, trace.is_weak) = (true, false);
+    }
     traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
     (picture.traces, picture.has_much_traffic) = (Some(traces), true);
     picture.structure = structure(stores.len());

@@ -26,6 +26,8 @@ pub(super) fn of_broadcasts(moment: &Illustrated<'_, Broadcast>, notes: &[PastNo
     bars.resize(BROADCASTS_MAX, (Phrase::default(), 0, Tint::Plain));
     let mut bars = Bars::new(Phrase::new("cost"), bars);
     (bars.unit, bars.level) = (Some("copy-count"), Some((needed, Phrase::new("one-each"))));
+    // Flooding sends a copy over each end of each link, except back.
+    bars.axis_min = (u64::from(moment.config.active_view) * (needed + 1)).saturating_sub(needed);
     bars
 }
 

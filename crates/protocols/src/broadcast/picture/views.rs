@@ -23,15 +23,30 @@ pub(super) fn illustrate(
     let mut picture = Illustration::default();
     picture.cards = moment.nodes().map(|(_, node, _)| disc(moment.config, node)).collect();
     let mut links = links(moment, &[]);
+    links.retain(|it| !has_dropped(moment, it.from, it.to) && !has_dropped(moment, it.to, it.from));
+    let has_row = |id: NodeId| other.is_none_or(|other| id == NodeId(0) || id == other);
+    // Where the lists are the subject, only the links that they name are drawn.
+    links.retain(|it| !moment.config.sabotage.overlap || has_row(it.from) || has_row(it.to));
+    for (card, member) in picture.cards.iter_mut().zip(moment.members) {
+        if moment.config.sabotage.overlap && !has_row(member.id) {
+            let status = Some(Phrase::new("other-node"));
+            (card.status, card.tint, card.is_filled) = (status, Some(Tint::Quiet), false);
+        }
+    }
     for link in &mut links {
         link.is_weak = is_down(moment, link.from) || is_down(moment, link.to);
-        link.tint = if link.is_weak { Tint::Warning } else { Tint::Good };
+        link.tint = match has_row(link.from) || has_row(link.to) {
+            _ if link.is_weak => Tint::Warning,
+            true => Tint::Good,
+            false => Tint::Quiet,
+        };
     }
     mark_repairs(moment, &mut links);
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.discs, picture.traces) = (true, Some(links));
     picture.figure = Some(Figure::Grid(grid(moment, other)));
     (picture.figure_place, picture.stage_needed) = match other {
+        Some(_) if moment.config.sabotage.overlap => (FigurePlace::Below(45), Some([780, 470])),
         Some(_) => (FigurePlace::Below(28), Some([780, 470])),
         None => (FigurePlace::Right(48), Some([840, 490])),
     };
@@ -51,6 +66,12 @@ fn mark_repairs(moment: &Illustrated<'_, Broadcast>, links: &mut [Trace]) {
     }
     // The legend shows the first one.
     links.sort_by_key(|link| link.words.is_some());
+}
+
+/// Whether a node that runs has the other one only as a spare.
+fn has_dropped(moment: &Illustrated<'_, Broadcast>, node: NodeId, other: NodeId) -> bool {
+    let node = moment.storages[node.index()].node.as_ref();
+    node.is_some_and(|it| !it.has_neighbour(other) && it.passive_view.contains(&other))
 }
 
 fn is_down(moment: &Illustrated<'_, Broadcast>, node: NodeId) -> bool {
@@ -96,17 +117,18 @@ fn grid(moment: &Illustrated<'_, Broadcast>, other: Option<NodeId>) -> Grid {
     for (view, size) in sizes.map(|it| it.min(PLACES_MAX) as usize).into_iter().enumerate() {
         for place in 0..size {
             let cells = rows.iter().map(|row| row.as_ref()?[view].get(place).cloned());
-            let mut column = Column::new(Phrase::default(), cells.collect());
-            column.line_after = (view == 0 && place + 1 == size).then(|| Phrase::new("active"));
+            let is_named = place == 0 && other.is_some();
+            let heading = is_named.then(|| Phrase::new(["active", "spares"][view]));
+            let mut column = Column::new(heading.unwrap_or_default(), cells.collect());
+            column.line_after = (view == 0 && place + 1 == size).then(Phrase::default);
             grid.columns.push(column);
         }
     }
     let look = |id, tint, is_filled| Cell::new(Phrase::new(id), tint, is_filled);
     grid.key =
         Vec::from([look("neighbour", Tint::Good, true), look("passive", Tint::Plain, false)]);
-    grid.key.push(match moment.config.sabotage.overlap {
-        true => look("both", Tint::Warning, true),
-        false => look("has-crashed", Tint::Warning, false),
-    });
+    grid.key.extend(moment.config.sabotage.overlap.then(|| look("both", Tint::Warning, true)));
+    let is_any_down = moment.nodes().any(|(_, node, _)| node.is_none());
+    grid.key.extend(is_any_down.then(|| look("has-crashed", Tint::Warning, false)));
     grid
 }

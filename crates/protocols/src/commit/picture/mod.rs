@@ -11,8 +11,8 @@ use super::{Commit, Config};
 use crate::shared::consensus::quorum::majority;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region, Row,
-    Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region,
+    Row, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec, Value, VoteCount};
 
@@ -36,17 +36,20 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
     for (member, node, disk) in moment.nodes() {
         picture.cards.push(match member.class {
             "coordinator" => coordinator(moment, node, disk),
-            "participant" => participant(config, member, node, disk),
-            _ => acceptor(config, member, disk),
+            "participant" => participant(moment, member, node, disk),
+            _ => acceptor(member, disk),
         });
     }
     let link = |participant| Trace::line(participant, COORDINATOR);
-    picture.traces = Some(config.participants().map(link).collect());
+    // With acceptors, the coordinator is only one of those who may decide.
+    let linked = config.participants().filter(|_| config.acceptors == 0);
+    picture.traces = Some(linked.map(link).collect());
+    picture.has_quiet_clients = config.acceptors > 0;
     picture.regions.extend(deciding_acceptors(moment));
     let (lanes, place, stage) = match moment.focus {
         "timeline" => (Some(timeline::phases(moment)), FigurePlace::Alone, [860, 500]),
         "bookings" => (Some(timeline::bookings(moment)), FigurePlace::Alone, [860, 500]),
-        _ if config.acceptors > 0 => (None, FigurePlace::Beside, [800, 440]),
+        _ if config.acceptors > 0 => (None, FigurePlace::Beside, [860, 500]),
         _ => (Some(timeline::states(moment)), FigurePlace::Below(34), [800, 460]),
     };
     if moment.focus == "asking" {
@@ -56,13 +59,25 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
     }
     picture.has_much_traffic = place != FigurePlace::Alone;
     if place == FigurePlace::Alone {
-        picture.has_quiet_clients = config.three_phases;
+        picture.has_quiet_clients = lanes.as_ref().is_some_and(|it| it.clients_above == 0);
+        picture.tally = (moment.focus == "bookings").then(|| (found(moment), Tint::Plain));
         // The lanes show the votes.
         picture.cards.iter_mut().for_each(|card| card.rows.truncate(1));
     }
     (picture.figure, picture.figure_place) = (lanes.map(Figure::Lanes), place);
     picture.stage_needed = (config.participants.max(config.acceptors) <= 3).then_some(stage);
     picture
+}
+
+/// What a look at the first companies' disks would find.
+fn found(moment: &Illustrated<'_, Commit>) -> Phrase {
+    let companies = moment.nodes().filter(|it| it.0.class == "participant");
+    let count = |(member, _, disk): (&NodeSpec, _, &Disk)| {
+        let place = Phrase::new("place").with("number", member.id.0);
+        Phrase::new("found").with("count", disk.booked).with_phrase("place", place)
+    };
+    let counts = Phrase::list(companies.take(LISTED_VOTES_MAX as usize).map(count));
+    Phrase::new("reader-finds").with_phrase("counts", counts)
 }
 
 /// The majority of the acceptors that was heard last in this transaction.
@@ -164,7 +179,30 @@ fn status(node: &Node) -> Option<&'static str> {
     })
 }
 
-fn participant(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
+/// The acceptors that a participant has heard from since it last asked them, while it is in doubt.
+fn reached(moment: &Illustrated<'_, Commit>, me: NodeId, node: Option<&Node>) -> Row {
+    let mut notes = moment.past.notes(&[note::STARTS_BALLOT, note::VOTES_YES]).into_iter();
+    let asked = notes.rfind(|it| it.1 == me).filter(|it| it.2.kind == note::STARTS_BALLOT);
+    let is_in_doubt = node.is_some_and(|node| node.state() == TransactionState::Prepared);
+    let Some((since, ..)) = asked.filter(|_| is_in_doubt) else { return Row::blank() };
+    let mut yes = Vec::new();
+    for arrival in moment.past.arrivals(me).iter().filter(|it| it.time >= since) {
+        if INFO.messages[usize::from(arrival.kind)].id == "promise" && !yes.contains(&arrival.from)
+        {
+            yes.push(arrival.from);
+        }
+    }
+    let (of, enough) = (moment.config.acceptors, majority(moment.config.acceptors));
+    Row::memory("acceptors", Content::Votes(VoteCount { yes, no: Vec::new(), of, enough }))
+}
+
+fn participant(
+    moment: &Illustrated<'_, Commit>,
+    member: &NodeSpec,
+    node: Option<&Node>,
+    disk: &Disk,
+) -> Card {
+    let config = moment.config;
     let numbered = |id| Phrase::new(id).with("number", member.id.0);
     let sign = SIGNS.get(member.rank as usize).copied().unwrap_or(Sign::SERVER);
     let mut card = Card::new(sign, Some(numbered("company")));
@@ -181,16 +219,21 @@ fn participant(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &D
     let at_rest = (state == Some(TransactionState::Working)).then_some("has-not-voted");
     card.status = node.and_then(status).or(at_rest).map(Phrase::new);
     card.tint = (state == Some(TransactionState::Aborted)).then_some(Tint::Hue(2));
+    if state == Some(TransactionState::PreCommitted) {
+        card.tint = Some(Tint::Hue(1));
+    }
+    card.rows.extend((config.acceptors > 0).then(|| reached(moment, member.id, node)));
     card.is_filled = node.is_some_and(|node| node.blocked || node.state().outcome().is_some());
     card
 }
 
-fn acceptor(config: &Config, member: &NodeSpec, disk: &Disk) -> Card {
+fn acceptor(member: &NodeSpec, disk: &Disk) -> Card {
     let name = Phrase::new("acceptor").with("number", member.rank + 1);
     let mut card = Card::new(Sign::new("Stamp"), Some(name));
-    let (yes, all) = (disk.ballots.yes.iter().copied().collect(), config.participants);
-    let votes = VoteCount { yes, no: Vec::new(), of: all, enough: all };
-    card.rows.push(Row::disk("yes-votes", Content::Votes(votes)));
+    let place =
+        |it: &NodeId| Cell::new(Phrase::new("place").with("number", it.0), Tint::Good, true);
+    card.rows
+        .push(Row::disk("yes", Content::Cells(disk.ballots.yes.iter().map(place).collect(), 0)));
     card.status = Some(Phrase::new("keeps-votes"));
     card.tint = Some(Tint::Plain);
     card

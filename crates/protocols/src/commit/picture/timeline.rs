@@ -2,10 +2,12 @@
 
 use crate::commit::Commit;
 use crate::commit::config::COORDINATOR;
+use crate::commit::disk::TransactionState;
 use crate::commit::protocol_info::note;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
+use faultline_kernel::Span;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
@@ -26,14 +28,13 @@ const STATES: [(u8, &str, Tint, bool); 9] = [
 ];
 
 /// The notes that are moments on a lane. Commit and abort are so only for the coordinator.
-const EVENTS: [(u8, &str, Tint); 7] = [
+const EVENTS: [(u8, &str, Tint); 6] = [
     (note::COMMITS, "decides-commit", Tint::Good),
     (note::ABORTS, "decides-abort", Tint::Hue(2)),
-    (note::VOTES_NO, "votes-no", Tint::Warning),
+    (note::VOTES_NO, "votes-no", Tint::Hue(2)),
     (note::GIVES_UP, "gives-up", Tint::Warning),
     (note::TAKES_OVER_TO_COMMIT, "takes-over", Tint::Plain),
     (note::TAKES_OVER_TO_ABORT, "takes-over", Tint::Plain),
-    (note::VOTES_TOO_EARLY, "votes-too-early", Tint::Warning),
 ];
 
 /// The messages of the three phases, without acknowledgements.
@@ -51,9 +52,60 @@ pub(super) fn states(moment: &Moment<'_>) -> Lanes {
     };
     let changes = moment.past.notes(&STATES.map(|it| it.0)).into_iter().filter_map(change);
     lanes.bars = state_bars(changes, moment.past);
+    mark_unsaved(moment, &mut lanes.bars);
     lanes.events = events(moment);
     lanes.events.retain(|event| event.node == COORDINATOR);
     lanes
+}
+
+/// Says of each vote that was sent too early whether it has reached the disk. One that a crash has
+/// taken leaves a place free that was promised.
+fn mark_unsaved(moment: &Moment<'_>, bars: &mut Vec<Bar>) {
+    let (crashes, notes) = (moment.past.crashes(), moment.past.notes(&STATES.map(|it| it.0)));
+    for (time, node, _) in latest(moment.past.notes(&[note::VOTES_TOO_EARLY])) {
+        let Some(bar) = bars.iter_mut().find(|it| (it.from, it.node) == (time, node)) else {
+            continue;
+        };
+        let crash = bar.until.filter(|end| crashes.contains(&(*end, node)));
+        let next = notes.iter().find(|it| it.1 == node && it.0 > time);
+        let is_saved = match next {
+            Some((.., next)) => crash.is_none() || next.kind == note::RECOVERS,
+            None => moment.storages[node.index()].disk.state == TransactionState::Prepared,
+        };
+        bar.cell = match is_saved {
+            true => Cell::new(Phrase::new("saved-late"), Tint::Plain, false),
+            false => Cell::new(Phrase::new("unsaved"), Tint::Warning, false),
+        };
+        if let Some(crash) = crash.filter(|_| !is_saved) {
+            let words = Phrase::new("forgotten");
+            let mut free = Bar::new(node, crash, Cell::new(words, Tint::Warning, true));
+            free.until = next.map(|it| it.0);
+            let is_next = |it: &&mut Bar| (it.node, Some(it.from)) == (node, free.until);
+            if let Some(next) =
+                bars.iter_mut().find(is_next).filter(|it| it.cell.tint == Tint::Good)
+            {
+                next.cell.tint = Tint::Warning;
+            }
+            bars.push(free);
+        }
+    }
+}
+
+/// The no votes and the coordinator's announcements, in the colours of what they lead to.
+fn outcomes(moment: &Moment<'_>) -> Vec<LaneArrow> {
+    let kinds = [note::VOTES_NO, note::PRE_COMMITS, note::COMMITS, note::ABORTS];
+    let mut arrows = Vec::new();
+    for (time, node, note) in latest(moment.past.notes(&kinds)) {
+        let (id, tint) = match note.kind {
+            note::VOTES_NO => ("no-vote", Tint::Hue(2)),
+            _ if node != COORDINATOR => continue,
+            note::PRE_COMMITS => ("says-precommit", Tint::Hue(1)),
+            note::COMMITS => ("says-commit", Tint::Good),
+            _ => ("says-abort", Tint::Hue(2)),
+        };
+        arrows.push(LaneArrow::sent(node, time, Some(Phrase::new(id)), tint));
+    }
+    arrows
 }
 
 fn events(moment: &Moment<'_>) -> Vec<LaneEvent> {
@@ -74,17 +126,14 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         // A takeover repeats the rounds, which leaves no space for its inquiries.
         (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
     }
-    if !moment.past.notes(&[note::VOTES_TOO_EARLY]).is_empty() {
-        // A vote that is not saved matters where a crash follows it.
-        let (crashes, words) = (latest(moment.past.crashes()), Phrase::new("votes-too-early"));
-        let has_crashed = |event: &LaneEvent| crashes.iter().any(|it| it.1 == event.node);
-        lanes.events.retain(|it| it.words.as_ref() != Some(&words) || has_crashed(it));
-        lanes.messages = LaneMessages::Only(ROUNDS);
+    if moment.config.vote_unsaved {
+        (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
     }
-    // Like votes have their words once, and those that come too early have them on their lanes.
+    lanes.arrows = outcomes(moment);
+    // Like votes have their words once.
     let last = moment.config.participants().last();
-    for (time, node, note) in latest(moment.past.notes(&[note::VOTES_YES, note::VOTES_TOO_EARLY])) {
-        let has_words = Some(node) == last && note.kind == note::VOTES_YES;
+    for (time, node, _) in latest(moment.past.notes(&[note::VOTES_YES, note::VOTES_TOO_EARLY])) {
+        let has_words = Some(node) == last;
         let words = has_words.then(|| Phrase::new("yes-vote"));
         lanes.arrows.push(LaneArrow::sent(node, time, words, Tint::Good));
     }
@@ -123,18 +172,24 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
     lanes
 }
 
-/// The states with two travellers, and the times at which some companies have booked and others
-/// not.
+/// The states since the last trip was prepared, and the times at which some companies have booked
+/// and others not.
 pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     let mut lanes = states(moment);
-    (lanes.messages, lanes.clients_above) = (LaneMessages::Only(&["commit"]), 2);
-    lanes.filled_width = 16;
+    (lanes.messages, lanes.is_to_scale) = (LaneMessages::Only(&["commit"]), true);
+    lanes.arrows = outcomes(moment);
+    let mut votes = moment.past.notes(&[note::VOTES_YES]);
+    lanes.since = votes.pop().map(|it| it.0);
     let mut commits = moment.past.notes(&[note::COMMITS]);
     commits.retain(|it| it.1 != COORDINATOR);
     let band = |trip: &[PastNote]| {
-        let mut band = Band::new(trip[0].0, Phrase::new("partly-booked"), Tint::Warning);
+        let mut band = Band::new(trip[0].0, Phrase::new("partly-booked"), Tint::Hue(2));
         let is_whole = trip.len() >= moment.config.participants as usize;
         band.until = trip.last().filter(|_| is_whole).map(|it| it.0);
+        if let Some(until) = band.until {
+            let time = Span::millis((until.since(band.from).0 + 500) / 1_000);
+            band.words = Phrase::new("partly-booked-for").with("time", time);
+        }
         band
     };
     let trips: Vec<_> = commits.chunk_by(|one, next| one.2.args[0] == next.2.args[0]).collect();

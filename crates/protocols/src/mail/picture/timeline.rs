@@ -6,7 +6,7 @@ use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_lanes::{arrivals, bar};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -46,8 +46,11 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
         switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint, true)));
     }
     for (time, node, words, tint) in looks(&EVENTS) {
-        lanes.events.push(LaneEvent::new(node, time, Some(words), tint));
+        lanes.events.push(LaneEvent::new(node, time, Some(words), tint).refusal());
     }
+    lanes.events.extend(needless_retries(moment));
+    lanes.events.sort_by_key(|event| event.time);
+    lanes.bands = on_no_disk(moment);
     let notes = latest(moment.past.notes(&[&ENDS[..], &[note::KEEPS]].concat()));
     for member in moment.members {
         let own: Vec<_> = notes.iter().filter(|it| it.1 == member.id).collect();
@@ -57,6 +60,37 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
         lanes.arrows = with_ids(moment);
     }
     lanes
+}
+
+/// The attempts that brought a second copy to an inbox.
+fn needless_retries(moment: &Moment<'_>) -> Vec<LaneEvent> {
+    let kinds = [note::TRIES_AGAIN, note::KNOWS_MAIL, note::DELIVERS_TWICE];
+    let retry = |pair: &[PastNote]| {
+        let [(time, node, tries), (.., next)] = pair else { return None };
+        let is_it =
+            tries.kind == kinds[0] && next.kind != kinds[0] && tries.args[0] == next.args[0];
+        is_it.then(|| LaneEvent::new(*node, *time, Some(Phrase::new("sends-again")), Tint::Warning))
+    };
+    latest(moment.past.notes(&kinds)).windows(2).filter_map(retry).collect()
+}
+
+/// From the first early deletion of the latest such email until it is in an inbox.
+fn on_no_disk(moment: &Moment<'_>) -> Vec<Band> {
+    let notes = latest(moment.past.notes(&[note::DELETES_EARLY, note::DELIVERS]));
+    let last = notes.iter().rfind(|it| it.2.kind == note::DELETES_EARLY);
+    let mut bands: Vec<Band> = Vec::new();
+    for (time, _, told) in
+        notes.iter().filter(|it| last.is_some_and(|last| last.2.args[0] == it.2.args[0]))
+    {
+        match (bands.last_mut().filter(|it| it.until.is_none()), told.kind) {
+            (Some(open), note::DELIVERS) => open.until = Some(*time),
+            (None, note::DELETES_EARLY) => {
+                bands.push(Band::new(*time, Phrase::new("on-no-disk"), Tint::Warning));
+            }
+            _ => {}
+        }
+    }
+    bands
 }
 
 /// A bar for each email in a server's queue, until the next server has accepted it.

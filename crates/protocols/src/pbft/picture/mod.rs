@@ -22,10 +22,12 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec};
+use faultline_kernel::{NodeId, NodeSpec, Span};
 
 /// How many executed requests a card lists; none has space for more.
 const EXECUTED_MAX: u64 = 6;
+/// A client that has waited for so long stands out.
+const LONG_WAIT_MS: u64 = 500;
 
 type Moment<'a> = Illustrated<'a, Pbft>;
 
@@ -42,6 +44,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         });
     }
     picture.has_quiet_clients = true;
+    picture.hue_field = ["numbers", "quorums"].contains(&moment.focus).then_some("command");
     if ["phases", "quorums", "replies"].contains(&moment.focus) {
         // The view is worth a word only once it has changed.
         for (card, member) in picture.cards.iter_mut().zip(moment.members) {
@@ -83,13 +86,18 @@ fn saying(id: &'static str, [from, to]: [NodeId; 2], number: u64, command: Comma
 
 /// What a primary that is a traitor has last told each correct replica.
 fn stories(moment: &Moment<'_>) -> Vec<Trace> {
-    let story = |(me, replica): (NodeId, &Replica)| {
-        let primary = moment.config.primary(replica.view);
-        let told = replica.log.iter().rev().find_map(|(at, slot)| Some((*at, slot.proposal?)));
-        let (number, command) = told.filter(|_| moment.config.is_traitor(primary))?;
-        (!replica.changing).then(|| saying("told", [primary, me], number, command))
+    let arrow = |(me, replica): (NodeId, &Replica)| {
+        let (number, command) = story(moment, replica)?;
+        Some(saying("told", [moment.config.primary(replica.view), me], number, command))
     };
-    correct(moment).into_iter().filter_map(story).collect()
+    correct(moment).into_iter().filter_map(arrow).collect()
+}
+
+/// The number and the request that a replica has last heard from its primary, if that is a traitor.
+fn story(moment: &Moment<'_>, replica: &Replica) -> Option<(u64, Command)> {
+    let is_lied_to = moment.config.is_traitor(moment.config.primary(replica.view));
+    let told = replica.log.iter().rev().find_map(|(at, slot)| Some((*at, slot.proposal?)));
+    told.filter(|_| is_lied_to && !replica.changing)
 }
 
 /// Leaves each card only its heading, with the role of a replica or the request of a client.
@@ -101,8 +109,13 @@ fn shorten_cards(moment: &Moment<'_>, picture: &mut Illustration) {
         } else if let Some(Node::Client(client)) = &moment.storages[member.id.index()].node
             && let Some((_, command)) = client.queue.front().filter(|_| moment.focus != "replies")
         {
-            let command = kv_picture::command(*command, false).text;
-            card.status = Some(Phrase::new("waits").with_phrase("command", command));
+            let cell = kv_picture::command(*command, false);
+            let mut requests = moment.past.requests().into_iter();
+            let asked = requests.find(|it| it.node == member.id && it.answer.is_none());
+            let waited = asked.map_or(0, |it| moment.now.since(it.asked).0 / 1_000);
+            let status = Phrase::new("waits").with("time", Span::millis(waited));
+            card.status = Some(status.with_phrase("command", cell.text));
+            (card.tint, card.is_filled) = (Some(cell.tint), waited >= LONG_WAIT_MS);
         }
     }
 }
@@ -117,7 +130,8 @@ fn replica_card(config: &Config, me: NodeId, replica: &Replica, is_up: bool) -> 
     };
     let mut card = Card::new(sign, None);
     card.chip = Some((Phrase::new("view").with("view", replica.view), Tint::Plain));
-    card.tint = is_traitor.then_some(Tint::Warning);
+    // Only a traitor has the colour of a warning.
+    card.tint = is_traitor.then_some(Tint::Warning).or(replica.changing.then_some(Tint::Plain));
     let votes = show::vote_count(config, replica).filter(|_| is_up && !is_traitor);
     let slot = replica.log.get(&(replica.executed + 1));
     card.status = match (&votes, slot.and_then(|slot| slot.proposal)) {

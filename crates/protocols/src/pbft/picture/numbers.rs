@@ -1,13 +1,13 @@
 //! The replicas around their primary, and a table of the request that has each number at each one.
 
-use super::{Moment, correct, replica, saying, shorten_cards, stories};
+use super::{Moment, correct, replica, saying, shorten_cards, stories, story};
 use crate::pbft::Config;
 use crate::pbft::node_state::{Replica, Slot};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Structure, Trace,
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Structure, Tint, Trace,
 };
 
 /// Two clients above four replicas, of which the first primary stands on top.
@@ -23,11 +23,25 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
         true => Structure::Places(PLACES[..count].into()),
         false => Structure::Ring,
     };
-    picture.traces = Some([stories(moment), reports(moment)].concat());
+    picture.traces = Some([stories(moment), differences(moment), reports(moment)].concat());
     picture.figure = Some(Figure::Grid(table(moment)));
     picture.figure_place = FigurePlace::Right(42);
     picture.has_much_traffic = true;
     picture.stage_needed = Some([820, 460]);
+}
+
+/// A line between two backups next to each other, once one has heard that the other was told
+/// something else.
+fn differences(moment: &Moment<'_>) -> Vec<Trace> {
+    let line = |pair: &[(NodeId, &Replica)]| {
+        let &[(one, first), (other, second)] = pair else { return None };
+        let (number, command) = story(moment, first)?;
+        let has_heard = second.log.get(&number)?.prepares.get(&one) == Some(&command);
+        let mut line = Trace::line(one, other).saying(Phrase::new("differ"));
+        line.tint = Tint::Warning;
+        (has_heard && story(moment, second)? != (number, command)).then_some(line)
+    };
+    correct(moment).windows(2).filter_map(line).collect()
 }
 
 /// The last request that each replica has reported as prepared to a new primary, until that one has
@@ -35,8 +49,10 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
 fn reports(moment: &Moment<'_>) -> Vec<Trace> {
     let mut traces = Vec::new();
     for (me, replica) in correct(moment) {
-        if moment.config.primary(replica.view) == me && !replica.changing && replica.changes > 0 {
-            for change in replica.new_view.iter().flat_map(|changes| changes.iter()) {
+        if moment.config.primary(replica.view) == me && replica.changes > 0 {
+            let proof = replica.new_view.iter().flat_map(|changes| changes.iter());
+            let so_far = replica.view_changes.values().filter(|_| replica.changing);
+            for change in proof.chain(so_far).filter(|it| it.view == replica.view) {
                 let last = change.prepared.last().filter(|_| change.from != me);
                 let ends = [change.from, me];
                 traces.extend(last.map(|it| saying("reports", ends, it.number, it.command)));
@@ -75,7 +91,9 @@ fn cell(config: &Config, replica: &Replica, slot: &Slot) -> Option<Cell> {
     let prepared = slot.prepared.map(|prepared| prepared.command);
     let command = slot.executed.or(slot.proposal).or(prepared)?;
     let mut cell = kv_picture::command(command, slot.executed.is_some());
+    cell.is_above_struck = slot.executed.is_some() && slot.committed.is_none();
     cell.above = Some(match slot.executed {
+        Some(_) if cell.is_above_struck => Phrase::new("committed"),
         Some(_) => Phrase::new("is-executed"),
         None if prepared == Some(command) => Phrase::new("prepared"),
         None if replica.changing => Phrase::new("only-told"),

@@ -3,6 +3,7 @@
 use super::super::protocol_info::note;
 use super::super::{Message, Rumour, State};
 use super::TRACED_MAX;
+use super::rounds::was_pushed;
 use super::states::changes;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -16,6 +17,8 @@ const ROUNDS_SHOWN_MAX: u64 = 400;
 /// The past has no more notes than these, and no more arrivals at a site.
 const NOTES_MAX: usize = 4_096;
 const ARRIVALS_MAX: usize = 512;
+/// Of so many of the first sites that hear it, the way is looked up.
+const LEARNERS_MAX: usize = 128;
 
 fn window(moment: &Illustrated<'_, Rumour>) -> Span {
     let round = moment.config.round.0;
@@ -46,6 +49,18 @@ pub(super) fn epidemic(moment: &Illustrated<'_, Rumour>) -> Chart {
     chart
 }
 
+/// How many sites have got the rumour unasked, and how many by asking.
+pub(super) fn by_way(moment: &Illustrated<'_, Rumour>) -> Chart {
+    let mut notes = moment.past.notes(&[note::LEARNS]);
+    notes.truncate(LEARNERS_MAX);
+    let curve = |name, tint, is_push| {
+        let own = notes.iter().filter(|it| was_pushed(moment, it.1, it.0) == is_push);
+        Series::steps(Some(Phrase::new(name)), tint, own.map(|it| it.0).zip(1..).collect())
+    };
+    let series = vec![curve("pushed", Tint::Good, true), curve("pulled", Tint::Hue(2), false)];
+    Chart::new(Phrase::new("ways"), series)
+}
+
 /// How many messages have brought news, how many were in vain, and how often sites have asked. Once
 /// the past has dropped some, all are counted from the time since which it is complete.
 pub(super) fn messages(moment: &Illustrated<'_, Rumour>) -> Chart {
@@ -63,7 +78,7 @@ pub(super) fn messages(moment: &Illustrated<'_, Rumour>) -> Chart {
             times.extend(all.iter().filter(|it| it.kind == Message::Pull as u8).map(|it| it.time));
         }
         times.sort_unstable();
-        counted.push(("questions", Tint::Hue(1), times));
+        counted.push(("questions", Tint::Hue(2), times));
     }
     let count = |(name, tint, times): (_, _, Vec<Time>)| {
         let points = times.into_iter().filter(|time| Some(*time) >= since).zip(1..);

@@ -45,18 +45,21 @@ pub(super) fn heard(moment: &Illustrated<'_, Rumour>) -> Vec<Heard> {
     all
 }
 
-/// An arrow to each site from the one that told it. With push and pull, it says which it was.
+/// Whether a site has got the rumour unasked at this time.
+pub(super) fn was_pushed(moment: &Illustrated<'_, Rumour>, site: NodeId, time: Time) -> bool {
+    moment.past.arrivals(site).iter().any(|it| it.time == time && it.kind == Message::Push as u8)
+}
+
+/// An arrow to each site from the one that told it. In the focus `ways`, a pull is dashed.
 pub(super) fn arrows(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Vec<Trace> {
     let arrow = |heard: &Heard| {
         let arrow = Trace::arrow(heard.teller?, heard.site, Tint::Good);
-        if !(moment.config.push && moment.config.pull) {
+        if moment.focus != "ways" {
             return Some(arrow);
         }
-        let arrivals = moment.past.arrivals(heard.site);
-        let message = arrivals.iter().find(|it| (it.time, it.from) == (heard.time, arrow.from));
-        Some(match message.is_some_and(|it| it.kind == Message::Push as u8) {
-            true => Trace::arrow(arrow.from, arrow.to, Tint::Hue(2)).saying(Phrase::new("pushed")),
-            false => arrow,
+        Some(match was_pushed(moment, heard.site, heard.time) {
+            true => arrow,
+            false => Trace::arrow(arrow.from, arrow.to, Tint::Hue(2)).weak(),
         })
     };
     heard.iter().filter_map(arrow).collect()
@@ -68,16 +71,19 @@ pub(super) fn regions(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Vec<
         let sites = heard.iter().filter(|it| it.round == round).map(|it| it.site).collect();
         Region::new(Phrase::new("round").with("number", round), sites, Tint::Quiet)
     };
-    let mut regions: Vec<Region> = (1..=ROUNDS_MAX).map(of_round).collect();
+    (1..=ROUNDS_MAX).map(of_round).chain(missed(moment, heard)).collect()
+}
+
+/// The sites that have not heard it, once nobody spreads it.
+pub(super) fn missed(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Option<Region> {
     let is_spread =
         moment.nodes().any(|(_, node, _)| node.is_some_and(|it| Node::is_infective(*it)))
             || moment.in_flight.iter().any(|it| matches!(it.2, Message::Push | Message::PullReply));
-    if !is_spread && !heard.is_empty() {
+    (!is_spread && !heard.is_empty()).then(|| {
         let missed = moment.nodes().filter(|(_, node, disk)| !knows(*node, disk));
         let missed = missed.map(|(member, ..)| member.id).collect();
-        regions.push(Region::new(Phrase::new("missed"), missed, Tint::Warning));
-    }
-    regions
+        Region::new(Phrase::new("missed"), missed, Tint::Warning)
+    })
 }
 
 /// How many knew it after each round.

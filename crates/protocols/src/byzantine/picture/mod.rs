@@ -1,6 +1,8 @@
 //! The picture is that of the paper: the commander's orders, and what the lieutenants say that he
 //! said. Many reports, and signed orders, stand in a table.
 
+mod one_lieutenant;
+
 use super::config::COMMANDER;
 use super::protocol_info::note;
 use super::{Byzantine, Config, KnownOrder, Order, show};
@@ -32,7 +34,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
     picture.has_much_traffic = true;
     picture.stage_needed = Some(if config.generals == 3 { [660, 400] } else { [780, 460] });
-    if config.signed {
+    if moment.focus == "one-lieutenant" && !config.signed {
+        one_lieutenant::show(moment, &mut picture);
+    } else if config.signed {
         picture.figure = Some(Figure::Grid(signatures(moment)));
         picture.figure_place = if are_few { FigurePlace::Below(42) } else { FigurePlace::Beside };
     } else if !are_few {
@@ -85,7 +89,8 @@ fn heading(config: &Config, general: NodeId, known: Option<&KnownOrder>) -> Card
         if general != COMMANDER && !config.signed && !config.trust_commander {
             let votes = known.map(|known| show::votes(config, known, general)).unwrap_or_default();
             let count = votes.iter().filter(|(_, vote)| *vote == order).count() as u64;
-            let majority = Phrase::new("majority").with("order", order.word()).with("count", count);
+            let id = if 2 * count == votes.len() as u64 { "tie" } else { "majority" };
+            let majority = Phrase::new(id).with("order", order.word()).with("count", count);
             card.status = Some(majority.with("of", votes.len() as u64));
         }
     }
@@ -123,7 +128,7 @@ fn signatures(moment: &Moment<'_>) -> Grid {
             };
             let forger = forged.iter().find(is_it).map(|it| it.0);
             let (id, tint, seal) = match (sender, forger) {
-                (Some(_), Some(_)) => ("believed", Tint::Warning, Sign::new("BadgeX")),
+                (Some(_), Some(_)) => ("believed", Tint::Warning, Sign::new("Badge")),
                 (None, _) => ("forged", Tint::Warning, Sign::new("BadgeX")),
                 (Some(_), None) if moment.config.skip_signature_check => {
                     ("unchecked", tint(order), Sign::new("Badge"))
@@ -162,7 +167,8 @@ fn orders_and_reports(moment: &Moment<'_>) -> Vec<Trace> {
         true => Trace::arrow(from, to, tint).saying(Phrase::new(id).with("order", order)),
         false => Trace::arrow(from, to, tint),
     };
-    let [given, passed_on] = if config.signed { ["signed"; 2] } else { ["order", "report"] };
+    let [given, passed_on] =
+        if config.signed { ["signed", "signed-twice"] } else { ["order", "report"] };
     let mut traces = Vec::new();
     for to in config.not_on(&[COMMANDER]) {
         traces.push(match heard(to, &[COMMANDER]) {
@@ -201,16 +207,6 @@ fn is_silent(moment: &Moment<'_>, from: NodeId, to: NodeId) -> bool {
 /// A row for each loyal lieutenant, with what he counts as the word of each general.
 fn table(moment: &Moment<'_>) -> Grid {
     let config = moment.config;
-    let look = |order, text| {
-        let mut cell = Cell::new(text, tint(order), true);
-        cell.sign = Some(sign(order));
-        cell
-    };
-    let silence = |text| {
-        let mut cell = Cell::new(text, Tint::Warning, false);
-        cell.sign = Some(Sign::new("VolumeX"));
-        cell
-    };
     let lieutenants = loyal_lieutenants(config);
     let votes = |me: &NodeId| known(moment, *me).map(|known| show::votes(config, known, *me));
     let votes: Vec<_> = lieutenants.iter().map(|me| votes(me).unwrap_or_default()).collect();
@@ -234,4 +230,16 @@ fn table(moment: &Moment<'_>) -> Grid {
     grid.key = [Order::Attack, Order::Retreat].map(|it| look(it, Phrase::of(it.word()))).into();
     grid.key.push(silence(Phrase::new("silent")));
     grid
+}
+
+fn look(order: Order, text: Phrase) -> Cell {
+    let mut cell = Cell::new(text, tint(order), true);
+    cell.sign = Some(sign(order));
+    cell
+}
+
+fn silence(text: Phrase) -> Cell {
+    let mut cell = Cell::new(text, Tint::Warning, false);
+    cell.sign = Some(Sign::new("VolumeX"));
+    cell
 }
