@@ -145,16 +145,37 @@ impl Process {
             let mut tree = Command::new(Path::new(&system).join(r"System32\taskkill.exe"));
             let _ = tree.args(["/T", "/F", "/PID", &self.child.id().to_string()]).output();
         }
-        self.has_ended = true;
         if self.child.kill().is_ok() {
             let _ = self.child.wait();
         }
+        #[cfg(target_os = "linux")]
+        if !self.has_ended {
+            reap_group(self.child.id());
+        }
+        self.has_ended = true;
     }
 }
 
 impl Drop for Process {
     fn drop(&mut self) {
         self.end();
+    }
+}
+
+/// A test adopts what a node has started. Once killed, that would stay as zombies until its end.
+#[cfg(target_os = "linux")]
+fn reap_group(group: u32) {
+    use nix::sys::wait::{WaitPidFlag, WaitStatus, waitpid};
+    // One that may not be killed is not waited for long.
+    let mut patience_ms = 100;
+    while let Ok(status) =
+        waitpid(nix::unistd::Pid::from_raw(-(group as i32)), Some(WaitPidFlag::WNOHANG))
+        && patience_ms > 0
+    {
+        if status == WaitStatus::StillAlive {
+            patience_ms -= 1;
+            thread::sleep(Duration::from_millis(1));
+        }
     }
 }
 

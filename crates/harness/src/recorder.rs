@@ -81,8 +81,12 @@ impl Recorder {
         }
     }
 
+    pub(crate) fn keeps_logs(&mut self, at_us: u64) -> bool {
+        self.has_space(at_us, Omission::Logs, 20)
+    }
+
     pub(crate) fn log(&mut self, at_us: u64, node: usize, text: &str) {
-        if self.has_space(at_us, Omission::Logs, 20) {
+        if self.keeps_logs(at_us) {
             let text = shortened(text, TEXT_BYTES_MAX);
             let bytes = escaped_bytes(&text);
             self.push(at_us, Action::Log { node: node as u32, text }, bytes);

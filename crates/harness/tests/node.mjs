@@ -2,7 +2,7 @@
 import { closeSync, writeSync } from 'node:fs';
 
 const [mistake, detail] = process.argv.slice(2);
-let [me, all, ids, count] = ['', [], 0, 0];
+let [me, all, ids, count, hasTopology] = ['', [], 0, 0, false];
 const [seen, sums, registers, callbacks] = [new Set(), {}, new Map(), new Map()];
 
 // It waits for a full pipe, so that floods take no memory here.
@@ -28,6 +28,7 @@ const accidents = {
   'no-body': () => write('{"src":"n1","dest":"c1"}\n'),
   'not-utf8': () => write(Buffer.from([0x7b, 0xff, 0x0a])),
   stranger: () => send('n7', { type: 'hello' }),
+  'two-services': () => send('lin-kv', { type: 'read_ok' }, 'lin-kv'),
   deep: ({ src }) => send(src, { deep: JSON.parse('['.repeat(900) + ']'.repeat(900)) }),
   'endless-line': () => { for (;;) write('x'.repeat(65536)); },
   'blank-flood': () => { for (;;) write('\n'.repeat(65536)); },
@@ -58,6 +59,7 @@ function handle(message) {
       for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
       write('enough\n', 2);
     }
+    if (mistake === 'short-logs') write('y\n'.repeat(3_000_000), 2);
     for (let number = 0; mistake === 'large' && me === 'n1' && number < 3; number++) {
       send('n0', { type: 'bulk', number, pad: 'x'.repeat(300_000) });
     }
@@ -69,6 +71,7 @@ function handle(message) {
     return accidents[mistake](message);
   }
   if (body.type === 'gossip') {
+    if (mistake === 'needs-topology' && !hasTopology) process.exit(4);
     body.seen.forEach((value) => seen.add(value));
     for (const node in body.sums) sums[node] = Math.max(sums[node] ?? 0, body.sums[node]);
   } else if (body.type === 'bulk') {
@@ -81,6 +84,7 @@ function handle(message) {
   } else if (body.type === 'generate') {
     reply({ id: mistake === 'wrong' ? ids++ : [me, ids++] });
   } else if (body.type === 'topology') {
+    hasTopology = true;
     write(`neighbours: ${body.topology[me]}\n`, 2);
     reply({});
   } else if (body.type === 'broadcast' || body.type === 'add') {
@@ -103,6 +107,7 @@ function handle(message) {
 }
 
 if (mistake === 'retry') setInterval(gossip, 30);
+if (mistake === 'needs-topology') setInterval(() => seen.size && gossip(), 5);
 let rest = '';
 process.stdin.setEncoding('utf8').on('end', process.exit).on('data', (text) => {
   const lines = (rest + text).split('\n');

@@ -156,6 +156,15 @@ fn a_killed_node_starts_again_without_its_memory() {
     });
 }
 
+#[test]
+fn a_restarted_node_hears_of_its_neighbours_before_it_hears_from_them() {
+    let flags = "workload=broadcast nemesis=kill nemesis-interval=0.2 time-limit=1.5 rate=100";
+    let tested = test(&format!("{flags} node-count=3 timeout=0.5"), "needs-topology");
+    let findings = &tested.report.verdict.findings;
+    assert!(findings.iter().all(|it| it.fault != Fault::Failed), "{}", tested.report.to_text());
+    assert!(tested.count(|it| matches!(it, Action::Crash { .. })) > 0);
+}
+
 #[cfg(unix)]
 #[test]
 fn a_paused_node_answers_when_it_goes_on() {
@@ -197,6 +206,7 @@ fn a_node_that_misbehaves_is_named_with_its_line() {
         ("no-body", "Line 3 of n1's output has no object “body”"),
         ("not-utf8", "Line 3 of n1's output is not UTF-8"),
         ("stranger", "Line 3 of n1's output has “n7” as dest"),
+        ("two-services", "Line 3 of n1's output is from a service to a service"),
         ("deep", "A message of n1 cannot be read"),
         ("endless-line", "Line 3 of n1's output has more than 1048576 bytes: xxx"),
         ("blank-flood", "of n1's output is part of a flood"),
@@ -253,6 +263,15 @@ fn a_flood_of_logs_is_cut_off_and_told() {
     fs::remove_file(log).expect("it is there");
     let remark = &tested.recording.remarks[0];
     assert!(remark.starts_with("n1 floods its standard error") && remark.ends_with("enough"));
+}
+
+#[test]
+#[expect(clippy::disallowed_types, reason = "the recording is compared with real time")]
+fn many_short_logs_do_not_move_the_clock() {
+    let started = std::time::Instant::now();
+    let tested = test("workload=echo node-count=1 request-count=1", "short-logs").valid();
+    let last_us = tested.recording.events.last().expect("it has events").at_us;
+    assert!(u128::from(last_us) < started.elapsed().as_micros());
 }
 
 #[test]

@@ -185,7 +185,10 @@ impl Test<'_, '_> {
     fn deliver_to_node(&mut self, node: usize, packet: Packet) -> Result<(), Stop> {
         let is_blocked = match packet.from {
             Address::Node(from) => {
-                self.network.cut.binary_search(&[from.min(node), from.max(node)]).is_ok()
+                // After a restart a node is down until it has been told its neighbours.
+                let is_starting = self.nodes[node].starts > 1 && self.nodes[node].setup.is_some();
+                is_starting
+                    || self.network.cut.binary_search(&[from.min(node), from.max(node)]).is_ok()
             }
             Address::Client(client) => client > 0 && self.nodes[node].setup.is_some(),
             Address::Service(_) => false,

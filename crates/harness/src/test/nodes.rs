@@ -68,8 +68,10 @@ impl Test<'_, '_> {
         if is_stderr {
             node.has_closed_stderr |= is_current && bytes.is_empty();
             node.log.write(&bytes, |line| {
-                let now_us = self.clock.now_us();
-                if is_current {
+                // Every reading for the recording moves the clock on, and a flood would do so far.
+                let is_kept = is_current && self.recorder.keeps_logs(self.clock.elapsed_us());
+                let now_us = if is_kept { self.clock.now_us() } else { self.clock.elapsed_us() };
+                if is_kept {
                     self.recorder.log(now_us, at, line);
                 }
                 if self.options.logs_stderr {
@@ -133,6 +135,9 @@ impl Test<'_, '_> {
         };
         let ends =
             [Address::Node(node), find("src", &envelope.src)?, find("dest", &envelope.dest)?];
+        if let [_, Address::Service(_), Address::Service(_)] = ends {
+            return Err(refuse(self, "is from a service to a service: they would answer for ever"));
+        }
         self.send(ends, &envelope.kind(), envelope.body.get())
     }
 
