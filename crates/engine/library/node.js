@@ -4,7 +4,7 @@
 import { callerOf, failWith, lineIn, log, origins, record } from "./effects.js";
 import { inspect } from "./inspect.js";
 import { identity, isObject, readers } from "./streams.js";
-import { timers } from "./timers.js";
+import { DELAY_MAX_MS, timers } from "./timers.js";
 
 /** @typedef {Record<string, any>} Body */
 /** @typedef {{ src: string, dest: string, body: Body }} Message */
@@ -87,7 +87,7 @@ function ask(dest, body, timeoutMs, line) {
     const timer = timers.setTimeout(() => {
       const text = `${dest} did not answer within ${timeoutMs} ms`;
       settle({ type: "error", in_reply_to: id, code: TIMED_OUT, text });
-    }, timeoutMs);
+    }, Math.min(timeoutMs, DELAY_MAX_MS));
     awaited.set(id, settle);
   });
 }

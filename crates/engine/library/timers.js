@@ -3,7 +3,7 @@
 import { limits, lineIn, record } from "./effects.js";
 
 /** As in Node, any other delay is a millisecond. */
-const DELAY_MAX_MS = 2 ** 31 - 1;
+export const DELAY_MAX_MS = 2 ** 31 - 1;
 
 /** Those that were set, and have not run out. @type {Map<number, Timeout>} */
 const running = new Map();

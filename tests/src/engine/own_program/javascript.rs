@@ -114,6 +114,13 @@ fn registers_must_be_linearizable_and_available() {
 }
 
 #[test]
+fn an_rpc_may_wait_without_a_limit() {
+    let patient = REGISTERS.replace("req.body)", "req.body, Infinity)");
+    let found = report("lin-kv", &patient, "", "availability_percent = 100");
+    assert_eq!(found.validity, Validity::Valid, "{}", found.summary);
+}
+
+#[test]
 fn a_finding_has_the_line_that_failed_or_replied() {
     for mistake in ["req.bdy.echo", "'other'"] {
         let found = report("echo", &ECHO.replace("req.body.echo", mistake), "", "");
