@@ -14,8 +14,8 @@ macro_rules! chunk {
 
                 #[wasm_split($module, fallible)]
                 fn fetch() -> Result<&'static $type, SplitLoaderError> {
-                    // Whatever a chunk does with a link, it can read it.
-                    faultline_lab::link::enable_records();
+                    // Whatever scenario a chunk reads or makes, it can unpack and check it.
+                    faultline_lab::link::enable_reader();
                     Ok(&$table)
                 }
 

@@ -11,6 +11,7 @@ use crate::base::lab::Session;
 use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
+use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
 use crate::state::lab_handle::LabHandle;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
@@ -73,7 +74,10 @@ pub(crate) struct HostPage {
 /// The scenario that a request opens, if it opens one.
 pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioRequest> {
     match request {
-        HostRequest::Load { scenario: Some(text), .. } => Some(ScenarioRequest::file(text.clone())),
+        HostRequest::Load { scenario: Some(text), .. } => {
+            local_files::forget_name();
+            Some(ScenarioRequest::file(text.clone()))
+        }
         HostRequest::Load { link: Some(link), .. } => {
             Some(ScenarioRequest::link_of_host(link.clone()))
         }

@@ -26,6 +26,11 @@ pub(crate) fn last_name() -> String {
     name
 }
 
+/// What is read next comes from no file.
+pub(crate) fn forget_name() {
+    LAST_NAME.take();
+}
+
 /// Whether a file with this name has JavaScript.
 pub(crate) fn is_program(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| matches!(ending, "js" | "mjs" | "cjs"))

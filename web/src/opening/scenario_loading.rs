@@ -19,7 +19,7 @@ use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// This chunk has only what every chunk brings: the unpacking of records.
+/// This chunk has only what every chunk brings: it unpacks records and checks scenarios.
 static LINK_READER: () = ();
 
 chunk!(link_reader, crate::opening::scenario_loading::LINK_READER, ());
@@ -158,7 +158,7 @@ impl Source {
     async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
         if let Self::Link(text) = self
             && link_reader::loaded().is_none()
-            && link::waits_for_records(text)
+            && link::waits_for_reader(text)
             && !link_reader::load().await
         {
             return LoadOutcome::Unavailable;

@@ -132,6 +132,9 @@ pub fn library_link_at(protocol: &str, id: &str, time: Time, events: Option<u32>
 /// What is wrong with it. A link to a concept is an error too.
 pub fn decode(fragment: &str) -> Result<Scenario, Error> {
     let fragment = &*clean(fragment)?;
+    if inflater().is_none() && !changes_nothing(fragment) {
+        return Err(no_reader());
+    }
     if let Some(format) = unknown_record(fragment) {
         return Err(Error::new(format!(
             "the link is a record of format {format}; this release reads format 1"
@@ -227,7 +230,7 @@ fn decode_record(record: &str) -> Result<Scenario, Error> {
 /// The text in a record, which other parameters may follow.
 pub(crate) fn unpack(record: &str) -> Result<String, Error> {
     let record = record.split_once('&').map_or(record, |(record, _)| record);
-    let inflate = inflater().ok_or_else(|| Error::new("what unpacks it is not loaded"))?;
+    let inflate = inflater().ok_or_else(no_reader)?;
     // A record that begins with `3D` looks like quoted-printable, and has lost that.
     inflate(record).or_else(|error| inflate(&["3D", record].concat()).map_err(|_| error))
 }
@@ -236,18 +239,29 @@ type Inflate = fn(&str) -> Result<String, Error>;
 
 static INFLATER: OnceLock<Inflate> = OnceLock::new();
 
-/// Makes records readable in a program with chunks, whose first load has no code for them: every
-/// chunk calls this when it arrives. In other programs they always are.
+/// The first load of the page opens only the scenarios of the library, as they are. It has no code
+/// that unpacks a record or checks a scenario: every chunk calls this when it arrives.
 #[doc(hidden)]
-pub fn enable_records() {
+pub fn enable_reader() {
     INFLATER.get_or_init(|| inflate);
+    Scenario::enable_checks();
 }
 
-/// Whether reading this text needs [`enable_records`].
+/// Whether reading this text waits for [`enable_reader`].
 #[doc(hidden)]
 #[must_use]
-pub fn waits_for_records(text: &str) -> bool {
-    inflater().is_none() && !clean(text).is_ok_and(|it| !it.starts_with(RECORD_PREFIX))
+pub fn waits_for_reader(text: &str) -> bool {
+    inflater().is_none() && !clean(text).is_ok_and(|fragment| changes_nothing(&fragment))
+}
+
+fn changes_nothing(fragment: &str) -> bool {
+    let names =
+        |part: &str| part.is_empty() || part.starts_with("p=") || part.starts_with("scene=");
+    fragment.split('&').all(names)
+}
+
+fn no_reader() -> Error {
+    Error::new("the reader of links is not loaded")
 }
 
 fn inflater() -> Option<Inflate> {
