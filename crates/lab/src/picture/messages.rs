@@ -123,13 +123,19 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
             }
             if let Some((flight, (rect, on_way))) = best {
                 let marks = &mut canvas.picture.marks;
+                let is_dot_hidden = (is_at_step && flight.has_arrow) || rect.contains(on_way);
+                let mut dot = None;
                 if let Subject::Message(_) = flight.subject
-                    && ((is_at_step && flight.has_arrow) || rect.contains(on_way))
-                    && let Some(dot) = marks.iter().rposition(|it| it.subject == flight.subject)
+                    && (is_dot_hidden || !is_at_step)
+                    && let Some(place) = marks.iter().rposition(|it| it.subject == flight.subject)
                 {
-                    marks.remove(dot);
+                    dot = Some(marks.remove(place)).filter(|_| !is_dot_hidden);
                 }
-                canvas.begin(flight.subject);
+                // A moving message is one mark, also if its words stand beside it.
+                match dot {
+                    Some(dot) => marks.push(dot),
+                    None => canvas.begin(flight.subject),
+                }
                 if !rect.grown(NEAR).contains(on_way) {
                     let end = rect.grown(-8.0).nearest_to(on_way);
                     canvas.path([on_way, end], Paint::line(flight.colour, 0.8));

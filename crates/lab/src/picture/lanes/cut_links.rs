@@ -30,11 +30,13 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &[NodeId]) -> Vec<Cut> {
     for input in latest(&inputs[..inputs.partition_point(|it| it.at <= now)], INPUTS_MAX) {
         let mut open = cuts.iter_mut().rev().take(EVENTS_MAX).filter(|it| it.until.is_none());
         match input.input {
-            Input::CutLink { from, to, both } if nodes.contains(&from) && nodes.contains(&to) => {
-                if both || !open.any(|it| it.ends == [from, to]) {
-                    let cut = |ends| Cut { ends, is_both: both, from: input.at, until: None };
-                    cuts.extend(ways(from, to, both).map(cut));
-                }
+            Input::CutLink { from, to, both }
+                if nodes.contains(&from)
+                    && nodes.contains(&to)
+                    && (both || !open.any(|it| it.ends == [from, to])) =>
+            {
+                let cut = |ends| Cut { ends, is_both: both, from: input.at, until: None };
+                cuts.extend(ways(from, to, both).map(cut));
             }
             Input::HealLink { from, to, both } => {
                 let healed = open.filter(|cut| ways(from, to, both).any(|it| it == cut.ends));

@@ -131,11 +131,12 @@ fn add_lines(
 
 /// Only what the ring has is explained. A dashed arrow is explained as what the first one is.
 fn legend(ring: &KeyRing, has_crashes: bool) -> Vec<(RingPart, Phrase)> {
-    let weak = ring.chords.iter().find(|it| it.is_weak).map(|it| match it.tint {
-        tint if tint == Tint::Warning => "no-hop",
-        tint if tint == Tint::Good => "a-spare",
-        _ => "a-finger",
-    });
+    let meanings = [(Tint::Warning, "no-hop"), (Tint::Good, "a-spare")];
+    let weak = ring
+        .chords
+        .iter()
+        .find(|it| it.is_weak)
+        .map(|weak| meanings.iter().find(|it| it.0 == weak.tint).map_or("a-finger", |it| it.1));
     let has_hop =
         ring.chords.iter().find(|it| !it.is_weak).is_some_and(|it| it.tint == Tint::Plain);
     let legend = [

@@ -129,9 +129,9 @@ impl Drawing {
     fn add_request(&mut self, request: &PastRequest, number: Option<u32>) {
         let (node, time, text) = (request.node, request.asked, text_of(request));
         let mut earlier = self.lanes.events.iter().rev().filter(|event| event.node == node);
-        let cause = match self.order {
-            Order::Fifo => earlier.find(|it| it.words == Some(Phrase::new("sends"))),
-            _ => earlier.find(|it| it.stamp.last().is_some_and(|cell| cell.filled)),
+        let cause = match matches!(self.order, Order::Fifo) {
+            true => earlier.find(|it| it.words == Some(Phrase::new("sends"))),
+            false => earlier.find(|it| it.stamp.last().is_some_and(|cell| cell.filled)),
         };
         let cause = cause.and_then(|it| it.stamp.last()).map(|it| &it.text);
         let cause = self.texts.iter().copied().find(|it| Some(&Phrase::of(*it)) == cause);

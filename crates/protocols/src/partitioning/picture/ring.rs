@@ -48,7 +48,7 @@ impl Cluster<'_> {
             true => Tint::Hue(1),
             false if self.config.servers <= ROWS_MAX => tint(server),
             false if self.load(server) > 2 * self.share() => Tint::Warning,
-            false => Tint::Hue(if server.0 % 2 == 0 { 1 } else { 4 }),
+            false => Tint::Hue(if server.0.is_multiple_of(2) { 1 } else { 4 }),
         }
     }
 

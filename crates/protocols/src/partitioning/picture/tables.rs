@@ -22,7 +22,7 @@ pub(super) fn queues(moment: &Illustrated<'_, Partitioning>) -> Grid {
     for place in 0..QUEUE_PLACES {
         let cell = |server: &NodeId| {
             let Some(Node::Server(it)) = &moment.storages[server.index()].node else { return None };
-            let key = it.queue.iter().nth(place)?.1;
+            let key = it.queue.get(place)?.1;
             Some(match it.queue.len() - place {
                 more @ 2.. if place + 1 == QUEUE_PLACES => {
                     look(Phrase::new("more").with("count", more as u64), false)

@@ -15,7 +15,6 @@ use super::{
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated};
 use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
-use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Figure, FigurePlace, Illustrated, Illustration, InFlight, Phrase, Row, Sign, Tint,
     Trace,

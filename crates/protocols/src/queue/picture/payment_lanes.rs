@@ -43,7 +43,7 @@ pub(super) fn followed(moment: &Moment<'_>, record: &BrokerRecord) -> Option<Val
         return None;
     }
     let gone = [note::DELETES, note::DELIVERS_AND_DELETES, note::SETS_ASIDE];
-    let oldest = record.queue.iter().next().map(|it| it.payment.label().into());
+    let oldest = record.queue.first().map(|it| it.payment.label().into());
     oldest.or_else(|| moment.past.notes(&gone).last().map(payment_of))
 }
 
