@@ -303,7 +303,11 @@ fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>
         let calls = super::clients::in_sight(diagram).into_iter().map(|it| it.1);
         on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
     };
-    if let Some(place) = diagram.place(canvas, size, centres.into_iter().filter(is_free)) {
+    // Left of a bar at the edge, the words would be moved back onto it.
+    let is_within =
+        |centre: &Point| centre.x >= rect.left || centre.x - size.x / 2.0 >= diagram.rows.area.left;
+    let centres = centres.into_iter().filter(is_within).filter(is_free);
+    if let Some(place) = diagram.place(canvas, size, centres) {
         canvas.begin(Subject::Figure);
         draw_note(canvas, place, time, font, bar.look.colour);
     }

@@ -59,9 +59,7 @@ pub(super) fn draw(
         // Where some members have no lane, the help of others could be shown only in part.
         let asked = probe.asked.filter(|_| !lanes.sets_others_aside);
         draw_messages(&Failed { asked, ..*probe }, arrivals, &mut lanes.arrows);
-        let mut bar = waiting(moment, notes, probe);
-        bar.is_timed = subject.is_some();
-        lanes.bars.push(bar);
+        lanes.bars.push(waiting(moment, notes, probe).timed());
     }
 }
 
