@@ -28,7 +28,7 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
         Some(Role::Coordinator(_) | Role::Acceptor(_) | Role::Learner(_)) | None => None,
     };
     let mut card = Card::new(sign, Some(name(id, member).with("count", count)));
-    card.status = node.map(|node| status(node));
+    card.status = node.map(status);
     if let Some(Role::Acceptor(acceptor)) = node.map(|node| &node.role)
         && acceptor.promised < disk.promised
         && disk.accepted.is_none()

@@ -10,7 +10,7 @@ use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
