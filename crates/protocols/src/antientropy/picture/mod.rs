@@ -62,7 +62,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         let key = keys.last().copied().unwrap_or(Key(0));
         let (figure, percent) = match moment.config.digests {
             true => (Figure::Tree(comparison::trees(moment, &stores, key)), 68),
-            false => (Figure::Grid(comparison::table(moment, &stores, key)), 72),
+            false => (Figure::Grid(comparison::table(moment, &stores, key)), 75),
         };
         (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
     } else {
