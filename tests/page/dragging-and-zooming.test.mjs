@@ -49,7 +49,7 @@ async function touch(page, ...fingers) {
 test("a dragged node stays where it was put, also in the link, until it is put back", async (t) => {
   const user = await open(t);
   const [home, events] = [await drawn(user, "n1"), await user.events()];
-  const there = shifted(home, -40, 150);
+  const there = shifted(home, 40, 150);
   await user.stroke(home, there);
   assertNear(await drawn(user, "n1"), there, "it has followed the mouse");
   assert.equal(await user.node("n1").getAttribute("aria-pressed"), "false", "that was no click");
@@ -61,10 +61,10 @@ test("a dragged node stays where it was put, also in the link, until it is put b
   assertNear(await drawn(receiver, "n1"), there, "the link has its place");
 
   await user.node("n1").focus();
-  for (const key of ["Shift+ArrowDown", "Shift+ArrowDown", "Shift+ArrowLeft"]) {
+  for (const key of ["Shift+ArrowDown", "Shift+ArrowDown", "Shift+ArrowRight"]) {
     await user.page.keyboard.press(key);
   }
-  assertNear(await drawn(user, "n1"), shifted(home, -16, 32), "keys move it");
+  assertNear(await drawn(user, "n1"), shifted(home, 16, 32), "keys move it");
   await user.page.keyboard.press("Delete");
   assertNear(await drawn(user, "n1"), home, "and put it back");
   assert.equal(await user.button("Put the nodes back").isVisible(), false);
@@ -199,10 +199,10 @@ test("in lanes a line between two partitions the network, and no node can be mov
 
 test("a line between two lanes partitions the network although others are set aside", async (t) => {
   const user = await open(t, { fragment: "p=partitioning&scene=copies-kept&t=160000" });
-  const { n1, n2 } = await user.nodePositions();
-  const middle = { x: n1.x + 300, y: (n1.y + n2.y) / 2 };
+  const { n2, n6 } = await user.nodePositions();
+  const middle = { x: n2.x + 150, y: (n2.y + n6.y) / 2 };
   await user.stroke(middle, shifted(middle, 120, 0));
-  assert.match((await user.events()).at(-1), /The network splits: Router on one side/);
+  assert.match((await user.events()).at(-1), /The network splits: Server A on one side/);
 });
 
 test("on a phone and in a low frame the buttons cover neither picture nor tools", async (t) => {

@@ -78,7 +78,8 @@ async function opensASharedLink({ tab, site, shared }) {
 async function runsASharedProgram({ tab, site, shared }) {
   await tab.goto(`${site}?autoplay=0#${shared.program.fragment}`);
   await tab.waitFor("h2, h3", "Wrong in this run");
-  await tab.waitFor(".cm-content");
+  await tab.until(() => [...document.querySelectorAll(".code-panel *")]
+    .some((it) => it.shadowRoot?.textContent.includes("node.")));
   await tab.waitFor(".node-button");
   assert.deepEqual(await tab.evaluate(nodeLabels), shared.program.nodes);
   await tab.screenshot("program");
