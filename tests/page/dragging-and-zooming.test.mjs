@@ -202,7 +202,7 @@ test("a line between two lanes partitions the network although others are set as
   const { n2, n6 } = await user.nodePositions();
   const middle = { x: n2.x + 150, y: (n2.y + n6.y) / 2 };
   await user.stroke(middle, shifted(middle, 120, 0));
-  assert.match((await user.events()).at(-1), /The network splits: Server A on one side/);
+  assert.match((await user.events()).at(-1), /Server E on one side, Server A on the other/);
 });
 
 test("on a phone and in a low frame the buttons cover neither picture nor tools", async (t) => {
