@@ -96,7 +96,7 @@ fn a_confirmed_write_is_missing_at_the_new_primary() {
     assert_has(&lane(&picture, 1), &["has x=2"]);
     assert!(lane(&picture, 2).contains(&"has x=1") && !lane(&picture, 2).contains(&"has x=2"));
     assert_has(&clients(&picture), &["write x=2 → done", "read x → 1"]);
-    assert!(count(&picture, "x=2, view 1") <= 1, "its repeats are left out");
+    assert_eq!(count(&picture, "x=2, view 1"), 1, "its repeats are left out");
 }
 
 #[test]
