@@ -72,7 +72,12 @@ fn run_tests(part: &str) -> Result<TestCounts> {
         }
         "workflow" => drop(node.env("ACTIONLINT", actionlint()?)),
         "install" => {
-            node.env("FAULTLINE_INSTALL_TARGET", paths::target().join("install"));
+            // Cargo would use what it has compiled there of another commit.
+            let target = paths::target().join("install");
+            if target.exists() {
+                std::fs::remove_dir_all(&target).with_context(|| target.display().to_string())?;
+            }
+            node.env("FAULTLINE_INSTALL_TARGET", target);
             node.envs(ready_site().map(|site| ("FAULTLINE_INSTALL_SITE", site)));
         }
         _ => {}
