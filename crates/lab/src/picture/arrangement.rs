@@ -45,8 +45,10 @@ const TIER_NODES_MAX: usize = 8;
 /// The least gap between the nodes of one tier, and the one that they get if there is space.
 const TIER_GAP_MIN: f32 = 5.0;
 const TIER_GAP: f32 = 72.0;
-/// The least gap between the cards of a pattern on a small stage.
+/// The least gap between the cards of a pattern on a small stage, and that at which they are better
+/// than discs.
 const SPREAD_GAP: f32 = 10.0;
+const PATTERN_GAP: f32 = 26.0;
 /// How much wider than high a ring may be, or higher than wide.
 const ASPECT_MAX: f32 = 1.7;
 
@@ -91,19 +93,29 @@ impl Arrangement {
         DETAILS.into_iter().find_map(arranged).expect("the last detail needs no gap")
     }
 
+    /// Cards at the places of a story, where they have no space in the protocol's own structure.
+    pub(super) fn of_pattern(
+        outlines: Vec<Rect>,
+        area: Rect,
+        contents: &[NodeContents],
+    ) -> Option<Self> {
+        let mut nodes = Self { detail: DETAILS[0].0, outlines, area };
+        let last = if contents.iter().any(|node| node.tag.is_some()) { 10 } else { 8 };
+        nodes.stretch(contents, &DETAILS[3..=last], PATTERN_GAP).then_some(nodes)
+    }
+
     /// Stretches a pattern of cards over the whole area if they touch, with the largest cards that
     /// then stand apart. `false` if none with a row do.
     pub(super) fn spread(&mut self, contents: &[NodeContents]) -> bool {
-        let are_apart = |all: &[Rect]| {
-            (0..all.len()).all(|one| all[..one].iter().all(|it| it.gap_to(all[one]) >= SPREAD_GAP))
-        };
-        if are_apart(&self.outlines) {
-            return true;
-        }
+        let best = DETAILS.iter().position(|it| it.0 == self.detail).unwrap_or(0);
+        are_apart(&self.outlines, SPREAD_GAP)
+            || self.stretch(contents, &DETAILS[best..=best.max(6)], SPREAD_GAP)
+    }
+
+    fn stretch(&mut self, contents: &[NodeContents], details: &[(Detail, f32)], gap: f32) -> bool {
         let centres = self.outlines.iter().map(|it| Rect::around(it.centre(), Point::default()));
         let whole = centres.reduce(Rect::joined).unwrap_or_default();
-        let best = DETAILS.iter().position(|it| it.0 == self.detail).unwrap_or(0);
-        for (detail, _) in &DETAILS[best..=best.max(6)] {
+        for (detail, _) in details {
             let sizes = contents.iter().map(|node| cards::size(node, *detail));
             let free = self.area.grown(-6.0).size() - largest(sizes.clone());
             let stretched = |(it, size): (&Rect, Point)| {
@@ -113,7 +125,7 @@ impl Arrangement {
                 Rect::around(self.area.centre() + off, size)
             };
             let outlines: Vec<Rect> = self.outlines.iter().zip(sizes).map(stretched).collect();
-            if are_apart(&outlines) {
+            if free.x >= 0.0 && free.y >= 0.0 && are_apart(&outlines, gap) {
                 (self.detail, self.outlines) = (*detail, outlines);
                 return true;
             }
@@ -129,6 +141,10 @@ impl Arrangement {
             Detail::Card(..) => outline.grown(margin).contains(point),
         }
     }
+}
+
+fn are_apart(all: &[Rect], gap: f32) -> bool {
+    (0..all.len()).all(|one| all[..one].iter().all(|it| it.gap_to(all[one]) >= gap))
 }
 
 /// The space that cards in a large area leave at its edge, for the areas around them.

@@ -19,8 +19,10 @@ use faultline_sim::{ClientId, Record};
 const WRAP_WIDTHS: [f32; 3] = [170.0, 110.0, 76.0];
 const PADDING: f32 = 7.0;
 const SIGN_WIDTH: f32 = 21.0;
+/// The best length of the arrow of a callout.
+const ARROW_BEST: f32 = 36.0;
 /// How far from its node a callout may stand, and in how many directions.
-const DISTANCES: [f32; 7] = [22.0, 12.0, 40.0, 64.0, 96.0, 140.0, 200.0];
+const DISTANCES: [f32; 7] = [ARROW_BEST, 22.0, 56.0, 12.0, 88.0, 136.0, 200.0];
 const DIRECTIONS: u8 = 24;
 /// For how many latencies a client stays after its request has ended.
 const LINGER_LATENCIES: u64 = 6;
@@ -215,6 +217,7 @@ impl Callout {
             ends.reverse();
         }
         canvas.arrow(&ends, Paint::line(line, 1.6));
+        canvas.keep_clear(&ends);
         canvas.boxed(rect, 12.0, self.paint);
         canvas.sign(Point::new(rect.left + PADDING + 8.0, rect.centre().y), 16.0, self.sign, ink);
         for (place, (line, font)) in lines.iter().enumerate() {
@@ -272,32 +275,42 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
     let outwards = (node.centre() - nodes.area.centre()).unit();
     let others = || nodes.outlines.iter().filter(|other| **other != node).take(16);
     let routes = routes(canvas, nodes);
-    let candidate = |distance: f32, turn: u8| {
+    let (area, mut best, mut least) = (nodes.area.grown(-2.0), None, f32::MAX);
+    for turn in 0..DIRECTIONS {
         let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
-        let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);
         let scale = 1.0 / direction.x.abs().max(direction.y.abs());
-        let offset = Point::new(direction.x * reach.x, direction.y * reach.y) * scale;
-        let rect = Rect::around(node.centre() + offset, size).moved_into(nodes.area.grown(-1.0));
-        let [start, end] = connector(rect, node);
-        if !(nodes.area.encloses(rect) && rect.gap_to(node) >= 11.0 && canvas.is_free(rect)) {
-            return None;
+        for distance in DISTANCES {
+            let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);
+            let offset = Point::new(direction.x * reach.x, direction.y * reach.y) * scale;
+            let rect = Rect::around(node.centre() + offset, size).moved_into(area);
+            let [start, end] = connector(rect, node);
+            let off = (end - start).length() - ARROW_BEST;
+            let mut cost = off.max(-1.5 * off) - 10.0 * direction.dot(outwards);
+            let is_inside = nodes.area.encloses(rect) && rect.gap_to(node) >= 11.0;
+            if cost >= least || !is_inside || !canvas.is_free(rect) {
+                continue;
+            }
+            let mut add = |count: usize, each: f32| cost += float(count) * each;
+            let is_between = |it: &&Rect| **it != node && it.is_crossed(start, end);
+            add(canvas.taken.iter().filter(is_between).count().min(1), 400.0);
+            add(others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count(), 20.0);
+            add(routes.iter().filter(|it| rect.is_crossed(it[0], it[1])).count(), 80.0);
+            // Nearer to another node, it would seem to belong there.
+            let off = |other: &Rect| (rect.centre() - other.centre()).length();
+            add(others().filter(|other| off(other) < off(&node)).count().min(1), 80.0);
+            // On an area it would seem to be a member, and beyond a wall on the other side.
+            for area in canvas.areas.iter().filter(|it| it.gap_to(rect) < 4.0) {
+                add(1, if area.grown(-4.0).encloses(rect) { 25.0 } else { 50.0 });
+            }
+            for (place, line) in canvas.lines.iter().enumerate() {
+                let is_crossed = crossing([start, end], *line).is_some();
+                add(is_crossed.into(), if canvas.walls.contains(&place) { 350.0 } else { 50.0 });
+            }
+            cost += 90.0 * canvas.hidden(rect.grown(5.0), &[]);
+            if cost < least {
+                (best, least) = (Some((cost, rect)), cost);
+            }
         }
-        let is_reached = canvas.taken.iter().all(|it| *it == node || !it.is_crossed(start, end));
-        let covered = others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count();
-        let covered =
-            covered + 4 * routes.iter().filter(|it| rect.is_crossed(it[0], it[1])).count();
-        let cost = ((end - start).length() - 20.0).abs() - 14.0 * direction.dot(outwards);
-        // Nearer to another node, it would seem to belong there.
-        let off = |other: &Rect| (rect.centre() - other.centre()).length();
-        let misleads = others().any(|other| off(other) < off(&node));
-        // Beyond a wall, it would seem to be on the other side.
-        let crossed = canvas.lines.iter().filter(|it| crossing([start, end], **it).is_some());
-        let cost =
-            cost + 90.0 * canvas.hidden(rect.grown(5.0), &[]) + 50.0 * float(crossed.count());
-        let cost = cost + 20.0 * float(covered) + if misleads { 80.0 } else { 0.0 };
-        Some((cost + if is_reached { 0.0 } else { 400.0 }, rect))
-    };
-    let all =
-        DISTANCES.iter().flat_map(|it| (0..DIRECTIONS).filter_map(|turn| candidate(*it, turn)));
-    all.min_by(|one, other| one.0.total_cmp(&other.0))
+    }
+    best
 }

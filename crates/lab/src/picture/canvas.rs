@@ -25,6 +25,10 @@ pub(crate) struct Canvas {
     pub(super) taken: Vec<Rect>,
     /// The pieces of the walls and arrows of a graph, which they had better not cover.
     pub(super) lines: Vec<[Point; 2]>,
+    /// Which of these are walls.
+    pub(super) walls: std::ops::Range<usize>,
+    /// The areas around nodes, of which a client is no member.
+    pub(super) areas: Vec<Rect>,
 }
 
 impl Canvas {

@@ -21,7 +21,7 @@ const NAMES_SHARE_MAX: f32 = 0.32;
 const NAME_GAP: f32 = 10.0;
 /// How many marks are drawn at most: the latest.
 const MARKS_MAX: usize = 16;
-/// With more curves than these, none has an area below it.
+/// With more curves than these, the first has no area below it.
 const FILLED_MAX: usize = 3;
 
 /// The axes of a chart.
@@ -134,15 +134,17 @@ fn draw_axes(canvas: &mut Canvas, chart: &Chart, plot: &Plot) {
         let end = line[0] - Point::new(6.0, 0.0);
         canvas.text(end, Align::Right, &number(chart, value), Font::SMALL, Colour::Soft);
     }
-    let parts = if plot.area.size().x >= 400.0 { 4 } else { 2 };
-    for part in 1..=parts {
-        let time = plot.begin + Span(plot.length.0 * part / parts);
-        let foot = plot.at(time, 0);
+    let parts = if plot.area.size().x >= 400.0 { 6 } else { 3 };
+    let steps = (0..19).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));
+    let step = steps.into_iter().find(|it| *it >= plot.length.0 / parts).unwrap_or(u64::MAX);
+    // A window moves, so its axis counts from the beginning of the run.
+    let start = if chart.window.is_some() { plot.begin.0 } else { 0 };
+    for count in start / step + 1..=start.saturating_add(plot.length.0) / step {
+        let after = Span(count * step);
+        let foot = plot.at(plot.begin + Span(after.0 - start), 0);
         canvas.path([foot, foot + Point::new(0.0, 4.0)], Paint::line(Colour::Soft, 1.0));
-        // A window moves, so its axis counts from the beginning of the run.
-        let after = time.since(if chart.window.is_some() { Time::ZERO } else { plot.begin });
-        let (below, align) =
-            (foot + Point::new(0.0, 12.0), if part < parts { Align::Middle } else { Align::Right });
+        let align = if foot.x + 20.0 < plot.area.right { Align::Middle } else { Align::Right };
+        let below = foot + Point::new(0.0, 12.0);
         canvas.text(below, align, &words::span(after), Font::SMALL, Colour::Soft);
     }
 }
@@ -186,7 +188,7 @@ fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Ve
     for series in &chart.series {
         let (curve, colour) = (plot.curve(series, now), colour(series.tint));
         let end = curve.last().copied().unwrap_or(plot.at(now, 0));
-        let has_area = chart.series.len() <= FILLED_MAX && !series.is_comparison;
+        let has_area = chart.series.len() <= FILLED_MAX && !series.is_comparison && ends.is_empty();
         if let Some(start) = curve.first().filter(|_| has_area) {
             let feet = [end.x, start.x].map(|x| Point::new(x, plot.area.bottom));
             canvas.path([&curve[..], &feet].concat(), Paint::faint(colour));

@@ -9,8 +9,7 @@ use super::magnify::{FACTORS, magnify, reduced};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::Condition;
-use crate::catalogue::words::plain;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, Column, Grid, Phrase};
 
 /// The height of the title, the headings, the line for quorums and the key together.
 const FRAME_HEIGHT: f32 = 4.0 * BAND;
@@ -33,6 +32,11 @@ const ROW_MAGNIFIED_MIN: f32 = 25.0;
 
 /// The width of a sign with its gap.
 const SIGN_WIDTH: f32 = 16.0;
+/// By how much a column is wider than it must be, if there is space.
+const ROOM: f32 = 16.0;
+
+/// The left edge of a column, its width, and the gap between its cells and the next ones.
+type Band = [f32; 3];
 
 impl Drawn for Grid {
     fn height_min(&self) -> f32 {
@@ -53,43 +57,8 @@ impl Drawn for Grid {
     }
 
     fn table(&self, run: &ViewOfRun<'_>) -> Vec<Vec<String>> {
-        let names = self.rows.iter().map(|(name, _)| name);
-        let mut table: Vec<_> =
-            std::iter::once(&self.title).chain(names).map(|name| vec![run.say(name)]).collect();
-        for column in &self.columns {
-            let remarks = column.quorum.iter().map(|it| &it.1).chain(&column.line_after);
-            let heading = std::iter::once(&column.heading).chain(remarks);
-            table[0].push(run.say(&Phrase::list(heading.cloned())));
-            for ((row, cell), name) in table[1..].iter_mut().zip(&column.cells).zip(&self.rows) {
-                // A row that sums up those of nodes is explained only by looks with its colours.
-                let is_sum = name.1.is_none() && self.rows[0].1.is_some();
-                let key = self.key.iter().filter(|look| !is_sum || look.tint != Tint::Plain);
-                let parts = cell.iter().flat_map(|cell| {
-                    let looks = key.clone().filter(|look| has_look(cell, look));
-                    cell.above.iter().chain([&cell.text]).chain(looks.map(|look| &look.text))
-                });
-                let parts = parts.filter(|part| **part != Phrase::default());
-                let mut text = run.say(&Phrase::list(parts.cloned()));
-                if cell.as_ref().is_some_and(|it| it.is_struck || it.is_above_struck) {
-                    text = [&plain("picture-struck"), " ", &text].concat();
-                }
-                row.push(text);
-            }
-        }
-        if let Some((heading, results)) = &self.results {
-            table[0].push(run.say(heading));
-            for (row, results) in table[1..].iter_mut().zip(results) {
-                row.push(run.say(&Phrase::list(results.iter().cloned())));
-            }
-        }
-        table
+        super::grid_table::of(self, run)
     }
-}
-
-/// Whether an entry of the key explains a cell.
-fn has_look(cell: &Cell, look: &Cell) -> bool {
-    let has_tint = look.tint == Tint::Plain || look.tint == cell.tint;
-    has_tint && look.filled == cell.filled && (look.sign.is_none() || look.sign == cell.sign)
 }
 
 /// A grid in its place, before it is magnified.
@@ -191,12 +160,17 @@ impl<'a> Table<'a> {
             canvas.picture.left_out.push(self.run.say(&last.heading));
         }
         // Columns are equally wide if they can be, and share the spare space otherwise.
-        let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX);
+        let widest = widths.iter().fold(0.0, |most: f32, it| most.max(*it)) + ROOM;
+        let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX.max(widest));
         let spare = (space - sum(first, 0.0)) / float(widths.len().max(1));
-        let is_even = has_space(first, slot);
+        let room = spare.min(ROOM);
+        let is_even = space + 0.01 >= sum(first, slot - room) + room * float(widths.len() - first);
+        // Wide columns have gutters, for the lines and the outlines between them.
+        let gap = GAP + (room / 2.0).min(if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { 2.0 });
+        let mut blocks = vec![None; self.grid.rows.len()];
         for (column, width) in self.grid.columns.iter().zip(widths).skip(first) {
-            let width = if is_even { width.max(slot) } else { width + spare };
-            self.column(canvas, column, left, width);
+            let width = if is_even { (width + room).max(slot) } else { width + spare };
+            self.column(canvas, column, [left, width, gap], &mut blocks);
             left += width;
             if let Some(meaning) = &column.line_after {
                 self.line(canvas, &self.run.say(meaning), left, area);
@@ -205,23 +179,21 @@ impl<'a> Table<'a> {
         canvas.begin(Subject::Figure);
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
-            (0..self.grid.rows.len()).for_each(|row| self.empty_slot(canvas, row, left, slot));
+            (0..self.grid.rows.len()).for_each(|row| self.empty_slot(canvas, row, [left, slot, gap]));
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
     }
 
     /// The space of a cell.
-    fn slot(&self, row: usize, left: f32, width: f32) -> Rect {
-        // A wide column leaves space to see the outline of a quorum.
-        let gap = if width > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { GAP };
+    fn slot(&self, row: usize, [left, width, gap]: Band) -> Rect {
         let size = Point::new(width - gap, (self.row_height - GAP).min(ROW_FOR_TWO_LINES));
         Rect::around(Point::new(left + width / 2.0, self.middle(row)), size)
     }
 
     /// It is no box, so the words of a step may lie on it.
-    fn empty_slot(&self, canvas: &mut Canvas, row: usize, left: f32, width: f32) {
-        let [one, two, three, four] = self.slot(row, left, width).grown(-1.0).corners();
+    fn empty_slot(&self, canvas: &mut Canvas, row: usize, band: Band) {
+        let [one, two, three, four] = self.slot(row, band).grown(-1.0).corners();
         canvas.path([one, two, three, four, one], Paint::line(Colour::Rule, 1.0));
     }
 
@@ -324,7 +296,9 @@ impl<'a> Table<'a> {
         cells.chain(around).fold(CELL_WIDTH_MIN, f32::max) + GAP
     }
 
-    fn column(&self, canvas: &mut Canvas, column: &Column, left: f32, width: f32) {
+    /// `blocks` has for each row where the cells begin that join the next one.
+    fn column(&self, canvas: &mut Canvas, column: &Column, band: Band, blocks: &mut [Option<Rect>]) {
+        let [left, width, gap] = band;
         let at = |middle| Point::new(left + width / 2.0, middle);
         let heading = self.run.say(&column.heading);
         canvas.begin(Subject::Figure);
@@ -334,9 +308,9 @@ impl<'a> Table<'a> {
             let fill = (!column.is_quorum_open).then_some(colour);
             let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
             for together in rows.chunk_by(|one, next| one + 1 == *next) {
-                let corner = Point::new(left, self.middle(together[0]) - self.row_height / 2.0);
-                let rect =
-                    Rect::at(corner, Point::new(width, float(together.len()) * self.row_height));
+                let (top, inset) = (self.middle(together[0]) - self.row_height / 2.0, (gap - GAP) / 3.0);
+                let size = Point::new(width - 2.0 * inset, float(together.len()) * self.row_height);
+                let rect = Rect::at(Point::new(left + inset, top), size);
                 canvas.boxed(rect, 7.0, paint.dashed_if(column.is_quorum_open));
             }
             let below =
@@ -349,20 +323,27 @@ impl<'a> Table<'a> {
                 if rows.is_empty() { Colour::Ink } else { colour },
             );
         }
-        for (row, cell) in column.cells.iter().enumerate() {
+        for (row, (cell, block)) in column.cells.iter().zip(blocks).enumerate() {
             self.begin(canvas, row);
             let Some(cell) = cell else {
-                self.empty_slot(canvas, row, left, width);
+                *block = None;
+                self.empty_slot(canvas, row, band);
                 continue;
             };
-            let (lines, rect) = (self.lines(cell), self.slot(row, left, width));
+            let (lines, rect) = (self.lines(cell), self.slot(row, band));
+            let rect = block.take().map_or(rect, |before| before.joined(rect));
+            let is_last = self.grid.columns.last().is_some_and(|it| std::ptr::eq(it, column));
+            if cell.joins_next && !is_last && lines.iter().all(|it| it.0.is_empty()) {
+                *block = Some(rect);
+                continue;
+            }
             let look = SmallBox::of(self.run, cell);
-            let right = rect.right + if cell.joins_next { 4.0 * GAP + 2.0 } else { 0.0 };
+            let right = rect.right + if cell.joins_next && !is_last { gap + 10.0 } else { 0.0 };
             canvas.boxed(Rect { right, ..rect }, 5.0, look.paint());
             let mut centre = rect.centre();
             if let Some(sign) = cell.sign {
                 let widest = lines.iter().map(|it| it.1.width(&it.0)).fold(0.0, f32::max);
-                let before = centre - Point::new(widest / 2.0 + widest.min(1.0), 0.0);
+                let before = centre - Point::new(widest / 2.0 + widest.min(2.0), 0.0);
                 canvas.sign(before, 14.0, self.run.sign(sign), look.ink());
                 centre.x += SIGN_WIDTH / 2.0;
             }
@@ -371,8 +352,8 @@ impl<'a> Table<'a> {
                 let middle = centre + Point::new(0.0, down);
                 canvas.text(middle, Align::Middle, line, *font, look.ink());
                 if if font.is_bold { cell.is_struck } else { cell.is_above_struck } {
-                    let half = Point::new(font.width(line) / 2.0 + 2.0, 0.0);
-                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.3));
+                    let half = Point::new(font.width(line) / 2.0 + 2.0, -3.0);
+                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.0));
                 }
             }
         }

@@ -13,16 +13,16 @@ use faultline_kernel::ExchangeRole;
 /// How far words may be from their best place along the way, and how far beside it. A line joins
 /// those that are not near.
 const SHIFTS: [f32; 11] = [0., -12., 12., -26., 26., -42., 42., -62., 62., -90., 90.];
-const GAPS: [f32; 6] = [5.0, 18.0, 34.0, 52.0, 76.0, 104.0];
+const GAPS: [f32; 6] = [4.0, 16.0, 32.0, 52.0, 76.0, 104.0];
 const NEAR: f32 = 12.0;
 /// So much of an arrow stays in sight, or its words stand beside it.
-const SHAFT_MIN: f32 = 56.0;
+const SHAFT_MIN: f32 = 120.0;
 /// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
 const HIDING_COST: f32 = 45.0;
 /// The highest cost of words that are said already, and of those that a step does not point at.
 const REPEATED_COST: f32 = 44.0;
 const UNPOINTED_COST: f32 = 110.0;
-/// So many messages of one node that say the same are a fan.
+/// So many messages from one node or to one that say the same are a fan.
 const FAN_MIN: usize = 3;
 const CROSS_RADIUS: f32 = 9.0;
 /// How many messages on one way have words; the last of these counts the others.
@@ -31,11 +31,11 @@ const WORDED_ON_WAY_MAX: usize = 3;
 const BADGE_WIDTH: f32 = 14.0;
 
 /// The width of the arrow of a message that a step points at.
-const POINTED_WIDTH: f32 = 2.4;
+const POINTED_WIDTH: f32 = 3.0;
 
 /// The arrows and dots, which pass behind the nodes.
 pub(super) fn draw_ways(canvas: &mut Canvas, flights: &[Flight], is_at_step: bool) {
-    // At a step the head of an arrow is the message, and what lights it up lies behind it.
+    // At a step the head of an arrow is the message, whose dot lies behind it.
     let is_head = |it: &&Flight| is_at_step && it.has_arrow;
     for flight in flights.iter().filter(is_head) {
         draw_dot(canvas, flight, 6.0, 2.0);
@@ -97,19 +97,19 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
                 it.words == flight.words
                     && ways.all(|(is_on, _)| is_on(it.way) == is_on(flight.way))
             };
-            let in_fan = |it: &Flight| it.way.0 == flight.way.0 && stands_for(it);
+            let in_fan = |it: &Flight| {
+                (it.way.0 == flight.way.0 || it.way.1 == flight.way.1) && stands_for(it)
+            };
             let is_fan = is_at_step && labels.iter().filter(|it| in_fan(it.0)).count() >= FAN_MIN;
-            let is_said =
-                drawn.iter().any(|it| in_fan(it) || (it.way.1 == flight.way.1 && stands_for(it)));
+            let is_said = drawn.iter().any(|it| in_fan(it));
             let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || (is_fan && in_fan(it));
             if is_said != is_repeated || drawn.iter().any(is_done) {
                 continue;
             }
             let is_few = flight.is_pointed && labels.len() <= 4;
             let mut limit = match flight.is_pointed {
-                _ if (is_said && !is_few) || (flight.kind.routine && !flight.is_pointed) => {
-                    REPEATED_COST
-                }
+                _ if is_said && is_few => 2.0 * REPEATED_COST,
+                _ if is_said || (flight.kind.routine && !flight.is_pointed) => REPEATED_COST,
                 true => f32::MAX,
                 false => UNPOINTED_COST,
             };
@@ -197,9 +197,12 @@ fn place(
     let best_share = match flight.fate {
         _ if !is_still => *progress,
         Fate::Arrived(_) => 0.48,
+        Fate::Lost => (progress - (covered / 2.0 + 16.0) / length).max(progress / 2.0),
         _ => (progress - (covered / 2.0 + 34.0) / length).max(progress / 2.0),
     };
-    let is_short = is_still && progress * length - covered < SHAFT_MIN;
+    let is_oncoming = |it: &Flight| it.has_arrow && it.way == (flight.way.1, flight.way.0);
+    let is_short =
+        is_still && (progress * length - covered < SHAFT_MIN || still.iter().any(is_oncoming));
     let heads: Vec<Point> = still
         .iter()
         .map(|it| it.route.at(it.progress - 6.0 / it.route.length().max(1.0)))
@@ -207,7 +210,7 @@ fn place(
     let mut best = None;
     for step in 0..=2 * GAPS.len() {
         let (aside, cost) = match step.checked_sub(1) {
-            None => (0.0, if is_short { 1.6 * HIDING_COST } else { 0.0 }),
+            None => (0.0, if is_short { HIDING_COST + 0.6 * covered } else { 0.0 }),
             Some(step) => {
                 let side = if (step % 2 == 0) == (normal.y < 0.0) { 1.0 } else { -1.0 };
                 ((reach + GAPS[step / 2]) * side, 4.0 + 1.2 * GAPS[step / 2])

@@ -24,6 +24,7 @@ mod flights;
 mod font;
 mod geometry;
 mod grid;
+mod grid_table;
 mod lanes;
 mod key_ring;
 mod magnify;
@@ -199,7 +200,11 @@ fn arrange(
         }
         area = figure::draw_apart(canvas, run, figure, area);
     }
-    let cards = (!run.illustration.discs).then(|| Arrangement::of_cards(run, area, contents));
+    let cards = (!run.illustration.discs).then(|| {
+        Arrangement::of_cards(run, area, contents).or_else(|| {
+            Arrangement::of_pattern(run.direction?.pattern(contents.len())?, area, contents)
+        })
+    });
     let nodes = cards.flatten().unwrap_or_else(|| {
         let edge = area.bottom - discs::LEGEND_HEIGHT;
         discs::legend(canvas, run, Rect { top: edge, ..area });

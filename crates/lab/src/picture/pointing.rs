@@ -1,11 +1,13 @@
-//! What a step of a story points at: it gets an outline, the rest recedes, and the step's words
-//! stand beside it.
+//! What a step of a story points at: a thing gets an outline and a line more weight, other messages
+//! recede, and the step's words stand beside it.
 //!
 //! Targets are looked for among the marks that were drawn, by their subjects and texts. So every
 //! figure can be pointed at without knowing of it.
 
 pub(super) mod banner;
+mod emphasis;
 mod free_space;
+mod kinds;
 mod targets;
 mod words;
 
@@ -13,22 +15,17 @@ pub(super) use words::band_height;
 
 use super::canvas::Canvas;
 use super::direction::Direction;
-use super::geometry::{Point, Rect};
 use super::message_words::words_and_colour;
 use super::shapes::{Colour, Mark, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;
-use crate::base::scene::{MessageId, SceneMessage};
-use crate::run::scene_clients::clients_at;
+use crate::base::scene::SceneMessage;
 use crate::scenario::story::pointer::{Part, Target};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Figure, FigurePlace};
 use faultline_sim::ClientId;
 use std::ops::Range;
-use targets::{Finder, Spot};
+use targets::Finder;
 
-/// The width of an outline, and how much wider than a line its halo is.
-const OUTLINE_WIDTH: f32 = 2.5;
-const HALO_WIDTH: f32 = 6.0;
 /// How many messages in flight are looked at.
 const LIT_MESSAGES_MAX: usize = 200;
 
@@ -106,12 +103,13 @@ impl<'a> Pointing<'a> {
             aims.retain(|aim| {
                 spots[..first].iter().any(|it| it.mark == aim.mark && aim.rect.encloses(it.rect))
             });
+            let aims = finder.anchors(aims);
             words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some());
         }
     }
 
-    /// Outlines the targets and dims the rest, when all is drawn. A target that is not there counts
-    /// as left out, with an arrow before it.
+    /// Stresses the targets and dims other messages, when all is drawn. A target that is not there
+    /// counts as left out, with an arrow before it.
     pub(super) fn light(&self, canvas: &mut Canvas) {
         let (mut spots, mut lit) = (Vec::new(), Vec::new());
         for target @ (part, text) in self.targets.iter().copied() {
@@ -133,23 +131,13 @@ impl<'a> Pointing<'a> {
         };
         let messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX).filter(is_said);
         lit.extend(messages.map(|it| Subject::Message(it.name)));
-        let nodes = self.nodes_of(&lit);
-        // Lanes tell how it came to this, so all of them is needed.
-        let has_lanes = self.finder(canvas).has_lanes
-            && self.run.illustration.figure_place == FigurePlace::Alone;
-        let is_at_message =
-            lit.iter().any(|it| matches!(it, Subject::Link(..) | Subject::Message(_)));
         for mark in &mut canvas.picture.marks {
-            let is_story = match mark.subject {
-                Subject::Link(..) | Subject::Message(_) => has_lanes && !is_at_message,
-                _ => has_lanes,
-            };
-            mark.is_dimmed |= !(is_story || self.stays_lit(mark.subject, &lit, &nodes));
+            mark.is_dimmed |= self.recedes(mark.subject, &lit);
         }
         spots.retain(|spot| !spot.is_whole || self.words.is_none());
         let spots = self.finder(canvas).merged(spots);
         let colour = if self.run.is_violation_new() { Colour::Violation } else { Colour::Pointer };
-        draw_outlines(canvas, &spots, colour);
+        emphasis::draw(canvas, &spots, colour);
         let marks = std::mem::take(&mut canvas.picture.marks);
         for mark in marks {
             canvas.picture.marks.extend(ground_of(&mark));
@@ -165,49 +153,24 @@ impl<'a> Pointing<'a> {
         Finder { picture: &canvas.picture, scene, figure, has_lanes, is_table }
     }
 
-    /// The nodes without which these things cannot be understood.
-    fn nodes_of(&self, lit: &[Subject]) -> Vec<NodeId> {
-        let mut nodes = Vec::new();
-        for subject in lit {
-            match *subject {
-                Subject::Node(node) | Subject::InFigure(node) => nodes.push(node),
-                Subject::Link(from, to) | Subject::Message(MessageId { from, to, .. }) => {
-                    nodes.extend([from, to]);
-                }
-                Subject::Client(id) => {
-                    let clients = clients_at(self.run.play.run.log(), self.run.scene.moment.events);
-                    nodes.extend(clients.iter().find(|it| it.id == id).map(|it| it.node));
-                }
-                _ => {}
-            }
+    /// Only messages and lines recede: nodes and figures are what the text of a step speaks of.
+    fn recedes(&self, subject: Subject, lit: &[Subject]) -> bool {
+        let way_of = |subject: &Subject| match *subject {
+            Subject::Link(from, to) => Some((from, to)),
+            Subject::Message(name) => Some((name.from, name.to)),
+            _ => None,
+        };
+        let Some(way) = way_of(&subject).filter(|_| !lit.contains(&subject)) else { return false };
+        let is_link = matches!(subject, Subject::Link(..));
+        if lit.iter().any(|it| way_of(it).is_some()) {
+            let is_named = self.worded_ways().any(|(is_on_way, _)| is_on_way(way));
+            return !(is_link && (is_named || lit.iter().any(|it| way_of(it) == Some(way))));
         }
-        nodes
-    }
-
-    fn stays_lit(&self, subject: Subject, lit: &[Subject], nodes: &[NodeId]) -> bool {
-        let is_at = |part: Part| self.targets.iter().any(|target| target.0 == part);
-        let is_at_figure = is_at(Part::Figure(None));
-        let is_stage = self.run.illustration.figure_place == FigurePlace::Alone;
-        // A partition or a region is about the nodes in it.
-        let is_about_all = lit.contains(&Subject::Partition)
-            || lit == [Subject::Premise]
-            || (is_at_figure && (is_stage || self.run.illustration.figure.is_none()));
-        match subject {
-            Subject::Node(node) => nodes.contains(&node) || is_about_all,
-            Subject::InFigure(node) => nodes.contains(&node) || is_at_figure,
-            Subject::Link(from, to) => {
-                let is_on_it = |it: &Subject| match it {
-                    Subject::Message(name) => (name.from, name.to) == (from, to),
-                    _ => false,
-                };
-                let is_named = self.worded_ways().any(|(is_on_way, _)| is_on_way((from, to)));
-                lit.contains(&subject) || lit.iter().any(is_on_it) || is_named
-            }
-            Subject::Message(_) => lit.contains(&subject) || (is_stage && is_at_figure),
-            Subject::Client(_) => lit.contains(&subject),
-            // The frame of a figure, a partition and a violation explain everything else.
-            _ => true,
-        }
+        // A figure that is the whole stage tells how it came to this, so all of it is needed.
+        let mut messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX);
+        self.run.illustration.figure_place != FigurePlace::Alone
+            && !(lit.contains(&Subject::Node(way.0)) || lit.contains(&Subject::Node(way.1)))
+            && (!is_link || messages.any(|it| (it.name.from, it.name.to) == way))
     }
 }
 
@@ -227,45 +190,4 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     let shapes: Vec<Shape> =
         mark.shapes.iter().filter(|_| mark.is_dimmed).filter_map(ground).collect();
     (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
-}
-
-/// Outlines lie over everything, and the halo of a line or a message lies under it.
-fn draw_outlines(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
-    let stage = Rect::at(Point::default(), canvas.picture.size).grown(-1.5);
-    let mut halos = Vec::new();
-    canvas.begin(Subject::Pointer);
-    let mut first_halo = usize::MAX;
-    for spot in spots {
-        let subject = canvas.picture.marks[spot.mark].subject;
-        if let Some(radius) = spot.radius {
-            let [first, _, last, _] = spot.rect.corners().map(|corner| stage.nearest_to(corner));
-            let rect = Rect::at(first, last - first);
-            // A thing has one outline, which is red if its own was.
-            let shapes = &mut canvas.picture.marks[spot.mark].shapes;
-            let count = shapes.len();
-            shapes.retain(|it| !targets::is_red_ring(it));
-            let colour = if shapes.len() < count { Colour::Violation } else { colour };
-            if spot.is_whole {
-                halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, OUTLINE_WIDTH)));
-                first_halo = first_halo.min(spot.mark);
-            } else if let Subject::Message(_) | Subject::Link(..) = subject {
-                halos.push(Shape::Box(rect, radius, Paint::line(Colour::Glow, HALO_WIDTH)));
-                first_halo = first_halo.min(spot.mark);
-            } else {
-                canvas.boxed(rect, radius, Paint::line(colour, OUTLINE_WIDTH));
-            }
-            continue;
-        }
-        first_halo = first_halo.min(spot.mark);
-        for shape in &canvas.picture.marks[spot.mark].shapes {
-            if let Shape::Path(points, Paint { stroke: Some((_, width)), .. }) = shape {
-                let halo = Paint::line(Colour::Glow, width + HALO_WIDTH);
-                halos.push(Shape::Path(points.clone(), halo));
-            }
-        }
-    }
-    if !halos.is_empty() {
-        let mark = Mark { subject: Subject::Pointer, shapes: halos, is_dimmed: false };
-        canvas.picture.marks.insert(first_halo, mark);
-    }
 }

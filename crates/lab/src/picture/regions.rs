@@ -1,6 +1,6 @@
 //! Areas around nodes that belong together. They may overlap.
 
-use super::arrangement::{Arrangement, Detail};
+use super::arrangement::{Arrangement, Detail, padding};
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
     let sites = sites.filter(|_| run.play.sites.len() > 1);
     let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
     // Below discs stands their legend.
-    let bounds = nodes.area.grown(if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 });
+    let edge = if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding(nodes.area) };
     let mut labels = Vec::new();
     for (place, (name, members, tint, is_tight)) in regions.iter().enumerate() {
         let earlier = regions[..place].iter();
@@ -52,8 +52,9 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
                 reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
             }
         }
-        let reach =
-            reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * float(overlaps.count().min(1)));
+        let outer = float(overlaps.count().min(1));
+        let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * outer);
+        let bounds = nodes.area.grown(edge - 0.3 * padding(nodes.area) * (1.0 - outer));
         let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
         let own = members.iter().map(|node| {
             let rect = nodes.outlines[node.index()].grown(reach);
@@ -64,7 +65,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
         let own: Vec<Rect> = own.collect();
         let whole = own.iter().fold(own[0], |whole, rect| whole.joined(*rect));
         let colour = colour_of(*tint).unwrap_or(Colour::Soft);
-        let paint = Paint { stroke: Some((colour, 1.8)), ..Paint::faint(colour) };
+        let paint = Paint { stroke: Some((colour, 1.2)), ..Paint::faint(colour) };
         canvas.begin(Subject::Figure);
         // One area must not take in a node that does not belong to it: then each node gets its own.
         let mut lines = Vec::new();
@@ -80,6 +81,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
                 lines.push(vec![first, second, third, fourth, first]);
             }
         }
+        canvas.areas.push(whole);
         labels.push((name.clone(), colour, lines));
     }
     labels
@@ -109,17 +111,18 @@ fn is_outside(rect: Rect, rects: &[Rect]) -> bool {
         .any(|it| (furthest(&[rect], 4.0, it * -1.0) - furthest(rects, 4.0, it)).dot(it) > 0.0)
 }
 
-/// Writes each name on the edge of its area: where no other area is, clear of walls and arrows,
-/// and not so near to a node that it would seem to be that of the node.
+/// Writes each name on the upper edge of its area, or else on the lower one: where no other area
+/// is, clear of walls, and of arrows if a step aside is enough for that.
 pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
-    let (area, all) = (nodes.area, || labels.iter().flat_map(|it| &it.2));
+    let area = nodes.area;
+    let extent = |size: Point, along: Point| size.x * along.x.abs() + size.y * along.y.abs() + 0.01;
     let font = if area.size().x < WIDE { Font::SMALL_BOLD } else { Font::NAME };
     for (name, colour, lines) in labels.iter().filter(|label| !label.0.is_empty()) {
         let size = font.measure(name) + Point::new(14.0, 6.0);
         let (mut best, mut least) = (None, f32::MAX);
         for edge in lines.iter().take(8).flat_map(|line| line.windows(2)) {
             let (length, out) = ((edge[1] - edge[0]).length(), (edge[0] - edge[1]).unit().turned());
-            let reach = (size.x * out.x.abs() + size.y * out.y.abs()) / 2.0;
+            let reach = extent(size, out) / 2.0;
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9_f32];
             for share in &shares[..if length < 30.0 { 1 } else { 9 }] {
                 for (off, cost) in [(0.0, 0.0), (0.5, 4.0), (-1.2, 6.0), (1.0, 10.0), (-2.2, 16.0)]
@@ -127,21 +130,23 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                     let on_edge = edge[0].towards(edge[1], *share);
                     let wanted = on_edge + out * (reach * off);
                     let rect = Rect::around(wanted, size).moved_into(area);
-                    let cost = cost + 20.0 * (share - 0.5).abs() + 3.0 * out.y + 8.0 * out.x.abs();
+                    let cost = cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 30.0 * out.x.abs();
                     let cost = cost + (rect.centre() - wanted).length();
-                    let cost = cost + if length < 30.0 { 25.0 } else { 0.0 };
-                    if cost >= least || !canvas.is_free(rect) || !area.encloses(rect) {
+                    let cost = cost + if length < 30.0 { 25.0 } else { 12.0 };
+                    if cost >= least || !canvas.is_free(rect) || size.x > area.size().x {
                         continue;
                     }
                     let is_in = |line: &&Vec<Point>| {
-                        let beyond =
-                            |it: &[Point]| (it[0] - it[1]).unit().turned().dot(on_edge - it[0]);
-                        line.windows(2).all(|it| beyond(it) < 16.0 + size.x * 0.3)
+                        line.windows(2).all(|it| {
+                            let out = (it[0] - it[1]).unit().turned();
+                            2.0 * out.dot(rect.centre() - it[0]) < extent(size, out) + 6.0
+                        })
                     };
-                    let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 9.0);
-                    let cost = cost + 50.0 * float(all().filter(is_in).count()) - 50.0;
-                    let cost = cost + 70.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
-                    let cost = cost + if is_near { 18.0 } else { 0.0 };
+                    let others = labels.iter().filter(|it| it.2 != *lines).flat_map(|it| &it.2);
+                    let walls = canvas.lines[canvas.walls.clone()].iter();
+                    let walls = walls.filter(|it| rect.grown(5.0).is_crossed(it[0], it[1]));
+                    let cost = cost + 70.0 * float(others.filter(is_in).count() + walls.count());
+                    let cost = cost + 22.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
                     if cost < least {
                         (best, least) = (Some(rect), cost);
                     }
@@ -153,7 +158,7 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
             continue;
         };
         canvas.begin(Subject::Figure);
-        canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.8));
+        canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.2));
         let ink = if *colour == Colour::Quiet { Colour::Soft } else { *colour };
         canvas.text(rect.centre(), Align::Middle, name, font, ink);
         canvas.taken.push(rect);

@@ -19,6 +19,9 @@ const PASSING_GAP: f32 = 5.0;
 /// How far before a wall a way ends.
 const WALL_GAP: f32 = 12.0;
 const SQUEEZED_GAP: f32 = 2.4;
+/// So many cards above each other are a column, and so far apart two sides face each other.
+const COLUMN_MIN: usize = 3;
+const SIDES_GAP_MIN: f32 = 24.0;
 
 thread_local! {
     /// The outlines and the area of the last picture, and the ways that were found between them.
@@ -56,7 +59,21 @@ impl Route {
 
     fn search(nodes: &Arrangement, from: usize, to: usize) -> Self {
         let straight = Self::bent(nodes, from, to, 0.0);
-        if straight.is_clear(nodes, from, to) {
+        let is_clear = straight.is_clear(nodes, from, to);
+        let is_stacked = |node: usize| {
+            let is_in_column = |it: &&Rect| (it.centre().x - nodes.outlines[node].centre().x).abs() < 1.0;
+            nodes.outlines.iter().filter(is_in_column).count() >= COLUMN_MIN
+        };
+        // The ways to a column of cards all end at its side, so that they do not cross each other.
+        for is_across in [true, false] {
+            if (!is_clear || (is_across && (is_stacked(from) || is_stacked(to))))
+                && let Some(route) = Self::between_sides(nodes, [from, to], is_across)
+                && route.is_clear(nodes, from, to)
+            {
+                return route;
+            }
+        }
+        if is_clear {
             return straight;
         }
         let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());
@@ -65,6 +82,20 @@ impl Route {
         let mut routes = bends.map(|bend| Self::bent(nodes, from, to, bend * inwards * BEND_STEP));
         let bent = routes.find(|route| route.is_clear(nodes, from, to));
         bent.or_else(|| Self::squeezed(nodes, from, to)).unwrap_or(straight)
+    }
+
+    /// A straight way between the sides of two cards that face each other, across or down.
+    fn between_sides(nodes: &Arrangement, ends: [usize; 2], is_across: bool) -> Option<Self> {
+        let [one, other] = ends.map(|node| nodes.outlines[node]);
+        let turn = |it: Point| if is_across { it } else { Point::new(it.y, it.x) };
+        let port = |own: Rect, other: Rect| {
+            let (half, off) = (turn(own.size() * 0.5), turn(other.centre() - own.centre()));
+            let along = (half.y - 4.0) * off.y / (off.y.abs() + 3.0 * half.y + 60.0);
+            own.centre() + turn(Point::new((half.x + END_GAP).copysign(off.x), along))
+        };
+        let gap = turn(other.centre() - one.centre()).x.abs() - turn(one.size() + other.size()).x / 2.0;
+        let is_card = matches!(nodes.detail, Detail::Card(..));
+        (is_card && gap >= SIDES_GAP_MIN).then(|| Self(vec![port(one, other), port(other, one)]))
     }
 
     /// A way with corners, through gaps that are too narrow for an arc.
@@ -101,6 +132,9 @@ impl Route {
     /// Moves it to its right, so that the two directions can be told apart. A straight one still
     /// leads from edge to edge.
     pub(super) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
+        if distance == 0.0 {
+            return;
+        }
         let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
         // The corners of the square around a disc are empty.
         let corner = if let Detail::Disc(radius) = nodes.detail { radius / 4.0 } else { 0.0 };
@@ -114,10 +148,15 @@ impl Route {
         }
         self.0.iter_mut().for_each(|point| *point = *point + aside);
         if let [first, last] = &mut self.0[..] {
-            let [start, end] = ends.map(|node| nodes.outlines[node].centre() + aside);
+            let along = (*last - *first).unit() * 24.0;
+            let (start, end) = (*first - along, *last + along);
             let at = |share| start.towards(end, share);
-            *first = at(edge(nodes, ends[0], at, (0.0, 1.0)));
-            *last = at(edge(nodes, ends[1], at, (1.0, 0.0)));
+            for (point, node, inside) in [(first, ends[0], 0.0), (last, ends[1], 1.0)] {
+                // A line that passes a corner ends where it is.
+                if nodes.is_on(node, at(inside), END_GAP) {
+                    *point = at(edge(nodes, node, at, (inside, 1.0 - inside)));
+                }
+            }
         }
     }
 

@@ -38,6 +38,13 @@ pub struct Mark {
     pub is_dimmed: bool,
 }
 
+impl Mark {
+    /// Whether it is a message or a line between two nodes.
+    pub(super) fn is_of_way(&self) -> bool {
+        matches!(self.subject, Subject::Message(_) | Subject::Link(..))
+    }
+}
+
 /// What a mark stands for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -142,7 +149,7 @@ pub enum Colour {
     Violation,
     /// What a step points at, and nothing else.
     Pointer,
-    /// The pale ground of a message or a line that a step points at.
+    /// The pale line around a whole figure that a step points at.
     Glow,
     /// One of six colours for terms and the like.
     Hue(u8),

@@ -3,15 +3,12 @@
 use super::arrangement::Arrangement;
 use super::canvas::{Canvas, pill_size};
 use super::flights::{APART, Fate, Flight};
-use super::geometry::{Point, Rect};
+use super::geometry::Rect;
 use super::network::{draw_line, is_cut, is_used};
 use super::routes::Route;
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use faultline_kernel::illustration::{Tint, Trace};
-
-/// Half the width of the band under a message.
-const BAND_REACH: f32 = 6.0;
 
 pub(super) fn draw(
     canvas: &mut Canvas,
@@ -29,15 +26,10 @@ pub(super) fn draw(
             if trace.words.is_some() {
                 canvas.keep_clear(&way);
             }
-        } else if let Some(colour) = colour_of(trace.tint)
-            && !(is_quiet || trace.is_arrow || trace.is_weak)
-        {
-            // A link whose colour says something stays, as a band under the message.
-            let aside = (way[way.len() - 1] - way[0]).unit().turned() * BAND_REACH;
-            let back = way.iter().rev().map(|it| *it - aside);
-            let band: Vec<Point> = way.iter().map(|it| *it + aside).chain(back).collect();
+        } else if colour_of(trace.tint).is_some() && !(is_quiet || trace.is_arrow || trace.is_weak) {
+            // A link whose colour says something stays under the message.
             canvas.begin(Subject::Figure);
-            canvas.path(band, Paint { stroke: Some((colour, 0.6)), ..Paint::faint(colour) });
+            draw_line(canvas, trace, &way);
         }
     }
 }
@@ -57,7 +49,7 @@ pub(super) fn name(
         let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
         let beside = along.turned() * ((size.x - size.y) / 2.0 * along.y.abs() + 14.0);
         // The words leave a short arrow in sight, and keep off other lines.
-        let on_it = if route.length() - covered < 44.0 { 3.0 } else { 0.0 };
+        let on_it = if route.length() - covered < 64.0 { 3.0 } else { 0.0 };
         let (mut best, mut least) = (None, f32::MAX);
         for (side, cost) in [(0.0, on_it), (-1.0, 1.0), (1.0, 1.0)] {
             for share in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8] {

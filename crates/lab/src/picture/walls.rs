@@ -133,26 +133,35 @@ fn take_walls(walls: &mut Vec<Wall>, cell: &[Corner]) {
 }
 
 pub(super) fn draw(canvas: &mut Canvas, walls: &[Wall]) {
+    let first = canvas.lines.len();
     for (place, wall) in walls.iter().enumerate() {
         if place == 0 {
             canvas.begin(Subject::Partition);
         }
-        canvas.path(*wall, Paint::line(Colour::Warning, 5.0));
+        canvas.path(*wall, Paint::line(Colour::Warning, 4.0));
         canvas.keep_clear(wall);
     }
+    canvas.walls = first..canvas.lines.len();
 }
 
-/// Says what the walls are, on the free place of them that is furthest out.
+/// Says what the walls are, on the free place of them that is furthest out, to the right or up.
 pub(super) fn name(canvas: &mut Canvas, walls: &[Wall], area: Rect) {
+    if walls.is_empty() {
+        return;
+    }
     let word = plain("picture-partition");
     let (mut best, mut furthest) = (None, f32::MIN);
     for [start, end] in walls {
         for step in 1..16_u8 {
             let point = start.towards(*end, f32::from(step) / 16.0);
             let rect = Rect::around(point, pill_size(&word)).moved_into(area);
-            let off = 4.0 * (rect.centre() - point).length() + 200.0 * canvas.hidden(rect, &[]);
+            let off = 4.0 * (rect.centre() - point).length() + 0.1 * (point.y - point.x);
             let worth = (point - area.centre()).length() - off;
-            if worth > furthest && canvas.is_free(rect) {
+            if worth <= furthest || !canvas.is_free(rect) {
+                continue;
+            }
+            let worth = worth - 200.0 * canvas.hidden(rect.grown(4.0), &[*start]);
+            if worth > furthest {
                 (best, furthest) = (Some(rect), worth);
             }
         }

@@ -1,25 +1,28 @@
 //! Finds the place for a box at which it hides least, and its line crosses least.
 
-use super::targets::{Spot, bounds, is_slot};
+use super::kinds::{bounds, is_slot};
+use super::targets::Spot;
 use crate::picture::MARGIN;
 use crate::picture::canvas::Canvas;
-use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Picture, Shape};
+use crate::picture::geometry::{Point, Rect, float};
+use crate::picture::shapes::{Colour, Picture, Shape, Subject};
 
 /// The free space around a box.
 pub(super) const CLEARANCE: f32 = 3.0;
 /// At so many places across and down a box is tried.
 const PLACES: [u8; 2] = [40, 50];
-/// What it costs, in pixels of distance, to hide a line or an empty cell, to lead the box's own
-/// line over a thing or across another line, and to stand nearer to either than `CROWDED`.
+/// What it costs, in pixels of distance, to hide a line, an empty cell of a node's row or one that
+/// is yet to come, to lead the box's own line over a thing or across another line, and to stand
+/// nearer to either than `CROWDED`.
 const HIDING_COST: f32 = 170.0;
-const SLOT_COST: f32 = 110.0;
+const SLOT_COSTS: [f32; 2] = [230.0, 50.0];
 const CROSSING_COST: f32 = 190.0;
-const CUTTING_COST: f32 = 45.0;
-const CROWDING_COST: f32 = 14.0;
+const CUTTING_COST: f32 = 60.0;
+const CROWDING_COST: f32 = 20.0;
 const CROWDED: f32 = 11.0;
-/// How much a line counts that only divides.
+/// How much a line counts that is only a rule, and a thick one or one that parts the stage.
 const RULE_WEIGHT: f32 = 0.3;
+const THICK_WEIGHT: f32 = 2.0;
 /// How many lines of a picture are looked at.
 const SEGMENTS_MAX: usize = 800;
 
@@ -32,7 +35,7 @@ pub(super) struct Obstacles {
     /// What a box must not cover.
     solid: Vec<Rect>,
     /// Empty cells, in which it would be read as their content.
-    slots: Vec<Rect>,
+    slots: Vec<(Rect, f32)>,
     /// The lines, and how much each counts.
     segments: Vec<([Point; 2], f32)>,
 }
@@ -46,13 +49,20 @@ impl Obstacles {
             // The middle of a line is where its words will stand.
             solid.push(spot.rect.grown(if spot.radius.is_none() { 12.0 } else { 0.0 }));
         }
-        for shape in marks.iter().flat_map(|mark| &mark.shapes) {
+        // No line leads between the entries of a legend.
+        for mark in marks.iter().filter(|it| it.subject == Subject::Legend) {
+            let whole = mark.shapes.iter().filter_map(bounds).reduce(Rect::joined);
+            solid.extend(whole.filter(|it| it.size().y < 40.0));
+        }
+        for (mark, shape) in marks.iter().flat_map(|it| it.shapes.iter().map(move |one| (it, one))) {
             let mut add = |points: &[Point], weight: f32| {
                 segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
             };
             let Some(rect) = bounds(shape) else { continue };
             match shape {
-                _ if is_slot(shape) => slots.push(rect),
+                _ if is_slot(shape) => {
+                    slots.push((rect, SLOT_COSTS[usize::from(mark.subject == Subject::Figure)]));
+                }
                 Shape::Box(_, _, paint)
                     if is_large(&rect) || (paint.is_faint && rect.size().y > 64.0) =>
                 {
@@ -63,8 +73,13 @@ impl Obstacles {
                 Shape::Path(points, paint)
                     if paint.fill.is_none() || rect.size().length() > 24.0 =>
                 {
-                    if let Some((colour, _)) = paint.stroke {
-                        add(points, if colour == Colour::Rule { RULE_WEIGHT } else { 1.0 });
+                    let parts_stage = rect.size().x > 0.95 * size.x || rect.size().y > 0.8 * size.y;
+                    match paint.stroke {
+                        Some((Colour::Rule, _)) if parts_stage => add(points, THICK_WEIGHT),
+                        Some((Colour::Rule, _)) => add(points, RULE_WEIGHT),
+                        Some((_, 2.3..)) => add(points, THICK_WEIGHT),
+                        Some(_) => add(points, 1.0),
+                        None => {}
                     }
                 }
                 // What is within a card adds nothing to it.
@@ -112,8 +127,6 @@ impl Obstacles {
 
     /// What a place costs for what is there; `None` if it is not free.
     fn cost(&self, rect: Rect, line: Leader) -> Option<f32> {
-        // The line may enter the side of a card, to reach its row.
-        let line = line.map(|[from, to]| [from, to + (from - to).unit() * 6.0]);
         let mut cost = 0.0;
         for solid in &self.solid {
             let gap = solid.gap_to(rect);
@@ -121,9 +134,12 @@ impl Obstacles {
                 return None;
             }
             cost += if gap < CROWDED { CROWDING_COST } else { 0.0 };
-            if line.is_some_and(|[from, to]| solid.is_crossed(from, to)) {
-                cost += CROSSING_COST;
-            }
+        }
+        // The line may enter what it points at.
+        let line = line.map(|[from, to]| [from, to + (from - to).unit() * 6.0]);
+        if let Some([from, to]) = line {
+            let is_crossed = |it: &&Rect| it.is_crossed(from, to);
+            cost += CROSSING_COST * float(self.solid.iter().filter(is_crossed).count());
         }
         let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
         let parts = |line, [one, other]: [Point; 2]| side(line, one) * side(line, other) < 0.0;
@@ -136,7 +152,7 @@ impl Obstacles {
                 lines += weight * CUTTING_COST;
             }
         }
-        let is_in_slot = self.slots.iter().any(|slot| slot.gap_to(rect) < CLEARANCE);
-        Some(cost + lines + if is_in_slot { SLOT_COST } else { 0.0 })
+        let slots = self.slots.iter().filter(|slot| slot.0.gap_to(rect) < CLEARANCE);
+        Some(cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)))
     }
 }

@@ -1,17 +1,20 @@
 //! Finds what a step points at among the marks of a picture.
 
+use super::kinds::{Boxed, as_box, bounds, is_head, is_rule, is_slot};
 use crate::base::scene::Scene;
 use crate::picture::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+use crate::picture::shapes::{Colour, Mark, Picture, Shape, Subject};
 use crate::scenario::story::pointer::{Part, Target};
 use faultline_kernel::NodeId;
 use std::ops::Range;
 
 /// The space between a thing and its outline.
 const GAP: f32 = 3.5;
+/// How far out an outline lies that takes the place of a border.
+const ON_BORDER: f32 = 0.6;
 /// Outlines that are in line and nearer to each other than this become one.
-const MERGED_GAP: f32 = 7.0;
+const MERGED_GAP: f32 = 13.0;
 /// A higher box around a text is not its cell or its pill, and a higher part of a figure is no row.
 const CELL_HEIGHT_MAX: f32 = 64.0;
 const ROW_HEIGHT_MAX: f32 = 120.0;
@@ -25,7 +28,7 @@ const SPOTS_MAX: usize = 48;
 pub(super) struct Spot {
     /// The index of its mark.
     pub(super) mark: usize,
-    /// Its outline, or the middle of a line.
+    /// Its outline, or a point of a line.
     pub(super) rect: Rect,
     /// The radius of the outline's corners. With `None` it is the lines of the mark.
     pub(super) radius: Option<f32>,
@@ -71,9 +74,7 @@ impl Finder<'_> {
     /// These places with one outline for each block of neighbours: rows first, then columns.
     pub(super) fn merged(&self, mut spots: Vec<Spot>) -> Vec<Spot> {
         let is_boxed = |spot: &Spot| {
-            let subject = self.picture.marks[spot.mark].subject;
-            let is_way = matches!(subject, Subject::Message(_) | Subject::Link(..));
-            spot.radius.is_some() && !spot.is_whole && !is_way
+            spot.radius.is_some() && !spot.is_whole && !self.picture.marks[spot.mark].is_of_way()
         };
         for is_across in [true, false] {
             let mut next = 0;
@@ -98,12 +99,40 @@ impl Finder<'_> {
         spots
     }
 
+    /// Where the words of a step may point for these places. For a message that is the cross in
+    /// which it ends, or else its words, or else its line near the head.
+    pub(super) fn anchors(&self, mut spots: Vec<Spot>) -> Vec<Spot> {
+        let is_pill = |it: &Spot| it.rect.size().x > it.rect.size().y + 2.0;
+        let has_pill = spots.iter().any(is_pill);
+        spots.retain_mut(|spot| {
+            let own = &self.picture.marks[spot.mark];
+            if !own.is_of_way() {
+                return true;
+            }
+            let is_same = |it: &&Mark| it.subject == own.subject && !self.is_on_lanes(spot.mark);
+            let marks = self.picture.marks.iter().filter(is_same).chain([own]);
+            let is_cross = |it: &Boxed| {
+                it.2.fill == Some(Colour::Warning) && (12.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
+            };
+            if let Some(cross) = marks.flat_map(|it| &it.shapes).filter_map(as_box).find(is_cross) {
+                *spot = self.padded(spot.mark, cross);
+                return true;
+            }
+            is_pill(spot) || !has_pill
+        });
+        spots
+    }
+
     fn shapes_of_figure(&self) -> impl Iterator<Item = &Shape> {
         self.picture.marks[self.figure.clone()].iter().flat_map(|mark| &mark.shapes)
     }
 
-    /// An outline around a box. It keeps to the middle of the gap to a neighbour.
-    fn padded(&self, mark: usize, rect: Rect, radius: f32) -> Spot {
+    /// The outline of a box: in place of its border, or else around it, in the middle of the gap to
+    /// a neighbour. The ring of a disc is its role, and stays.
+    fn padded(&self, mark: usize, (rect, radius, paint): Boxed) -> Spot {
+        if paint.stroke.is_some() && rect.size().x > 2.0 * radius + 1.0 {
+            return Spot::new(mark, rect.grown(ON_BORDER), radius + ON_BORDER);
+        }
         let mut gap = GAP + 1.0;
         for shape in self.shapes_of_figure() {
             if let Shape::Box(other, ..) = shape
@@ -163,7 +192,6 @@ impl Finder<'_> {
         };
         let is_link = |mark: &Mark, is_any_direction: bool| {
             let Subject::Link(from, to) = mark.subject else { return false };
-            let is_head = |it: &Shape| matches!(it, Shape::Path(_, Paint { fill: Some(_), .. }));
             let is_plain = matches!(mark.shapes[..], [Shape::Path(..), ..])
                 && !mark.shapes.iter().any(is_head);
             joins(ends, from, to) || ((is_any_direction || is_plain) && joins(ends, to, from))
@@ -219,18 +247,19 @@ impl Finder<'_> {
         spots
     }
 
-    /// The largest box of a mark, or else the middle of its first line.
+    /// The largest box of a mark, or else a point of its first line.
     fn thing(&self, mark: usize) -> Option<Spot> {
         let shapes = &self.picture.marks[mark].shapes;
         let boxes = shapes.iter().filter_map(as_box);
         let line = |shape: &Shape| {
             let Shape::Path(points, _) = shape else { return None };
             let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
-            let rect = Rect::around(ends.0.towards(ends.1, 0.5), Point::default());
+            let share = if shapes.iter().any(is_head) { 0.7 } else { 0.5 };
+            let rect = Rect::around(ends.0.towards(ends.1, share), Point::default());
             Some(Spot { mark, rect, radius: None, is_whole: false })
         };
         let largest = boxes.max_by(|one, other| one.0.size().x.total_cmp(&other.0.size().x));
-        largest.map(|it| self.padded(mark, it.0, it.1)).or_else(|| shapes.iter().find_map(line))
+        largest.map(|it| self.padded(mark, it)).or_else(|| shapes.iter().find_map(line))
     }
 
     /// One outline around these marks, which takes in the texts that it would cross.
@@ -296,8 +325,8 @@ impl Finder<'_> {
             && card.encloses(text)
         {
             if text.bottom < card.top + HEADING_HEIGHT {
-                let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card }.grown(1.5);
-                return Spot::new(mark, rect, CORNER_RADIUS + 1.5);
+                let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card };
+                return Spot::new(mark, rect.grown(ON_BORDER), CORNER_RADIUS);
             }
             let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
             let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
@@ -307,22 +336,30 @@ impl Finder<'_> {
                 _ => false,
             };
             let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
-            return Spot::new(mark, Rect { bottom, ..rect }, 5.0);
+            let card = card.grown(ON_BORDER);
+            let bottom = if card.bottom - bottom < 8.0 { card.bottom } else { bottom };
+            return Spot::new(mark, Rect { top: rect.top, bottom, ..card }, 8.0);
         }
-        let is_cell = |it: &(Rect, f32)| {
-            // The ground of a label is no larger than its text.
-            it.0.grown(1.0).encloses(text)
-                && (text.size().y + 1.0..=CELL_HEIGHT_MAX).contains(&it.0.size().y)
+        // The ground of a label is no larger than its text.
+        let is_around = |it: &Boxed| {
+            let most = if it.2.stroke.is_some() { ROW_HEIGHT_MAX } else { CELL_HEIGHT_MAX };
+            it.0.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&it.0.size().y)
         };
-        match shapes.iter().rev().filter_map(as_box).find(is_cell) {
-            Some((cell, radius)) => self.padded(mark, cell, radius),
+        match shapes.iter().rev().filter_map(as_box).find(is_around) {
+            // The first line of a block stands for all of it.
+            Some((block, ..))
+                if block.size().y > CELL_HEIGHT_MAX && text.top - block.top > text.size().y =>
+            {
+                Spot::new(mark, Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..block }, 4.0)
+            }
+            Some(cell) => self.padded(mark, cell),
             None => Spot::new(mark, widened(self.named_by(mark, text).grown(GAP - 1.0)), 6.0),
         }
     }
 
     /// A text, with the row or the column of which it is the name.
     fn named_by(&self, mark: usize, text: Rect) -> Rect {
-        let mut whole = text;
+        let (mut whole, mut has_row) = (text, false);
         for shape in
             self.shapes_of_figure().filter(|_| self.is_table && self.figure.contains(&mark))
         {
@@ -333,7 +370,8 @@ impl Finder<'_> {
             // What is written behind the cells of a row belongs to it.
             let is_in_row = is_drawn && off.y.abs() < 0.5 && off.x > 0.0;
             let is_in_column = is_cell && off.x.abs() < 0.5 && off.y > 0.0;
-            if (is_in_row && (is_cell || whole != text)) || is_in_column {
+            has_row |= is_in_row && is_cell;
+            if (is_in_row && has_row) || is_in_column {
                 whole = whole.joined(cell);
             }
         }
@@ -344,37 +382,4 @@ impl Finder<'_> {
 /// Letters need more space beside them than above.
 fn widened(rect: Rect) -> Rect {
     Rect { left: rect.left - 2.5, right: rect.right + 2.5, ..rect }
-}
-
-fn as_box(shape: &Shape) -> Option<(Rect, f32)> {
-    let Shape::Box(rect, radius, _) = shape else { return None };
-    (!is_red_ring(shape)).then_some((*rect, *radius))
-}
-
-pub(super) fn is_red_ring(shape: &Shape) -> bool {
-    matches!(shape, Shape::Box(.., Paint { fill: None, stroke: Some((Colour::Violation, _)), .. }))
-}
-
-/// Whether a shape only divides others.
-fn is_rule(shape: &Shape) -> bool {
-    matches!(shape, Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }))
-}
-
-/// Whether a shape is an empty cell of a grid, or the track of a bar.
-pub(super) fn is_slot(shape: &Shape) -> bool {
-    matches!(shape, Shape::Path(points, paint) if match points[..] {
-        [first, _, _, _, last] => first == last && is_rule(shape),
-        [_, _, _, _] => *paint == Paint::faint(Colour::Quiet),
-        _ => false,
-    })
-}
-
-/// The space that a shape takes.
-pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
-    match shape {
-        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
-        Shape::Path(points, _) => {
-            points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
-        }
-    }
 }

@@ -1,6 +1,7 @@
 //! The words of a step: a filled box at the nearest free place, with a line to what it is about.
 
 use super::free_space::{CLEARANCE, Leader, Obstacles};
+use super::kinds::{bounds, is_slot};
 use super::targets::Spot;
 use crate::picture::MARGIN;
 use crate::picture::canvas::{Align, Canvas};
@@ -68,6 +69,15 @@ pub(super) fn draw(
     has_banner: bool,
 ) {
     let obstacles = Obstacles::of(canvas, spots);
+    // A line ends at the card whose row is meant, and does not enter it.
+    let mut aims = aims.to_vec();
+    for aim in &mut aims {
+        let mark = &canvas.picture.marks[aim.mark];
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first()) {
+            aim.rect = aim.rect.joined(*card);
+        }
+    }
+    let aims = &aims[..];
     let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
     forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
     forms.dedup();
@@ -76,7 +86,7 @@ pub(super) fn draw(
     for lines in &forms {
         let size = size_of(lines);
         // Neither a long ribbon nor a tower is read at a glance.
-        let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 4.0;
+        let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
         let wish = |rect: Rect, limit: f32| {
             let least = whole.map_or(0.0, |it| (it.gap_to(rect) - LINE_BEST - 6.0).max(0.0) * 0.8);
             if form_cost + least >= limit {
@@ -88,6 +98,12 @@ pub(super) fn draw(
         best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, lines)).or(best);
     }
     let Some((rect, lines)) = best else { return canvas.picture.left_out.push(words.into()) };
+    // The place of a cell that is yet to come gives way.
+    for mark in canvas.picture.marks.iter_mut().filter(|it| it.subject == Subject::Figure) {
+        let is_frame = |it: &Shape| matches!(it, Shape::Path(points, _) if points.len() == 5);
+        let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
+        mark.shapes.retain(|it| !(is_frame(it) && is_slot(it) && is_hit(it)));
+    }
     canvas.begin(Subject::Pointer);
     if let Some(line @ [from, to]) = reach(rect, aims).1 {
         let parts = clear_of_texts(&canvas.picture, line);
@@ -98,10 +114,7 @@ pub(super) fn draw(
         if parts.last().is_some_and(|part| (part[1] - to).length() < 0.1) {
             canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 6.5));
         }
-        // Clients and messages keep off a short line.
-        let length = (to - from).length();
-        let on_line = Rect::around(from.towards(to, 0.5), Point::new(4.0, 4.0));
-        canvas.taken.extend((length < 3.0 * LINE_BEST).then_some(on_line));
+        canvas.keep_clear(&line);
     }
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
     for (place, line) in lines.iter().enumerate() {

@@ -1,0 +1,45 @@
+//! What a shape of a finished picture is, as far as its look tells.
+
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Paint, Shape};
+
+/// A box with the radius of its corners.
+pub(super) type Boxed = (Rect, f32, Paint);
+
+pub(super) fn as_box(shape: &Shape) -> Option<Boxed> {
+    let Shape::Box(rect, radius, paint) = shape else { return None };
+    (!is_red_ring(shape)).then_some((*rect, *radius, *paint))
+}
+
+/// Whether a shape is the head of an arrow.
+pub(super) fn is_head(shape: &Shape) -> bool {
+    matches!(shape, Shape::Path(points, Paint { fill: Some(_), .. }) if points.len() == 3)
+}
+
+pub(super) fn is_red_ring(shape: &Shape) -> bool {
+    matches!(shape, Shape::Box(.., Paint { fill: None, stroke: Some((Colour::Violation, _)), .. }))
+}
+
+/// Whether a shape only divides others.
+pub(super) fn is_rule(shape: &Shape) -> bool {
+    matches!(shape, Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }))
+}
+
+/// Whether a shape is an empty cell of a grid, or the track of a bar.
+pub(super) fn is_slot(shape: &Shape) -> bool {
+    matches!(shape, Shape::Path(points, paint) if match points[..] {
+        [first, _, _, _, last] => first == last && is_rule(shape),
+        [_, _, _, _] => *paint == Paint::faint(Colour::Quiet),
+        _ => false,
+    })
+}
+
+/// The space that a shape takes.
+pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
+    match shape {
+        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
+        Shape::Path(points, _) => {
+            points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
+        }
+    }
+}
