@@ -33,7 +33,7 @@ const ROW_MAGNIFIED_MIN: f32 = 25.0;
 /// The width of a sign with its gap.
 const SIGN_WIDTH: f32 = 16.0;
 /// By how much a column is wider than it must be, if there is space.
-const ROOM: f32 = 16.0;
+const EXTRA: f32 = 16.0;
 
 /// The left edge of a column, its width, and the gap between its cells and the next ones.
 type Band = [f32; 3];
@@ -160,16 +160,17 @@ impl<'a> Table<'a> {
             canvas.picture.left_out.push(self.run.say(&last.heading));
         }
         // Columns are equally wide if they can be, and share the spare space otherwise.
-        let widest = widths.iter().fold(0.0, |most: f32, it| most.max(*it)) + ROOM;
+        let widest = widths.iter().fold(0.0, |most: f32, it| most.max(*it)) + EXTRA;
         let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX.max(widest));
         let spare = (space - sum(first, 0.0)) / float(widths.len().max(1));
-        let room = spare.min(ROOM);
-        let is_even = space + 0.01 >= sum(first, slot - room) + room * float(widths.len() - first);
+        let extra = spare.min(EXTRA);
+        let is_even =
+            space + 0.01 >= sum(first, slot - extra) + extra * float(widths.len() - first);
         // Wide columns have gutters, for the lines and the outlines between them.
-        let gap = GAP + (room / 2.0).min(if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { 2.0 });
+        let gap = GAP + (extra / 2.0).min(if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { 2.0 });
         let mut blocks = vec![None; self.grid.rows.len()];
         for (column, width) in self.grid.columns.iter().zip(widths).skip(first) {
-            let width = if is_even { (width + room).max(slot) } else { width + spare };
+            let width = if is_even { (width + extra).max(slot) } else { width + spare };
             self.column(canvas, column, [left, width, gap], &mut blocks);
             left += width;
             if let Some(meaning) = &column.line_after {
@@ -179,7 +180,8 @@ impl<'a> Table<'a> {
         canvas.begin(Subject::Figure);
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
-            (0..self.grid.rows.len()).for_each(|row| self.empty_slot(canvas, row, [left, slot, gap]));
+            (0..self.grid.rows.len())
+                .for_each(|row| self.empty_slot(canvas, row, [left, slot, gap]));
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
@@ -297,8 +299,15 @@ impl<'a> Table<'a> {
     }
 
     /// `blocks` has for each row where the cells begin that join the next one.
-    fn column(&self, canvas: &mut Canvas, column: &Column, band: Band, blocks: &mut [Option<Rect>]) {
+    fn column(
+        &self,
+        canvas: &mut Canvas,
+        column: &Column,
+        band: Band,
+        blocks: &mut [Option<Rect>],
+    ) {
         let [left, width, gap] = band;
+        let next = self.grid.columns.iter().skip_while(|it| !std::ptr::eq(*it, column)).nth(1);
         let at = |middle| Point::new(left + width / 2.0, middle);
         let heading = self.run.say(&column.heading);
         canvas.begin(Subject::Figure);
@@ -308,7 +317,8 @@ impl<'a> Table<'a> {
             let fill = (!column.is_quorum_open).then_some(colour);
             let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
             for together in rows.chunk_by(|one, next| one + 1 == *next) {
-                let (top, inset) = (self.middle(together[0]) - self.row_height / 2.0, (gap - GAP) / 3.0);
+                let (top, inset) =
+                    (self.middle(together[0]) - self.row_height / 2.0, (gap - GAP) / 3.0);
                 let size = Point::new(width - 2.0 * inset, float(together.len()) * self.row_height);
                 let rect = Rect::at(Point::new(left + inset, top), size);
                 canvas.boxed(rect, 7.0, paint.dashed_if(column.is_quorum_open));
@@ -332,13 +342,14 @@ impl<'a> Table<'a> {
             };
             let (lines, rect) = (self.lines(cell), self.slot(row, band));
             let rect = block.take().map_or(rect, |before| before.joined(rect));
-            let is_last = self.grid.columns.last().is_some_and(|it| std::ptr::eq(it, column));
-            if cell.joins_next && !is_last && lines.iter().all(|it| it.0.is_empty()) {
+            let joins =
+                cell.joins_next && matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));
+            if joins && lines.iter().all(|it| it.0.is_empty()) {
                 *block = Some(rect);
                 continue;
             }
             let look = SmallBox::of(self.run, cell);
-            let right = rect.right + if cell.joins_next && !is_last { gap + 10.0 } else { 0.0 };
+            let right = rect.right + if joins { gap + 10.0 } else { 0.0 };
             canvas.boxed(Rect { right, ..rect }, 5.0, look.paint());
             let mut centre = rect.centre();
             if let Some(sign) = cell.sign {

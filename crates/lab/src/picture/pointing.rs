@@ -15,6 +15,7 @@ pub(super) use words::band_height;
 
 use super::canvas::Canvas;
 use super::direction::Direction;
+use super::geometry::Rect;
 use super::message_words::words_and_colour;
 use super::shapes::{Colour, Mark, Paint, Shape, Subject};
 use super::view_of_run::ViewOfRun;

@@ -38,7 +38,8 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
     let sites = sites.filter(|_| run.play.sites.len() > 1);
     let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
     // Below discs stands their legend.
-    let edge = if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding(nodes.area) };
+    let edge =
+        if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding(nodes.area) };
     let mut labels = Vec::new();
     for (place, (name, members, tint, is_tight)) in regions.iter().enumerate() {
         let earlier = regions[..place].iter();
@@ -130,7 +131,8 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                     let on_edge = edge[0].towards(edge[1], *share);
                     let wanted = on_edge + out * (reach * off);
                     let rect = Rect::around(wanted, size).moved_into(area);
-                    let cost = cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 30.0 * out.x.abs();
+                    let cost =
+                        cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 30.0 * out.x.abs();
                     let cost = cost + (rect.centre() - wanted).length();
                     let cost = cost + if length < 30.0 { 25.0 } else { 12.0 };
                     if cost >= least || !canvas.is_free(rect) || size.x > area.size().x {

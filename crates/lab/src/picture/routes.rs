@@ -61,7 +61,8 @@ impl Route {
         let straight = Self::bent(nodes, from, to, 0.0);
         let is_clear = straight.is_clear(nodes, from, to);
         let is_stacked = |node: usize| {
-            let is_in_column = |it: &&Rect| (it.centre().x - nodes.outlines[node].centre().x).abs() < 1.0;
+            let is_in_column =
+                |it: &&Rect| (it.centre().x - nodes.outlines[node].centre().x).abs() < 1.0;
             nodes.outlines.iter().filter(is_in_column).count() >= COLUMN_MIN
         };
         // The ways to a column of cards all end at its side, so that they do not cross each other.
@@ -93,7 +94,8 @@ impl Route {
             let along = (half.y - 4.0) * off.y / (off.y.abs() + 3.0 * half.y + 60.0);
             own.centre() + turn(Point::new((half.x + END_GAP).copysign(off.x), along))
         };
-        let gap = turn(other.centre() - one.centre()).x.abs() - turn(one.size() + other.size()).x / 2.0;
+        let gap =
+            turn(other.centre() - one.centre()).x.abs() - turn(one.size() + other.size()).x / 2.0;
         let is_card = matches!(nodes.detail, Detail::Card(..));
         (is_card && gap >= SIDES_GAP_MIN).then(|| Self(vec![port(one, other), port(other, one)]))
     }

@@ -26,7 +26,8 @@ pub(super) fn draw(
             if trace.words.is_some() {
                 canvas.keep_clear(&way);
             }
-        } else if colour_of(trace.tint).is_some() && !(is_quiet || trace.is_arrow || trace.is_weak) {
+        } else if colour_of(trace.tint).is_some() && !(is_quiet || trace.is_arrow || trace.is_weak)
+        {
             // A link whose colour says something stays under the message.
             canvas.begin(Subject::Figure);
             draw_line(canvas, trace, &way);

@@ -54,7 +54,8 @@ impl Obstacles {
             let whole = mark.shapes.iter().filter_map(bounds).reduce(Rect::joined);
             solid.extend(whole.filter(|it| it.size().y < 40.0));
         }
-        for (mark, shape) in marks.iter().flat_map(|it| it.shapes.iter().map(move |one| (it, one))) {
+        for (mark, shape) in marks.iter().flat_map(|it| it.shapes.iter().map(move |one| (it, one)))
+        {
             let mut add = |points: &[Point], weight: f32| {
                 segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
             };

@@ -112,7 +112,8 @@ impl Finder<'_> {
             let is_same = |it: &&Mark| it.subject == own.subject && !self.is_on_lanes(spot.mark);
             let marks = self.picture.marks.iter().filter(is_same).chain([own]);
             let is_cross = |it: &Boxed| {
-                it.2.fill == Some(Colour::Warning) && (12.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
+                it.2.fill == Some(Colour::Warning)
+                    && (12.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
             };
             if let Some(cross) = marks.flat_map(|it| &it.shapes).filter_map(as_box).find(is_cross) {
                 *spot = self.padded(spot.mark, cross);
@@ -350,7 +351,11 @@ impl Finder<'_> {
             Some((block, ..))
                 if block.size().y > CELL_HEIGHT_MAX && text.top - block.top > text.size().y =>
             {
-                Spot::new(mark, Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..block }, 4.0)
+                Spot::new(
+                    mark,
+                    Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..block },
+                    4.0,
+                )
             }
             Some(cell) => self.padded(mark, cell),
             None => Spot::new(mark, widened(self.named_by(mark, text).grown(GAP - 1.0)), 6.0),

@@ -73,7 +73,8 @@ pub(super) fn draw(
     let mut aims = aims.to_vec();
     for aim in &mut aims {
         let mark = &canvas.picture.marks[aim.mark];
-        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first()) {
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first())
+        {
             aim.rect = aim.rect.joined(*card);
         }
     }
