@@ -44,6 +44,7 @@ picture-site = { $away ->
 ## Lanes
 
 picture-cut = cut
+picture-healed = healed
 picture-link-cut = link cut
 picture-one-way = { $from } → { $to }
 picture-both-ways = { $from } – { $to }

@@ -132,8 +132,10 @@ impl<'a> Pointing<'a> {
         };
         let messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX).filter(is_said);
         lit.extend(messages.map(|it| Subject::Message(it.name)));
-        for mark in &mut canvas.picture.marks {
-            mark.is_dimmed |= self.recedes(mark.subject, &lit);
+        // Lanes know for themselves what is history.
+        let lanes = if self.finder(canvas).has_lanes { self.figure.clone() } else { 0..0 };
+        for (place, mark) in canvas.picture.marks.iter_mut().enumerate() {
+            mark.is_dimmed |= !lanes.contains(&place) && self.recedes(mark.subject, &lit);
         }
         spots.retain(|spot| !spot.is_whole || self.words.is_none());
         let spots = self.finder(canvas).merged(spots);

@@ -81,18 +81,16 @@ fn each_of_a_few_messages_that_a_step_points_at_has_its_words() {
 }
 
 #[test]
-fn an_uneven_axis_says_so_and_has_no_number_in_a_break() {
-    let Some(picture) = picture_at("swim", "refuted", 495_000) else { return };
-    let said = texts(&picture, |it| it == Subject::Figure);
-    assert!(said.contains(&"time not to scale") && !said.contains(&"100 ms"), "{said:?}");
+fn an_even_axis_has_no_remark() {
     let Some(even) = picture_at("paxos", "duel-ended", 139_000) else { return };
     assert!(places_of(&even, "time not to scale").is_empty());
 }
 
 #[test]
-fn lanes_do_not_recede_and_do_not_repeat_what_a_bar_says() {
+fn only_the_arrows_of_lanes_recede_and_they_do_not_repeat_what_a_bar_says() {
     let Some(picture) = step("paxos", "duel-ended", 2) else { return };
-    assert!(picture.marks.iter().all(|mark| !mark.is_dimmed));
+    let mut lanes = picture.marks.iter().filter(|it| matches!(it.subject, Subject::InFigure(_)));
+    assert!(lanes.all(|mark| !mark.is_dimmed));
     assert_eq!(places_of(&picture, "Prepare 6").len(), 1);
 }
 

@@ -1,4 +1,4 @@
-//! The arrows of lanes: on top, apart, with their words clear of heads, and pale when they are old.
+//! The arrows of lanes: straight, under labels, with words clear of heads, and pale when old.
 
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
@@ -43,11 +43,14 @@ fn words(mark: &Mark) -> impl Iterator<Item = Rect> {
 }
 
 #[test]
-fn arrows_lie_on_the_labels_of_events_and_no_words_on_a_head() {
+fn arrows_are_straight_and_under_labels_and_no_words_lie_on_a_head() {
     let Some(picture) = two_posts(200_000) else { return };
     let is_label = |it: &Mark| matches!(it.subject, Subject::InFigure(_)) && words(it).count() > 0;
-    let last_label = picture.marks.iter().rposition(is_label).expect("posts have labels");
-    assert!(picture.marks[..last_label].iter().all(|it| tip(it).is_none()));
+    let first_label = picture.marks.iter().position(is_label).expect("posts have labels");
+    assert!(picture.marks[first_label..].iter().all(|it| tip(it).is_none()));
+    for shape in picture.marks.iter().filter(|it| tip(it).is_some()).flat_map(|it| &it.shapes) {
+        assert!(!matches!(shape, Shape::Path(points, _) if points.len() > 3), "{shape:?}");
+    }
     let tips: Vec<Point> = picture.marks.iter().filter_map(tip).collect();
     assert!(tips.len() >= 2);
     for rect in picture.marks.iter().flat_map(words) {

@@ -81,7 +81,7 @@ fn a_server_that_is_down_sends_nothing() {
     }
     let inputs = json!([{ "at_us": 10_000, "do": "crash", "node": "n1" }, post(20_000, "n1")]);
     let words = on_lane(&played("multicast", &inputs).picture(LAPTOP), 0).join(" ");
-    assert_eq!(words.replace('\u{a0}', " "), "crashed down for 90 ms");
+    assert_eq!(words.replace('\u{a0}', " "), "down for 90 ms crashed");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn lanes_show_faults_and_tell_them_as_text() {
     assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition"]);
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
     let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
-    assert_eq!(words, ["paused", "crashed down for 50 ms"]);
+    assert_eq!(words, ["paused for 40 ms", "down for 50 ms crashed"]);
     let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
     for row in ["10 ms||partition, until now", "20 ms|n1|“Hi” to n2, lost", "50 ms|n3|crashed"]
     {
@@ -215,7 +215,8 @@ fn a_partition_keeps_its_wall_when_it_has_healed() {
     ]);
     let picture = played("clocks", &inputs).picture(LAPTOP);
     let walls = shapes_of(&picture, Subject::Partition).filter(|it| matches!(it, Shape::Path(..)));
-    assert_eq!(walls.count(), 1);
+    assert_eq!(walls.count(), 2, "the wall, and the post at its end");
+    assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition", "healed"]);
     assert_eq!(on_arrows(&picture).iter().filter(|it| **it == "lost").count(), 1);
 }
 

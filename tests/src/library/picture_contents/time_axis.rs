@@ -36,9 +36,30 @@ fn find<'a>(picture: &'a Picture, words: &str) -> (f32, &'a Shape) {
     found.unwrap_or_else(|| panic!("{words}: {:?}", texts(picture, |_| true)))
 }
 
-fn block(picture: &Picture, words: &str) -> Rect {
-    let Shape::Box(rect, ..) = find(picture, words).1 else { panic!("“{words}” has no box") };
-    *rect
+/// The position of a time on an axis that is to scale and has the numbers 40 ms and 80 ms.
+fn x(picture: &Picture, millis: f32) -> f32 {
+    let [first, last] = ["40 ms", "80 ms"].map(|it| find(picture, it).0);
+    first + (last - first) * (millis - 40.0) / 40.0
+}
+
+/// The dots of the events of n1, from left to right.
+fn dots(picture: &Picture) -> Vec<f32> {
+    let marks = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
+    let dot = |shapes: &[Shape]| match shapes {
+        [Shape::Box(rect, ..)] => Some(rect.centre().x),
+        _ => None,
+    };
+    marks.filter_map(|it| dot(&it.shapes)).collect()
+}
+
+#[test]
+fn a_long_wait_is_wider_than_a_short_one_also_on_an_uneven_axis() {
+    let inputs = json!([10, 25, 100, 900].map(|ms| post(ms * 1_000, "Hi")));
+    let Some(picture) = picture(&inputs, &json!([]), 920_000) else { return };
+    let widths: Vec<f32> = dots(&picture).windows(2).map(|two| two[1] - two[0]).collect();
+    assert!(widths.len() == 3 && widths.is_sorted() && widths[0] > 40.0, "{widths:?}");
+    let said = texts(&picture, |it| it == Subject::Figure).join("|").replace('\u{a0}', " ");
+    assert!(said.contains("time not to scale") && !said.contains("400 ms"), "{said}");
 }
 
 #[test]
@@ -47,7 +68,7 @@ fn what_happened_since_the_step_before_gets_more_of_the_axis() {
     let step = |at_us: u64| json!({ "at_us": at_us, "text": "Look." });
     let width = |steps: Value| {
         let picture = picture(&inputs, &steps, 190_000)?;
-        Some(find(&picture, "now").0 - find(&picture, "171 ms").0)
+        Some(find(&picture, "now").0 - dots(&picture).last()?)
     };
     let Some(plain) = width(json!([])) else { return };
     let told = width(json!([step(160_000), step(190_000)])).expect("it is there");
@@ -63,14 +84,17 @@ fn outages_say_how_long_they_last_and_end_at_the_present() {
     ]);
     let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
     let words = texts(&picture, |it| it == Subject::InFigure(NodeId(2))).join(" ");
-    assert_eq!(words.replace('\u{a0}', " "), "crashed restarted down for 50 ms");
-    let pause = block(&picture, "for 30 ms");
-    assert!((pause.left - find(&picture, "70 ms").0).abs() < 1.0);
+    assert_eq!(words.replace('\u{a0}', " "), "down for 50 ms crashed restarted");
+    let lane = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(1)));
+    let block = |shape: &Shape| if let Shape::Box(rect, ..) = shape { Some(*rect) } else { None };
+    let pause: Rect = lane.flat_map(|it| &it.shapes).find_map(block).expect("it has a block");
+    assert!((pause.centre().x - find(&picture, "for 30 ms").0).abs() < 40.0);
+    assert!((pause.left - x(&picture, 70.0)).abs() < 1.0);
     assert!((pause.right - find(&picture, "now").0).abs() < 1.0);
 }
 
 #[test]
-fn a_cut_link_is_a_wall_over_its_own_time() {
+fn a_cut_link_is_a_bracket_over_its_own_time_and_parts_no_lanes() {
     let inputs = json!([
         { "at_us": 21_000, "do": "cut-link", "from": "n2", "to": "n1", "both": false },
         { "at_us": 62_000, "do": "heal" },
@@ -80,7 +104,10 @@ fn a_cut_link_is_a_wall_over_its_own_time() {
     assert_eq!(texts(&picture, |it| it == link), ["link cut", "n2 → n1"]);
     let wall = picture.marks.iter().find(|it| it.subject == link).map(|it| &it.shapes[0]);
     let Some(Shape::Path(ends, _)) = wall else { panic!("{wall:?}") };
-    for (end, time) in ends.iter().zip(["21 ms", "62 ms"]) {
-        assert!((end.x - find(&picture, time).0).abs() < 1.0, "{time}");
+    for (end, time) in ends.iter().zip([21.0, 62.0]) {
+        assert!((end.x - x(&picture, time)).abs() < 1.0, "{time}");
     }
+    let lane = picture.marks.iter().find(|it| it.subject == Subject::InFigure(NodeId(0)));
+    let Some(Shape::Path(lane, _)) = lane.map(|it| &it.shapes[0]) else { panic!("{lane:?}") };
+    assert!((10.0..30.0).contains(&(lane[0].y - ends[0].y)), "it is just above n1");
 }

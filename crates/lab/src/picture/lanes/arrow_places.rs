@@ -9,6 +9,8 @@ use crate::picture::shapes::{Paint, Shape, Subject};
 
 /// Where on an arrow its words may stand, beside the middles between lanes.
 const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+/// How many places on an arrow are tried while the picture moves.
+const SHARES_MOVING: usize = 6;
 /// What it costs to stand beside the arrow, and to hide all of it.
 const BESIDE: f32 = 4.0;
 const HIDING: f32 = 22.0;
@@ -64,7 +66,11 @@ impl<'a> Places<'a> {
             cost += ON_STRANGER;
         }
         let around = rect.grown(if is_beside { 9.0 } else { 3.0 });
-        for other in self.ways {
+        let is_near = |it: &&Way<'_>| {
+            let [one, other] = it.ends.map(|end| end.x);
+            one.min(other) < rect.right + 12.0 && one.max(other) > rect.left - 12.0
+        };
+        for other in self.ways.iter().filter(is_near) {
             if other.head().gap_to(rect) < 5.0 || rect.grown(4.0).contains(other.ends[0]) {
                 cost += ON_END;
             } else if !std::ptr::eq(other, way) && other.crosses(around) {
@@ -106,9 +112,13 @@ impl<'a> Places<'a> {
         let gaps = gaps.map(|y| (y - start.y) / (end.y - start.y));
         let moves = way.has_dot() && self.diagram.is_alone;
         let shares = moves.then(|| way.share_come()).into_iter().chain(gaps).chain(SHARES);
-        for share in shares.filter(|it| (0.05..0.95).contains(it)) {
+        let most = if self.diagram.run.is_pointed_at() { usize::MAX } else { SHARES_MOVING };
+        let along = (end - start).unit();
+        for share in shares.filter(|it| (0.05..0.95).contains(it)).take(most) {
             let (point, cost) = (way.at(share), self.cost_of_share(way, share));
-            let along = (way.at(share + 0.01) - point).unit();
+            if cost >= limit {
+                continue;
+            }
             let hidden = (size.x / along.x.abs().max(0.01)).min(size.y / along.y.abs().max(0.01));
             let hiding = if moves { 0.0 } else { HIDING * hidden / way.length() };
             // The round end of the pill is next to the line.

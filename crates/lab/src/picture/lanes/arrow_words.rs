@@ -15,6 +15,8 @@ use crate::picture::shapes::{Colour, Paint, Shape, Subject};
 /// For how many arrows a place is looked for in each round, and for how many of one fan.
 const TRIES_MAX: usize = 40;
 const FAN_MAX: usize = 4;
+/// The same for a round while the picture moves.
+const TRIES_MOVING: usize = 16;
 /// How many fans may say the same.
 const REPEATS_MAX: usize = 4;
 /// What small type costs, and fewer words.
@@ -69,10 +71,12 @@ fn write_best<'a>(
     let (first, others) = texts.split_first()?;
     let shorter = others.iter().filter(|it| small.width(it) < small.width(first));
     let forms = [(first, large, 0.0), (first, small, SMALL)].into_iter();
+    let forms = forms.take(if large == small { 1 } else { 2 });
     let mut best = None;
     for (text, font, more) in forms.chain(shorter.map(|it| (it, small, SHORTER))) {
-        for way in fan.iter().take(FAN_MAX) {
-            if let Some((cost, rect)) = places.best(canvas, way, size(text, font), limit - more) {
+        let size = size(text, font);
+        for way in fan.iter().take(if more < limit { FAN_MAX } else { 0 }) {
+            if let Some((cost, rect)) = places.best(canvas, way, size, limit - more) {
                 (limit, best) = (cost + more, Some((*way, (rect, text.as_str(), font))));
             }
         }
@@ -105,7 +109,6 @@ fn urgency(diagram: &Diagram<'_>, way: &Way<'_>) -> (u8, f32) {
         State::Flying { .. } if diagram.is_alone => (1, 3.2 * ON_STRANGER),
         State::Arrived { has_own_words: true } if !way.is_old => (1, 2.2 * ON_STRANGER),
         _ if !way.is_old => (2, 1.7 * ON_STRANGER),
-        State::Arrived { has_own_words: true } => (3, 1.5 * ON_STRANGER),
         _ => (3, 0.9 * ON_STRANGER),
     }
 }
@@ -123,11 +126,12 @@ fn is_worth_repeating(canvas: &Canvas, way: &Way<'_>, written: &[&Way<'_>]) -> b
 pub(super) fn write<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'a>, ways: &'a [Way<'a>]) {
     let places = Places::new(canvas, diagram, ways);
     let mut written = write_named(canvas, &places);
+    let most = if diagram.run.is_pointed_at() { TRIES_MAX } else { TRIES_MOVING };
     for round in 0..5 {
         let is_due = |way: &&Way<'_>| {
             !way.words.is_empty() && (round == 4 || urgency(diagram, way).0 == round)
         };
-        for way in ways.iter().rev().filter(is_due).take(TRIES_MAX) {
+        for way in ways.iter().rev().filter(is_due).take(most) {
             let is_flying = matches!(way.state, State::Flying { .. }) && diagram.is_alone;
             let has_just_left =
                 is_flying && diagram.axis.x(diagram.now) - way.ends[0].x < JUST_LEFT;

@@ -1,8 +1,7 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
-use super::arrow_bows::keep_apart;
 use super::arrow_lines::CROSS;
-use super::{ARROWS_MAX, Diagram, faults, latest, periods, shows_kind, step};
+use super::{ARROWS_MAX, Diagram, faults, is_crossed, latest, periods, shows_kind, step};
 use crate::base::scene::{MessageState, SceneMessage};
 use crate::catalogue::words::word;
 use crate::picture::canvas::Canvas;
@@ -10,27 +9,28 @@ use crate::picture::geometry::{Point, Rect, float};
 use crate::picture::message_words::{of_sending, words_and_colour};
 use crate::picture::shapes::{Colour, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
-use crate::run::scenario_run::mean_latency;
 use crate::run::space_time::{Arrow, ArrowEnd};
 use crate::scenario::story::pointer::{Part, Target};
-use faultline_kernel::illustration::{LaneArrow, Lanes};
+use faultline_kernel::illustration::{LaneArrow, LaneMessages, Lanes};
 use faultline_kernel::{ExchangeRole, MessageKind, NodeId, Time};
 use faultline_sim::FlightView;
 
 /// How far right of the line "now" the arrow of a message ends, however slow it is.
 const AHEAD_MAX: f32 = 240.0;
 /// How far it ends before its lane at most: nobody knows yet whether it arrives.
-const SHORT_OF_LANE: f32 = 26.0;
+const SHORT_OF_LANE: f32 = 9.0;
 /// The share of its way at which a message waits for the user.
 const HELD_AT: f32 = 0.6;
 /// With more messages in flight than these, all are dots.
 const WORDED_MAX: usize = 40;
-/// At a step, an arrow in flight reaches at least this share of the way into the future.
-const AHEAD_MIN: f32 = 0.4;
+/// At a step, an arrow in flight reaches at least so far into the future.
+const AHEAD_MIN: f32 = 14.0;
 /// How much of an arrow that was sent before the left edge must be in sight, if no step means it.
-const IN_SIGHT_MIN: f32 = 110.0;
-/// Of how many straight lines a bowed arrow consists.
-const BOW_LINES: u8 = 10;
+const IN_SIGHT_MIN: f32 = 16.0;
+/// Messages of one fan that are lost nearer to each other than this share their cross.
+const ONE_CROSS: f32 = 26.0;
+/// So few lost messages explain what follows, and do not recede.
+const CAUSES_MAX: usize = 3;
 
 /// An arrow in its place.
 pub(super) struct Way<'a> {
@@ -42,8 +42,6 @@ pub(super) struct Way<'a> {
     /// The kind of its message. What clients ask and are told has none.
     pub(super) kind: Option<&'a MessageKind>,
     pub(super) state: State<'a>,
-    /// How far its middle is beside the straight line.
-    pub(super) bow: f32,
     /// Whether it was sent before the left edge, where it begins on the lane of its sender.
     pub(super) is_cut_off: bool,
     /// Whether the step points at it, and whether it had ended at the step before.
@@ -71,8 +69,8 @@ impl<'a> Way<'a> {
     /// An arrow without words.
     pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
         let (is_cut_off, is_pointed, is_old) = (false, false, false);
-        let (words, kind, bow) = (Vec::new(), None, 0.0);
-        Self { link, ends, colour, words, kind, state, bow, is_cut_off, is_pointed, is_old }
+        let (words, kind) = (Vec::new(), None);
+        Self { link, ends, colour, words, kind, state, is_cut_off, is_pointed, is_old }
     }
 
     pub(super) fn length(&self) -> f32 {
@@ -81,30 +79,11 @@ impl<'a> Way<'a> {
 
     /// Its point at a share of its way.
     pub(super) fn at(&self, share: f32) -> Point {
-        let [start, end] = self.ends;
-        let aside = self.bow * 4.0 * share * (1.0 - share) / self.length();
-        start.towards(end, share) + (end - start).turned() * aside
-    }
-
-    fn lines_between(&self, [from, to]: [f32; 2]) -> impl Iterator<Item = [Point; 2]> {
-        let count = if self.bow == 0.0 { 1 } else { BOW_LINES };
-        let at = move |step: u8| self.at(from + (to - from) * f32::from(step) / f32::from(count));
-        (0..count).map(move |step| [at(step), at(step + 1)])
-    }
-
-    /// The straight lines of which it consists.
-    pub(super) fn lines(&self) -> impl Iterator<Item = [Point; 2]> {
-        self.lines_between([0.0, 1.0])
-    }
-
-    /// Its path between two shares of its way.
-    pub(super) fn points(&self, shares: [f32; 2]) -> Vec<Point> {
-        self.lines_between(shares).map(|line| line[0]).chain([self.at(shares[1])]).collect()
+        self.ends[0].towards(self.ends[1], share)
     }
 
     pub(super) fn crosses(&self, rect: Rect) -> bool {
-        rect.grown(self.bow.abs()).is_crossed(self.ends[0], self.ends[1])
-            && (self.bow == 0.0 || self.lines().any(|[from, to]| rect.is_crossed(from, to)))
+        is_crossed(rect, self.ends)
     }
 
     /// How many lanes of others it has passed at a share of its way.
@@ -117,10 +96,7 @@ impl<'a> Way<'a> {
     /// The share of its way that its message has come.
     pub(super) fn share_come(&self) -> f32 {
         let State::Flying { now, .. } = self.state else { return 1.0 };
-        let halve = |share: f32, step: u8| {
-            share + (1.0 / f32::from(4_u16 << step)).copysign(now - self.at(share).x)
-        };
-        (0..11).fold(0.5, halve)
+        ((now - self.ends[0].x) / (self.ends[1].x - self.ends[0].x).max(0.001)).clamp(0.0, 1.0)
     }
 
     /// Its head or its cross.
@@ -166,6 +142,10 @@ impl<'a> Way<'a> {
                 _ => false,
             }
         })
+    }
+
+    pub(super) fn is_lost(&self) -> bool {
+        matches!(self.state, State::Lost)
     }
 
     pub(super) fn is_routine(&self) -> bool {
@@ -227,7 +207,9 @@ pub(super) fn of<'a>(
 ) -> Vec<Way<'a>> {
     let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
-    let flights = diagram.run.play.messages();
+    let has_flights = diagram.is_alone || diagram.lanes.messages != LaneMessages::None;
+    let has_flights = has_flights || !diagram.past.arrows.is_empty();
+    let flights = if has_flights { diagram.run.play.messages() } else { Vec::new() };
     let flying = messages.filter_map(|message| flying(diagram, message, &flights));
     let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
     let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
@@ -235,9 +217,18 @@ pub(super) fn of<'a>(
     let left = diagram.rows.area.left;
     ways.retain(|way| {
         let is_meant = way.is_pointed || matches!(way.state, State::Flying { .. });
-        !way.is_cut_off || is_meant || (!way.is_old && way.ends[1].x > left + IN_SIGHT_MIN)
+        !way.is_cut_off || is_meant || (!way.is_routine() && way.ends[1].x > left + IN_SIGHT_MIN)
     });
-    keep_apart(diagram, &mut ways);
+    for place in 1..ways.len() {
+        let (before, [way, ..]) = ways.split_at_mut(place) else { continue };
+        let is_beside = |it: &&Way<'_>| {
+            let off = it.ends[1] - way.ends[1];
+            it.is_lost() && it.ends[0] == way.ends[0] && off.y == 0.0 && off.x.abs() < ONE_CROSS
+        };
+        if let Some(first) = way.is_lost().then(|| before.iter().find(is_beside)).flatten() {
+            way.ends = first.ends;
+        }
+    }
     ways
 }
 
@@ -250,7 +241,7 @@ fn short_of_dots<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Way<'a> {
     way
 }
 
-/// Finds the arrows that the step points at, and if any is new, those of the steps before it.
+/// Finds the arrows that the step points at, and those that had ended before the latest news.
 fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
     let Some((story, pointer)) = diagram.run.direction.and_then(|it| Some((it, it.pointer?)))
     else {
@@ -267,24 +258,30 @@ fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
             _ => way.words_named_by(target).is_some(),
         });
     }
-    let mut steps = story.scenario.steps.iter().rev();
-    let Some(before) = steps.find(|it| it.at_us < diagram.now) else { return };
-    let is_old = |way: &Way<'_>| {
-        let is_flying = matches!(way.state, State::Flying { .. });
-        !is_flying && !way.is_pointed && way.ends[1].x <= diagram.axis.x(before.at_us)
-    };
     let is_all_routine = ways.iter().all(Way::is_routine);
-    if ways.iter().any(|way| !is_old(way) && (is_all_routine || !way.is_routine())) {
-        ways.iter_mut().for_each(|way| way.is_old = is_old(way));
+    let news = ways.iter().filter(|way| is_all_routine || !way.is_routine());
+    let newest = news.map(|way| way.ends[1].x).fold(0.0, f32::max);
+    let earlier = story.scenario.steps.iter().rev().filter(|it| it.at_us < diagram.now);
+    let Some(before) = earlier.map(|it| diagram.axis.x(it.at_us)).find(|x| *x < newest) else {
+        return;
+    };
+    let are_causes = ways.iter().filter(|way| way.is_lost()).count() <= CAUSES_MAX;
+    for way in ways {
+        let is_flying = matches!(way.state, State::Flying { .. });
+        let is_cause = are_causes && way.is_lost();
+        way.is_old = !(is_flying || is_cause || way.is_pointed) && way.ends[1].x <= before;
     }
 }
 
-/// How far ahead a message arrives, from 0 to 1. It grows with the time that is left, and not with
-/// the share of the way, so that arrows end in the order in which their messages arrive.
-fn share_ahead(diagram: &Diagram<'_>, flight: &FlightView) -> f32 {
-    let left = float(flight.arrives.0.saturating_sub(diagram.now.0));
-    let usual = 0.75 * float(mean_latency(diagram.run.play.network()).0.max(1));
-    left / (left * left + usual * usual).sqrt()
+/// How far right of the line "now" a message arrives: at the scale of the latest time, and squeezed
+/// where that would pass `space`. So arrows end in the order in which their messages arrive.
+fn ahead(diagram: &Diagram<'_>, flight: &FlightView, space: f32) -> f32 {
+    let Diagram { axis, now, latency, .. } = diagram;
+    let first = axis.times().next().unwrap_or(*now);
+    let lately = Time(now.0.saturating_sub(*latency as u64)).max(first);
+    let scale = (axis.x(*now) - axis.x(lately)) / float(now.since(lately).0.max(1));
+    let width = float(flight.arrives.0.saturating_sub(now.0)) * scale.max(axis.scale());
+    width * space / (width * width + space * space).sqrt().max(1.0)
 }
 
 /// Where an arrow touches a lane: at the edge of a bar that is there.
@@ -302,16 +299,17 @@ fn in_sight<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Option<Way<'a>> {
     (way.ends[1].x > left + 4.0).then_some(way)
 }
 
-/// Where a message was lost: at the wall of a partition, before its receiver, or between two lanes.
+/// Where a message was lost: at the wall of a partition, or else before the lane of its receiver.
 /// On a lane that it only passes, its cross would seem to mean a crash there.
 fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Option<Point> {
     let rows = &diagram.rows;
     let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
     let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
+    let least = periods::half_height(diagram) + CROSS + 2.0;
     let way = match faults::wall_between(diagram, time, [arrow.from, arrow.to]) {
-        Some(wall) => (wall - start).abs() - CROSS - 4.0,
-        None if share > 0.9 => whole - periods::half_height(diagram) - CROSS,
-        None => ((whole * share / rows.pitch).floor() + 0.5) * rows.pitch,
+        Some(wall) => (wall - start).abs() - CROSS - 2.0,
+        None if share > 0.9 => whole - least,
+        None => whole - (rows.pitch * 0.34).max(least),
     };
     Some(Point::new(aim.x, start + way * side))
 }
@@ -333,7 +331,8 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
         return None;
     }
     let own = described(run, lanes, arrow);
-    let (said, colour) = of_sending(run, arrow.event).unzip();
+    let is_told = own.is_some_and(|it| colour_of(it.tint).is_some());
+    let (said, colour) = if is_told { None } else { of_sending(run, arrow.event) }.unzip();
     // Ink is left to the messages in flight, so that the present stands out.
     let colour = own.and_then(|it| colour_of(it.tint)).or(colour.filter(|it| *it != Colour::Ink));
     let words = match own {
@@ -368,15 +367,17 @@ fn flying<'a>(
     if is_lost || name.from == name.to || !(has_arrow || has_dot) {
         return None;
     }
-    let reach = match is_held || run.scene.holding {
-        true => 1.0 - message.progress * HELD_AT,
-        false => share_ahead(diagram, flights.iter().find(|it| it.name == name)?),
-    };
-    let reach = if run.is_pointed_at() { AHEAD_MIN + (1.0 - AHEAD_MIN) * reach } else { reach };
     let start = anchor(diagram, name.from, name.sent_us, name.to)?;
-    let present = diagram.at(name.to, diagram.now)?;
-    let ahead = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) * reach;
-    let short = (diagram.rows.pitch / 4.0).min(SHORT_OF_LANE).copysign(start.y - present.y) * reach;
+    let present = anchor(diagram, name.to, diagram.now, name.from)?;
+    let least = if run.is_pointed_at() { AHEAD_MIN } else { 0.0 };
+    let space = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) - least;
+    let ahead = least
+        + match is_held || run.scene.holding {
+            true => space * (1.0 - message.progress * HELD_AT),
+            false => ahead(diagram, flights.iter().find(|it| it.name == name)?, space),
+        };
+    let short = (ahead / 2.0).min(SHORT_OF_LANE).min(diagram.rows.pitch / 8.0);
+    let short = short.copysign(start.y - present.y);
     let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
     let (words, colour) = match is_worded {
         true => words_and_colour(run, message),

@@ -8,6 +8,7 @@ use crate::picture::geometry::{Point, Rect};
 use crate::picture::node_contents::NodeContents;
 use crate::picture::shapes::{Colour, Subject};
 use crate::picture::view_of_run::ViewOfRun;
+use crate::scenario::story::pointer::Part;
 use faultline_kernel::NodeId;
 
 const HEIGHT: f32 = 20.0;
@@ -59,6 +60,11 @@ impl Aside {
             let node = &run.scene.nodes[node.index()];
             let contents = NodeContents { colour: Colour::Quiet, ..NodeContents::of(run, node) };
             draw_tag(canvas, node, &contents, *outline, Font::SMALL);
+            // At a step they would only distract.
+            let pointer = run.direction.and_then(|it| it.pointer);
+            let is_idle =
+                pointer.is_some_and(|it| it.targets().all(|it| it.0 != Part::Node(node.id)));
+            canvas.picture.marks.last_mut().into_iter().for_each(|it| it.is_dimmed = is_idle);
         }
     }
 }

@@ -1,18 +1,13 @@
-//! The time axis. It gives every event space and shortens idle times, so that bursts with long
-//! pauses between them can be read.
+//! The time axis. It is to scale, but for the times that would be too narrow to be read: these get
+//! the width that they wish for, and all others share the rest by their durations.
 //!
-//! The width of the time behind an event depends on that event alone, and begins at zero. So a new
-//! event moves nothing: positions change continuously with the present moment.
+//! Every wish begins at nothing. So a new event moves nothing: positions change continuously with
+//! the present moment.
 
-use super::scale::{self, Stretch};
-use super::widths::{self, Wish};
-use super::{BAND, Diagram, latest};
+use super::latest;
+use super::widths::{Need, Wish, micros};
 use crate::base::sort::sorted_by_key;
-use crate::catalogue::words::{self, plain, say};
-use crate::picture::canvas::{Align, Canvas};
-use crate::picture::font::Font;
-use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::shapes::{Colour, Paint, Subject};
+use crate::picture::geometry::float;
 use faultline_kernel::{Span, Time};
 
 /// The space before the first event, for the left half of its words.
@@ -21,282 +16,227 @@ const LEAD: f32 = 36.0;
 const SPARE_BEFORE: f32 = 0.36;
 /// How many times of events shape the axis: the latest.
 const KNOTS_MAX: usize = 400;
-/// The width behind any event, the most that a time gets, and the latencies that get half of that.
-const EVENT_WIDTH: f32 = 9.0;
-const TIME_WIDTH_MAX: f32 = 84.0;
-const HALF_WIDE: f32 = 1.7;
-/// The same for what a long time gets besides, so that it looks longer than a short one.
-const LONG_WIDTH: f32 = 70.0;
-const HALF_LONG: f32 = 30.0;
-/// After this share of a latency, an event has half of its width.
-const HALF_OPEN: f32 = 0.03;
-/// How far the widths of times are stretched or squeezed, and then those of words squeezed, before
-/// the earliest events leave the picture.
-const TIME_SCALES: [f32; 2] = [0.36, 13.0];
-const WORDS_SCALE_MIN: f32 = 0.62;
-/// How far spare width goes to words first, so that those of bars can stand in them.
-const WORDS_SCALE_MAX: f32 = 2.0;
-/// On a shorter axis than this, times and words are squeezed further, or few events would show.
-const SHORT_AXIS: f32 = 260.0;
-const SCALES_MIN_SHORT: [f32; 2] = [0.22, 0.42];
-/// A linear axis shows at least so many latencies.
-const LINEAR_LATENCIES_MIN: u64 = 3;
-/// The least gap between the numbers on the axis.
-const TICK_GAP: f32 = 24.0;
-/// The parts of the roundest time at which numbers stand, each while there are fewer than so many.
-const TICK_PARTS: [(u64, usize); 5] = [(1, 99), (2, 4), (10, 4), (20, 2), (100, 1)];
+/// An axis shows at least so many latencies.
+const LATENCIES_MIN: f32 = 3.0;
+/// The shares of their widths to which words and times are squeezed before the earliest events
+/// leave the picture: on an axis that is shorter than `SHORT_AXIS`, and on any other.
+const SQUEEZED: [[f32; 2]; 2] = [[0.42, 0.22], [0.62, 0.36]];
+const SHORT_AXIS: f32 = 296.0;
+/// On an uneven axis: the width of a long time, and the latencies that get half of it.
+const LONG_WIDTH: f32 = 120.0;
+const HALF_LONG: f32 = 6.0;
+/// The share of the axis that wishes may take: if waits are timed, if not, and for their words.
+const WISHED_SHARES: [f32; 3] = [0.55, 0.8, 0.95];
+/// Below these degrees of generosity, the wishes of a step, of words and of balance are cut.
+const CUT_BELOW: [f32; 3] = [0.2, 0.4, 0.8];
+/// An axis is uneven if wishes have added more pixels than these.
+const UNEVEN_FROM: f32 = 28.0;
 
+#[derive(Default)]
 pub(super) struct Axis {
-    /// The times of events, each with the width that its words want and its position.
-    knots: Vec<(Time, f32, f32)>,
-    spacing: Spacing,
-    left: f32,
-    /// Times with the positions that the spacing gives them, and those to which wishes moved them.
-    moved: Vec<(Time, f32, f32)>,
+    /// The times of events with their positions, the present last. Between them time runs evenly.
+    knots: Vec<(Time, f32)>,
+    /// The pixels for a microsecond where nothing is wished.
+    scale: f32,
+    /// The left end of the lanes, and the positions between which the knots may lie.
+    edge: f32,
+    ends: [f32; 2],
+    is_elastic: bool,
+    is_uneven: bool,
 }
 
-#[derive(Clone, Copy)]
-enum Spacing {
-    /// So many pixels for a microsecond.
-    Linear(f32),
-    /// The latency in microseconds, and the scales of words and of times.
-    Elastic(f32, [f32; 2]),
+/// The time between two events, and the width that each need wants for it.
+struct Gap {
+    micros: f32,
+    wished: [f32; 4],
 }
 
-impl Spacing {
-    /// The width of a time behind an event whose words want this width.
-    fn width(self, words: f32, span: Span) -> f32 {
-        match self {
-            Self::Linear(per_micro) => float(span.0) * per_micro,
-            Self::Elastic(latency, [words_scale, time_scale]) => {
-                let latencies = float(span.0) / latency;
-                let open = latencies / (latencies + HALF_OPEN);
-                let long = LONG_WIDTH * latencies / (latencies + HALF_LONG);
-                let time = TIME_WIDTH_MAX * latencies / (latencies + HALF_WIDE) + long;
-                words * open * words_scale + (EVENT_WIDTH * open + time) * time_scale
-            }
-        }
+impl Gap {
+    fn least(&self, generosity: f32) -> f32 {
+        let cut = self.wished.iter().zip(CUT_BELOW).map(|it| it.0 * (generosity / it.1).min(1.0));
+        cut.fold(self.wished[Need::Slope as usize] * generosity, f32::max)
     }
 }
 
+/// The least width of a time of so many latencies behind an event whose words want this width.
+fn squeezed_width(words: f32, latencies: f32, [of_words, of_time]: [f32; 2]) -> f32 {
+    let part = |half: f32| latencies / (latencies + half);
+    let time = 9.0 * part(0.03) + 84.0 * part(1.7) + 70.0 * part(30.0);
+    words * part(0.03) * of_words + time * of_time
+}
+
+/// The greatest number up to `most` that fits.
+fn greatest(most: f32, fits: &dyn Fn(f32) -> bool) -> f32 {
+    if fits(most) {
+        return most;
+    }
+    let halve =
+        |(low, step): (f32, f32), _| (if fits(low + step) { low + step } else { low }, step / 2.0);
+    (0..16).fold((0.0, most / 2.0), halve).0
+}
+
+/// The times of these events and the present, in order, each with the widest of its words.
+fn times_of(events: &[(Time, f32)], now: Time) -> Vec<(Time, f32)> {
+    let mut times = sorted_by_key(events, |event| [event.0.0, 0, 0]);
+    times.push((now, 0.0));
+    times.dedup_by(|next, one| {
+        one.1 = if one.0 == next.0 { one.1.max(next.1) } else { one.1 };
+        one.0 == next.0
+    });
+    times
+}
+
 impl Axis {
-    /// An axis between two positions for events at these times, whose words want these widths.
+    /// An axis between two positions for as many of these events as have space. Each has the width
+    /// of its words. `latency` is in microseconds.
     pub(super) fn elastic(
         events: &[(Time, f32)],
         now: Time,
-        latency: Span,
-        [left, right]: [f32; 2],
+        latency: f32,
+        [edge, right]: [f32; 2],
     ) -> Self {
-        let sorted = sorted_by_key(events, |event| [event.0.0, 0, 0]);
-        let widest = |same: &[(Time, f32)]| same.iter().map(|it| it.1).fold(0.0, f32::max);
-        let knots = sorted.chunk_by(|one, next| one.0 == next.0);
-        let mut knots: Vec<_> = knots.map(|same| (same[0].0, widest(same), 0.0)).collect();
-        knots.push((now, 0.0, 0.0));
-        let mut knots = latest(&knots, KNOTS_MAX).to_vec();
-        let spacing = |scales| Spacing::Elastic(float(latency.0.max(100)), scales);
-        let whole = |scales| -> f32 {
-            let width = |two: &[(Time, f32, f32)]| {
-                spacing(scales).width(two[0].1, two[1].0.since(two[0].0))
-            };
-            knots.windows(2).map(width).sum::<f32>().max(0.001)
-        };
-        let (words, times, space) = (whole([1.0, 0.0]), whole([0.0, 1.0]), right - left - LEAD);
-        let [least_time, least] =
-            if space < SHORT_AXIS { SCALES_MIN_SHORT } else { [TIME_SCALES[0], WORDS_SCALE_MIN] };
-        let widest = ((space - times) / words).clamp(1.0, WORDS_SCALE_MAX);
-        let time_scale = ((space - words * widest) / times).clamp(least_time, TIME_SCALES[1]);
-        let words_scale = ((space - times * time_scale) / words).clamp(least, widest);
-        let spacing = spacing([words_scale, time_scale]);
-        let length = words * words_scale + times * time_scale;
-        let mut next =
-            (now, (left + LEAD + length + (space - length).max(0.0) * SPARE_BEFORE).min(right));
-        for (time, words, x) in knots.iter_mut().rev() {
-            *x = next.1 - spacing.width(*words, next.0.since(*time));
-            next = (*time, *x);
+        let times = times_of(events, now);
+        let squeezed = SQUEEZED[usize::from(right - edge >= SHORT_AXIS)];
+        let (mut first, mut rest) = (now, right - edge);
+        for two in latest(&times, KNOTS_MAX).windows(2).rev() {
+            let span = micros([two[0].0, two[1].0]);
+            let width = squeezed_width(two[0].1, span / latency, squeezed);
+            let hidden = (span * (1.0 - rest / width).max(0.0)) as u64;
+            (first, rest) = (Time(two[0].0.0 + hidden).min(first), rest - width);
+            if rest <= 0.0 {
+                break;
+            }
         }
-        Self { knots, spacing, left, moved: Vec::new() }
+        let ends = [edge + rest.clamp(0.0, LEAD), right];
+        let whole = micros([first, now]).max(LATENCIES_MIN * latency);
+        Self { is_elastic: true, edge, ..Self::since(first, times, whole, ends) }
     }
 
     /// An axis on which equal times have equal widths: the window, or all since the first event.
     pub(super) fn linear(
         events: &[(Time, f32)],
         now: Time,
-        window: Option<Span>,
-        latency: Span,
-        [left, right]: [f32; 2],
+        (window, latency): (Option<Span>, f32),
+        [edge, right]: [f32; 2],
     ) -> Self {
-        let first = events.iter().map(|event| event.0).min().unwrap_or(now);
-        let whole = now.since(first).0.max(latency.0 * LINEAR_LATENCIES_MIN);
-        let left = left + 8.0;
-        let spacing =
-            Spacing::Linear((right - left) / float(window.map_or(whole, |it| it.0).max(1)));
-        let x = (left + spacing.width(0.0, now.since(first))).min(right);
-        let x = x + if window.is_none() { (right - x) * SPARE_BEFORE } else { 0.0 };
-        Self { knots: vec![(now, 0.0, x)], spacing, left, moved: Vec::new() }
+        let times = times_of(events, now);
+        let first = times[0].0.max(Time(window.map_or(0, |it| now.0.saturating_sub(it.0))));
+        let all = micros([first, now]).max(LATENCIES_MIN * latency);
+        let whole = window.map_or(all, |it| float(it.0.max(1)));
+        Self { edge, ..Self::since(first, times, whole, [edge + 8.0, right]) }
     }
 
-    /// Moves what is in sight so that these times have their widths, as far as `right` allows.
-    pub(super) fn grant(&mut self, wishes: &[Wish], now: Time, right: f32) {
-        let first = self.time_at(self.left, now);
-        let wished = wishes.iter().flat_map(|it| it.times).chain([first]);
-        let times: Vec<Time> = self.knots.iter().map(|it| it.0).chain(wished).collect();
-        let mut times = sorted_by_key(&times, |time| [time.0, 0, 0]);
-        times.retain(|time| *time >= first);
-        times.dedup();
-        let places: Vec<f32> = times.iter().map(|time| self.x(*time)).collect();
-        let widths: Vec<f32> = places.windows(2).map(|two| two[1] - two[0]).collect();
-        let least = places[0].min(self.left + LEAD);
-        let shared = widths::share_out(&times, &widths, wishes, right - least);
-        if shared.iter().zip(&widths).any(|(new, old)| (new - old).abs() > 0.05) {
-            let mut x = places[0].min(right - shared.iter().sum::<f32>());
-            for (place, time) in times.iter().enumerate() {
-                self.moved.push((*time, places[place], x));
-                x += shared.get(place).unwrap_or(&0.0);
+    /// An axis from a time on that has the width for `whole` microseconds, and no positions yet.
+    fn since(first: Time, mut knots: Vec<(Time, f32)>, whole: f32, ends: [f32; 2]) -> Self {
+        knots.retain(|it| it.0 > first);
+        knots.insert(0, (first, 0.0));
+        Self { knots, scale: (ends[1] - ends[0]).max(1.0) / whole, ends, ..Self::default() }
+    }
+
+    /// The gaps between the knots, with what these wishes want for each.
+    fn gaps(&self, wishes: &[Wish]) -> Vec<Gap> {
+        let gap =
+            |two: &[(Time, f32)]| Gap { micros: micros([two[0].0, two[1].0]), wished: [0.0; 4] };
+        let mut gaps: Vec<Gap> = self.knots.windows(2).map(gap).collect();
+        for wish in wishes {
+            let [from, until] = wish.times;
+            let first = self.knots.partition_point(|it| it.0 <= from).saturating_sub(1);
+            let within = self.knots[first..].windows(2).take_while(|two| two[0].0 < until);
+            for (gap, two) in gaps[first..].iter_mut().zip(within) {
+                let width = wish.scale * micros([two[0].0.max(from), two[1].0.min(until)]);
+                let wished = &mut gap.wished[wish.need as usize];
+                *wished = wished.max(width);
             }
+        }
+        gaps
+    }
+
+    /// Gives the events their positions. The more a true scale lacks, the more of the axis goes to
+    /// the wishes and the less to idle times, unless the picture says how long waits took.
+    pub(super) fn grant(&mut self, wishes: &[Wish], latency: f32, has_waits: bool, is_left: bool) {
+        let (mut gaps, space) = (self.gaps(wishes), (self.ends[1] - self.ends[0]).max(1.0));
+        let sum = |gaps: &[Gap], of: &dyn Fn(&Gap) -> f32| gaps.iter().map(of).sum::<f32>();
+        let lack = sum(&gaps, &|it| (it.least(1.0) - self.scale * it.micros).max(0.0));
+        let mut generosity = 1.0;
+        if lack > 0.0 {
+            let lack = if self.is_elastic { ((lack - UNEVEN_FROM) / space).max(0.0) } else { 0.0 };
+            for gap in &mut gaps {
+                let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * latency);
+                let wished = &mut gap.wished[Need::Balance as usize];
+                *wished = wished.max(long * (4.0 * lack).min(1.0));
+            }
+            let most = if has_waits { 1.0 } else { (1.0 + 4.0 * lack).min(2.4) };
+            generosity = greatest(most, &|it| {
+                let share = if it > CUT_BELOW[1] { usize::from(!has_waits) } else { 2 };
+                sum(&gaps, &|gap| gap.least(it)) <= WISHED_SHARES[share] * space
+            });
+        }
+        gaps.iter_mut().for_each(|gap| gap.wished[0] = gap.least(generosity));
+        let length = |scale: f32| sum(&gaps, &|it| it.wished[0].max(scale * it.micros));
+        self.scale = greatest(self.scale, &|scale| length(scale) <= space + 0.01);
+        let length = length(self.scale);
+        self.is_uneven = length - self.scale * sum(&gaps, &|it| it.micros) > UNEVEN_FROM;
+        let mut x = self.ends[0] + if is_left { 0.0 } else { (space - length) * SPARE_BEFORE };
+        for (place, knot) in self.knots.iter_mut().enumerate() {
+            knot.1 = x;
+            x += gaps.get(place).map_or(0.0, |it| it.wished[0].max(self.scale * it.micros));
         }
     }
 
+    /// Whether words and messages may widen their times.
     pub(super) fn is_elastic(&self) -> bool {
-        matches!(self.spacing, Spacing::Elastic(..))
+        self.is_elastic
     }
 
-    /// Whether equal times have equal widths.
-    pub(super) fn is_even(&self) -> bool {
-        !self.is_elastic() && self.moved.is_empty()
+    /// Whether a reader would be misled by taking it to be to scale.
+    pub(super) fn is_uneven(&self) -> bool {
+        self.is_uneven
+    }
+
+    /// The pixels for a microsecond where nothing is wished.
+    pub(super) fn scale(&self) -> f32 {
+        self.scale
+    }
+
+    /// The times of the events in sight, and the present.
+    pub(super) fn times(&self) -> impl Iterator<Item = Time> {
+        self.knots.iter().map(|it| it.0)
     }
 
     /// The position of a time that is not later than the present.
     pub(super) fn x(&self, time: Time) -> f32 {
-        let (x, place) = (self.spaced(time), self.moved.partition_point(|it| it.0 <= time));
-        match (place.checked_sub(1).map(|it| self.moved[it]), self.moved.get(place)) {
+        let place = self.knots.partition_point(|it| it.0 <= time);
+        match (place.checked_sub(1).map(|it| self.knots[it]), self.knots.get(place)) {
             (Some(one), Some(next)) => {
-                one.2 + (next.2 - one.2) * (x - one.1) / (next.1 - one.1).max(0.001)
+                one.1 + (next.1 - one.1) * micros([one.0, time]) / micros([one.0, next.0])
             }
-            (Some(last), None) => last.2,
-            (None, _) => x,
+            (Some(last), None) => last.1,
+            (None, Some(first)) if !self.is_elastic => {
+                first.1 - self.scale * micros([time, first.0])
+            }
+            (None, _) => self.edge - 1.0,
         }
     }
-
-    fn spaced(&self, time: Time) -> f32 {
-        let place = self.knots.partition_point(|knot| knot.0 <= time);
-        let (knot, words, x) = self.knots[place.saturating_sub(1)];
-        match (place, self.spacing) {
-            (0, Spacing::Linear(_)) => x - self.spacing.width(0.0, knot.since(time)),
-            (0, Spacing::Elastic(..)) => (x - LEAD).min(self.left) - 1.0,
-            _ => x + self.spacing.width(words, time.since(knot)),
-        }
-    }
-
-    /// The times between its events. An even axis has none.
-    pub(super) fn stretches(&self) -> Vec<Stretch> {
-        let stretch = |two: &[(Time, f32, f32)]| Stretch {
-            times: [two[0].0, two[1].0],
-            ends: [two[0].2, two[1].2],
-        };
-        let knots = if self.moved.is_empty() { &self.knots } else { &self.moved };
-        knots.windows(2).map(stretch).collect()
-    }
-
-    /// The earliest time that lies right of a position.
-    fn time_at(&self, x: f32, now: Time) -> Time {
-        let (mut early, mut late) = (0, now.0);
-        while early < late {
-            let middle = u64::midpoint(early, late);
-            if self.x(Time(middle)) < x { early = middle + 1 } else { late = middle }
-        }
-        Time(late)
-    }
-}
-
-/// A time of the run in words, to the millisecond.
-pub(super) fn time_words(time: Time) -> String {
-    if time.0 < 1_000_000 {
-        return words::span(time.since(Time::ZERO));
-    }
-    let number = words::seconds(time);
-    say("word-seconds", &[("number", number.trim_end_matches('0').trim_end_matches('.').into())])
-}
-
-/// The line "now", and times where they have space: on an uneven axis those of events, and on
-/// an even one round times, the roundest first.
-pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
-    let Diagram { axis, now, rows, .. } = diagram;
-    let (area, foot) = (rows.area, rows.area.bottom - BAND);
-    let mut written: Vec<Rect> = Vec::new();
-    let mut write = |canvas: &mut Canvas, x: f32, words: &dyn Fn() -> String, font: Font| {
-        if written.iter().any(|it| it.left - TICK_GAP < x && x < it.right + TICK_GAP) {
-            return written.len();
-        }
-        let text = &words();
-        let rect = Rect::around(Point::new(x, foot + 11.0), font.measure(text));
-        if rect.left >= area.left && written.iter().all(|it| it.gap_to(rect) >= TICK_GAP) {
-            let tick = [Point::new(x, foot - 1.0), Point::new(x, foot + 3.0)];
-            canvas.path(tick, Paint::line(Colour::Quiet, 1.0));
-            canvas.text(rect.centre(), Align::Middle, text, font, Colour::Soft);
-            written.push(rect);
-        }
-        written.len()
-    };
-    let x = axis.x(*now);
-    canvas.begin(Subject::Figure);
-    canvas
-        .path([Point::new(area.left, foot), Point::new(x, foot)], Paint::line(Colour::Quiet, 1.0));
-    scale::draw(canvas, diagram);
-    let line = [Point::new(x, area.top + BAND), Point::new(x, foot)];
-    canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(true));
-    write(canvas, x, &|| plain("picture-now"), Font::SMALL_BOLD);
-    canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
-    if !axis.is_even() {
-        for time in times_of_events(diagram) {
-            write(canvas, axis.x(time), &|| time_words(time), Font::SMALL);
-        }
-        return;
-    }
-    let first = axis.time_at(area.left, *now);
-    let roundest = 10_u64.pow(now.since(first).0.max(1_000).ilog10());
-    let mut ticks = 0;
-    for (part, enough) in TICK_PARTS {
-        let step = roundest / part;
-        // The numbers stand at equal distances.
-        let is_narrow = axis.spacing.width(0.0, Span(step)) < 2.5 * TICK_GAP;
-        if is_narrow && ticks > 0 {
-            break;
-        }
-        // Single milliseconds would look odd between tens.
-        if step % 1_000 != 0 || ticks >= enough || (part > 1 && step == 1_000 && ticks > 0) {
-            continue;
-        }
-        let times = (first.0.div_ceil(step).max(1)..=now.0 / step).map(|it| Time(it * step));
-        for time in times {
-            // The first number is the word "now".
-            ticks =
-                write(canvas, axis.x(time), &|| time_words(time), Font::SMALL).saturating_sub(1);
-        }
-    }
-}
-
-/// The times in sight at which something happened: faults, events, calls and then all others.
-fn times_of_events(diagram: &Diagram<'_>) -> impl Iterator<Item = Time> {
-    let outages = diagram.outages.iter().flat_map(|it| [it.from, it.until]);
-    let events = diagram.events.iter().rev().map(|it| it.time);
-    let calls = diagram.operations.iter().rev().map(|it| it.called);
-    let bars = diagram.bars.iter().rev().map(|it| it.from);
-    let others = diagram.axis.stretches().into_iter().map(|it| it.times[0]);
-    let all = outages.chain(events).chain(calls).chain(bars).chain(others);
-    all.filter(|time| diagram.from < *time && *time < diagram.now)
-        .filter(|time| diagram.axis.x(*time) >= diagram.rows.area.left)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const LATENCY: Span = Span::millis(10);
+    const LATENCY: f32 = 10_000.0;
 
+    /// Each event wants 50 pixels before the next one.
     fn axis(events: &[u64], now: u64) -> Axis {
         let past = events.iter().filter(|time| **time <= now);
         let events: Vec<_> = past.map(|time| (Time(*time), 50.0)).collect();
-        Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0])
+        let wish = |two: &[(Time, f32)]| {
+            let times = [two[0].0, two[1].0];
+            Wish { times, scale: 50.0 / micros(times).max(600.0), need: Need::Words }
+        };
+        let wishes: Vec<Wish> = times_of(&events, Time(now)).windows(2).map(wish).collect();
+        let mut axis = Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0]);
+        axis.grant(&wishes, LATENCY, false, false);
+        axis
     }
 
     #[test]
@@ -305,14 +245,22 @@ mod tests {
         let axis = axis(&events, 60_003_000);
         let places = events.map(|time| axis.x(Time(time)));
         assert!(places.windows(2).all(|two| two[1] - two[0] >= 45.0), "{places:?}");
-        assert!(places[0] >= 0.0 && axis.x(Time(60_003_000)) <= 500.01, "{places:?}");
+        assert!(places[0] >= 0.0 && axis.x(Time(60_003_000)) <= 500.1, "{places:?}");
+        assert!(axis.is_uneven() && places[3] - places[2] > 200.0, "{places:?}");
+    }
+
+    #[test]
+    fn an_axis_is_to_scale_if_all_has_space() {
+        let axis = axis(&[0, 50_000, 300_000], 400_000);
+        let [first, second, third] = [0, 50_000, 300_000].map(|time| axis.x(Time(time)));
+        assert!(!axis.is_uneven() && (third - second - 5.0 * (second - first)).abs() < 0.1);
     }
 
     #[test]
     fn a_short_past_is_spread_around_the_middle() {
         assert!((150.0..300.0).contains(&axis(&[50_000], 50_000).x(Time(50_000))));
-        let axis = axis(&[50_000], 60_000);
-        assert!(axis.x(Time(60_000)) - axis.x(Time(50_000)) > 300.0);
+        let axis = axis(&[50_000], 70_000);
+        assert!(axis.x(Time(70_000)) - axis.x(Time(50_000)) > 300.0);
     }
 
     #[test]

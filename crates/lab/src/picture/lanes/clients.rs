@@ -3,11 +3,11 @@
 //!
 //! In a run, requests and answers take no time, so an operation may take none either. Only the bar
 //! of such a one is widened for its words, only where no durations can be read off, and never so
-//! far that two operations seem to overlap which do not. No bar reaches beyond the present.
+//! far that two operations seem to overlap which do not. Its arrows stay at its true time.
 
 use super::arrows::{State, Way};
-use super::periods::{self, DrawnBar};
-use super::{Diagram, LOOKBACK, latest};
+use super::bars::DrawnBar;
+use super::{Diagram, LOOKBACK, latest, periods};
 use crate::catalogue::words::{self, TextArgument, plain, say};
 use crate::picture::canvas::Canvas;
 use crate::picture::cells::SmallBox;
@@ -185,7 +185,11 @@ impl Operation {
         let (rows, x) = (&diagram.rows, |time| diagram.axis.x(time));
         let y = rows.clients().find(|it| it.0 == self.client)?.1;
         let [left, right] = diagram.stretch(self.called, self.ended.unwrap_or(diagram.now))?;
-        let (mut before, mut behind) = (left - rows.area.left, x(diagram.now) - right);
+        let is_widened = self.ended == Some(self.called)
+            && diagram.axis.is_elastic()
+            && !diagram.times_operations();
+        let last = if is_widened { rows.area.right - 12.0 } else { x(diagram.now) };
+        let (mut before, mut behind) = (left - rows.area.left, last - right);
         for other in &diagram.operations {
             if let Some(ended) = other.ended.filter(|_| other.events[1] < self.events[0]) {
                 before = before.min((left - x(ended)) / 2.0 - 2.0);
@@ -193,9 +197,6 @@ impl Operation {
                 behind = behind.min((x(other.called) - right) / 2.0 - 2.0);
             }
         }
-        let is_widened = self.ended == Some(self.called)
-            && diagram.axis.is_elastic()
-            && !diagram.times_operations();
         let missing = if is_widened { rows.font().width(&self.look.text) + 14.0 } else { 0.0 };
         let least = if self.ended.is_some() { OVERHANG } else { 0.0 };
         let share = (missing / 2.0).max(missing - behind).max(OVERHANG);
@@ -206,19 +207,14 @@ impl Operation {
         Some(Rect { left, top: y - half, right: right.max(left + 3.0), bottom: y + half })
     }
 
-    /// Its arrows: the first one leaves at the left end of its bar, and the last one arrives at the
-    /// right end.
+    /// Its arrows, which are upright. A request and its answer at one time stand side by side.
     pub(super) fn ways<'a>(&self, diagram: &Diagram<'a>, bar: Rect) -> Vec<Way<'a>> {
-        let inset = (bar.size().x / 2.0).min(4.0);
-        let way = |(place, leg): (usize, &Leg)| {
-            let on_lane = diagram.at(leg.node, leg.time)?;
-            let is_last = place + 1 == self.legs.len() && self.ended == Some(leg.time);
-            let x = match place {
-                0 => bar.left + inset,
-                _ if is_last && leg.is_answer => bar.right - inset,
-                _ => on_lane.x,
-            };
-            let at_client = bar.nearest_to(Point::new(x, on_lane.y));
+        let way = |leg: &Leg| {
+            let is_pair = |it: &Leg| it.time == leg.time && it.is_answer != leg.is_answer;
+            let apart = if self.legs.iter().any(is_pair) { OVERHANG + 1.0 } else { 0.0 };
+            let shift = Point::new(if leg.is_answer { apart } else { -apart }, 0.0);
+            let on_lane = diagram.at(leg.node, leg.time)? + shift;
+            let at_client = Point::new(on_lane.x, bar.nearest_to(on_lane).y);
             let reach = periods::reach(diagram, leg.node, leg.time).max(1.0);
             let at_node = on_lane + Point::new(0.0, (at_client.y - on_lane.y).signum() * reach);
             let [start, end] =
@@ -232,7 +228,7 @@ impl Operation {
             let words = leg.words.iter().cloned().collect();
             (on_lane.x >= diagram.rows.area.left).then_some(Way { words, ..way })
         };
-        self.legs.iter().enumerate().filter_map(way).collect()
+        self.legs.iter().filter_map(way).collect()
     }
 
     /// Draws its bar, with a red line around it if its answer broke a property.
@@ -256,7 +252,8 @@ impl Operation {
     }
 }
 
-/// The operations that are in sight, with their bars.
-pub(super) fn in_sight<'a>(diagram: &'a Diagram<'_>) -> Vec<(&'a Operation, Rect)> {
-    diagram.operations.iter().filter_map(|it| Some((it, it.rect(diagram)?))).collect()
+/// The places of the operations that are in sight, with their bars.
+pub(super) fn in_sight(diagram: &Diagram<'_>) -> Vec<(usize, Rect)> {
+    let all = diagram.operations.iter().enumerate();
+    all.filter_map(|(place, it)| Some((place, it.rect(diagram)?))).collect()
 }

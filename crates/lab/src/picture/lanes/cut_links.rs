@@ -1,8 +1,9 @@
-//! A link that is cut: a dashed wall between the lanes of its ends, for the time of the cut.
+//! A link that is cut, for the time of the cut. It is a wall only if nothing can pass it. Else it
+//! is a bracket along the lane that is not reached, on the side away from the other end.
 
-use super::{Diagram, EVENTS_MAX, latest};
+use super::{Diagram, EVENTS_MAX, latest, periods};
 use crate::catalogue::words::{plain, say};
-use crate::picture::canvas::{Align, Canvas, pill_size};
+use crate::picture::canvas::{Align, Canvas};
 use crate::picture::font::Font;
 use crate::picture::geometry::Point;
 use crate::picture::shapes::{Colour, Paint, Subject};
@@ -12,6 +13,9 @@ use faultline_sim::Input;
 
 /// How many inputs are read: the latest.
 const INPUTS_MAX: usize = 400;
+/// The distance of a bracket from the bars of its lane, and from another bracket.
+const BRACKET_GAP: f32 = 11.0;
+const BRACKET_PITCH: f32 = 17.0;
 
 #[derive(Clone, Copy)]
 pub(super) struct Cut {
@@ -56,25 +60,34 @@ pub(super) fn of(run: &ViewOfRun<'_>, nodes: &[NodeId]) -> Vec<Cut> {
 }
 
 impl Cut {
-    /// The height of its wall, which stands before the first lane on its way that the end with
-    /// more cuts does not reach.
-    fn height(&self, diagram: &Diagram<'_>) -> Option<f32> {
-        let cuts = |node| diagram.cuts.iter().filter(|it| it.ends.contains(&node)).count();
-        let [one, other] = self.ends;
-        let is_first = (cuts(one), one) > (cuts(other), other);
-        let [near, far] = if is_first { [one, other] } else { [other, one] };
-        let (start, end) = (diagram.rows.y(near)?, diagram.rows.y(far)?);
-        let (side, same) = ((end - start).signum(), diagram.cuts.iter());
-        let same = same.filter(|it| it.from == self.from && it.ends.contains(&near));
-        let ways = same.flat_map(|it| it.ends).filter_map(|it| diagram.rows.y(it));
-        let way = ways.map(|y| (y - start) * side).filter(|it| *it > 0.0).reduce(f32::min)?;
-        Some(start + (way - diagram.rows.pitch / 2.0) * side)
+    fn is_wall(&self, diagram: &Diagram<'_>) -> bool {
+        self.is_both && diagram.rows.lines().count() == 2
     }
 
-    fn wall(&self, diagram: &Diagram<'_>) -> Option<[Point; 2]> {
-        let y = self.height(diagram)?;
+    /// The height of the lane that is not reached, and its side that is turned away, 1 for below.
+    /// If neither end reaches the other, it is that of the one with fewer cuts, or else the lower.
+    fn far_side(&self, diagram: &Diagram<'_>) -> Option<(f32, f32)> {
+        let cuts = |node| diagram.cuts.iter().filter(|it| it.ends.contains(&node)).count();
+        let [one, other] = self.ends;
+        let [start, end] = [diagram.rows.y(one)?, diagram.rows.y(other)?];
+        let is_turned = self.is_both && (cuts(one), end) < (cuts(other), start);
+        let [near, far] = if is_turned { [end, start] } else { [start, end] };
+        Some((far, (far - near).signum()))
+    }
+
+    /// Its line, and the side of that on which its lane is not.
+    fn line(&self, diagram: &Diagram<'_>) -> Option<([Point; 2], f32)> {
+        let (far, side) = self.far_side(diagram)?;
+        let lasts_on =
+            |it: &&Cut| it.from < self.from && it.until.is_none_or(|end| end > self.from);
+        let mut earlier = diagram.cuts.iter().filter(lasts_on);
+        let is_second = earlier.any(|it| it.far_side(diagram) == Some((far, side)));
+        let off = periods::half_height(diagram) + BRACKET_GAP;
+        let off = off + if is_second { BRACKET_PITCH } else { 0.0 };
+        let half = diagram.rows.pitch / 2.0;
+        let y = far + side * if self.is_wall(diagram) { -half } else { off.min(half) };
         let ends = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
-        Some(ends.map(|x| Point::new(x, y)))
+        Some((ends.map(|x| Point::new(x, y)), side))
     }
 
     /// Whether it stands for its link. Of two directions, one does.
@@ -86,32 +99,30 @@ impl Cut {
 /// The height of the wall at which a message between these nodes is lost at this time.
 pub(super) fn wall_between(diagram: &Diagram<'_>, time: Time, ends: [NodeId; 2]) -> Option<f32> {
     let holds = |it: &&Cut| it.from <= time && it.until.is_none_or(|until| time <= until);
-    diagram.cuts.iter().filter(holds).find(|it| it.ends == ends)?.height(diagram)
+    let cut =
+        diagram.cuts.iter().filter(holds).find(|it| it.ends == ends && it.is_wall(diagram))?;
+    Some(cut.line(diagram)?.0[0].y)
 }
 
 pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     for cut in diagram.cuts.iter().filter(|it| it.is_drawn()) {
-        let Some(wall) = cut.wall(diagram) else { continue };
+        let Some((line, side)) = cut.line(diagram) else { continue };
+        let (width, beyond) = if cut.is_wall(diagram) { (3.0, 7.0) } else { (1.5, 0.0) };
         canvas.begin(Subject::Link(cut.ends[0], cut.ends[1]));
-        canvas.path(wall, Paint::line(Colour::Warning, 3.0).dashed_if(true));
-        let post = Point::new(0.0, 7.0);
-        for end in &wall[..1 + usize::from(cut.until.is_some())] {
-            canvas.path([*end - post, *end + post], Paint::line(Colour::Warning, 3.0));
+        canvas.path(line, Paint::line(Colour::Warning, width).dashed_if(true));
+        for end in &line[..1 + usize::from(cut.until.is_some())] {
+            let post = [-7.0, beyond].map(|off| *end + Point::new(0.0, off * side));
+            canvas.path(post, Paint::line(Colour::Warning, width));
         }
     }
 }
 
-/// Says on each wall what it is, and which links it cuts.
-pub(super) fn write(
-    canvas: &mut Canvas,
-    diagram: &Diagram<'_>,
-    is_clear: &dyn Fn(Point, Point) -> bool,
-) {
+/// Says on each line what it is, and which links it cuts.
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let drawn = diagram.cuts.iter().rev().filter(|it| it.is_drawn());
-    let walls: Vec<_> = drawn.filter_map(|it| Some((it, it.wall(diagram)?))).collect();
-    let word = plain("picture-link-cut");
-    for (place, (cut, wall @ [start, end])) in walls.iter().enumerate() {
-        if walls[..place].iter().any(|it| it.1 == *wall) {
+    let lines: Vec<_> = drawn.filter_map(|it| Some((it, it.line(diagram)?.0))).collect();
+    for (place, (cut, line @ [start, end])) in lines.iter().enumerate() {
+        if lines[..place].iter().any(|it| it.1 == *line) {
             continue;
         }
         let link = |cut: &Cut| {
@@ -120,25 +131,24 @@ pub(super) fn write(
             say(id, &[("from", from), ("to", to)])
         };
         let links: Vec<String> =
-            walls.iter().filter(|it| it.1 == *wall).map(|it| link(it.0)).collect();
-        let links = links.join(", ");
+            lines.iter().filter(|it| it.1 == *line).map(|it| link(it.0)).collect();
+        let (word, links) = (plain("picture-link-cut"), links.join(", "));
         let placed = |links| {
             let more = if str::is_empty(links) { 0.0 } else { Font::SMALL.width(links) + 5.0 };
-            let size = pill_size(&word) + Point::new(more, 0.0);
-            let inset = Point::new((size.x / 2.0 + 8.0).min((end.x - start.x) / 2.0), 0.0);
+            let size = Font::SMALL_BOLD.measure(&word) + Point::new(more + 8.0, 0.0);
+            let inset = Point::new(size.x / 2.0 + 12.0, 0.0);
             let along =
-                [0.0, 1.0, 0.25, 0.75, 0.5].map(|it| (*start + inset).towards(*end - inset, it));
-            let before = *start - Point::new(size.x / 2.0 + 5.0, 0.0);
-            let centres = along.into_iter().chain([before]);
-            let clear = centres.clone().filter(|it| is_clear(*it, size));
-            Some((diagram.place(canvas, size, clear.chain(centres))?, links))
+                [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (*start + inset).towards(*end - inset, it));
+            let along = along.into_iter().filter(|_| end.x - start.x > 2.0 * inset.x);
+            let off = Point::new(size.x / 2.0 + 3.0, 0.0);
+            Some((diagram.place(canvas, size, along.chain([*start - off, *end + off]))?, links))
         };
         if let Some((rect, links)) = [links.as_str(), ""].into_iter().find_map(placed) {
-            let at = |x| Point::new(x, rect.centre().y);
+            let (at, ink) = (|x| Point::new(x, rect.centre().y), Colour::Warning);
             canvas.begin(Subject::Link(cut.ends[0], cut.ends[1]));
-            canvas.boxed(rect, 4.0, Paint::area(Colour::Warning));
-            canvas.text(at(rect.left + 7.0), Align::Left, &word, Font::SMALL_BOLD, Colour::Paper);
-            canvas.text(at(rect.right - 7.0), Align::Right, links, Font::SMALL, Colour::Paper);
+            canvas.boxed(rect.grown(1.0), 4.0, Paint::area(Colour::Paper));
+            canvas.text(at(rect.left + 4.0), Align::Left, &word, Font::SMALL_BOLD, ink);
+            canvas.text(at(rect.right - 4.0), Align::Right, links, Font::SMALL, ink);
             canvas.taken.push(rect);
         }
     }

@@ -1,6 +1,6 @@
 //! What happened on a lane: a dot, with its stamp and its words above or below it.
 
-use super::{Diagram, EVENTS_MAX, latest, note_size, periods};
+use super::{Diagram, EVENTS_MAX, latest, note_size, periods, step};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::plain;
 use crate::picture::canvas::{Align, Canvas};
@@ -18,11 +18,13 @@ pub(super) const DOT_RADIUS: f32 = 6.0;
 /// The ring where a property broke.
 pub(super) const RING_RADIUS: f32 = 9.0;
 const CRASH_RADIUS: f32 = 9.5;
+/// The greatest height of a label and its dot that get one outline.
+const OUTLINED_MAX: f32 = 60.0;
 /// How far words may stand to the side of their dot, in their own widths.
 const SHIFTS: [f32; 9] = [0.0, -0.2, 0.2, -0.38, 0.38, -0.52, 0.52, -0.68, 0.68];
 /// What it costs if an arrow crosses a label, and what a place costs that is further from the dot,
 /// or on the lane.
-const CROSSED: f32 = 10.0;
+const CROSSED: f32 = 26.0;
 const FURTHER: f32 = 7.0;
 const ON_LANE: f32 = 24.0;
 
@@ -177,13 +179,19 @@ fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, 
 /// The stamps and words, those of the latest events first, each where the fewest arrows are.
 pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
     let area = diagram.rows.area;
-    for (event, point) in in_sight(diagram).rev().filter(|it| it.0.width() > 0.0) {
+    // Once a step has shown a crash, its cross says enough.
+    let is_known = |it: &Event| {
+        it.is_crash && step::was_shown(diagram.run, it.time) && !step::names(diagram.run, &it.words)
+    };
+    for (event, point) in in_sight(diagram).rev().filter(|it| it.0.width() > 0.0 && !is_known(it.0))
+    {
         let (event, mut best) = (&Event { font, ..event.clone() }, None);
+        let sizes = event.parts();
         for (rect, is_stacked, cost) in places(diagram, event, point) {
             let rect = rect.moved_into(area);
             let is_better = |cost| best.is_none_or(|(best, _, _)| cost < best);
             if is_better(cost) && rect.size().x <= area.size().x && canvas.is_free(rect) {
-                let parts = parts_in(event, point, rect, is_stacked);
+                let parts = parts_in(sizes, point, rect, is_stacked);
                 let parts = parts.iter().filter(|it| it.size().x > 0.0);
                 let crossings: usize = parts.map(|it| diagram.crossings(*it)).sum();
                 let cost = cost + CROSSED * float(crossings);
@@ -191,7 +199,10 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
             }
         }
         match best {
-            Some((_, rect, is_stacked)) => draw_label(canvas, event, point, rect, is_stacked),
+            Some((_, rect, is_stacked)) => {
+                let is_bare = periods::reach(diagram, event.node, event.time) == 0.0;
+                draw_label(canvas, event, (point, is_bare), rect, is_stacked);
+            }
             // Words that are about to leave the picture may go a little earlier.
             None if point.x < area.left + event.width() => {}
             None => canvas.picture.left_out.push(super::table::event_words(event)),
@@ -200,8 +211,7 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
 }
 
 /// Where the stamp and the words of a label are. The stamp is next to the dot.
-fn parts_in(event: &Event, dot: Point, rect: Rect, is_stacked: bool) -> [Rect; 2] {
-    let [stamp, words] = event.parts();
+fn parts_in([stamp, words]: [Point; 2], dot: Point, rect: Rect, is_stacked: bool) -> [Rect; 2] {
     let (centre, away) = (rect.centre(), rect.centre() - dot);
     let [stamp_at, words_at] = match is_stacked {
         true => [dot, centre + Point::new(0.0, rect.size().y.copysign(away.y))],
@@ -211,18 +221,31 @@ fn parts_in(event: &Event, dot: Point, rect: Rect, is_stacked: bool) -> [Rect; 2
     [Rect::around(stamp_at, stamp), Rect::around(words_at, words)].map(|it| it.moved_into(rect))
 }
 
-fn draw_label(canvas: &mut Canvas, event: &Event, dot: Point, rect: Rect, is_stacked: bool) {
-    let [stamp, words] = parts_in(event, dot, rect, is_stacked);
+/// `is_bare` says that no bar is under the dot.
+fn draw_label(
+    canvas: &mut Canvas,
+    event: &Event,
+    (dot, is_bare): (Point, bool),
+    rect: Rect,
+    is_stacked: bool,
+) {
+    let [stamp, words] = parts_in(event.parts(), dot, rect, is_stacked);
     canvas.begin(Subject::InFigure(event.node));
     let edge = rect.grown(-4.0).nearest_to(dot);
     let start = dot + (edge - dot).unit() * event.radius();
     canvas.path([start, edge], Paint::line(event.colour, 1.0));
-    let (ground, ink) = match event.colour {
-        colour if event.is_crash => (colour, Colour::Paper),
-        Colour::Quiet => (Colour::Paper, Colour::Soft),
-        colour => (Colour::Paper, colour),
-    };
-    canvas.boxed(rect, 4.0, Paint::area(ground));
+    let ink = if event.colour == Colour::Quiet { Colour::Soft } else { event.colour };
+    // An arrow that passes is hidden only where it would strike through the label.
+    for part in [stamp, words].into_iter().filter(|it| it.size().x > 0.0) {
+        canvas.path(part.corners(), Paint::area(Colour::Paper));
+    }
+    // A step that points at the words outlines their event with them.
+    let both = rect.joined(Rect::around(dot, Point::default()).grown(event.radius()));
+    canvas.boxed(
+        if is_bare && both.size().y <= OUTLINED_MAX { both } else { rect },
+        4.0,
+        Paint::default(),
+    );
     let mut corner = stamp.corners()[0];
     for cell in &event.stamp {
         let rect = Rect::at(corner, cell.size());

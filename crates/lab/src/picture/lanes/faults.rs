@@ -1,14 +1,19 @@
 //! The lines of the lanes, and partitions.
 
 use super::arrows::Way;
-use super::{Diagram, EVENTS_MAX, cut_links};
+use super::{Diagram, EVENTS_MAX, cut_links, draw_note, note_size};
 use crate::catalogue::words::plain;
 use crate::picture::canvas::{Canvas, pill_size};
+use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::run::space_time::SpaceTime;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Input, Party};
+
+/// The least length of a wall, and half of the gate in it through which the arrow of a client goes.
+const WALL_MIN: f32 = 26.0;
+const GATE: f32 = 9.0;
 
 /// When faults began and ended.
 pub(super) fn times(past: &SpaceTime) -> impl Iterator<Item = Time> {
@@ -40,6 +45,8 @@ struct Partition {
     /// The side of the node of each lane.
     sides: Vec<usize>,
     lasts: bool,
+    /// Whether it has ended, and no other has taken its place.
+    is_healed: bool,
 }
 
 /// The side of a node in the partition that holds at a time.
@@ -82,13 +89,15 @@ fn partition_between(diagram: &Diagram<'_>, time: Time, [from, to]: [NodeId; 2])
 fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
     let (rows, present) = (&diagram.rows, &diagram.run.scene.sides);
     let partition = |(place, (from, until)): (usize, &(Time, Time))| {
-        let ends = diagram.stretch(*from, *until)?;
+        let [left, right] = diagram.stretch(*from, *until)?;
         let lasts = place == 0 && !present.is_empty();
+        let ends = [left, if lasts { right.max(left + WALL_MIN) } else { right }];
+        let is_healed = !lasts && diagram.past.partitions[..place].iter().all(|it| it.0 != *until);
         let side = |node: &NodeId| match lasts {
             true => present.iter().position(|side| side.contains(node)).unwrap_or(0),
             false => side_at(diagram, *from, *node),
         };
-        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect(), lasts })
+        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect(), lasts, is_healed })
     };
     let most = if rows.nodes.is_empty() { 0 } else { EVENTS_MAX };
     diagram.past.partitions.iter().enumerate().take(most).filter_map(partition).collect()
@@ -104,53 +113,71 @@ impl Partition {
     }
 }
 
-/// For the time of a partition, walls stand between its sides. They are thinner once it has healed.
-pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+/// For the time of a partition, walls stand between its sides, and a side between two is shaded.
+/// It parts only nodes: the arrows of clients go through gates.
+pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
     for partition in partitions(diagram) {
+        let (walls, paint) = (partition.walls(diagram), Paint::line(Colour::Warning, 3.5));
         canvas.begin(Subject::Partition);
-        for wall @ [start, end] in partition.walls(diagram) {
-            let ground =
-                Rect { left: start.x, top: start.y - 7.0, right: end.x, bottom: end.y + 7.0 };
-            canvas.boxed(ground, 0.0, Paint::faint(Colour::Warning));
-            canvas
-                .path(wall, Paint::line(Colour::Warning, if partition.lasts { 5.0 } else { 3.0 }));
+        if let [[first, _], [_, last]] = walls[..] {
+            canvas.boxed(Rect::at(first, last - first), 0.0, Paint::faint(Colour::Warning));
+        }
+        for [start, end] in walls {
+            let passes = |it: &&Way<'_>| (it.ends[0].y < start.y) != (it.ends[1].y < start.y);
+            let gates = ways.iter().filter(|it| it.kind.is_none()).filter(passes);
+            let mut left = start.x;
+            while left < end.x {
+                let ahead = gates.clone().map(|it| it.ends[0].x).filter(|x| x + GATE > left);
+                let gate = ahead.fold(end.x + GATE, f32::min);
+                if gate - GATE > left {
+                    canvas.path([left, gate - GATE].map(|x| Point::new(x, start.y)), paint);
+                }
+                left = gate + GATE;
+            }
+            if partition.is_healed {
+                let post = Point::new(0.0, 7.0);
+                canvas.path([end - post, end + post], Paint::line(Colour::Good, 3.5));
+            }
         }
     }
 }
 
-/// Names partitions and cut links, where there is space.
-pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
-    let is_clear = |centre: Point, size: Point| {
-        let rect = Rect::around(centre, size).grown(6.0);
-        ways.iter().all(|way| !rect.is_crossed(way.ends[0], way.ends[1]))
-    };
-    let word = plain("picture-partition");
-    // Between the lanes of clients alone there is nothing to name.
-    for partition in partitions(diagram).into_iter().filter(|_| !diagram.rows.nodes.is_empty()) {
+/// Names partitions, their ends and cut links, where there is space.
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for partition in partitions(diagram) {
+        let (word, walls) = (plain("picture-partition"), partition.walls(diagram));
         let ([left, right], size) = (partition.ends, pill_size(&word));
         // The word stays within the time of the partition, if that is wide enough.
-        let inset = Point::new((size.x / 2.0 + 2.0).min((right - left) / 2.0), 0.0);
-        let mut shares = [1.0, 0.75, 0.5, 0.25, 0.0];
-        if !partition.lasts {
-            shares.reverse();
-        }
-        let along =
-            |[start, end]: [Point; 2]| shares.map(|it| (start + inset).towards(end - inset, it));
-        let on_walls: Vec<Point> = partition.walls(diagram).into_iter().flat_map(along).collect();
-        let before = partition.walls(diagram).into_iter();
-        let before = before.map(|it| it[0] - Point::new(size.x / 2.0, 0.0));
-        let clear = on_walls.iter().copied().chain(before).filter(|it| is_clear(*it, size));
+        let inset = Point::new((size.x / 2.0 + 6.0).min((right - left) / 2.0), 0.0);
+        let along = |[start, end]: &[Point; 2]| {
+            [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (*start + inset).towards(*end - inset, it))
+        };
+        let is_long = right - left > size.x + WALL_MIN;
+        let on_walls = walls.iter().filter(|_| is_long).flat_map(along);
+        let off = Point::new(size.x / 2.0 + 3.0, 0.0);
+        let behind = walls.iter().filter(|_| partition.lasts).map(|it| it[1] + off);
+        let others = walls.iter().map(|it| it[0] - off).chain(walls.iter().flat_map(along));
         let above = Point::new(f32::midpoint(left, right), diagram.rows.area.top);
-        let centres = clear.chain(on_walls.iter().copied()).chain([above]);
+        let place = diagram.place(canvas, size, on_walls.chain(behind).chain(others));
         let paint = match partition.lasts {
             true => Paint::area(Colour::Warning),
             false => Paint::outline(Colour::Warning, 1.0),
         };
-        if let Some(rect) = diagram.place(canvas, size, centres) {
+        if let Some(rect) = place.or_else(|| diagram.place(canvas, size, [above])) {
             canvas.begin(Subject::Partition);
             canvas.pill(rect, &word, paint);
             canvas.taken.push(rect);
         }
+        if partition.is_healed {
+            let word = plain("picture-healed");
+            let size = note_size(&word, Font::SMALL_BOLD);
+            let sides = [(size.x / 2.0 + 4.0, 0.0), (0.0, -16.0), (0.0, 16.0)];
+            let centres = walls.iter().flat_map(|it| sides.map(|(x, y)| it[1] + Point::new(x, y)));
+            if let Some(rect) = diagram.place(canvas, size, centres) {
+                canvas.begin(Subject::Partition);
+                draw_note(canvas, rect, &word, Font::SMALL_BOLD, Colour::Good);
+            }
+        }
     }
-    cut_links::write(canvas, diagram, &is_clear);
+    cut_links::write(canvas, diagram);
 }

@@ -1,16 +1,16 @@
 //! The lanes: a space-time diagram up to the present moment (Lamport, "Time, clocks, and the
 //! ordering of events", 1978). Right of the line "now" are the messages in flight and the clients.
 //!
-//! All lines and areas are drawn first. Then the texts take the free places, the most important
-//! ones first. The arrows lie on top of all but their own words.
+//! Areas and lines are drawn first, then arrows, bars and dots. Last, the texts take the free
+//! places, the most important ones first.
 
-mod arrow_bows;
 mod arrow_lines;
 mod arrow_places;
 mod arrow_words;
 mod arrows;
 mod aside;
 mod axis;
+mod bars;
 mod clients;
 mod cut_links;
 mod events;
@@ -37,14 +37,14 @@ use crate::run::space_time::{Arrow, ArrowEnd, SpaceTime};
 use arrows::Way;
 use aside::Aside;
 use axis::Axis;
+use bars::DrawnBar;
 use clients::Operation;
 use events::Event;
 use faultline_kernel::illustration::{LaneMessages, Lanes};
 use faultline_kernel::{MessageKind, NodeId, Time};
 use faultline_sim::MarkLevel;
-use periods::{DrawnBar, Period};
+use periods::Period;
 use rows::Rows;
-use std::cell::OnceCell;
 
 /// How many events of the log are read, and how many things of each kind are drawn: the latest.
 const LOOKBACK: u32 = 3_000;
@@ -58,7 +58,7 @@ const BAND: f32 = 18.0;
 const PITCH_MIN: f32 = 20.0;
 const PITCH_FOR_ARROWS: f32 = 26.0;
 /// A long wait lasts more than so many latencies.
-const LONG_WAIT: u64 = 10;
+const LONG_WAIT: f32 = 10.0;
 /// The width that a client needs beside the line "now".
 const CALLOUT_WIDTH: f32 = 130.0;
 
@@ -93,7 +93,7 @@ impl Drawn for Lanes {
         let rows = Rows::new(canvas, run, self, nodes, aside.rest);
         aside.draw(canvas, run);
         let left = heads::draw_cards(canvas, run, self, &rows);
-        let diagram = Diagram::new(run, self, rows.right_of(left), true);
+        let mut diagram = Diagram::new(run, self, rows.right_of(left), true);
         diagram.draw(canvas);
         // Clients belong to the present, so they stand at that point of a lane.
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
@@ -177,13 +177,15 @@ struct Diagram<'a> {
     /// The time from which on the run was read, and the present.
     from: Time,
     now: Time,
+    /// The microseconds that a message usually takes.
+    latency: f32,
     past: SpaceTime,
     events: Vec<Event>,
     bars: Vec<Period>,
     bands: Vec<Period>,
     operations: Vec<Operation>,
-    /// The straight lines of the arrows, once these have their places.
-    lines: OnceCell<Vec<[Point; 2]>>,
+    /// The lines of the arrows, once these have their places.
+    lines: Vec<[Point; 2]>,
     outages: Vec<outages::Outage>,
     cuts: Vec<cut_links::Cut>,
     /// Whether it is the whole stage.
@@ -216,19 +218,13 @@ impl<'a> Diagram<'a> {
         for knot in &mut knots {
             *knot = if knot.0 < from { (from, 0.0) } else { (knot.0.min(now), knot.1) };
         }
-        let width = rows.area.size().x;
-        let future = match (is_alone, clients::count(lanes)) {
-            (true, _) if step::has_callouts(run, lanes) => (width * 0.21).clamp(50.0, 160.0),
-            (true, _) => (width * 0.13).clamp(40.0, 96.0),
-            (false, 0) => 30.0,
-            (false, _) => (width * 0.12).clamp(40.0, 90.0),
-        };
+        let future = widths::future(run, lanes, &knots, rows.area.size().x, is_alone);
         let ends = [rows.area.left, rows.area.right - future];
-        let latency = mean_latency(run.play.network());
+        let latency = float(mean_latency(run.play.network()).0.max(100));
         let has_arrows = lanes.messages != LaneMessages::None || clients::count(lanes) > 0;
         let axis = match lanes.window {
             None if has_arrows && !lanes.is_to_scale => Axis::elastic(&knots, now, latency, ends),
-            window => Axis::linear(&knots, now, window, latency, ends),
+            window => Axis::linear(&knots, now, (window, latency), ends),
         };
         let mut diagram = Self {
             run,
@@ -237,55 +233,64 @@ impl<'a> Diagram<'a> {
             axis,
             from,
             now,
+            latency,
             past,
             events,
             bars,
             bands,
             operations,
-            lines: OnceCell::new(),
+            lines: Vec::new(),
             outages,
             cuts,
             is_alone,
         };
         let wishes = widths::wishes(&diagram, &knots, ends[1] - ends[0]);
-        diagram.axis.grant(&wishes, now, ends[1]);
+        let has_waits = diagram.has_waits();
+        diagram.axis.grant(&wishes, latency, has_waits, lanes.window.is_some());
+        let mut bars = std::mem::take(&mut diagram.bars);
+        bars.retain(|bar| bars::is_in_sight(&diagram, bar));
+        diagram.bars = bars;
         diagram
     }
 
     /// Whether operations say how long they took: also where an uneven axis would hide a long wait.
     fn times_operations(&self) -> bool {
-        let long = LONG_WAIT * mean_latency(self.run.play.network()).0;
-        let is_long = |it: &Operation| it.ended.unwrap_or(self.now).since(it.called).0 > long;
+        let took = |it: &Operation| widths::micros([it.called, it.ended.unwrap_or(self.now)]);
+        let is_long = |it: &Operation| took(it) > LONG_WAIT * self.latency;
         self.lanes.times_operations
             || (self.axis.is_elastic() && self.operations.iter().any(is_long))
     }
 
-    fn draw(&self, canvas: &mut Canvas) {
+    /// Whether bars or operations are there to say how long they took.
+    fn has_waits(&self) -> bool {
+        self.lanes.times_operations || self.bars.iter().any(|it| it.is_timed)
+    }
+
+    fn draw(&mut self, canvas: &mut Canvas) {
+        let calls = clients::in_sight(self);
+        let ways = calls.iter().flat_map(|(place, rect)| self.operations[*place].ways(self, *rect));
+        let arrows = arrows::of(self, ways);
+        self.lines = arrows.iter().map(|way| way.ends).collect();
         periods::draw_bands(canvas, self);
         periods::draw_before_cut(canvas, self);
-        faults::draw_partitions(canvas, self);
-        axis::draw(canvas, self);
+        faults::draw_partitions(canvas, self, &arrows);
+        scale::draw(canvas, self);
         faults::draw_lines(canvas, self);
-        outages::draw(canvas, self, true);
-        let operations = clients::in_sight(self);
-        let arrows =
-            arrows::of(self, operations.iter().flat_map(|(it, rect)| it.ways(self, *rect)));
-        self.lines.get_or_init(|| arrows.iter().flat_map(Way::lines).collect());
-        let mut bars = periods::draw_bars(canvas, self);
-        bars.extend(operations.iter().map(|(it, rect)| it.draw(canvas, self, *rect)));
-        outages::draw(canvas, self, false);
-        periods::draw_cut(canvas, self);
-        let first_upper = canvas.picture.marks.len();
+        arrow_lines::draw(canvas, &arrows);
         cut_links::draw(canvas, self);
+        outages::draw(canvas, self);
+        let mut bars = bars::draw(canvas, self);
+        bars.extend(calls.iter().map(|(it, rect)| self.operations[*it].draw(canvas, self, *rect)));
+        periods::draw_cut(canvas, self);
         arrow_lines::draw_dots(canvas, &arrows);
         events::draw_dots(canvas, self);
+        outages::draw_restarts(canvas, self);
         let pauses = outages::write_within(canvas, self);
-        let upper = first_upper..canvas.picture.marks.len();
-        let too_short = periods::write_in_bars(canvas, self, &bars);
+        let too_short = bars::write_within(canvas, self, &bars);
+        canvas.taken.extend(self.outages.iter().filter_map(|it| it.rect(self)));
         self.write_states(canvas, &too_short, &arrows);
         outages::write_beside(canvas, self, &pauses);
-        arrow_lines::draw(canvas, self, &arrows, upper);
-        faults::write(canvas, self, &arrows);
+        faults::write(canvas, self);
         arrow_words::write(canvas, self, &arrows);
     }
 
@@ -329,8 +334,8 @@ impl<'a> Diagram<'a> {
 
     /// How many arrows pass through a place or touch it.
     fn crossings(&self, rect: Rect) -> usize {
-        let (lines, rect) = (self.lines.get().into_iter().flatten(), rect.grown(2.0));
-        lines.filter(|[from, to]| rect.is_crossed(*from, *to)).take(CROSSINGS_MAX).count()
+        let rect = rect.grown(2.0);
+        self.lines.iter().filter(|line| is_crossed(rect, **line)).take(CROSSINGS_MAX).count()
     }
 
     /// The first of the free places around these points that the fewest arrows cross, moved into
@@ -343,9 +348,23 @@ impl<'a> Diagram<'a> {
     ) -> Option<Rect> {
         let area = self.rows.area;
         let places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
-        let free = places.filter(|rect| size.x <= area.size().x && canvas.is_free(*rect));
-        free.min_by_key(|rect| self.crossings(*rect))
+        let mut best = (usize::MAX, None);
+        for rect in places.filter(|rect| size.x <= area.size().x && canvas.is_free(*rect)) {
+            match self.crossings(rect) {
+                0 => return Some(rect),
+                count if count < best.0 => best = (count, Some(rect)),
+                _ => {}
+            }
+        }
+        best.1
     }
+}
+
+/// Whether a line enters a rectangle. Most are at another time, which is quick to see.
+fn is_crossed(rect: Rect, [from, to]: [Point; 2]) -> bool {
+    let is_apart =
+        (from.x < rect.left && to.x < rect.left) || (from.x > rect.right && to.x > rect.right);
+    !is_apart && rect.is_crossed(from, to)
 }
 
 fn note_size(text: &str, font: Font) -> Point {

@@ -1,20 +1,20 @@
-//! The times in which a node is down or paused: blocks that lie over its bars, with their names.
+//! The times in which a node is down or paused: a block on its lane, and stripes on its bars.
 
-use super::{Diagram, EVENTS_MAX, draw_note, note_size, periods};
+use super::bars::TIP;
+use super::periods::{self, Period};
+use super::{Diagram, EVENTS_MAX, draw_note, note_size, step};
 use crate::base::scene::Condition;
 use crate::catalogue::words::{self, plain, say};
 use crate::picture::canvas::{Align, Canvas, pill_size};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::shapes::{Colour, Mark, Paint, Shape, Subject};
+use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::ViewOfRun;
 use crate::run::space_time::SpaceTime;
 use faultline_kernel::{NodeId, Time};
 
 /// The distance between the strokes on the lane of a node that is down.
 const HATCH_PITCH: f32 = 9.0;
-/// The share of its height that stays in sight of a bar that lasts through an outage.
-const BAR_SHOWN: f32 = 0.22;
 const RESTART_RADIUS: f32 = 9.5;
 
 pub(super) struct Outage {
@@ -61,22 +61,18 @@ pub(super) fn of(
 
 impl Outage {
     /// What is in sight of it.
-    fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
+    pub(super) fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
         let [left, right] = diagram.stretch(self.from, self.until)?;
         let left = if self.from <= diagram.from { diagram.rows.area.left } else { left };
         let (y, half) = (diagram.rows.y(self.node)?, periods::half_height(diagram));
-        let mut bars = diagram.bars.iter().filter(|bar| bar.node == Some(self.node));
-        let has_bar =
-            bars.any(|it| it.from < self.until && it.until.is_none_or(|it| it > self.from));
-        let shown = if has_bar { 2.0 * half * BAR_SHOWN } else { 0.0 };
-        let rect = Rect { left, top: y - half - shown, right, bottom: y + half - shown };
-        Some(if self.is_told(diagram) { Rect { bottom: y + half + shown, ..rect } } else { rect })
+        Some(Rect { left, top: y - half, right, bottom: y + half })
     }
 
-    /// Whether a bar begins in it. That tells more than the block, and lies on it.
-    fn is_told(&self, diagram: &Diagram<'_>) -> bool {
-        let mut bars = diagram.bars.iter().filter(|bar| bar.node == Some(self.node));
-        bars.any(|bar| self.from <= bar.from && bar.from < self.until)
+    /// The bars that share a time with it.
+    fn bars<'a>(&self, diagram: &'a Diagram<'_>) -> impl Iterator<Item = &'a Period> {
+        let (node, from, until) = (Some(self.node), self.from, self.until);
+        let is_then = move |it: &Period| it.from < until && it.until.is_none_or(|end| end > from);
+        diagram.bars.iter().filter(move |it| it.node == node && is_then(it))
     }
 
     /// Where its node started again.
@@ -86,59 +82,85 @@ impl Outage {
     }
 }
 
-/// Slanted strokes across a rectangle, as one line that gets from each to the next along its edge.
-fn hatching(rect: Rect) -> Vec<Point> {
+/// Slanted strokes across a rectangle, as one area that gets from each to the next along its edge.
+fn hatching(rect: Rect, width: f32) -> Vec<Point> {
     let slant = rect.size().y / 2.0;
     let stroke = |place: usize| {
-        let x = rect.left + float(place) * HATCH_PITCH;
-        let ends = [Point::new(x, rect.bottom), Point::new(x + slant, rect.top)];
-        if place.is_multiple_of(2) { ends } else { [ends[1], ends[0]] }
+        let corner = |(x, y)| Point::new(rect.left + float(place) * HATCH_PITCH + x, y);
+        [(0.0, rect.bottom), (slant, rect.top), (slant + width, rect.top), (width, rect.bottom)]
+            .map(corner)
     };
-    (0..)
-        .take_while(|it| float(*it) * HATCH_PITCH + slant <= rect.size().x)
-        .flat_map(stroke)
-        .collect()
+    let fits = |place: &usize| float(*place) * HATCH_PITCH + slant + width <= rect.size().x;
+    (0..).take_while(fits).flat_map(stroke).collect()
 }
 
-/// Draws the blocks that lie under bars, or those that lie over them.
-pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>, are_under: bool) {
-    for outage in diagram.outages.iter().filter(|it| it.is_told(diagram) == are_under) {
-        let restart = outage.restart(diagram).map(|it| Rect::around(it, Point::default()));
-        canvas.taken.extend(restart.map(|it| it.grown(RESTART_RADIUS - 0.4)));
+fn draw_hatching(canvas: &mut Canvas, rect: Rect, width: f32, colour: Colour) {
+    let points = hatching(rect, width);
+    if !points.is_empty() {
+        canvas.path(points, Paint::area(colour));
+    }
+}
+
+/// Draws the blocks, on which bars may lie.
+pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for outage in &diagram.outages {
         let Some(rect) = outage.rect(diagram) else { continue };
+        // It does not show beside the point of a bar that lasts as well.
+        let is_covered = outage.lasts && outage.bars(diagram).any(|it| it.until.is_none());
+        let rect = Rect {
+            right: (rect.right - if is_covered { TIP } else { 0.0 }).max(rect.left),
+            ..rect
+        };
+        let radius = (rect.size().x / 2.0).min(4.0);
         canvas.begin(Subject::InFigure(outage.node));
         if outage.is_pause {
-            let paint = Paint { stroke: Some((Colour::Paper, 1.2)), ..Paint::area(Colour::Soft) };
-            canvas.boxed(rect, (rect.size().x / 2.0).min(3.0), paint);
+            canvas.boxed(rect, radius, Paint::area(Colour::Soft));
         } else {
-            canvas.boxed(rect, 0.0, Paint::area(Colour::Paper));
-            canvas.path(hatching(rect), Paint::line(Colour::Quiet, 1.5));
-            let stroke = Some((Colour::Warning, 1.8));
-            canvas.boxed(rect, 0.0, Paint { stroke, ..Paint::faint(Colour::Warning) });
+            canvas.boxed(rect, radius, Paint::outline(Colour::Warning, 1.1));
+            draw_hatching(canvas, rect.grown(-1.0), 1.3, Colour::Quiet);
         }
     }
 }
 
-/// Marks the restarts, and writes in each block what it is and how long it has lasted. Returns the
-/// pauses that have no space for that.
-pub(super) fn write_within(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Vec<(NodeId, Rect)> {
-    let mut unnamed = Vec::new();
+/// The places of the outages of a lane.
+pub(super) fn on_lane(diagram: &Diagram<'_>, lane: Subject) -> impl Iterator<Item = Rect> + Clone {
+    let own = diagram.outages.iter().filter(move |it| Subject::InFigure(it.node) == lane);
+    own.filter_map(|it| it.rect(diagram))
+}
+
+/// Stripes the parts of a bar in which its node did not run. Its colour stays in sight.
+pub(super) fn draw_on_bar(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rect) {
+    let (width, colour) =
+        if bar.look.is_filled { (2.0, Colour::Paper) } else { (1.3, Colour::Quiet) };
+    for block in bar.node.into_iter().flat_map(|it| on_lane(diagram, Subject::InFigure(it))) {
+        draw_hatching(canvas, block.within(rect).grown(-1.5), width, colour);
+    }
+}
+
+pub(super) fn draw_restarts(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     for outage in &diagram.outages {
         if let Some(point) = outage.restart(diagram) {
             let paint = Paint { stroke: Some((Colour::Paper, 1.2)), ..Paint::area(Colour::Good) };
             canvas.begin(Subject::InFigure(outage.node));
             canvas.disc(point, RESTART_RADIUS, paint);
             canvas.sign(point, 13.0, icondata_lu::LuPower.data, Colour::Paper);
+            canvas.taken.push(Rect::around(point, Point::default()).grown(RESTART_RADIUS - 0.4));
         }
+    }
+}
+
+/// Writes in each block what it is and how long it has lasted. Returns the pauses that have no
+/// space for that.
+pub(super) fn write_within(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Vec<(NodeId, Rect)> {
+    let mut unnamed = Vec::new();
+    for outage in &diagram.outages {
         let Some(rect) = outage.rect(diagram) else { continue };
-        let is_covering = !outage.is_told(diagram);
-        if !(is_covering && name(canvas, diagram, outage, rect)) && outage.is_pause {
+        // A bar that begins in it tells more, and keeps the space for its words.
+        let told = outage.bars(diagram).map(|it| it.from).filter(|it| *it >= outage.from).min();
+        let right = told.map_or(rect.right, |time| diagram.axis.x(time));
+        if !name(canvas, diagram, outage, Rect { right, ..rect }) && outage.is_pause {
             unnamed.push((outage.node, rect));
         }
-        // The words of events keep their distance from the lane, and not from the raised block.
-        let top =
-            diagram.rows.y(outage.node).map_or(rect.top, |y| y - periods::half_height(diagram));
-        canvas.taken.extend(is_covering.then_some(Rect { top, ..rect }));
     }
     unnamed
 }
@@ -155,25 +177,20 @@ fn name(canvas: &mut Canvas, diagram: &Diagram<'_>, outage: &Outage, rect: Rect)
         let more = if str::is_empty(time) { 0.0 } else { plain.width(time) + 4.0 };
         let size = font.measure(&word) + Point::new(more + 6.0, 0.0);
         let centres = periods::centres_within(rect.grown(-2.0), size.x, rect.centre().y);
-        let place = diagram.place(canvas, size, centres)?;
-        (size.x + 4.0 <= rect.size().x).then_some((place, time))
+        let mut places = centres.into_iter().map(|it| Rect::around(it, size));
+        Some((places.find(|it| size.x + 4.0 <= rect.size().x && canvas.is_free(*it))?, time))
     };
     let Some((place, time)) = times.into_iter().find_map(fitting) else { return false };
     let colour = if outage.is_pause { Colour::Paper } else { Colour::Warning };
     let at = |x| Point::new(x, place.centre().y);
     canvas.begin(Subject::InFigure(outage.node));
-    if !outage.is_pause {
-        canvas.boxed(place, 3.0, Paint::area(Colour::Paper));
-    }
+    let ground = if outage.is_pause { Colour::Soft } else { Colour::Paper };
+    canvas.boxed(place.grown(1.0), 3.0, Paint::area(ground));
     canvas.text(at(place.left + 3.0), Align::Left, &word, font, colour);
     canvas.text(at(place.right - 3.0), Align::Right, time, plain, colour);
-    // In the mark of its block, the name stands for all of that when a step points at it.
-    let marks = &mut canvas.picture.marks;
-    let is_block = |it: &Mark| matches!(it.shapes.first(), Some(Shape::Box(it, ..)) if *it == rect);
-    if let Some(block) = marks.iter().rposition(is_block).filter(|_| outage.is_pause) {
-        let words = marks.pop().into_iter().flat_map(|it| it.shapes);
-        marks[block].shapes.extend(words);
-    }
+    canvas.taken.push(place);
+    // The name stands for all of the block when a step points at it.
+    canvas.boxed(rect, 4.0, Paint::default());
     true
 }
 
@@ -198,7 +215,9 @@ pub(super) fn write_beside(canvas: &mut Canvas, diagram: &Diagram<'_>, pauses: &
     for outage in &diagram.outages {
         let mut events = diagram.events.iter().filter(|it| !it.words.is_empty());
         let is_told = events.any(|it| (it.node, it.time) == (outage.node, outage.until));
-        let restart = outage.restart(diagram).filter(|_| !is_told);
+        let is_known =
+            step::was_shown(diagram.run, outage.until) && !step::names(diagram.run, &word);
+        let restart = outage.restart(diagram).filter(|_| !is_told && !is_known);
         let Some((point, rect)) = restart.zip(outage.rect(diagram)) else { continue };
         let bottom = point.y + periods::half_height(diagram).max(RESTART_RADIUS);
         let size = note_size(&word, font);

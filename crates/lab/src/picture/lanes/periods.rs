@@ -1,24 +1,21 @@
-//! What lasts or spans lanes: bars on one lane, bands across all, and the cut.
+//! What lasts or spans lanes: the times of bars, bands across all lanes, and the cut.
 
+use super::bars::DrawnBar;
 use super::outages::Outage;
 use super::{BAND, Diagram, EVENTS_MAX, draw_note, latest, note_size};
-use crate::catalogue::words::{self, plain};
+use crate::catalogue::words::plain;
 use crate::picture::canvas::{Align, Canvas, pill_size};
 use crate::picture::cells::SmallBox;
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Paint, Shape, Subject};
+use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::{ViewOfRun, colour_of};
 use faultline_kernel::illustration::{Band, Bar, Lanes};
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Time};
 
 /// The share of the width of its words that a bar or a band wants on the axis. Events within it
 /// bring the rest.
 const WIDTH_SHARE: f32 = 0.4;
-/// The length of the point in which a bar ends that still lasts.
-const TIP: f32 = 8.0;
-/// The gap between the words of a bar and its duration.
-const TIME_GAP: f32 = 10.0;
 /// Where in a bar or a band its words may stand, from its left end (0) to its right end (1).
 const SHARES: [f32; 9] = [0.5, 0.38, 0.62, 0.25, 0.75, 0.12, 0.88, 0.0, 1.0];
 
@@ -40,7 +37,7 @@ impl Period {
     }
 
     /// What is in sight of it.
-    fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
+    pub(super) fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
         let [left, right] = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
         let (area, half) = (diagram.rows.area, half_height(diagram));
         let (top, bottom) = match self.node {
@@ -99,81 +96,6 @@ pub(super) fn draw_bands(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     }
 }
 
-/// A bar that is in sight.
-pub(super) struct DrawnBar<'a> {
-    subject: Subject,
-    look: &'a SmallBox,
-    rect: Rect,
-    /// How far a line around it reaches.
-    pub(super) rim: f32,
-    /// How long it lasted, if it says so.
-    pub(super) duration: Option<Span>,
-    is_open: bool,
-    /// The index of its mark.
-    mark: usize,
-}
-
-impl<'a> DrawnBar<'a> {
-    /// Draws a bar without its words. One that still lasts ends in a point.
-    pub(super) fn new(
-        canvas: &mut Canvas,
-        subject: Subject,
-        look: &'a SmallBox,
-        rect: Rect,
-        is_open: bool,
-    ) -> Self {
-        let (radius, mark) = ((rect.size().x / 2.0).min(5.0), canvas.picture.marks.len());
-        canvas.begin(subject);
-        let is_open = is_open && rect.size().x > 2.0 * TIP;
-        if is_open {
-            let Rect { left, top, right, bottom } = rect;
-            let (neck, corner) = (right - TIP, 2.5);
-            let points = [
-                (left, top + corner),
-                (left + corner, top),
-                (neck, top),
-                (right, rect.centre().y),
-                (neck, bottom),
-                (left + corner, bottom),
-                (left, bottom - corner),
-                (left, top + corner),
-            ];
-            let points = points.map(|(x, y)| Point::new(x, y));
-            // A step that points at the bar outlines this box.
-            canvas.boxed(rect, radius, Paint::default());
-            canvas.path(points, Paint::outline(Colour::Paper, 2.0));
-            canvas.path(points, look.paint());
-        } else {
-            canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
-            canvas.boxed(rect, radius, look.paint());
-        }
-        Self { subject, look, rect, rim: 0.0, duration: None, is_open, mark }
-    }
-}
-
-pub(super) fn draw_bars<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
-    let draw = |bar: &'a Period| {
-        let (subject, rect) = (Subject::InFigure(bar.node?), bar.rect(diagram)?);
-        let until = bar.until.filter(|it| *it <= diagram.now);
-        if until.is_some() && is_stub(diagram, &bar.look, rect) {
-            return None;
-        }
-        let duration = bar.is_timed.then(|| until.unwrap_or(diagram.now).since(bar.from));
-        Some(DrawnBar {
-            duration,
-            ..DrawnBar::new(canvas, subject, &bar.look, rect, until.is_none())
-        })
-    };
-    diagram.bars.iter().filter_map(draw).collect()
-}
-
-/// Whether so much of a bar has left the picture that the rest has no space for its words.
-pub(super) fn is_stub(diagram: &Diagram<'_>, look: &SmallBox, rect: Rect) -> bool {
-    rect.left <= diagram.rows.area.left
-        && rect.size().x < look.size().x / 2.0
-        && !look.text.is_empty()
-}
-
 /// The points of the cut, from top to bottom: it crosses each lane at a right angle.
 fn cut_line(diagram: &Diagram<'_>) -> Vec<Point> {
     let half = Point::new(0.0, diagram.rows.pitch * 0.12);
@@ -216,103 +138,6 @@ pub(super) fn centres_within(rect: Rect, width: f32, y: f32) -> [Point; 9] {
     SHARES.map(|share| Point::new(rect.left + width / 2.0 + share * spare, y))
 }
 
-/// Writes the words of bars in them, and returns the bars that have no space for that.
-pub(super) fn write_in_bars<'a, 'b>(
-    canvas: &mut Canvas,
-    diagram: &Diagram<'_>,
-    bars: &'b [DrawnBar<'a>],
-) -> Vec<&'b DrawnBar<'a>> {
-    let mut too_short = Vec::new();
-    // A later bar lies on an earlier one.
-    for bar @ &DrawnBar { look, rect, mark, .. } in bars.iter().rev() {
-        let inner = Rect { right: rect.right - if bar.is_open { TIP / 2.0 } else { 0.0 }, ..rect };
-        let time = bar.duration.map(duration_words).unwrap_or_default();
-        let place = |(text, time, font): (&'_ str, &'_ str, Font)| {
-            let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
-            let size = font.measure(text) + Point::new(more, 0.0);
-            let centres = centres_within(inner.grown(-2.5), size.x, rect.centre().y);
-            let place =
-                diagram.place(canvas, size, centres).filter(|_| size.x + 5.0 <= inner.size().x)?;
-            Some((place, text.to_owned(), time.to_owned(), font))
-        };
-        let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, look.text.as_str());
-        let forms =
-            [(text, &*time, large), (text, &time, small), (text, "", large), (text, "", small)];
-        let number = number_of(diagram, bar, bars).map(|it| (it, "", large));
-        let mut is_timed = time.is_empty();
-        match forms.into_iter().chain(number).find_map(place) {
-            _ if text.is_empty() && time.is_empty() => {}
-            Some((place, text, time, font)) => {
-                let thin = Font { is_bold: false, ..font };
-                let words = Rect { right: place.left + font.width(&text), ..place };
-                let behind = Rect { left: place.right - thin.width(&time), ..place };
-                is_timed |= !time.is_empty();
-                let texts = [(words, text, font), (behind, time, thin)];
-                let texts = texts.into_iter().filter(|it| !it.1.is_empty());
-                let shapes =
-                    texts.map(|(rect, text, font)| Shape::Text(rect, text, font, look.ink()));
-                canvas.picture.marks[mark].shapes.extend(shapes);
-            }
-            None if !text.is_empty() && !is_stub(diagram, look, rect) => too_short.push(bar),
-            None => {}
-        }
-        if !is_timed {
-            write_duration(canvas, diagram, bar, &time);
-        }
-        canvas.taken.push(rect);
-    }
-    too_short
-}
-
-/// The number in which the words of a bar end, if a wider one on its lane has the same words before
-/// another number, and no step points at these.
-fn number_of<'a>(
-    diagram: &Diagram<'_>,
-    bar: &DrawnBar<'a>,
-    all: &[DrawnBar<'_>],
-) -> Option<&'a str> {
-    let (words, number) = bar.look.text.rsplit_once(' ')?;
-    let is_like = |it: &DrawnBar<'_>| {
-        let is_wide = it.rect.size().x >= it.look.size().x + TIP;
-        is_wide
-            && it.subject == bar.subject
-            && it.look.text.rsplit_once(' ').is_some_and(|it| it.0 == words)
-    };
-    let pointer = diagram.run.direction.and_then(|it| it.pointer);
-    let is_pointed =
-        pointer.iter().flat_map(|it| it.targets()).any(|it| it.1 == Some(&bar.look.text));
-    let is_number = number.bytes().all(|it| it.is_ascii_digit());
-    (is_number && !is_pointed && all.iter().any(is_like)).then_some(number)
-}
-
-fn duration_words(span: Span) -> String {
-    if span.0 == 0 { plain("picture-at-once") } else { words::span(span) }
-}
-
-/// Writes beside a bar how long it lasted.
-fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, time: &str) {
-    let (font, rect) = (diagram.rows.font(), bar.rect.grown(bar.rim));
-    let size = note_size(time, font);
-    let off = (rect.size() + size) * 0.5 + Point::new(4.0, 2.5);
-    let sides = [(off.x, 0.0), (0.0, -off.y), (0.0, off.y), (-off.x, 0.0)];
-    let centres = sides.map(|(x, y)| rect.centre() + Point::new(x, y));
-    let is_free = |centre: &Point| {
-        let (y, place) = (Some(centre.y), Rect::around(*centre, size));
-        let on_lane =
-            diagram.bars.iter().filter(|it| it.node.and_then(|it| diagram.rows.y(it)) == y);
-        let calls = super::clients::in_sight(diagram).into_iter().map(|it| it.1);
-        on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
-    };
-    // Left of a bar at the edge, the words would be moved back onto it.
-    let is_within =
-        |centre: &Point| centre.x >= rect.left || centre.x - size.x / 2.0 >= diagram.rows.area.left;
-    let centres = centres.into_iter().filter(is_within).filter(is_free);
-    if let Some(place) = diagram.place(canvas, size, centres) {
-        canvas.begin(Subject::Figure);
-        draw_note(canvas, place, time, font, bar.look.colour);
-    }
-}
-
 /// Writes the words of these bars beside them, those of the bands, and the name of the cut.
 pub(super) fn write_beside(
     canvas: &mut Canvas,
@@ -345,8 +170,11 @@ pub(super) fn write_beside(
             let behind = Point::new(rect.right + size.x / 2.0 + 2.5, rect.centre().y);
             let before = Point::new(rect.left - size.x / 2.0 - 2.5, rect.centre().y);
             let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
-            let on_lane = [behind, before];
-            Some((diagram.place(canvas, size, centres.chain(on_lane))?, font))
+            // The words of a bar that has just begun continue it.
+            let is_last = subject.is_some() && rect.right >= diagram.axis.x(diagram.now) - 0.5;
+            let has_space = behind.x + size.x / 2.0 <= diagram.rows.area.right;
+            let first = (is_last && has_space).then_some(behind).into_iter();
+            Some((diagram.place(canvas, size, first.chain(centres).chain([behind, before]))?, font))
         };
         // The words of a narrow band would reach into the next one.
         let is_wide = subject.is_some() || font.width(text) + 8.0 <= rect.size().x;
@@ -357,6 +185,10 @@ pub(super) fn write_beside(
                 let is_client = matches!(subject, Subject::Client(_));
                 canvas.begin(if is_client { Subject::Figure } else { subject });
                 draw_note(canvas, place, text, font, *colour);
+                // A step that points at the words outlines the bar with them.
+                if rect.size().x <= place.size().x + 30.0 {
+                    canvas.boxed(place.joined(rect), 5.0, Paint::default());
+                }
             }
             (Some((place, font)), None) => {
                 canvas.begin(Subject::Figure);

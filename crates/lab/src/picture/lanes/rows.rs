@@ -65,8 +65,8 @@ impl Rows {
         let gain = if is_pair { (pitch - 2.0 * OUTER_HEIGHT).max(0.0) } else { 0.0 };
         let (pitch, trim) = (pitch + gain, 2.0 * gain);
         let clients_above = clients.min(lanes.clients_above.into());
-        let active = clients_at(run.play.run.log(), run.scene.moment.events);
-        let active = active.iter().map(|it| it.id).collect();
+        let active = (clients > 1).then(|| clients_at(run.play.run.log(), run.scene.moment.events));
+        let active = active.iter().flatten().map(|it| it.id).collect();
         Self { nodes, area, pitch, client_pitch, trim, clients, clients_above, active }
     }
 

@@ -1,96 +1,114 @@
-//! What tells the reader that the axis is uneven: a remark, and two strokes where a long time is
-//! cut short.
+//! What is written on the time axis. An uneven one says so, and is a ruler: its strokes are equal
+//! times apart, so they are dense where the time runs fast.
 
+use super::widths::micros;
 use super::{BAND, Diagram};
-use crate::base::sort::sorted_by_key;
-use crate::catalogue::words::plain;
+use crate::catalogue::words::{self, plain, say};
 use crate::picture::canvas::{Align, Canvas};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::shapes::{Colour, Paint};
-use crate::run::scenario_run::mean_latency;
-use faultline_kernel::{Span, Time};
+use crate::picture::shapes::{Colour, Paint, Subject};
+use faultline_kernel::Time;
 
-/// A narrower stretch has no space for strokes, and does not count.
-const WIDTH_MIN: f32 = 14.0;
-/// How many times as fast as usual the time runs in a break, and how much its speeds differ on an
-/// axis that is called uneven.
-const BREAK_FROM: f32 = 3.5;
-const UNEVEN_FROM: f32 = 1.5;
-/// A break is longer than so many latencies.
-const LATENCIES_MIN: u64 = 3;
+/// The least gap between the numbers on the axis.
+const TICK_GAP: f32 = 24.0;
+/// The least mean distance of the strokes of a ruler, and that of round numbers.
+const STROKE_PITCH: f32 = 12.0;
+const NUMBER_PITCH: f32 = 76.0;
 
-/// The time from one event to the next, and its left and right end.
-#[derive(Clone, Copy)]
-pub(super) struct Stretch {
-    pub(super) times: [Time; 2],
-    pub(super) ends: [f32; 2],
-}
-
-impl Stretch {
-    fn width(&self) -> f32 {
-        self.ends[1] - self.ends[0]
+/// A time of the run in words, to the millisecond.
+pub(super) fn time_words(time: Time) -> String {
+    if time.0 < 1_000_000 {
+        return words::span(time.since(Time::ZERO));
     }
-
-    /// In microseconds for a pixel.
-    fn speed(&self) -> f32 {
-        float(self.times[1].since(self.times[0]).0) / self.width()
-    }
+    let number = words::seconds(time);
+    say("word-seconds", &[("number", number.trim_end_matches('0').trim_end_matches('.').into())])
 }
 
-/// The stretches in which the time runs much faster than on half of the axis.
-fn breaks(stretches: &[Stretch], latency: Span) -> Vec<Stretch> {
-    let by_speed = sorted_by_key(stretches, |it| [it.speed().to_bits().into(), 0, 0]);
-    let mut rest = stretches.iter().map(Stretch::width).sum::<f32>() / 2.0;
-    let usual = by_speed.iter().find(|it| {
-        rest -= it.width();
-        rest <= 0.0
-    });
-    let least = usual.map_or(f32::MAX, Stretch::speed) * BREAK_FROM;
-    let is_long = |it: &Stretch| it.times[1].since(it.times[0]).0 > LATENCIES_MIN * latency.0;
-    stretches.iter().filter(|it| it.speed() > least && is_long(it)).copied().collect()
+/// The round times in sight that are about so many pixels apart, or more.
+fn round_times(diagram: &Diagram<'_>, pitch: f32, least: u64) -> impl Iterator<Item = Time> {
+    let Diagram { axis, now, .. } = diagram;
+    let first = axis.times().next().unwrap_or(*now);
+    let width = (axis.x(*now) - axis.x(first)).max(1.0);
+    let wanted = ((micros([first, *now]) * pitch / width) as u64).max(least);
+    let power = 10_u64.pow(wanted.ilog10());
+    let mut steps = [1, 2, 5, 10].into_iter().map(|it| power.saturating_mul(it));
+    let step = steps.find(|it| *it >= wanted).unwrap_or(power);
+    (first.0.div_ceil(step)..=now.0 / step).map(move |it| Time(it * step))
 }
 
-/// Draws both on the axis. The remark stands before the axis, or behind it,
-/// wherever it has the space.
+/// The axis, the line "now", and times where they have space: on an uneven axis those of events,
+/// and on an even one round times.
 pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
-    let (area, foot) = (diagram.rows.area, diagram.rows.area.bottom - BAND);
-    let mut stretches = diagram.axis.stretches();
-    stretches.retain(|it| it.ends[1] > area.left + WIDTH_MIN && it.width() >= WIDTH_MIN);
-    let breaks = breaks(&stretches, mean_latency(diagram.run.play.network()));
-    for Stretch { ends, .. } in &breaks {
-        let middle = Point::new(f32::midpoint(ends[0].max(area.left), ends[1]), foot);
-        let (apart, slant) = (Point::new(2.5, 0.0), Point::new(2.5, -5.0));
-        canvas.path([middle - slant, middle + slant], Paint::line(Colour::Paper, 5.0));
-        for centre in [middle - apart, middle + apart] {
-            canvas.path([centre - slant, centre + slant], Paint::line(Colour::Soft, 1.4));
-        }
+    let Diagram { axis, now, rows, .. } = diagram;
+    let (area, foot, x) = (rows.area, rows.area.bottom - BAND, axis.x(*now));
+    let mut ruler = vec![Point::new(area.left, foot)];
+    if axis.is_uneven() {
+        let stroke = |x: f32| [0.0, -4.0, 0.0].map(|up| Point::new(x, foot + up));
+        ruler.extend(round_times(diagram, STROKE_PITCH, 1).flat_map(|it| stroke(axis.x(it))));
     }
-    let speeds = || stretches.iter().map(Stretch::speed);
-    if speeds().fold(0.0, f32::max) > speeds().fold(f32::MAX, f32::min) * UNEVEN_FROM {
-        let (remark, now) = (plain("picture-not-to-scale"), diagram.axis.x(diagram.now));
-        let size = Font::SMALL.measure(&remark);
-        let at = |left: f32| Rect::at(Point::new(left, foot + 11.0 - size.y / 2.0), size);
-        let places = [at(area.left - size.x - 8.0), at(area.right - size.x)];
-        let is_outside = [diagram.is_alone && places[0].left >= 4.0, places[1].left >= now + 24.0];
-        let free = places.into_iter().zip(is_outside).find(|it| it.1 && canvas.is_free(it.0));
-        if let Some((rect, _)) = free {
-            canvas.text(rect.centre(), Align::Middle, &remark, Font::SMALL, Colour::Soft);
-            canvas.taken.push(rect);
+    ruler.push(Point::new(x, foot));
+    canvas.begin(Subject::Figure);
+    canvas.path(ruler, Paint::line(Colour::Quiet, 1.0));
+    let line = [Point::new(x, area.top + BAND), Point::new(x, foot)];
+    canvas.path(line, Paint::line(Colour::Quiet, 1.0).dashed_if(true));
+    let mut written: Vec<Rect> = remark(canvas, diagram).into_iter().collect();
+    let mut write = |canvas: &mut Canvas, x: f32, words: &dyn Fn() -> String, font: Font| {
+        let near = TICK_GAP + float(if font.is_bold { 0_u8 } else { 14 });
+        if written.iter().any(|it| it.left - near < x && x < it.right + near) {
+            return;
+        }
+        let text = &words();
+        let rect = Rect::around(Point::new(x, foot + 11.0), font.measure(text));
+        if rect.left >= area.left && written.iter().all(|it| it.gap_to(rect) >= TICK_GAP) {
+            let tick = [Point::new(x, foot - 1.0), Point::new(x, foot + 3.0)];
+            canvas.path(tick, Paint::line(Colour::Quiet, 1.0));
+            canvas.text(rect.centre(), Align::Middle, text, font, Colour::Soft);
+            written.push(rect);
+        }
+    };
+    write(canvas, x, &|| plain("picture-now"), Font::SMALL_BOLD);
+    canvas.taken.push(Rect { top: foot + 4.0, right: x + 14.0, ..area });
+    let times: Vec<Time> = match axis.is_uneven() {
+        true => times_of_events(diagram).collect(),
+        false => round_times(diagram, NUMBER_PITCH, 1_000).filter(|it| it.0 > 0).collect(),
+    };
+    let mut said = Vec::new();
+    for time in times {
+        // Two events within a millisecond would have the same number.
+        let millis = time.0.saturating_add(500) / 1_000;
+        if !said.contains(&millis) {
+            said.push(millis);
+            write(canvas, axis.x(time), &|| time_words(time), Font::SMALL);
         }
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// Says that the axis is uneven: before it, behind it, or else on its left end, which it returns.
+fn remark(canvas: &mut Canvas, diagram: &Diagram<'_>) -> Option<Rect> {
+    let remark = diagram.axis.is_uneven().then(|| plain("picture-not-to-scale"))?;
+    let (area, now) = (diagram.rows.area, diagram.axis.x(diagram.now));
+    let size = Font::SMALL.measure(&remark);
+    let at = |left| Rect::at(Point::new(left, area.bottom - BAND + 11.0 - size.y / 2.0), size);
+    let places = [at(area.left - size.x - 8.0), at(area.right - size.x), at(area.left)];
+    let fitting = [
+        diagram.is_alone && places[0].left >= 4.0,
+        places[1].left >= now + 24.0,
+        now - area.left > 3.0 * size.x,
+    ];
+    let (rect, _) = places.into_iter().zip(fitting).find(|it| it.1 && canvas.is_free(it.0))?;
+    canvas.text(rect.centre(), Align::Middle, &remark, Font::SMALL, Colour::Soft);
+    canvas.taken.push(rect);
+    (rect == places[2]).then_some(rect)
+}
 
-    #[test]
-    fn only_a_time_that_is_much_longer_than_the_others_is_a_break() {
-        let stretch = |from, until| Stretch { times: [Time(from), Time(until)], ends: [0.0, 50.0] };
-        let all = [stretch(0, 10), stretch(10, 30), stretch(30, 400), stretch(400, 412)];
-        let found: Vec<_> = breaks(&all, Span(10)).iter().map(|it| it.times[0]).collect();
-        assert_eq!(found, [Time(30)]);
-        assert!(breaks(&all[..2], Span(1)).is_empty() && breaks(&all, Span(200)).is_empty());
-    }
+/// The times in sight at which something happened: faults, events, calls and then all others.
+fn times_of_events(diagram: &Diagram<'_>) -> impl Iterator<Item = Time> {
+    let outages = diagram.outages.iter().flat_map(|it| [it.from, it.until]);
+    let events = diagram.events.iter().rev().map(|it| it.time);
+    let calls = diagram.operations.iter().rev().map(|it| it.called);
+    let bars = diagram.bars.iter().rev().map(|it| it.from);
+    let all = outages.chain(events).chain(calls).chain(bars).chain(diagram.axis.times());
+    all.filter(|time| diagram.from < *time && *time < diagram.now)
+        .filter(|time| diagram.axis.x(*time) >= diagram.rows.area.left)
 }

@@ -3,8 +3,8 @@
 use super::clients;
 use crate::picture::view_of_run::ViewOfRun;
 use crate::scenario::story::pointer::Part;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Lanes;
+use faultline_kernel::{NodeId, Time};
 
 /// Whether the step points at the messages on this way that have these words.
 pub(super) fn points_at(run: &ViewOfRun<'_>, [from, to]: [NodeId; 2], words: &str) -> bool {
@@ -18,6 +18,18 @@ pub(super) fn points_at(run: &ViewOfRun<'_>, [from, to]: [NodeId; 2], words: &st
         Part::Figure(Some(node)) => node == from && text == Some(words),
         _ => false,
     })
+}
+
+/// Whether a step points at these words.
+pub(super) fn names(run: &ViewOfRun<'_>, words: &str) -> bool {
+    let pointer = run.direction.and_then(|it| it.pointer);
+    pointer.iter().flat_map(|it| it.targets()).any(|it| it.1 == Some(words))
+}
+
+/// Whether an earlier step of the story has shown what happened at a time.
+pub(super) fn was_shown(run: &ViewOfRun<'_>, time: Time) -> bool {
+    let (story, since) = (run.direction.filter(|it| it.has_story()), time..run.scene.moment.time);
+    story.is_some_and(|it| it.scenario.steps.iter().any(|step| since.contains(&step.at_us)))
 }
 
 /// Whether a violation or a client may have to stand right of the line "now".

@@ -1,7 +1,7 @@
 //! The lanes as text: what happened last, in the order of time.
 
-use super::axis::time_words;
 use super::events::{self, Event};
+use super::scale::time_words;
 use super::{EVENTS_MAX, arrows, clients, latest, periods, recent_past};
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words::{plain, say};

@@ -1,7 +1,7 @@
 //! The box of a violation, which points at the time at which the property broke.
 
-use super::Diagram;
 use super::events::{RING_RADIUS, ring_space};
+use super::{Diagram, step};
 use crate::picture::arrangement::Arrangement;
 use crate::picture::callouts;
 use crate::picture::canvas::Canvas;
@@ -15,11 +15,7 @@ fn time(run: &ViewOfRun<'_>) -> Option<Time> {
 
 /// Whether an earlier step of the story has shown it.
 pub(super) fn is_past(run: &ViewOfRun<'_>) -> bool {
-    let story = run.direction.filter(|it| it.has_story());
-    story.zip(time(run)).is_some_and(|(story, time)| {
-        let since = time..run.scene.moment.time;
-        story.scenario.steps.iter().any(|step| since.contains(&step.at_us))
-    })
+    time(run).is_some_and(|time| step::was_shown(run, time))
 }
 
 /// Draws it in `area`, without the name of the property if it is past or has no space. `present`

@@ -1,74 +1,79 @@
-//! Which times want more of the axis than their events give them: bars for their words, waits for
-//! their length, and in a story what has happened since the step before.
+//! Which times want more of the axis than a true scale may give them: bars for their words, events
+//! for their labels, messages for their slope, and in a story what is new at a step.
 
 use super::periods::Period;
-use super::{Diagram, latest};
+use super::{Diagram, EVENTS_MAX, clients, latest, step};
 use crate::picture::geometry::float;
-use crate::run::scenario_run::mean_latency;
+use crate::picture::view_of_run::ViewOfRun;
 use crate::run::space_time::{Arrow, ArrowEnd};
 use crate::scenario::story::pointer::Part;
 use faultline_kernel::Time;
+use faultline_kernel::illustration::Lanes;
 
-/// How many bars, and how many arrows, ask for width: the latest.
-const ASKING_MAX: usize = 40;
-/// The shares of the axis for the news of a step, for the longest wait, and for words at most.
-const NEWS_SHARE: f32 = 0.42;
-const WAIT_SHARE: f32 = 0.6;
+/// The shares of the axis for the news of a step, and for words at most.
+const NEWS_SHARE: f32 = 0.34;
 const WORDS_SHARE: f32 = 0.3;
-/// The width of a new arrow, and that between the last event and the present.
-const ARROW_WIDTH: f32 = 44.0;
-const BEFORE_NOW: f32 = 40.0;
-/// How many times as wide a time becomes at most for words, and for being new.
-const WORDS_GROWTH: f32 = 12.0;
-const NEWS_GROWTH: f32 = 3.5;
-/// On a linear axis, news that have less than this share of it are magnified.
+/// The widths for one latency: of a routine message, any other, a new one, and of news at most.
+const ROUTINE_WIDTH: f32 = 12.0;
+const ARROW_WIDTH: f32 = 28.0;
+const NEW_ARROW_WIDTH: f32 = 54.0;
+const NEWS_WIDTH_MAX: f32 = 100.0;
+/// The width between the last event of a step and the present.
+const BEFORE_NOW: f32 = 22.0;
+/// On an even axis, news that have less than this share of it are magnified.
 const SLIVER: f32 = 0.075;
-/// A wait of so many latencies gets half of its share.
-const HALF_LONG: f32 = 6.0;
-/// The share of its width that any time keeps.
-const KEPT: f32 = 0.45;
-/// How often the wishes are weighed against each other.
-const ROUNDS: usize = 4;
+/// After this share of a latency, words have half of their width.
+const HALF_OPEN: f32 = 0.03;
+/// The share of the width that the ends of bars get at most right of the line "now".
+const AHEAD_SHARE: f32 = 0.4;
+/// How many arrows ask for width at a step: the latest.
+const ASKING_MAX: usize = 60;
 
-/// The width that a stretch of time wants.
+/// What a width is for. When the axis is too short, the last of these gives way first.
+#[derive(Clone, Copy)]
+pub(super) enum Need {
+    Step,
+    Words,
+    Balance,
+    Slope,
+}
+
+/// The least scale that a stretch of time wants, in pixels for a microsecond.
 pub(super) struct Wish {
     pub(super) times: [Time; 2],
-    pub(super) width: f32,
-    /// Whether more width goes to its parts by their durations, and not by their widths.
-    pub(super) is_wait: bool,
+    pub(super) scale: f32,
+    pub(super) need: Need,
 }
 
-/// Shares out a space among the times between these, which have these widths so far.
-pub(super) fn share_out(times: &[Time], widths: &[f32], wishes: &[Wish], space: f32) -> Vec<f32> {
-    let mut shared = widths.to_vec();
-    let kept = widths.iter().sum::<f32>() * KEPT;
-    for _ in 0..ROUNDS {
-        for wish in wishes {
-            let [first, last] = wish.times.map(|time| times.partition_point(|it| *it < time));
-            let Some(parts) = shared.get_mut(first..last) else { continue };
-            let width: f32 = parts.iter().sum();
-            let missing = (wish.width - width).max(0.0);
-            for (part, two) in parts.iter_mut().zip(times[first..].windows(2)) {
-                *part += missing
-                    * match wish.is_wait {
-                        true => micros([two[0], two[1]]) / micros([times[first], times[last]]),
-                        false => *part / width.max(0.001),
-                    };
-            }
-        }
-        let fitting = (space - kept) / (shared.iter().sum::<f32>() - kept).max(0.001);
-        for (part, own) in shared.iter_mut().zip(widths) {
-            *part = own * KEPT + (*part - own * KEPT) * fitting.clamp(0.0, 1.0);
-        }
-    }
-    shared
-}
-
-fn micros([from, until]: [Time; 2]) -> f32 {
+pub(super) fn micros([from, until]: [Time; 2]) -> f32 {
     float(until.0.saturating_sub(from.0))
 }
 
-/// Collects wishes. Each begins at the width that its time has, so nothing jumps.
+/// The part of a width that lies right of the line "now". It has space for the ends of bars that
+/// are known to lie ahead.
+pub(super) fn future(
+    run: &ViewOfRun<'_>,
+    lanes: &Lanes,
+    events: &[(Time, f32)],
+    width: f32,
+    is_alone: bool,
+) -> f32 {
+    let least = match (is_alone, clients::count(lanes)) {
+        (true, _) if step::has_callouts(run, lanes) => (width * 0.21).clamp(50.0, 160.0),
+        (true, _) => (width * 0.14).clamp(40.0, 104.0),
+        (false, 0) => 30.0,
+        (false, _) => (width * 0.12).clamp(40.0, 90.0),
+    };
+    let now = run.scene.moment.time;
+    let last =
+        latest(&lanes.bars, EVENTS_MAX).iter().filter_map(|it| it.until).fold(now, Time::max);
+    let first = events.iter().map(|it| it.0).fold(now, Time::min);
+    let past = lanes.window.map_or(micros([first, now]), |it| float(it.0));
+    let ahead = micros([now, last]);
+    least.max(width * (ahead / (ahead + past).max(1.0)).min(AHEAD_SHARE) + 24.0)
+}
+
+/// Collects wishes. Each begins at nothing, so nothing jumps.
 struct Wishes<'a> {
     diagram: &'a Diagram<'a>,
     space: f32,
@@ -77,14 +82,24 @@ struct Wishes<'a> {
     all: Vec<Wish>,
 }
 
-/// The wishes of a diagram whose axis may be so long, the most important last.
+/// The wishes of a diagram whose axis may be so long, and has events at these times.
 pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) -> Vec<Wish> {
     let mut wishes = Wishes { diagram, space, strength: 1.0, all: Vec::new() };
     if diagram.lanes.is_to_scale {
         return wishes.all;
     }
-    if !diagram.axis.is_even() {
+    if diagram.axis.is_elastic() {
         wishes.of_words();
+        // Where nothing lasts, the messages are all that there is to see.
+        let is_bare = diagram.bars.is_empty() && diagram.operations.is_empty();
+        let width = if is_bare { NEW_ARROW_WIDTH } else { ARROW_WIDTH };
+        for arrow in &diagram.past.arrows {
+            wishes.of_arrow(
+                arrow,
+                if arrow.kind.routine { ROUTINE_WIDTH } else { width },
+                Need::Slope,
+            );
+        }
     }
     let story = diagram.run.direction.filter(|it| it.has_story());
     let steps = story.map_or(&[][..], |it| &it.scenario.steps);
@@ -100,135 +115,113 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
             let targets = pointer.iter().flat_map(|it| it.targets());
             let texts = targets.filter_map(|it| it.1.filter(|_| matches!(it.0, Part::Figure(_))));
             wishes.strength = strength;
-            let times = [before.unwrap_or(Time::ZERO), at.min(diagram.now)];
-            wishes.of_step(times, &texts.collect::<Vec<_>>(), events);
+            wishes.of_step([before.unwrap_or(Time::ZERO), at], &texts.collect::<Vec<_>>(), events);
         }
-    }
-    if !diagram.axis.is_even() {
-        wishes.strength = 1.0;
-        wishes.of_waits();
     }
     wishes.all
 }
 
 impl Wishes<'_> {
-    fn width(&self, [from, until]: [Time; 2]) -> f32 {
-        self.diagram.stretch(from, until).map_or(0.0, |[left, right]| right - left)
+    /// Asks for a width, or for a part of it if the time is shorter than `least` microseconds.
+    fn ask(&mut self, times: [Time; 2], width: f32, least: f32, need: Need) {
+        let times = times.map(|it| it.max(self.diagram.from).min(self.diagram.now));
+        if times[0] < times[1] {
+            let scale = self.strength * width / micros(times).max(least);
+            self.all.push(Wish { times, scale, need });
+        }
     }
 
-    fn ask(&mut self, times: [Time; 2], width: f32, growth: f32, is_wait: bool) {
-        let times = times.map(|it| it.min(self.diagram.now));
-        let has = self.width(times);
-        // What is leaving the picture asks for less and less.
-        let hidden = self.diagram.rows.area.left - self.diagram.axis.x(times[0]);
-        let strength = self.strength * (1.0 - hidden / 40.0).clamp(0.0, 1.0);
-        let width = has + (width.min(has * growth) - has).max(0.0) * strength;
-        self.all.push(Wish { times, width, is_wait });
+    fn ask_for_words(&mut self, times: [Time; 2], width: f32) {
+        let least = 2.0 * HALF_OPEN * self.diagram.latency;
+        self.ask(times, width.min(self.space * WORDS_SHARE), least, Need::Words);
     }
 
-    fn ask_for_words(&mut self, times: [Time; 2], text: &str) {
-        let width = self.diagram.rows.font().width(text) + 22.0;
-        self.ask(times, width.min(self.space * WORDS_SHARE), WORDS_GROWTH, false);
-    }
-
-    fn times(&self, period: &Period) -> [Time; 2] {
-        [period.from, period.until.unwrap_or(self.diagram.now).min(self.diagram.now)]
-    }
-
-    /// From 0 for no time to 1 for one that is much longer than a message takes.
-    fn length(&self, times: [Time; 2]) -> f32 {
-        let latency = float(mean_latency(self.diagram.run.play.network()).0.max(100));
-        micros(times) / (micros(times) + HALF_LONG * latency)
+    /// The times of a bar or a band, and the width of its words and of the dots beside them.
+    fn of_period(&self, period: &Period) -> Option<([Time; 2], f32)> {
+        let Diagram { rows, events, now, lanes, .. } = self.diagram;
+        period.node.map_or(Some(0.0), |node| rows.y(node))?;
+        let until = period.until.unwrap_or(*now);
+        // Its words stand before the stripes of an outage.
+        let outages = self.diagram.outages.iter().filter(|it| Some(it.node) == period.node);
+        let ends = outages.map(|it| it.from).filter(|it| *it > period.from);
+        let times = [period.from, ends.fold(until, Time::min)];
+        let within = events.iter().filter(|it| (times[0]..=times[1]).contains(&it.time));
+        let dots = within.filter(|it| Some(it.node) == period.node).take(2).count();
+        let more = if period.look.is_filled { f32::from(lanes.filled_width) } else { 0.0 };
+        let words = rows.font().width(&period.look.text) + more;
+        (words > 0.0).then_some((times, words + 18.0 + 16.0 * float(dots)))
     }
 
     fn of_words(&mut self) {
-        let Diagram { bars, bands, operations, rows, now, .. } = self.diagram;
-        for period in latest(bands, ASKING_MAX).iter().chain(latest(bars, ASKING_MAX)) {
-            if period.node.is_none_or(|node| rows.y(node).is_some()) {
-                self.ask_for_words(self.times(period), &period.look.text);
+        let Diagram { bars, bands, operations, events, rows, now, .. } = self.diagram;
+        for period in bands.iter().chain(bars) {
+            if let Some((times, width)) = self.of_period(period) {
+                self.ask_for_words(times, width);
+            }
+        }
+        for (place, event) in events.iter().enumerate() {
+            if let Some(next) = events[place + 1..].iter().find(|it| it.node == event.node) {
+                let width = 0.4 * (event.width() + next.width()) + 14.0;
+                self.ask_for_words([event.time, next.time], width);
             }
         }
         for it in operations {
-            let until = it.ended.filter(|ended| *ended > it.called).unwrap_or(*now);
-            self.ask_for_words([it.called, until], &it.look.text);
+            let width = rows.font().width(&it.look.text) + 20.0;
+            if it.ended != Some(it.called) {
+                self.ask_for_words([it.called, it.ended.unwrap_or(*now)], width);
+                continue;
+            }
+            // One that took no time has half of the gaps to its neighbours.
+            let before = operations.iter().filter_map(|it| it.ended).filter(|end| *end < it.called);
+            let behind = operations.iter().map(|it| it.called).find(|call| *call > it.called);
+            self.ask_for_words([before.max().unwrap_or(it.called), it.called], width);
+            self.ask_for_words([it.called, behind.unwrap_or(it.called)], width);
         }
     }
 
-    /// The times of the bars and operations that say how long they lasted.
-    fn waits(&self) -> Vec<[Time; 2]> {
-        let Diagram { bars, operations, now, .. } = self.diagram;
-        let timed = latest(bars, ASKING_MAX).iter().filter(|it| it.is_timed);
-        let ended = operations.iter().filter(|_| self.diagram.times_operations());
-        let calls = ended.map(|it| [it.called, it.ended.unwrap_or(*now)]);
-        timed.map(|it| self.times(it)).chain(calls).collect()
+    /// Messages that take no longer than usual have one scale, so their slopes can be compared.
+    fn of_arrow(&mut self, arrow: &Arrow, width: f32, need: Need) {
+        let until = match arrow.end {
+            ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) => time,
+            ArrowEnd::UnderWay(_) => self.diagram.now,
+        };
+        self.ask([arrow.sent, until], width, self.diagram.latency, need);
     }
 
-    /// They get widths in the proportion of their durations.
-    fn of_waits(&mut self) {
-        let waits = self.waits();
-        let longest = waits.iter().map(|it| micros(*it)).fold(1.0, f32::max);
-        for times in waits {
-            let share = WAIT_SHARE * self.length(times) * micros(times) / longest;
-            self.ask(times, self.space * share, WORDS_GROWTH, true);
-        }
-    }
-
-    /// `times` are those of the step before and of this one, which points at these texts.
+    /// `before` and `at` are the times of the step before and of this one, which points at `texts`.
     fn of_step(&mut self, [before, at]: [Time; 2], texts: &[&str], events: &[(Time, f32)]) {
         let diagram = self.diagram;
-        let is_new = |it: &&Arrow| !it.kind.routine && before < it.sent && it.sent <= at;
-        let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter().filter(is_new);
-        if diagram.axis.is_even() {
+        let is_new = |time: Time| before < time && time <= at;
+        let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
+        let arrows = arrows.filter(|it| !it.kind.routine && is_new(it.sent));
+        if !diagram.axis.is_elastic() {
             if let Some(first) = arrows.map(|it| it.sent).min() {
-                let share = self.width([first, at]) / self.space;
-                self.strength *= (3.0 - 3.0 * share / SLIVER).clamp(0.0, 1.0);
-                self.ask([first, at], self.space * WORDS_SHARE, WORDS_GROWTH, false);
+                let (whole, scale) = (micros([first, at]), diagram.axis.scale());
+                self.strength *= (3.0 - 3.0 * whole * scale / self.space / SLIVER).clamp(0.0, 1.0);
+                let width = (self.space * WORDS_SHARE).min(12.0 * whole * scale);
+                self.ask([first, at], width, whole, Need::Step);
             }
             return;
         }
-        let periods = || diagram.bars.iter().chain(&diagram.bands);
-        let mut is_looking_back = false;
-        for text in texts {
-            if let Some(times) =
-                periods().rfind(|it| it.look.text == *text).map(|it| self.times(it))
-            {
-                self.ask(times, self.space * WORDS_SHARE * self.length(times), NEWS_GROWTH, true);
-                is_looking_back |= times[1] <= before;
+        let count = arrows.clone().count();
+        arrows.clone().for_each(|arrow| self.of_arrow(arrow, NEW_ARROW_WIDTH, Need::Slope));
+        arrows.for_each(|arrow| self.of_arrow(arrow, ARROW_WIDTH, Need::Words));
+        let news = || events.iter().map(|it| it.0).filter(|it| is_new(*it));
+        if let Some((first, last)) = news().min().zip(news().max()) {
+            self.ask([last, at], BEFORE_NOW, micros([last, at]), Need::Step);
+            // Beside a long wait, a short one must stay short.
+            let share =
+                if diagram.has_waits() || count == 0 { NEWS_SHARE / 2.0 } else { NEWS_SHARE };
+            let least = diagram.latency * self.space * NEWS_SHARE / NEWS_WIDTH_MAX;
+            self.ask([first, last], self.space * share, least, Need::Balance);
+        }
+        let is_meant = |it: &&Period| is_new(it.from) || texts.contains(&&*it.look.text);
+        for period in diagram.bands.iter().chain(&diagram.bars).filter(is_meant) {
+            if let Some((times, width)) = self.of_period(period) {
+                // Its words have their whole width when the step is reached.
+                let come = (micros([times[0], diagram.now]) / micros([times[0], at])).min(1.0);
+                self.ask(times, width.min(self.space * WORDS_SHARE) * come, 0.0, Need::Step);
             }
         }
-        for arrow in arrows {
-            let until = match arrow.end {
-                ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) => time,
-                ArrowEnd::UnderWay(_) => diagram.now,
-            };
-            self.ask([arrow.sent, until], ARROW_WIDTH, NEWS_GROWTH, false);
-        }
-        let news = || events.iter().map(|it| it.0).filter(|it| before < *it && *it <= at);
-        if let Some((first, last)) = news().min().zip(news().max()) {
-            self.ask([last, at], BEFORE_NOW, WORDS_GROWTH, false);
-            // The idle time behind them is no news.
-            let idle = self.width([last, at]).min(BEFORE_NOW);
-            // Beside a long wait, a short one must stay short.
-            let is_modest = is_looking_back || !self.waits().is_empty();
-            let share = if is_modest { NEWS_SHARE / 2.0 } else { NEWS_SHARE };
-            self.ask([first, last], self.space * share - idle, NEWS_GROWTH, false);
-        }
-        for bar in diagram.bars.iter().rev().filter(|it| texts.contains(&&*it.look.text)).take(8) {
-            self.ask_for_words(self.times(bar), &bar.look.text);
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_wait_gets_its_width_where_it_is_long_and_no_time_vanishes() {
-        let times = [0, 10, 20, 1_000].map(Time);
-        let wish = Wish { times: [times[1], times[3]], width: 900.0, is_wait: true };
-        let widths = share_out(&times, &[100.0; 3], &[wish], 300.0);
-        assert!((widths.iter().sum::<f32>() - 300.0).abs() < 0.1, "{widths:?}");
-        assert!(widths[0] >= 45.0 && widths[2] > 3.0 * widths[1], "{widths:?}");
     }
 }

@@ -74,7 +74,7 @@ fn add_badges(shapes: &mut Vec<Shape>, mark: &Mark, outlines: &[Rect]) {
     for (place, shape) in mark.shapes.iter().enumerate().filter(|_| !mark.is_dimmed) {
         let Some(rect) = bounds(shape) else { continue };
         let is_disc = matches!(shape, Shape::Box(_, radius, Paint { fill: Some(_), .. })
-            if rect.size().x <= BADGE_MAX.min(2.0 * radius + 0.1));
+            if rect.size().x.max(rect.size().y) <= BADGE_MAX.min(2.0 * radius + 0.1));
         let has_text = matches!(mark.shapes.get(place + 1), Some(Shape::Text(text, ..))
             if text.gap_to(rect) < 0.0);
         let is_cut = |it: &Rect| it.gap_to(rect) < 1.0 && !it.grown(-1.0).encloses(rect);

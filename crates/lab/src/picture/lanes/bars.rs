@@ -1,0 +1,235 @@
+//! Bars on lanes, with their words and durations.
+
+use super::periods::{Period, centres_within};
+use super::widths::micros;
+use super::{Diagram, clients, draw_note, note_size, outages, step};
+use crate::catalogue::words::{self, plain};
+use crate::picture::canvas::Canvas;
+use crate::picture::cells::SmallBox;
+use crate::picture::font::Font;
+use crate::picture::geometry::{Point, Rect};
+use crate::picture::shapes::{Colour, Paint, Shape, Subject};
+use faultline_kernel::Span;
+
+/// The length of the point in which a bar ends that still lasts.
+pub(super) const TIP: f32 = 8.0;
+/// The gap between the words of a bar and its duration.
+const TIME_GAP: f32 = 10.0;
+
+/// A bar that is in sight.
+pub(super) struct DrawnBar<'a> {
+    pub(super) subject: Subject,
+    pub(super) look: &'a SmallBox,
+    pub(super) rect: Rect,
+    /// How far a line around it reaches.
+    pub(super) rim: f32,
+    /// How long it lasted, if it says so.
+    pub(super) duration: Option<Span>,
+    is_open: bool,
+    /// The index of its mark.
+    mark: usize,
+}
+
+impl<'a> DrawnBar<'a> {
+    /// Draws a bar without its words. One that still lasts ends in a point.
+    pub(super) fn new(
+        canvas: &mut Canvas,
+        subject: Subject,
+        look: &'a SmallBox,
+        rect: Rect,
+        is_open: bool,
+    ) -> Self {
+        let (radius, mark) = ((rect.size().x / 2.0).min(5.0), canvas.picture.marks.len());
+        canvas.begin(subject);
+        let is_open = is_open && rect.size().x > 2.0 * TIP;
+        if is_open {
+            let Rect { left, top, right, bottom } = rect;
+            let (neck, corner) = (right - TIP, 2.5);
+            let points = [
+                (left, top + corner),
+                (left + corner, top),
+                (neck, top),
+                (right, rect.centre().y),
+                (neck, bottom),
+                (left + corner, bottom),
+                (left, bottom - corner),
+                (left, top + corner),
+            ];
+            let points = points.map(|(x, y)| Point::new(x, y));
+            // A step that points at the bar outlines this box.
+            canvas.boxed(rect, radius, Paint::default());
+            canvas.path(points, Paint::outline(Colour::Paper, 2.0));
+            canvas.path(points, look.paint());
+        } else {
+            canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
+            canvas.boxed(rect, radius, look.paint());
+        }
+        Self { subject, look, rect, rim: 0.0, duration: None, is_open, mark }
+    }
+
+    /// Its part in which words may stand.
+    fn inner(&self) -> Rect {
+        Rect { right: self.rect.right - if self.is_open { TIP / 2.0 } else { 0.0 }, ..self.rect }
+    }
+}
+
+pub(super) fn draw<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
+    let draw = |bar: &'a Period| {
+        let (subject, rect) = (Subject::InFigure(bar.node?), bar.rect(diagram)?);
+        let until = bar.until.filter(|it| *it <= diagram.now);
+        let duration = bar.is_timed.then(|| until.unwrap_or(diagram.now).since(bar.from));
+        draw_rest(canvas, diagram, bar, rect);
+        let drawn = DrawnBar::new(canvas, subject, &bar.look, rect, until.is_none());
+        outages::draw_on_bar(canvas, diagram, bar, drawn.inner());
+        Some(DrawnBar { duration, ..drawn })
+    };
+    diagram.bars.iter().filter_map(draw).collect()
+}
+
+/// What is left of a bar whose end is known and lies ahead: dashed, and open if it has no space.
+fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rect) {
+    let Some(until) = bar.until.filter(|it| *it > diagram.now) else { return };
+    let (end, last) = (
+        rect.right + diagram.axis.scale() * micros([diagram.now, until]),
+        diagram.rows.area.right - 10.0,
+    );
+    let left = (rect.right - TIP).max(rect.left);
+    let rest = Rect {
+        left,
+        right: end.min(last).max(left),
+        top: rect.top + 0.7,
+        bottom: rect.bottom - 0.7,
+    };
+    let (corners, line) = (rest.corners(), Paint::line(bar.look.colour, 1.4).dashed_if(true));
+    canvas.begin(Subject::Figure);
+    canvas.path(corners, Paint::area(Colour::Paper));
+    canvas.path(corners, Paint::faint(bar.look.colour));
+    if end <= last {
+        canvas.path(corners, line);
+    } else {
+        corners.chunks(2).for_each(|edge| canvas.path(edge, line));
+    }
+}
+
+/// Whether enough of a bar is in the picture to be drawn.
+pub(super) fn is_in_sight(diagram: &Diagram<'_>, bar: &Period) -> bool {
+    let has_ended = bar.until.is_some_and(|it| it <= diagram.now);
+    bar.rect(diagram).is_some_and(|rect| !(has_ended && is_stub(diagram, &bar.look, rect)))
+}
+
+/// Whether so much of a bar has left the picture that the rest has no space for its words.
+fn is_stub(diagram: &Diagram<'_>, look: &SmallBox, rect: Rect) -> bool {
+    rect.left <= diagram.rows.area.left
+        && rect.size().x < look.size().x / 2.0
+        && !look.text.is_empty()
+}
+
+/// Writes the words of bars in them, and returns the bars that have no space for that.
+pub(super) fn write_within<'a, 'b>(
+    canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
+    bars: &'b [DrawnBar<'a>],
+) -> Vec<&'b DrawnBar<'a>> {
+    let mut too_short = Vec::new();
+    // A later bar lies on an earlier one.
+    for bar @ &DrawnBar { look, rect, mark, .. } in bars.iter().rev() {
+        let inner = bar.inner();
+        let hatched = outages::on_lane(diagram, bar.subject);
+        let is_plain = |place: &Rect| hatched.clone().all(|it| it.gap_to(*place) >= 0.0);
+        let time = bar.duration.map(duration_words).unwrap_or_default();
+        let place = |(text, time, font): (&'_ str, &'_ str, Font)| {
+            let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
+            let size = font.measure(text) + Point::new(more, 0.0);
+            if size.x + 5.0 > inner.size().x {
+                return None;
+            }
+            let centres = centres_within(inner.grown(-2.5), size.x, rect.centre().y);
+            let mut free = centres
+                .into_iter()
+                .map(|it| Rect::around(it, size))
+                .filter(|it| canvas.is_free(*it));
+            let place = free.clone().find(is_plain).or_else(|| free.next())?;
+            Some((place, text.to_owned(), time.to_owned(), font))
+        };
+        let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, look.text.as_str());
+        let forms =
+            [(text, &*time, large), (text, &time, small), (text, "", large), (text, "", small)];
+        let number = || place((number_of(diagram, bar, bars)?, "", large));
+        let mut is_timed = time.is_empty();
+        match forms.into_iter().find_map(place).or_else(number) {
+            _ if text.is_empty() && time.is_empty() => {}
+            Some((place, text, time, font)) => {
+                if !is_plain(&place) {
+                    let ground =
+                        if look.is_filled { look.paint() } else { Paint::area(Colour::Paper) };
+                    let corners = place.grown(2.5).corners().into();
+                    canvas.picture.marks[mark].shapes.push(Shape::Path(corners, ground));
+                }
+                let thin = Font { is_bold: false, ..font };
+                let words = Rect { right: place.left + font.width(&text), ..place };
+                let behind = Rect { left: place.right - thin.width(&time), ..place };
+                is_timed |= !time.is_empty();
+                let texts = [(words, text, font), (behind, time, thin)];
+                let texts = texts.into_iter().filter(|it| !it.1.is_empty());
+                let shapes =
+                    texts.map(|(rect, text, font)| Shape::Text(rect, text, font, look.ink()));
+                canvas.picture.marks[mark].shapes.extend(shapes);
+            }
+            None if !text.is_empty() && !is_stub(diagram, look, rect) => too_short.push(bar),
+            None => {}
+        }
+        if !is_timed {
+            write_duration(canvas, diagram, bar, &time);
+        }
+        canvas.taken.push(rect);
+    }
+    too_short
+}
+
+/// The number in which the words of a bar end, if a wider one on its lane has the same words before
+/// another number, and no step points at these.
+fn number_of<'a>(
+    diagram: &Diagram<'_>,
+    bar: &DrawnBar<'a>,
+    all: &[DrawnBar<'_>],
+) -> Option<&'a str> {
+    let (words, number) = bar.look.text.rsplit_once(' ')?;
+    let is_like = |it: &DrawnBar<'_>| {
+        let is_wide = it.rect.size().x >= it.look.size().x + TIP;
+        is_wide
+            && it.subject == bar.subject
+            && it.look.text.rsplit_once(' ').is_some_and(|it| it.0 == words)
+    };
+    let is_pointed = step::names(diagram.run, &bar.look.text);
+    let is_number = number.bytes().all(|it| it.is_ascii_digit());
+    (is_number && !is_pointed && all.iter().any(is_like)).then_some(number)
+}
+
+fn duration_words(span: Span) -> String {
+    if span.0 == 0 { plain("picture-at-once") } else { words::span(span) }
+}
+
+/// Writes beside a bar how long it lasted.
+fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, time: &str) {
+    let (font, rect) = (diagram.rows.font(), bar.rect.grown(bar.rim));
+    let size = note_size(time, font);
+    let off = (rect.size() + size) * 0.5 + Point::new(4.0, 2.5);
+    let sides = [(off.x, 0.0), (0.0, -off.y), (0.0, off.y), (-off.x, 0.0)];
+    let centres = sides.map(|(x, y)| rect.centre() + Point::new(x, y));
+    let calls = clients::in_sight(diagram);
+    let is_free = |centre: &Point| {
+        let (y, place) = (Some(centre.y), Rect::around(*centre, size));
+        let on_lane =
+            diagram.bars.iter().filter(|it| it.node.and_then(|it| diagram.rows.y(it)) == y);
+        let calls = calls.iter().map(|it| it.1);
+        on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
+    };
+    // Left of a bar at the edge, the words would be moved back onto it.
+    let is_within =
+        |centre: &Point| centre.x >= rect.left || centre.x - size.x / 2.0 >= diagram.rows.area.left;
+    let centres = centres.into_iter().filter(is_within).filter(is_free);
+    if let Some(place) = diagram.place(canvas, size, centres) {
+        canvas.begin(Subject::Figure);
+        draw_note(canvas, place, time, font, bar.look.colour);
+    }
+}
