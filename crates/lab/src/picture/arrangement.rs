@@ -93,12 +93,35 @@ impl Arrangement {
         DETAILS.into_iter().find_map(arranged).expect("the last detail needs no gap")
     }
 
-    /// Cards at the places of a story, where they have no space in the protocol's own structure.
+    /// Cards for a few nodes that have no space in the protocol's structure: at the places of a
+    /// story, or else evenly in the rows of the protocol's places, which may be turned.
     pub(super) fn of_pattern(
-        outlines: Vec<Rect>,
+        run: &ViewOfRun<'_>,
         area: Rect,
         contents: &[NodeContents],
+        is_turned: bool,
     ) -> Option<Self> {
+        let (across, down) = (usize::from(is_turned), usize::from(!is_turned));
+        if contents.len() > TIER_NODES_MAX {
+            return None;
+        }
+        let mut outlines = Vec::new();
+        for node in &run.scene.nodes {
+            let [x, y] = match (run.direction?.place_in_story(node.id), &run.illustration.structure)
+            {
+                (Some(place), _) => place,
+                (None, Structure::Places(places)) => {
+                    let own = places.get(node.id.index())?;
+                    let (x, y) = (own[across], own[down]);
+                    let row = || places.iter().filter(|it| it[down] == y);
+                    let along = float(2 * row().filter(|it| it[across] < x).count() + 1)
+                        - float(row().count());
+                    [along / float(row().count().max(2) - 1), y.into()]
+                }
+                _ => return None,
+            };
+            outlines.push(Rect::at(Point::new(x, y), Point::default()));
+        }
         let mut nodes = Self { detail: DETAILS[0].0, outlines, area };
         let last = if contents.iter().any(|node| node.tag.is_some()) { 10 } else { 8 };
         nodes.stretch(contents, &DETAILS[3..=last], PATTERN_GAP).then_some(nodes)

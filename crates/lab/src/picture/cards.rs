@@ -37,6 +37,16 @@ pub(super) fn size(contents: &NodeContents, detail: Detail) -> Point {
 }
 
 pub(super) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, outline: Rect) {
+    if contents.is_idle && node.condition == Condition::Up {
+        canvas.boxed(outline, CORNER_RADIUS, Paint::outline(Colour::Rule, 1.0));
+        return canvas.text(
+            outline.centre(),
+            Align::Middle,
+            &contents.name,
+            Font::SMALL,
+            Colour::Soft,
+        );
+    }
     let paint = Paint::outline(contents.colour, 1.8).dashed_if(node.condition != Condition::Up);
     canvas.boxed(outline, CORNER_RADIUS, paint);
     let top = outline.top + HEADING_HEIGHT;

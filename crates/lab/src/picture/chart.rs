@@ -4,7 +4,7 @@ use super::axes::{Labels, round_up, titled};
 use super::canvas::{Align, Canvas};
 use super::figure::Drawn;
 use super::font::Font;
-use super::geometry::{Point, Rect, float};
+use super::geometry::{Point, Rect, crossing, float};
 use super::shapes::{Colour, Paint};
 use super::spread::spread;
 use super::view_of_run::{ViewOfRun, colour_of};
@@ -172,8 +172,29 @@ fn draw_lines(
         labels.place(canvas, (text, font, colour(tint)), centres.as_flattened());
     }
     let marks = chart.marks.iter().rev().filter(|mark| mark.0 >= plot.begin);
-    for (time, meaning, tint) in marks.take(MARKS_MAX) {
+    let marks = marks.take(MARKS_MAX);
+    let curve = chart.series.first().map(|it| plot.curve(it, run.scene.moment.time));
+    for (place, (time, meaning, tint)) in marks.clone().enumerate() {
         let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), run.say(meaning));
+        // What happens again and again is a dot on the first curve, and the latest has the words.
+        let is_same = |it: &&(Time, Phrase, Tint)| it.1 == *meaning;
+        let pieces = curve.iter().flat_map(|it| it.windows(2));
+        let shares = pieces.filter_map(|it| crossing(line, [it[0], it[1]]));
+        if marks.clone().filter(is_same).count() > 1
+            && let Some(share) = shares.reduce(f32::max)
+        {
+            let dot = line[0].towards(line[1], share);
+            canvas.path([dot, dot], Paint::line(Colour::Paper, 15.0));
+            canvas.path([dot, dot], Paint::line(colour(*tint), 11.0));
+            if marks.clone().position(|it| is_same(&it)) == Some(place) {
+                let aside = font.width(&text) / 2.0;
+                let offs =
+                    [(0.0, -20.0), (-aside, -20.0), (0.0, -38.0), (aside, -20.0), (0.0, 20.0)];
+                let centres = offs.map(|(x, y)| dot + Point::new(x, y));
+                labels.place(canvas, (text, font, colour(*tint)), &centres);
+            }
+            continue;
+        }
         canvas.path(line, Paint::line(colour(*tint), 1.4).dashed_if(true));
         let aside = font.width(&text) / 2.0 + 4.0;
         let row = |down| [-aside, aside].map(|across| line[1] + Point::new(across, down));

@@ -16,8 +16,6 @@ const SPACIOUS: Point = Point::new(760.0, 440.0);
 /// many they are at most.
 const PATTERN_RADII: [(f32, f32); 4] = [(22.0, 10.0), (18.0, 10.0), (15.0, -2.0), (12.0, 0.0)];
 const PATTERN_MAX: usize = 20;
-/// So many nodes are cards if only their pattern has space for that.
-const CARDS_MAX: usize = 8;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Direction<'a> {
@@ -59,14 +57,9 @@ impl<'a> Direction<'a> {
         self.scenario.staging.focus()
     }
 
-    /// The places of a few nodes, if a story gives one to each.
-    pub(super) fn pattern(self, count: usize) -> Option<Vec<Rect>> {
-        let mut all = Vec::new();
-        for node in (0..).map(NodeId).take(count) {
-            let [x, y] = self.scenario.staging.place(node)?.map(f32::from);
-            all.push(Rect::at(Point::new(x, y), Point::default()));
-        }
-        (count <= CARDS_MAX && self.has_story()).then_some(all)
+    /// The place that a story which is told gives to a node.
+    pub(super) fn place_in_story(self, node: NodeId) -> Option<[f32; 2]> {
+        Some(self.scenario.staging.place(node).filter(|_| self.has_story())?.map(f32::from))
     }
 
     /// Moves the nodes that have a place of their own on a stage of this size. If all have one,

@@ -9,7 +9,8 @@ use super::magnify::{FACTORS, magnify, reduced};
 use super::shapes::{Colour, Paint, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::Condition;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase};
+use faultline_kernel::RoleShape;
+use faultline_kernel::illustration::{Cell, Column, FigurePlace, Grid, Phrase, Sign};
 
 /// The height of the title, the headings, the line for quorums and the key together.
 const FRAME_HEIGHT: f32 = 4.0 * BAND;
@@ -102,6 +103,17 @@ fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, grid: &Grid, area: Rect) {
     draw_key(canvas, run, &grid.key, lines);
 }
 
+/// Where nodes have no cards, the space before their names says who leads and who is down.
+fn indent(run: &ViewOfRun<'_>, grid: &Grid) -> f32 {
+    let is_alone = run.illustration.figure_place == FigurePlace::Alone;
+    if is_alone && grid.rows.iter().any(|it| it.1.is_some()) { SIGN_WIDTH + GAP } else { 0.0 }
+}
+
+/// Whether a cell has nothing of its own, and is a part of the next one.
+fn is_part(cell: &Cell) -> bool {
+    cell.joins_next && cell.above.is_none() && cell.text == Phrase::default()
+}
+
 impl<'a> Table<'a> {
     fn new(
         canvas: &mut Canvas,
@@ -116,12 +128,12 @@ impl<'a> Table<'a> {
             grid,
             top: 0.0,
             row_height,
-            names_width: names.fold(0.0, f32::max) + 2.0 * GAP,
+            names_width: names.fold(0.0, f32::max) + 2.0 * GAP + indent(run, grid),
             widths: Vec::new(),
             results: Vec::new(),
             results_width: 0.0,
         };
-        table.widths = grid.columns.iter().map(|column| table.width(column)).collect();
+        table.measure_columns();
         if let Some(results) = &grid.results {
             table.wrap_results(canvas, results, width * 0.26);
         }
@@ -163,14 +175,15 @@ impl<'a> Table<'a> {
         let widest = widths.iter().fold(0.0, |most: f32, it| most.max(*it)) + EXTRA;
         let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX.max(widest));
         let spare = (space - sum(first, 0.0)) / float(widths.len().max(1));
-        let extra = spare.min(EXTRA);
-        let is_even =
-            space + 0.01 >= sum(first, slot - extra) + extra * float(widths.len() - first);
+        let is_even = has_space(first, slot);
+        let extra = ((space - sum(first, slot)) / float(widths.len().max(1))).min(EXTRA);
         // Wide columns have gutters, for the lines and the outlines between them.
-        let gap = GAP + (extra / 2.0).min(if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { 2.0 });
+        let gutter = if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { slot / 20.0 };
         let mut blocks = vec![None; self.grid.rows.len()];
-        for (column, width) in self.grid.columns.iter().zip(widths).skip(first) {
-            let width = if is_even { (width + extra).max(slot) } else { width + spare };
+        for (column, &least) in self.grid.columns.iter().zip(widths).skip(first) {
+            let even = if least > slot { least + extra } else { slot };
+            let width = if is_even { even } else { least + spare };
+            let gap = GAP + gutter.min(2.0 + (width - least) / 2.0);
             self.column(canvas, column, [left, width, gap], &mut blocks);
             left += width;
             if let Some(meaning) = &column.line_after {
@@ -181,7 +194,7 @@ impl<'a> Table<'a> {
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
             (0..self.grid.rows.len())
-                .for_each(|row| self.empty_slot(canvas, row, [left, slot, gap]));
+                .for_each(|row| self.empty_slot(canvas, row, [left, slot, GAP + gutter]));
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
@@ -217,7 +230,7 @@ impl<'a> Table<'a> {
     fn line(&self, canvas: &mut Canvas, meaning: &str, x: f32, area: Rect) {
         canvas.begin(Subject::Figure);
         let ends = [self.top - 2.0, self.bottom() + BAND - 3.0].map(|y| Point::new(x, y));
-        canvas.path(ends, Paint::line(Colour::Good, 2.4));
+        canvas.path(ends, Paint::line(Colour::Good, 2.0));
         if canvas.fits(meaning, Font::SMALL_BOLD, area.size().x) {
             let size = Font::SMALL_BOLD.measure(meaning);
             let corner = Point::new(x - size.x - 5.0, self.bottom() + 4.0);
@@ -227,14 +240,23 @@ impl<'a> Table<'a> {
     }
 
     fn names(&self, canvas: &mut Canvas, left: f32) {
+        let indent = indent(self.run, self.grid);
         for (row, (name, node)) in self.grid.rows.iter().enumerate() {
             self.begin(canvas, row);
             let nodes = &self.run.scene.nodes;
             let is_down = node.is_some_and(|it| nodes[it.index()].condition == Condition::Down);
             let (font, colour) =
                 if is_down { (Font::SMALL, Colour::Soft) } else { (Font::SMALL_BOLD, Colour::Ink) };
-            let start = Point::new(left, self.middle(row));
+            let start = Point::new(left + indent, self.middle(row));
             canvas.text(start, Align::Left, &self.run.say(name), font, colour);
+            let before = start - Point::new(indent / 2.0 + 1.0, 0.0);
+            match node.filter(|_| indent > 0.0).map(|it| nodes[it.index()].role.shape) {
+                Some(_) if is_down => canvas.cross(before, 7.0, true),
+                Some(RoleShape::Crowned) => {
+                    canvas.sign(before, 15.0, self.run.sign(Sign::CROWN), Colour::Leader);
+                }
+                _ => {}
+            }
         }
     }
 
@@ -288,14 +310,26 @@ impl<'a> Table<'a> {
         above.chain([(self.run.say(&cell.text), Font::SMALL_BOLD)]).collect()
     }
 
-    fn width(&self, column: &Column) -> f32 {
-        let cells = column.cells.iter().flatten().flat_map(|cell| {
-            let around = 2.0 * PADDING + cell.sign.map_or(0.0, |_| SIGN_WIDTH);
-            self.lines(cell).into_iter().map(move |(line, font)| font.width(&line) + around)
-        });
-        let around = std::iter::once(&column.heading).chain(column.quorum.iter().map(|it| &it.1));
-        let around = around.map(|phrase| Font::SMALL_BOLD.width(&self.run.say(phrase)));
-        cells.chain(around).fold(CELL_WIDTH_MIN, f32::max) + GAP
+    /// Finds the least widths of the columns. Those of a block share the width of its text.
+    fn measure_columns(&mut self) {
+        let mut parts = vec![0_usize; self.grid.rows.len()];
+        for column in &self.grid.columns {
+            let around =
+                std::iter::once(&column.heading).chain(column.quorum.iter().map(|it| &it.1));
+            let around = around.map(|phrase| Font::SMALL_BOLD.width(&self.run.say(phrase)));
+            self.widths.push(around.fold(CELL_WIDTH_MIN, f32::max) + GAP);
+            for (cell, parts) in column.cells.iter().zip(&mut parts) {
+                let count = std::mem::take(parts) + 1;
+                let Some(cell) = cell else { continue };
+                *parts = if is_part(cell) { count } else { 0 };
+                let text =
+                    self.lines(cell).iter().fold(0.0, |most, it| it.1.width(&it.0).max(most));
+                let whole = text + 2.0 * PADDING + cell.sign.map_or(0.0, |_| SIGN_WIDTH) + GAP;
+                for width in self.widths.iter_mut().rev().take(count) {
+                    *width = width.max(whole / float(count));
+                }
+            }
+        }
     }
 
     /// `blocks` has for each row where the cells begin that join the next one.
@@ -344,7 +378,7 @@ impl<'a> Table<'a> {
             let rect = block.take().map_or(rect, |before| before.joined(rect));
             let joins =
                 cell.joins_next && matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));
-            if joins && lines.iter().all(|it| it.0.is_empty()) {
+            if joins && is_part(cell) {
                 *block = Some(rect);
                 continue;
             }
@@ -359,6 +393,10 @@ impl<'a> Table<'a> {
                 centre.x += SIGN_WIDTH / 2.0;
             }
             for (place, (line, font)) in lines.iter().enumerate() {
+                // The first columns of a block may have left the grid.
+                if !canvas.fits(line, *font, rect.size().x) {
+                    continue;
+                }
                 let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
                 let middle = centre + Point::new(0.0, down);
                 canvas.text(middle, Align::Middle, line, *font, look.ink());

@@ -97,12 +97,15 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
                 it.words == flight.words
                     && ways.all(|(is_on, _)| is_on(it.way) == is_on(flight.way))
             };
-            let in_fan = |it: &Flight| {
-                (it.way.0 == flight.way.0 || it.way.1 == flight.way.1) && stands_for(it)
+            let ends = |it: &Flight| [it.way.0 == flight.way.0, it.way.1 == flight.way.1];
+            let is_fan_at = |end: usize| {
+                let members = labels.iter().filter(|it| ends(it.0)[end] && stands_for(it.0));
+                is_at_step && members.count() >= FAN_MIN
             };
-            let is_fan = is_at_step && labels.iter().filter(|it| in_fan(it.0)).count() >= FAN_MIN;
-            let is_said = drawn.iter().any(|it| in_fan(it));
-            let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || (is_fan && in_fan(it));
+            let fan = (0..2).find(|end| is_fan_at(*end));
+            let in_fan = |it: &Flight| fan.is_some_and(|end| ends(it)[end]) && stands_for(it);
+            let is_said = drawn.iter().any(|it| ends(it).contains(&true) && stands_for(it));
+            let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || in_fan(it);
             if is_said != is_repeated || drawn.iter().any(is_done) {
                 continue;
             }
@@ -136,8 +139,9 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
                     Some(dot) => marks.push(dot),
                     None => canvas.begin(flight.subject),
                 }
-                if !rect.grown(NEAR).contains(on_way) {
-                    let end = rect.grown(-8.0).nearest_to(on_way);
+                let end = rect.grown(-8.0).nearest_to(on_way);
+                let is_between = |it: &Rect| it.is_crossed(on_way, end) && !it.contains(on_way);
+                if !(rect.grown(NEAR).contains(on_way) || canvas.taken.iter().any(is_between)) {
                     canvas.path([on_way, end], Paint::line(flight.colour, 0.8));
                 }
                 draw_pill(canvas, flight, words, rect);
@@ -228,10 +232,10 @@ fn place(
             if size.x > area.size().x || !canvas.is_free(rect) {
                 continue;
             }
-            let hidden = heads.iter().filter(|it| rect.grown(7.0).contains(**it)).count();
+            let hidden = heads.iter().filter(|it| rect.grown(10.0).contains(**it)).count();
             let is_behind = |it: &&Rect| it.grown(-3.0).is_crossed(on_way, rect.centre());
             let near = canvas.taken.iter().filter(|it| it.gap_to(rect) < 7.0).count();
-            let hidden = 2 * hidden + canvas.taken.iter().filter(is_behind).count();
+            let hidden = 2 * (hidden + canvas.taken.iter().filter(is_behind).count());
             let hidden = float(hidden) + canvas.hidden(rect.grown(1.0), &own).min(2.0);
             // Near another line, or beyond one, words could belong to that.
             let between = rect.grown(9.0).joined(Rect::at(on_way, Point::default()));
@@ -239,7 +243,7 @@ fn place(
             let cost = cost + HIDING_COST * hidden + 6.0 * doubts;
             if cost < *limit {
                 // Words that touch the line need none to it.
-                let is_near = step > 0 && step < 3;
+                let is_near = step > 0 && step < 5;
                 (*limit, best) = (cost, Some((rect, on_way, is_near)));
             }
         }

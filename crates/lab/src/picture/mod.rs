@@ -201,9 +201,10 @@ fn arrange(
         area = figure::draw_apart(canvas, run, figure, area);
     }
     let cards = (!run.illustration.discs).then(|| {
-        Arrangement::of_cards(run, area, contents).or_else(|| {
-            Arrangement::of_pattern(run.direction?.pattern(contents.len())?, area, contents)
-        })
+        let of_pattern = |is_turned| Arrangement::of_pattern(run, area, contents, is_turned);
+        Arrangement::of_cards(run, area, contents)
+            .or_else(|| of_pattern(false))
+            .or_else(|| of_pattern(true))
     });
     let nodes = cards.flatten().unwrap_or_else(|| {
         let edge = area.bottom - discs::LEGEND_HEIGHT;

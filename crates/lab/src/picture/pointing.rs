@@ -135,7 +135,10 @@ impl<'a> Pointing<'a> {
         // Lanes know for themselves what is history.
         let lanes = if self.finder(canvas).has_lanes { self.figure.clone() } else { 0..0 };
         for (place, mark) in canvas.picture.marks.iter_mut().enumerate() {
-            mark.is_dimmed |= !lanes.contains(&place) && self.recedes(mark.subject, &lit);
+            // The cross of a cut link explains what the messages do.
+            let is_cut = matches!(mark.shapes.last(), Some(Shape::Sign(..)));
+            mark.is_dimmed |=
+                !(is_cut || lanes.contains(&place)) && self.recedes(mark.subject, &lit);
         }
         spots.retain(|spot| !spot.is_whole || self.words.is_none());
         let spots = self.finder(canvas).merged(spots);

@@ -118,10 +118,15 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
     let area = nodes.area;
     let extent = |size: Point, along: Point| size.x * along.x.abs() + size.y * along.y.abs() + 0.01;
     let font = if area.size().x < WIDE { Font::SMALL_BOLD } else { Font::NAME };
-    for (name, colour, lines) in labels.iter().filter(|label| !label.0.is_empty()) {
+    for (place, (name, colour, lines)) in labels.iter().enumerate().filter(|it| !it.1.0.is_empty())
+    {
+        let whole = canvas.areas[place];
+        // The middle of an area is the next best place, as if it were a short lower edge.
+        let middle = [whole.centre() + Point::new(0.1, 0.0), whole.centre()];
+        let middle = (lines.len() == 1).then_some(&middle[..]);
         let size = font.measure(name) + Point::new(14.0, 6.0);
         let (mut best, mut least) = (None, f32::MAX);
-        for edge in lines.iter().take(8).flat_map(|line| line.windows(2)) {
+        for edge in lines.iter().take(8).flat_map(|line| line.windows(2)).chain(middle) {
             let (length, out) = ((edge[1] - edge[0]).length(), (edge[0] - edge[1]).unit().turned());
             let reach = extent(size, out) / 2.0;
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9_f32];
@@ -132,7 +137,7 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                     let wanted = on_edge + out * (reach * off);
                     let rect = Rect::around(wanted, size).moved_into(area);
                     let cost =
-                        cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 30.0 * out.x.abs();
+                        cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 36.0 * out.x.abs();
                     let cost = cost + (rect.centre() - wanted).length();
                     let cost = cost + if length < 30.0 { 25.0 } else { 12.0 };
                     if cost >= least || !canvas.is_free(rect) || size.x > area.size().x {
@@ -144,11 +149,14 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                             2.0 * out.dot(rect.centre() - it[0]) < extent(size, out) + 6.0
                         })
                     };
-                    let others = labels.iter().filter(|it| it.2 != *lines).flat_map(|it| &it.2);
+                    // There is no way out of an area that encloses this one.
+                    let others =
+                        labels.iter().zip(&canvas.areas).filter(|it| !it.1.encloses(whole));
+                    let others = others.flat_map(|it| &it.0.2);
                     let walls = canvas.lines[canvas.walls.clone()].iter();
                     let walls = walls.filter(|it| rect.grown(5.0).is_crossed(it[0], it[1]));
                     let cost = cost + 70.0 * float(others.filter(is_in).count() + walls.count());
-                    let cost = cost + 22.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
+                    let cost = cost + 55.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
                     if cost < least {
                         (best, least) = (Some(rect), cost);
                     }

@@ -60,14 +60,18 @@ impl Route {
     fn search(nodes: &Arrangement, from: usize, to: usize) -> Self {
         let straight = Self::bent(nodes, from, to, 0.0);
         let is_clear = straight.is_clear(nodes, from, to);
-        let is_stacked = |node: usize| {
-            let is_in_column =
-                |it: &&Rect| (it.centre().x - nodes.outlines[node].centre().x).abs() < 1.0;
-            nodes.outlines.iter().filter(is_in_column).count() >= COLUMN_MIN
+        // Whether an end stands in a column of cards, or in a row.
+        let is_lined = |across: Point| {
+            let mates = |node: usize| {
+                let off = |it: &Rect| (it.centre() - nodes.outlines[node].centre()).dot(across);
+                nodes.outlines.iter().filter(|it| off(it).abs() < 1.0).count()
+            };
+            mates(from).max(mates(to)) >= COLUMN_MIN
         };
+        let is_to_column = is_lined(Point::new(1.0, 0.0)) && !is_lined(Point::new(0.0, 1.0));
         // The ways to a column of cards all end at its side, so that they do not cross each other.
         for is_across in [true, false] {
-            if (!is_clear || (is_across && (is_stacked(from) || is_stacked(to))))
+            if (!is_clear || (is_across && is_to_column))
                 && let Some(route) = Self::between_sides(nodes, [from, to], is_across)
                 && route.is_clear(nodes, from, to)
             {

@@ -50,12 +50,17 @@ pub(super) fn name(
         let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
         let beside = along.turned() * ((size.x - size.y) / 2.0 * along.y.abs() + 14.0);
         // The words leave a short arrow in sight, and keep off other lines.
-        let on_it = if route.length() - covered < 64.0 { 3.0 } else { 0.0 };
+        let is_paired = traces.iter().any(|it| (it.to, it.from) == (trace.from, trace.to));
+        let on_it = if is_paired || route.length() - covered < 64.0 { 3.0 } else { 0.0 };
         let (mut best, mut least) = (None, f32::MAX);
-        for (side, cost) in [(0.0, on_it), (-1.0, 1.0), (1.0, 1.0)] {
+        // On the side of the oncoming arrow they would seem to be its words.
+        let middle = Route::between(nodes, trace.from.index(), trace.to.index()).at(0.5);
+        let inwards = (middle - route.at(0.5)).dot(along.turned());
+        let beside_cost = |side: f32| (side, if inwards * side > 2.0 { 9.0 } else { 1.0 });
+        for (side, cost) in [(0.0, on_it), beside_cost(-1.0), beside_cost(1.0)] {
             for share in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8] {
                 let rect = Rect::around(route.at(share) + beside * side, size);
-                let cost = cost + 2.0 * canvas.hidden(rect.grown(2.0), &route.0);
+                let cost = cost + 4.0 * canvas.hidden(rect.grown(2.0), &route.0);
                 if cost < least && canvas.is_free(rect) && nodes.area.encloses(rect) {
                     (best, least) = (Some(rect), cost);
                 }

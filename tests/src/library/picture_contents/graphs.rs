@@ -76,6 +76,36 @@ fn an_arrow_is_solid_as_far_as_its_message_has_come_and_its_words_leave_its_head
 }
 
 #[test]
+fn a_message_that_a_step_points_at_has_no_halo() {
+    let Some(picture) = echo(&[], 1_000, &["n1>n2"], LAPTOP) else { return };
+    let strokes = shapes_of(&picture, Subject::Pointer).filter_map(|shape| match shape {
+        Shape::Box(.., paint) | Shape::Path(_, paint) => paint.stroke,
+        _ => None,
+    });
+    let strokes: Vec<_> = strokes.collect();
+    assert!(!strokes.is_empty());
+    assert!(strokes.iter().all(|it| it.0 != Colour::Glow && it.1 < 4.6), "{strokes:?}");
+}
+
+/// A story of the library at its first step; `None` in a build without its protocol.
+fn first_step(protocol: &str, story: &str, size: Point) -> Option<Picture> {
+    words::id(&[protocol, "title"])?;
+    let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, scenario.steps[0].at_us);
+    Some(session.picture(size))
+}
+
+#[test]
+fn a_few_nodes_above_a_grid_keep_their_cards_on_a_phone() {
+    for (protocol, story) in [("raft", "two-changes-at-once"), ("byzantine", "seven-generals")] {
+        let Some(picture) = first_step(protocol, story, Point::new(390.0, 476.0)) else { continue };
+        assert!(outlines(&picture).iter().all(|it| it.1.size().x > it.1.size().y), "{story}");
+    }
+}
+
+#[test]
 fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
     let Some(picture) = echo(&[], 1_000, &["n1"], Point::new(390.0, 480.0)) else { return };
     let cards = outlines(&picture);

@@ -47,6 +47,17 @@ fn a_violation_is_a_banner_at_the_top_and_red_is_only_on_what_its_step_points_at
 }
 
 #[test]
+fn the_outline_of_a_card_takes_the_place_of_its_border_and_no_node_or_row_recedes() {
+    let Some(picture) = pointed("raft", "forgotten-vote", &[50_000], &["n2"]) else { return };
+    let [(_, outline)] = outlines(&picture, Colour::Pointer)[..] else { panic!("there is one") };
+    let card = crate::library::pictures::outlines(&picture)[1].1;
+    assert!(outline.encloses(card) && card.grown(1.0).encloses(outline), "{outline:?} {card:?}");
+    for mark in picture.marks.iter().filter(|it| it.is_dimmed) {
+        assert!(matches!(mark.subject, Subject::Link(..) | Subject::Message(_)));
+    }
+}
+
+#[test]
 fn at_a_later_step_the_banner_is_hollow_and_nothing_else_is_red() {
     let Some(picture) = pointed("raft", "forgotten-vote", &[84_900, 85_000], &["n1"]) else {
         return;

@@ -4,7 +4,7 @@ use super::kinds::{bounds, is_slot};
 use super::targets::Spot;
 use crate::picture::MARGIN;
 use crate::picture::canvas::Canvas;
-use crate::picture::geometry::{Point, Rect, float};
+use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Picture, Shape, Subject};
 
 /// The free space around a box.
@@ -15,8 +15,8 @@ const PLACES: [u8; 2] = [40, 50];
 /// is yet to come, to lead the box's own line over a thing or across another line, and to stand
 /// nearer to either than `CROWDED`.
 const HIDING_COST: f32 = 170.0;
-const SLOT_COSTS: [f32; 2] = [230.0, 50.0];
-const CROSSING_COST: f32 = 190.0;
+const SLOT_COSTS: [f32; 2] = [160.0, 70.0];
+const CROSSING_COST: f32 = 260.0;
 const CUTTING_COST: f32 = 60.0;
 const CROWDING_COST: f32 = 20.0;
 const CROWDED: f32 = 11.0;
@@ -126,6 +126,11 @@ impl Obstacles {
         best
     }
 
+    /// Whether a line leads over something else than that at which it ends.
+    pub(super) fn is_blocked(&self, [from, to]: [Point; 2]) -> bool {
+        self.solid.iter().any(|it| it.is_crossed(from, to) && !it.grown(3.0).contains(to))
+    }
+
     /// What a place costs for what is there; `None` if it is not free.
     fn cost(&self, rect: Rect, line: Leader) -> Option<f32> {
         let mut cost = 0.0;
@@ -136,12 +141,7 @@ impl Obstacles {
             }
             cost += if gap < CROWDED { CROWDING_COST } else { 0.0 };
         }
-        // The line may enter what it points at.
-        let line = line.map(|[from, to]| [from, to + (from - to).unit() * 6.0]);
-        if let Some([from, to]) = line {
-            let is_crossed = |it: &&Rect| it.is_crossed(from, to);
-            cost += CROSSING_COST * float(self.solid.iter().filter(is_crossed).count());
-        }
+        cost += if line.is_some_and(|line| self.is_blocked(line)) { CROSSING_COST } else { 0.0 };
         let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
         let parts = |line, [one, other]: [Point; 2]| side(line, one) * side(line, other) < 0.0;
         let (close, near, mut lines) = (rect.grown(CLEARANCE), rect.grown(CROWDED), 0.0);

@@ -113,7 +113,7 @@ impl Finder<'_> {
             let marks = self.picture.marks.iter().filter(is_same).chain([own]);
             let is_cross = |it: &Boxed| {
                 it.2.fill == Some(Colour::Warning)
-                    && (12.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
+                    && (16.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
             };
             if let Some(cross) = marks.flat_map(|it| &it.shapes).filter_map(as_box).find(is_cross) {
                 *spot = self.padded(spot.mark, cross);
@@ -131,7 +131,8 @@ impl Finder<'_> {
     /// The outline of a box: in place of its border, or else around it, in the middle of the gap to
     /// a neighbour. The ring of a disc is its role, and stays.
     fn padded(&self, mark: usize, (rect, radius, paint): Boxed) -> Spot {
-        if paint.stroke.is_some() && rect.size().x > 2.0 * radius + 1.0 {
+        let has_border = paint.stroke.is_some() && rect.size().x > 2.0 * radius + 1.0;
+        if has_border || self.picture.marks[mark].is_of_way() {
             return Spot::new(mark, rect.grown(ON_BORDER), radius + ON_BORDER);
         }
         let mut gap = GAP + 1.0;
@@ -259,7 +260,8 @@ impl Finder<'_> {
             let rect = Rect::around(ends.0.towards(ends.1, share), Point::default());
             Some(Spot { mark, rect, radius: None, is_whole: false })
         };
-        let largest = boxes.max_by(|one, other| one.0.size().x.total_cmp(&other.0.size().x));
+        let largest =
+            boxes.reduce(|one, next| if next.0.size().x > one.0.size().x { next } else { one });
         largest.map(|it| self.padded(mark, it)).or_else(|| shapes.iter().find_map(line))
     }
 
@@ -339,7 +341,7 @@ impl Finder<'_> {
             let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
             let card = card.grown(ON_BORDER);
             let bottom = if card.bottom - bottom < 8.0 { card.bottom } else { bottom };
-            return Spot::new(mark, Rect { top: rect.top, bottom, ..card }, 8.0);
+            return Spot::new(mark, Rect { top: rect.top, bottom, ..card }, 7.0);
         }
         // The ground of a label is no larger than its text.
         let is_around = |it: &Boxed| {

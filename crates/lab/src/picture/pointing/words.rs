@@ -7,7 +7,7 @@ use crate::picture::MARGIN;
 use crate::picture::canvas::{Align, Canvas};
 use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect, float};
-use crate::picture::shapes::{Colour, Paint, Picture, Shape, Subject};
+use crate::picture::shapes::{Colour, Paint, Shape, Subject};
 
 const FONT: Font = Font::NAME;
 const LINE_HEIGHT: f32 = 17.0;
@@ -99,22 +99,24 @@ pub(super) fn draw(
         best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, lines)).or(best);
     }
     let Some((rect, lines)) = best else { return canvas.picture.left_out.push(words.into()) };
-    // The place of a cell that is yet to come gives way.
-    for mark in canvas.picture.marks.iter_mut().filter(|it| it.subject == Subject::Figure) {
+    // An empty cell gives way.
+    for mark in &mut canvas.picture.marks {
         let is_frame = |it: &Shape| matches!(it, Shape::Path(points, _) if points.len() == 5);
         let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
         mark.shapes.retain(|it| !(is_frame(it) && is_slot(it) && is_hit(it)));
     }
     canvas.begin(Subject::Pointer);
-    if let Some(line @ [from, to]) = reach(rect, aims).1 {
-        let parts = clear_of_texts(&canvas.picture, line);
-        for part in &parts {
-            canvas.path(*part, Paint::line(Colour::Pointer, 1.8));
-        }
+    // No line is better than one through a thing or a text: outline and box have the same colour.
+    let is_clear = |line: &[Point; 2]| {
+        let is_struck =
+            |it: &Shape| matches!(it, Shape::Text(text, ..) if text.is_crossed(line[0], line[1]));
+        let mut shapes = canvas.picture.marks.iter().flat_map(|mark| &mark.shapes);
+        !obstacles.is_blocked(*line) && !shapes.any(is_struck)
+    };
+    if let Some(line @ [from, to]) = reach(rect, aims).1.filter(is_clear) {
+        canvas.path(line, Paint::line(Colour::Pointer, 1.8));
         // A knob says where it ends, among other lines.
-        if parts.last().is_some_and(|part| (part[1] - to).length() < 0.1) {
-            canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 6.5));
-        }
+        canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 6.5));
         canvas.keep_clear(&line);
     }
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
@@ -123,26 +125,4 @@ pub(super) fn draw(
         canvas.text(Point::new(rect.centre().x, middle), Align::Middle, line, FONT, Colour::Paper);
     }
     canvas.taken.push(rect);
-}
-
-/// The parts of a line that strike through no text.
-fn clear_of_texts(picture: &Picture, [from, to]: [Point; 2]) -> Vec<[Point; 2]> {
-    const STEPS: u8 = 120;
-    let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
-    let texts = shapes.filter_map(|shape| match shape {
-        Shape::Text(rect, ..) => Some(rect.grown(1.0)).filter(|it| it.is_crossed(from, to)),
-        _ => None,
-    });
-    let texts: Vec<Rect> = texts.collect();
-    let (mut parts, mut is_drawing) = (Vec::<[Point; 2]>::new(), false);
-    for point in (0..=STEPS).map(|step| from.towards(to, f32::from(step) / f32::from(STEPS))) {
-        let is_clear = !texts.iter().any(|text| text.contains(point));
-        match parts.last_mut() {
-            Some(part) if is_clear && is_drawing => part[1] = point,
-            _ if is_clear => parts.push([point; 2]),
-            _ => {}
-        }
-        is_drawing = is_clear;
-    }
-    parts
 }
