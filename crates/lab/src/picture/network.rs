@@ -73,10 +73,10 @@ fn links(canvas: &mut Canvas, scene: &Scene, nodes: &Arrangement, flights: &[Fli
     let slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
     let are_few = slight.count() <= PLAIN_LINKS_MAX;
     // Where links are cut, those that work matter too.
-    let plain = if scene.cut_links.is_empty() { Colour::Rule } else { Colour::Quiet };
+    let plain = if scene.cut_links.is_empty() { (Colour::Rule, 1.5) } else { (Colour::Quiet, 2.2) };
     for (one, other) in pairs {
         let paint = match scene.link_kind(one, other) {
-            LinkKind::Plain if are_few => Paint::line(plain, 1.5),
+            LinkKind::Plain if are_few => Paint::line(plain.0, plain.1),
             LinkKind::Weak if are_few => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
             LinkKind::Strong => Paint::line(Colour::Quiet, 2.2),
             LinkKind::Plain | LinkKind::Weak | LinkKind::None => continue,

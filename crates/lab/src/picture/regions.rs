@@ -56,6 +56,8 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ViewOfRun<'_>, nodes: &Arrangement
         let outer = float(overlaps.count().min(1));
         let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * outer);
         let bounds = nodes.area.grown(edge - 0.3 * padding(nodes.area) * (1.0 - outer));
+        // Above stand the premise and the count.
+        let bounds = Rect { top: bounds.top.max(nodes.area.top), ..bounds };
         let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
         let own = members.iter().map(|node| {
             let rect = nodes.outlines[node.index()].grown(reach);
