@@ -1,6 +1,6 @@
 //! What stands beside a node: the property that broke there, and the client that asks it.
 
-use super::arrangement::{Arrangement, Detail};
+use super::arrangement::Arrangement;
 use super::canvas::{Align, Canvas};
 use super::font::Font;
 use super::geometry::{Point, Rect, crossing, float};
@@ -202,7 +202,7 @@ impl Callout {
             let height = height + if self.waiting > 1 { WAITING_SIZE + 2.0 } else { 0.0 };
             let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
             let (cost, rect) = place(canvas, nodes, outline, size)?;
-            Some((cost + 8.0 * float(lines.len()), rect, lines))
+            Some((cost + 14.0 * float(lines.len()), rect, lines))
         });
         let Some((_, rect, lines)) = placed.min_by(|one, other| one.0.total_cmp(&other.0)) else {
             return canvas.picture.left_out.push([&self.heading, ": ", &self.text].concat());
@@ -252,11 +252,11 @@ fn connector(callout: Rect, node: Rect) -> [Point; 2] {
     [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
 }
 
-/// The pieces of the lines between a few discs that a callout keeps off, such as the route of a
+/// The pieces of the lines between a few nodes that a callout keeps off, such as the route of a
 /// lookup.
 fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
     let mut pieces = Vec::new();
-    if nodes.outlines.len() <= ROUTED_NODES_MAX && matches!(nodes.detail, Detail::Disc(_)) {
+    if nodes.outlines.len() <= ROUTED_NODES_MAX {
         for mark in &canvas.picture.marks {
             if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
                 (mark.subject, mark.shapes.first())
@@ -294,7 +294,8 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
             let is_between = |it: &&Rect| **it != node && it.is_crossed(start, end);
             add(canvas.taken.iter().filter(is_between).count().min(1), 400.0);
             add(others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count(), 20.0);
-            add(routes.iter().filter(|it| rect.is_crossed(it[0], it[1])).count(), 80.0);
+            let is_covered = |it: &&&[Point]| rect.grown(6.0).is_crossed(it[0], it[1]);
+            add(routes.iter().filter(is_covered).take(3).count(), 60.0);
             // Nearer to another node, it would seem to belong there.
             let off = |other: &Rect| (rect.centre() - other.centre()).length();
             add(others().filter(|other| off(other) < off(&node)).count().min(1), 80.0);
@@ -303,8 +304,10 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
                 add(1, if area.grown(-4.0).encloses(rect) { 25.0 } else { 50.0 });
             }
             for (place, line) in canvas.lines.iter().enumerate() {
-                let is_crossed = crossing([start, end], *line).is_some();
-                add(is_crossed.into(), if canvas.walls.contains(&place) { 350.0 } else { 50.0 });
+                let is_wall = canvas.walls.contains(&place);
+                let is_crossed = crossing([rect.centre(), end], *line).is_some();
+                add(is_crossed.into(), if is_wall { 350.0 } else { 50.0 });
+                add((is_wall && rect.grown(4.0).is_crossed(line[0], line[1])).into(), 150.0);
             }
             cost += 90.0 * canvas.hidden(rect.grown(5.0), &[]);
             if cost < least {

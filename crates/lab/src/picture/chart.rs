@@ -173,7 +173,8 @@ fn draw_lines(
     }
     let marks = chart.marks.iter().rev().filter(|mark| mark.0 >= plot.begin);
     let marks = marks.take(MARKS_MAX);
-    let curve = chart.series.first().map(|it| plot.curve(it, run.scene.moment.time));
+    let curve = chart.series.first().filter(|_| chart.marks.len() > 1);
+    let curve = curve.map(|it| plot.curve(it, run.scene.moment.time));
     for (place, (time, meaning, tint)) in marks.clone().enumerate() {
         let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), run.say(meaning));
         // What happens again and again is a dot on the first curve, and the latest has the words.

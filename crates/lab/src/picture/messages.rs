@@ -202,7 +202,7 @@ fn place(
         _ if !is_still => *progress,
         Fate::Arrived(_) => 0.48,
         Fate::Lost => (progress - (covered / 2.0 + 16.0) / length).max(progress / 2.0),
-        _ => (progress - (covered / 2.0 + 34.0) / length).max(progress / 2.0),
+        _ => (progress - (covered / 2.0 + 44.0) / length).max(progress / 2.0),
     };
     let is_oncoming = |it: &Flight| it.has_arrow && it.way == (flight.way.1, flight.way.0);
     let is_short =
@@ -240,7 +240,8 @@ fn place(
             // Near another line, or beyond one, words could belong to that.
             let between = rect.grown(9.0).joined(Rect::at(on_way, Point::default()));
             let doubts = float(near) + 2.0 * canvas.hidden(between, &own).min(2.0);
-            let cost = cost + HIDING_COST * hidden + 6.0 * doubts;
+            let is_ahead = is_still && best_share + shift / length > *progress;
+            let cost = cost + HIDING_COST * (hidden + float(u8::from(is_ahead))) + 6.0 * doubts;
             if cost < *limit {
                 // Words that touch the line need none to it.
                 let is_near = step > 0 && step < 5;

@@ -150,6 +150,9 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
     if !(run.illustration.has_quiet_clients && pointing.passes_over_clients()) {
         callouts::draw_clients(&mut canvas, run, &nodes, &pointing.clients());
     }
+    if flights.iter().any(|it| it.is_pointed) {
+        network::keep_clear(&mut canvas, &flights);
+    }
     let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
     messages::draw_words(&mut canvas, &pointed, &pointing, nodes.area);
     walls::name(&mut canvas, &walls, nodes.area);

@@ -6,7 +6,7 @@ use super::flights::Flight;
 use super::geometry::{Point, Rect};
 use super::pointing::Pointing;
 use super::routes::Route;
-use super::shapes::{Colour, Paint, Subject};
+use super::shapes::{Colour, Mark, Paint, Shape, Subject};
 use super::view_of_run::{ViewOfRun, colour_of};
 use crate::base::scene::{Condition, CutLink, LinkKind, Scene};
 use faultline_kernel::NodeId;
@@ -47,6 +47,22 @@ pub(super) fn draw(
         if !(scene.is_partitioned(from, to) || is_stopped && step.is_pointing()) {
             let route = Route::between(nodes, from.index(), to.index());
             draw_cut(canvas, link, &route.0, route.at(0.5), is_stopped);
+        }
+    }
+}
+
+/// Keeps words off the straight links and traces that no message uses, whose words they would seem
+/// to be.
+pub(super) fn keep_clear(canvas: &mut Canvas, flights: &[Flight]) {
+    for mark in 0..canvas.picture.marks.len() {
+        let Mark { subject, shapes, .. } = &canvas.picture.marks[mark];
+        if let (Subject::Link(from, to), Some(Shape::Path(points, paint))) =
+            (*subject, shapes.first())
+            && let [start, end] = points[..]
+            && paint.stroke.is_some_and(|it| it.0 != Colour::Rule)
+            && !(is_used(flights, from, to) || canvas.lines.contains(&[start, end]))
+        {
+            canvas.keep_clear(&[start, end]);
         }
     }
 }

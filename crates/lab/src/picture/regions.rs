@@ -159,6 +159,8 @@ pub(super) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
                     let walls = walls.filter(|it| rect.grown(5.0).is_crossed(it[0], it[1]));
                     let cost = cost + 70.0 * float(others.filter(is_in).count() + walls.count());
                     let cost = cost + 55.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
+                    let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 6.0);
+                    let cost = cost + if is_near { 9.0 } else { 0.0 };
                     if cost < least {
                         (best, least) = (Some(rect), cost);
                     }
