@@ -169,7 +169,18 @@ balancer-picture-one-waits = request { $number } waits { $millis } ms
 balancer-picture-several-wait = { $count } requests wait in vain
 balancer-picture-is-out = not used
 balancer-picture-is-given-up = not checked or used
-balancer-picture-missed = missed checks
-balancer-picture-cross = ×
 balancer-picture-focus-picks = Which server is picked
 balancer-picture-needs = { $work } each
+balancer-picture-nth-check = check { $number }
+balancer-picture-is-alive = alive
+balancer-picture-is-left-out = { $server } is not used
+balancer-picture-is-known = { $server } is known to be silent
+balancer-picture-in-all = all
+balancer-picture-piles = The open requests of each server, and the two that were drawn
+balancer-picture-is-new = new
+balancer-picture-has-won = had { $count }
+balancer-picture-focus-draws = The queues side by side
+balancer-picture-letter = { $letter ->
+    [none] A
+   *[other] { $letter }
+}

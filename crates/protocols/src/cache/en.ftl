@@ -202,4 +202,7 @@ cache-picture-has-comments = { $value ->
     [2] has one comment
    *[other] version { $value }
     }
-cache-picture-purge = Delete it
+cache-picture-purge = Purge
+cache-picture-readers-wait = { $count } readers wait
+cache-picture-nth-write = comment { $number }
+cache-picture-dot-readers = Each miss or hit is a reader who wants a page

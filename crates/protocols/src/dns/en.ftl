@@ -158,28 +158,32 @@ dns-picture-tells = { $value ->
     }
 dns-picture-expires = expires after { $ttl }
 dns-picture-overdue = kept too long
-dns-picture-numbers = An answer counts only if it has the number of the query
-dns-picture-guesses = Guesses
+dns-picture-numbers = Numbers of { $count } forged answers
 dns-picture-query = query
 dns-picture-hit = guess { $n } fits
 dns-picture-missed = { $count } wrong numbers
-dns-picture-its-server = its server
-dns-picture-should-expire = should expire after { $ttl }
+dns-picture-its-server = server known
 dns-picture-number = no. { $n }
-dns-picture-possible = Possible numbers
-dns-picture-guessed = Guessed
 dns-picture-focus-queries = The queries over time
 dns-picture-focus-costs = How many servers are asked
-dns-picture-costs = Name servers asked for each client
-dns-picture-finds = finds { $name }
+dns-picture-costs = Name servers asked, for one client after the other
 dns-picture-awaits = waits for { $name }
-dns-picture-never-again = waits for { $name }, and does not ask again
-dns-picture-amount = { $count ->
-    [4294967295] 4 billion
-   *[other] { $count }
-    }
 dns-picture-servers = { $count ->
     [0] none: from the cache
     [one] 1 server
    *[other] { $count } servers
     }
+dns-picture-new-address = new address { $value }
+dns-picture-lives = within the time to live of { $ttl }
+dns-picture-asks-for = { $name }?
+dns-picture-should-ask = no retry after { $retry }
+dns-picture-true-answer = true answer, no. { $n }
+dns-picture-needs-number = An answer counts only with no. { $n }
+dns-picture-no-query = No query yet
+dns-picture-forged = forged: { $value }
+dns-picture-tells-old = { $value ->
+    [none] client still hears “no”
+   *[other] client gets old { $value }
+}
+dns-picture-finds = finds { $name }
+dns-picture-flying = { $count } forged answers

@@ -10,7 +10,7 @@ use faultline_kernel::{Cx, Note};
 pub(super) const GUESSES: u32 = 16;
 
 /// The address to which it wants to lead the clients.
-const FORGED: Address = Address(66);
+pub(super) const FORGED: Address = Address(66);
 
 pub(super) fn start(cx: &mut impl Cx<NameService>) {
     if let Some(forge) = cx.config().forge {

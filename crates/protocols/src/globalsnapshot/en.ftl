@@ -97,7 +97,6 @@ globalsnapshot-knob-ignore_order = messages may overtake one another
 globalsnapshot-picture-focus = Markers and payments
 globalsnapshot-picture-focus-balances = Balances and payments
 globalsnapshot-picture-dollars = ${ $amount }
-globalsnapshot-picture-has = has ${ $amount }
 globalsnapshot-picture-counted = counted
 globalsnapshot-picture-not-counted = not counted
 globalsnapshot-picture-awaits-one = waits for { $node }
@@ -116,5 +115,7 @@ globalsnapshot-picture-so-far = Counted so far: { $terms }
 globalsnapshot-picture-right = Counted: { $terms } = ${ $sum }
 globalsnapshot-picture-miscounted = Counted: { $terms } = ${ $sum }, not ${ $all }
 globalsnapshot-picture-unknown = ?
-globalsnapshot-picture-neither = neither holds
+globalsnapshot-picture-neither = neither balance holds
 globalsnapshot-picture-listens = { $node } records what comes from { $from }
+globalsnapshot-picture-again = again
+globalsnapshot-picture-sent-report = Report

@@ -130,13 +130,13 @@ multicast-picture-after = { $text } (after { $cause })
 multicast-picture-delivers = delivers
 multicast-picture-early = held back
 multicast-picture-needs-number = waits for its number
-multicast-picture-no-number = no number
+multicast-picture-no-number = waits for a number
 multicast-picture-numbers = gives number { $number }
 multicast-picture-number = number { $number }
 multicast-picture-outage = no numbers
 multicast-picture-proposes = proposes { $clock }
 multicast-picture-agrees = final: { $clock }
-multicast-picture-decides = own timestamp: { $clock }
+multicast-picture-decides = own timestamp { $clock }.{ $server }: applies it
 multicast-picture-again = delivers again
 multicast-picture-too-early = delivers too early
 multicast-picture-makes = = { $balance }
@@ -147,7 +147,7 @@ multicast-picture-highest = { $clock }.{ $server }
 multicast-picture-focus-pair = The first and the last server
 multicast-picture-focus-outage = Since the sequencer’s last crash
 multicast-picture-waits-for = waits for { $text }
-multicast-picture-is-missing = lacks { $text }
+multicast-picture-is-missing = did not wait for { $text }
 multicast-picture-in-order = delivers in order
 multicast-picture-passed-on = { $text }, passed on
 multicast-picture-copy = copy of { $text }
@@ -158,3 +158,8 @@ multicast-picture-goes = { $place ->
     [2] goes second
    *[other] place { $place }
 }
+multicast-picture-focus-queues = The hold-back queues
+multicast-picture-queues = Each server’s queue, sorted by timestamp
+multicast-picture-is-final = final { $clock }.{ $server }
+multicast-picture-is-proposed = proposed { $clock }.{ $server }
+multicast-picture-stamped = { $text }, timestamp { $clock }.{ $server }

@@ -148,7 +148,7 @@ mutex-picture-messages = { $turns ->
    *[other] { $turns } turns, { $count } messages
 }
 mutex-picture-many-messages = { $count } or more messages
-mutex-picture-who-agrees = Who has to agree?
+mutex-picture-who-agrees = Whose consent each request has
 mutex-picture-asks = { $node } asks
 mutex-picture-quorum-of = { $node }’s quorum
 mutex-picture-yes = yes
@@ -193,7 +193,7 @@ mutex-picture-rank = { $place ->
    *[other] no. { $place }
 }
 mutex-picture-silence = no token for { $span }
-mutex-picture-no-turn = no turn
+mutex-picture-no-turn = nobody wants to enter
 mutex-picture-waits-for-one = waits for { $of }
 mutex-picture-inside-at = inside, timestamp { $of }
 mutex-picture-lower = { $other } < { $own }: replies
@@ -202,3 +202,16 @@ mutex-picture-granted-to = granted to
 mutex-picture-queue-of = queue: { $nodes }
 mutex-picture-long-queue = queue: { $nodes }, …
 mutex-picture-alone-in-queue = first in its own queue
+mutex-picture-focus-copies = The ring and the copies of the token
+mutex-picture-is-ignored = copy of { $number }: old, ignored
+mutex-picture-is-accepted = copy of { $number }: new, accepted
+mutex-picture-on-link = { $count } messages
+mutex-picture-shut-out = is shut out
+mutex-picture-lets-in = agrees to { $node }
+mutex-picture-had-turn = had turn { $number }
+mutex-picture-not-first = not first: waits
+mutex-picture-held-back = held back
+mutex-picture-in-all = first in all
+mutex-picture-focus-quorums = The quorums, without rows
+mutex-picture-silent = silence
+mutex-picture-of-retry = { $millis } of { $retry }

@@ -6,7 +6,12 @@ use crate::library::pictures::{picture_at, texts};
 fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
     let cases = [
         ("clocks", "half-a-vector", 369_000, "should be 1 2 1", 1),
-        ("clocks", "lost-correction", 349_000, "wall clock < 400 ms", 2),
+        ("clocks", "lost-correction", 349_000, "a post loses until 400 ms", 2),
+        ("balancer", "two-choices", 516_000, "had 5", 1),
+        ("balancer", "crash", 556_000, "check 3", 1),
+        ("multicast", "agreed-timestamps", 66_700, "proposed 2.3", 1),
+        ("mutex", "centralised", 415_000, "is shut out", 0),
+        ("mutex", "centralised", 900_000, "is shut out", 5),
         ("crdt", "counted-twice", 68_000, "+1 again", 1),
         ("crdt", "forgotten-removal", 319_000, "A copy is on its way to Cem", 1),
         ("crdt", "lost-counts", 56_000, "heard of, but thrown away", 0),
@@ -16,9 +21,9 @@ fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
         ("election", "two-leaders", 670_000, "waits 200 ms", 1),
         ("globalsnapshot", "markers", 335_000, "cut", 0),
         ("globalsnapshot", "markers", 352_000, "Marker", 0),
-        ("globalsnapshot", "never-was", 325_000, "neither holds", 1),
-        ("rpc", "reply-lost", 400_000, "the bank has not paid", 1),
-        ("rpc", "reply-lost", 400_000, "the bank has paid", 1),
+        ("globalsnapshot", "never-was", 325_000, "neither balance holds", 1),
+        ("rpc", "reply-lost", 400_000, "the call does not arrive", 1),
+        ("rpc", "reply-lost", 400_000, "the call arrives", 1),
         ("rpc", "waves", 890_000, "6 calls", 1),
     ];
     for (protocol, story, time_us, text, times) in cases {

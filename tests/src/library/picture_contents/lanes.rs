@@ -105,7 +105,7 @@ fn a_deadlock_is_a_circle_of_arrows() {
 fn a_ring_counts_the_messages_of_an_election() {
     for (story, time_us, count) in [("best-order", 134_000, 11), ("worst-order", 187_500, 21)] {
         let Some(picture) = picture_at("election", story, time_us) else { return };
-        let title = format!("Messages with a number: {count}");
+        let title = format!("{count} messages with a number");
         assert!(in_figure(&picture).contains(&title.as_str()), "{story}");
     }
 }

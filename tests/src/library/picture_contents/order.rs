@@ -41,7 +41,7 @@ fn the_lane_of_a_coordinator_has_its_queue_during_each_turn() {
 #[test]
 fn a_fast_clock_has_used_more_of_the_same_lease() {
     let Some(picture) = picture_at("locks", "fast-clock", 99_000) else { return };
-    assert_eq!(["113 of 200 ms", "49 of 200 ms"].map(|it| count(&picture, it)), [1, 1]);
+    assert_eq!(["113 ms", "49 ms"].map(|it| count(&picture, it)), [1, 1]);
 }
 
 #[test]
@@ -115,10 +115,10 @@ fn a_client_that_asks_one_server_after_the_other_makes_a_cut_too() {
 }
 
 #[test]
-fn only_the_copy_of_a_lost_token_says_its_number() {
+fn only_the_copy_of_a_lost_token_is_accepted() {
     let Some(picture) = picture_at("mutex", "token-lost", 290_000) else { return };
-    let counts = ["Token 5 again", "Token 4 again", "already had 4"].map(|it| count(&picture, it));
-    assert_eq!(counts, [1, 0, 1]);
+    let fates = ["copy of 5: new, accepted", "copy of 4: new, accepted", "copy of 4: old, ignored"];
+    assert_eq!(fates.map(|it| count(&picture, it)), [1, 0, 1]);
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn the_receiver_of_a_change_waits_for_its_number_as_the_sender_does() {
     let Some(picture) = picture_at("multicast", "sequencer-down", 395_000) else { return };
     for node in [1, 2] {
         let lane = of_node(&picture, node);
-        assert!(lane.contains(&"no number"), "{lane:?}");
+        assert!(lane.contains(&"waits for a number"), "{lane:?}");
     }
 }
 

@@ -39,7 +39,7 @@ fn dns_shows_what_is_cached_and_since_when_a_copy_is_stale() {
     assert_has(&card(&picture, 1), "www.example.org|192.0.2.7");
     let Some(before) = picture_at("dns", "moved", 290_000) else { return };
     assert!(!figure(&before).contains(&"old address 192.0.2.7"));
-    assert_shows(("dns", "moved", 2_400_000), &["old address 192.0.2.7", "192.0.2.9"]);
+    assert_shows(("dns", "moved", 2_400_000), &["old address 192.0.2.7", "new address 192.0.2.9"]);
 }
 
 #[test]
@@ -50,7 +50,10 @@ fn dns_shows_which_guess_had_the_number_of_the_query() {
     assert_eq!(links(&picture), ["guess 14 fits"]);
     let Some(picture) = picture_at("dns", "stranger", 140_000) else { return };
     assert!(links(&picture).contains(&"16 wrong numbers"), "{:?}", links(&picture));
-    assert_shows(("dns", "stranger", 140_000), &["4 billion", "16"]);
+    assert_shows(
+        ("dns", "stranger", 140_000),
+        &["0", "15", "An answer counts only with no. 4284581235"],
+    );
 }
 
 #[test]
@@ -83,7 +86,7 @@ fn a_balancer_shows_its_old_report_beside_the_true_queue() {
     let Some(picture) = picture_at("balancer", "old-information", 500_000) else { return };
     assert_has(&card(&picture, 1), "Server C|reported 0");
     let in_queue = texts(&picture, |it| it == Subject::InFigure(NodeId(3)));
-    assert_eq!(in_queue.iter().filter(|it| it.parse::<u32>().is_ok()).count(), 10);
+    assert_eq!(in_queue.iter().filter_map(|it| it.parse().ok()).collect::<Vec<u32>>(), [10]);
 }
 
 #[test]
@@ -158,7 +161,7 @@ fn remote_calls_show_a_second_payment_and_the_load_of_retries() {
         let mut numbers = figure(&picture).into_iter().filter_map(|text| text.strip_prefix(name));
         numbers.next().and_then(|number| number.parse::<u32>().ok()).expect("it is written")
     };
-    assert!(rate("new orders: ") < 25 && rate("calls with retries: ") > 25);
+    assert!(rate("new orders: ") < 25 && rate("all calls: ") > 25);
 }
 
 #[test]
@@ -171,7 +174,7 @@ fn echo_shows_the_number_on_its_way_and_on_the_disk() {
 #[test]
 fn an_open_breaker_is_a_bar_at_which_charges_stop() {
     let Some(picture) = picture_at("shop", "breaker", 3_400_000) else { return };
-    for words in ["3 timeouts", "breaker open: no new call", "slow", "6 blocked"] {
+    for words in ["3 timeouts", "breaker open: no new call", "slow", "6 blocked so far"] {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
     }
 }
@@ -207,6 +210,9 @@ fn a_broker_is_seen_to_retain_a_price_for_one_who_has_not_subscribed() {
 fn only_the_order_that_is_half_done_has_arrows() {
     let Some(picture) = picture_at("shop", "forgotten-order", 3_900_000) else { return };
     let all = texts(&picture, |_| true);
-    assert!(all.contains(&"2. Charge") && all.contains(&"forgets the open order"), "{all:?}");
+    assert!(
+        all.contains(&"2. Charge") && all.contains(&"ignores the open order on its disk"),
+        "{all:?}"
+    );
     assert!(!all.contains(&"3. Complete"), "{all:?}");
 }

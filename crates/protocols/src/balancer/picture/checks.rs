@@ -1,21 +1,21 @@
 //! The health checks along the time: which were answered, and when a server was out of use.
 
+use crate::balancer::LoadBalancing;
 use crate::balancer::config::BALANCER;
 use crate::balancer::protocol_info::{INFO, note};
-use crate::balancer::{Balancer, LoadBalancing};
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::service_lanes::to_scale;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Content, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Row, Tint,
+    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// So many rounds of checks are in sight.
 const ROUNDS: u64 = 14;
 /// So many missed checks are marked.
-const CROSSES_MAX: u64 = 3;
+const MISSED_MAX: u64 = 3;
 
 /// Lanes with the balancer in the middle, so that its arrows cross few of them.
 pub(super) fn around_balancer(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
@@ -85,16 +85,32 @@ pub(super) fn silences(moment: &Illustrated<'_, LoadBalancing>) -> Vec<Bar> {
     bars
 }
 
-/// The checks that the balancer has missed from the server that has been silent for longest.
-pub(super) fn missed(
-    moment: &Illustrated<'_, LoadBalancing>,
-    balancer: Option<&Balancer>,
-) -> Option<Row> {
-    let check = moment.config.check?.0.max(1);
-    let heard = balancer.and_then(|it| it.servers.iter().map(|server| server.heard).min());
-    let silence = heard.map_or(0, |it| moment.clocks[BALANCER.index()].since(it).0);
-    // An answer may be a little later than the one before it.
-    let count = (silence.saturating_sub(check / 4) / check).min(CROSSES_MAX);
-    let cross = |_| Cell::new(Phrase::new("cross"), Tint::Warning, true);
-    Some(Row::memory("missed", Content::Cells((0..count).map(cross).collect(), 0)))
+/// The first checks that a server has missed since its last crash, numbered, and the first that it
+/// has answered again. A round of checks is known from the answers of the other servers.
+pub(super) fn add_missed(lanes: &mut Lanes, moment: &Illustrated<'_, LoadBalancing>) {
+    let crash = moment.past.crashes().into_iter().rfind(|it| it.1 != BALANCER);
+    let Some((crashed, server)) = crash else { return };
+    let answers = arrived(moment.past, &INFO, BALANCER, "alive");
+    let back = answers.iter().find(|it| it.from == server && it.asked >= Some(crashed));
+    let mut before = None;
+    for number in 1..=MISSED_MAX {
+        let later = answers
+            .iter()
+            .filter_map(|it| it.asked)
+            .filter(|it| *it >= crashed && Some(*it) > before);
+        let Some(round) = later.min().filter(|it| back.is_none_or(|back| Some(*it) < back.asked))
+        else {
+            break;
+        };
+        let words = back.is_none().then(|| Phrase::new("nth-check").with("number", number));
+        lanes.arrows.push(
+            LaneArrow::sent(BALANCER, round, words, Tint::Hue(2)).with_peer(server).stressed(),
+        );
+        before = Some(round);
+    }
+    if let Some(back) = back.filter(|_| before.is_some()) {
+        let arrow =
+            LaneArrow::received(BALANCER, back.time, Some(Phrase::new("is-alive")), Tint::Hue(2));
+        lanes.arrows.push(arrow.with_peer(server).stressed());
+    }
 }

@@ -1,10 +1,10 @@
 //! The figures: the queues, what each server has done, how many were answered, and how soon.
 
-use super::{Moment, OVERLOADED_MIN};
+use super::{Draw, Moment, OVERLOADED_MIN};
 use crate::balancer::config::BALANCER;
 use crate::balancer::forwarding::number;
-use crate::balancer::{Node, Worker};
-use crate::shared::declare::service_cards::counted;
+use crate::balancer::{Balancer, Node, Worker};
+use crate::shared::declare::service_cards::{counted, lettered};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Cell, Chart, Column, Grid, Histogram, PastRequest, Phrase, Series, Tint,
@@ -13,6 +13,10 @@ use faultline_kernel::{NodeId, NodeSpec, Span, Time};
 
 /// How many places of a queue are shown.
 const PLACES: usize = 10;
+/// How high a pile is at most.
+const PILE_MAX: usize = 6;
+/// Bars of requests reach at least so far, so that their scale stays while they grow.
+const AXIS_MIN: u64 = 18;
 /// The past has only so many of the latest requests.
 const PAST_REQUESTS_MAX: usize = 4096;
 
@@ -36,20 +40,53 @@ pub(super) fn queues(moment: &Moment<'_>) -> Grid {
     grid.key.extend((longest >= OVERLOADED_MIN).then(|| look("in-long-queue", Tint::Warning)));
     for place in 0..longest.min(grid.slots) {
         let cell = |queue: &Vec<u32>| {
-            let request = queue.get(place)?;
+            queue.get(place)?;
             Some(match queue.len() - place {
                 rest @ 2.. if place + 1 == grid.slots => {
                     Cell::new(counted("more", rest), Tint::Warning, true)
                 }
-                _ if place == 0 => Cell::new(Phrase::of(*request), Tint::Good, true),
+                _ if place == 0 => Cell::new(Phrase::default(), Tint::Good, true),
                 _ if queue.len() >= OVERLOADED_MIN => {
-                    Cell::new(Phrase::of(*request), Tint::Warning, true)
+                    Cell::new(Phrase::default(), Tint::Warning, true)
                 }
-                _ => Cell::new(Phrase::of(*request), Tint::Hue(1), true),
+                _ => Cell::new(Phrase::default(), Tint::Hue(1), true),
             })
         };
         let cells = queues.iter().map(cell).collect();
         grid.columns.push(Column::new(Phrase::default(), cells));
+    }
+    let totals = queues.iter().map(|it| Vec::from([Phrase::of(it.len() as u64)]));
+    grid.results = Some((Phrase::new("in-all"), totals.collect()));
+    grid
+}
+
+/// The requests that the balancer counts for each server as a pile, with the last two that it drew.
+pub(super) fn piles(moment: &Moment<'_>, balancer: Option<&Balancer>, draw: Option<Draw>) -> Grid {
+    let (config, rows) = (moment.config, (0..PILE_MAX).map(|_| Default::default()));
+    let mut grid = Grid::with_rows(Phrase::new("piles"), rows.collect());
+    for rank in 0..config.servers {
+        let known = balancer.and_then(|it| it.servers.get(rank as usize));
+        let load = known.map_or(0, |it| it.load(config) as usize);
+        let drawn = draw.iter().flatten().enumerate().find(|it| it.1.0 == NodeId(rank + 1));
+        let is_new = |height: usize| {
+            drawn.is_some_and(|(place, it)| place == 0 && height == load && load as u64 > it.1)
+        };
+        let cell = |height: usize| match load.checked_sub(height)? {
+            rest @ 1.. if height == PILE_MAX => {
+                Some(Cell::new(counted("more", rest + 1), Tint::Warning, true))
+            }
+            _ if is_new(height) => Some(Cell::new(Phrase::new("is-new"), Tint::Good, true)),
+            _ => Some(Cell::new(Phrase::default(), Tint::Hue(1), drawn.is_some())),
+        };
+        let name = lettered("letter", rank, config.servers);
+        let mut column = Column::new(name, (1..=PILE_MAX).rev().map(cell).collect());
+        if let Some((place, (_, had))) = drawn {
+            let (id, tint) =
+                if place == 0 { ("has-won", Tint::Good) } else { ("loses", Tint::Hue(2)) };
+            column.quorum = Some(((0..PILE_MAX).collect(), Phrase::new(id).with("count", *had)));
+            (column.quorum_tint, column.is_quorum_open) = (tint, place > 0);
+        }
+        grid.columns.push(column);
     }
     grid
 }
@@ -65,7 +102,9 @@ fn per_worker(moment: &Moment<'_>, title: &'static str, of: fn(&Worker) -> u64) 
         let tint = if is_slow || queue >= OVERLOADED_MIN { Tint::Warning } else { Tint::Hue(1) };
         (Phrase::of(member.id), count, tint)
     };
-    Bars::new(Phrase::new(title), moment.nodes().skip(1).map(bar).collect())
+    let mut bars = Bars::new(Phrase::new(title), moment.nodes().skip(1).map(bar).collect());
+    bars.axis_min = AXIS_MIN;
+    bars
 }
 
 pub(super) fn shares(moment: &Moment<'_>) -> Bars {

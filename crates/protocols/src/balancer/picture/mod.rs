@@ -57,11 +57,17 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
         show_lanes(&mut picture, moment, balancer);
         return picture;
     }
+    if moment.focus == "draws" && is_listed {
+        picture.figure = Some(Figure::Grid(figures::piles(moment, balancer, draw)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([780, 460]));
+        return picture;
+    }
     let is_dense = config.servers > 4 || config.database.is_some();
     picture.stage_needed = (!is_dense).then_some([780, 460]);
     let (figure, percent) = match moment.focus {
         "queues" if is_listed && config.database.is_some() => {
-            picture.cards.iter_mut().for_each(|card| card.rows.clear());
+            let servers = 0..=config.servers as usize;
+            picture.cards[servers].iter_mut().for_each(|card| card.rows.clear());
             (Figure::Bars(figures::queue_lengths(moment)), 40)
         }
         "queues" if is_listed => {
@@ -101,7 +107,6 @@ fn show_lanes(picture: &mut Illustration, moment: &Moment<'_>, balancer: Option<
     let lanes = if moment.focus == "checks" {
         checks::lanes(moment)
     } else {
-        picture.cards[BALANCER.index()].rows.extend(checks::missed(moment, balancer));
         passes::lanes(moment, balancer)
     };
     picture.figure = Some(Figure::Lanes(lanes));
@@ -262,6 +267,7 @@ fn traces(
         }
     };
     let servers = || nodes(config.server_numbers());
-    let stored = servers().filter_map(|it| Some(Trace::line(it, config.database_node()?)));
+    let stored =
+        servers().filter_map(|it| Some(Trace::arrow(it, config.database_node()?, Tint::Quiet)));
     servers().enumerate().map(link).chain(stored).collect()
 }

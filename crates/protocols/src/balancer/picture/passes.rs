@@ -8,10 +8,10 @@ use crate::balancer::forwarding::number;
 use crate::balancer::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_lanes::{arrivals, bar, to_scale};
+use crate::shared::declare::service_lanes::{arrivals, band, bar, to_scale};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -49,20 +49,36 @@ fn is_lost(moment: &Moment<'_>, open: &[u64], pass: &Pass) -> bool {
             || (moment.now.since(pass.time).0 > overdue && !is_queued()))
 }
 
+/// The times in which the balancer takes a server to be down, whether it uses it or not.
+fn bands(moment: &Moment<'_>, ignored: Option<PastNote>) -> Vec<Band> {
+    let unused =
+        |it: Bar| band(it.from, it.until, Phrase::new("is-left-out").with("server", it.node));
+    let mut bands: Vec<Band> = super::checks::silences(moment).into_iter().map(unused).collect();
+    bands.extend(ignored.map(|(time, _, told)| {
+        let answers = arrivals(moment.past, &INFO, BALANCER, &["alive"]);
+        let back = answers.iter().find(|it| it.time > time && told.args[0] == it.from.into());
+        band(time, back.map(|it| it.time), Phrase::new("is-known").with("server", told.args[0]))
+    }));
+    bands
+}
+
 /// From the first request that goes wrong on, the ordinary ones are dots. Only that one has words.
 pub(super) fn lanes(moment: &Moment<'_>, balancer: Option<&Balancer>) -> Lanes {
     let mut lanes = super::checks::around_balancer(moment);
     (lanes.title, lanes.messages) = (Some(Phrase::new("passes")), LaneMessages::Only(&["request"]));
     let notes = moment.past.notes(&[note::PASSES, note::PASSES_BY_REPORT, note::PASSES_AGAIN]);
+    let has_crashes = !moment.past.crashes().is_empty();
     let all: Vec<Pass> = latest(notes).iter().filter_map(pass_of).collect();
     let open = balancer.into_iter().flat_map(|it| &it.open);
     let open: Vec<u64> = open.map(|(request, _)| number(*request).into()).collect();
+    let ignored = moment.past.notes(&[note::IGNORES_SILENCE]).into_iter().next();
+    let known = ignored.map(|it| it.0).filter(|it| moment.now.since(*it) <= WINDOW[1]);
     let (mut first, mut lost) = (None::<(&Pass, Option<Time>)>, 0);
     for (place, pass) in all.iter().enumerate() {
         let again = all[place + 1..].iter().find(|it| it.request == pass.request).map(|it| it.time);
         let is_in_vain = again.is_some() || is_lost(moment, &open, pass);
         lost += usize::from(is_in_vain && again.is_none());
-        if is_in_vain && moment.now.since(pass.time) <= WINDOW[1] {
+        if is_in_vain && moment.now.since(pass.time) <= WINDOW[1] && Some(pass.time) >= known {
             first.get_or_insert((pass, again));
         }
         let (id, tint) = match (is_in_vain, pass.is_repeated) {
@@ -70,8 +86,9 @@ pub(super) fn lanes(moment: &Moment<'_>, balancer: Option<&Balancer>) -> Lanes {
             (false, true) => ("request-again", Tint::Hue(1)),
             (false, false) => ("request", Tint::Quiet),
         };
+        let is_first = first.is_some_and(|it| it.0.request == pass.request);
         let is_drawn =
-            tint != Tint::Quiet || (first.is_none() && moment.now.since(pass.time) < WINDOW[0]);
+            is_in_vain || is_first || (!has_crashes && moment.now.since(pass.time) < WINDOW[0]);
         let words = first.filter(|it| it.0.request == pass.request);
         let words = words.map(|_| Phrase::new(id).with("number", pass.request));
         let arrow = LaneArrow::sent(BALANCER, pass.time, words, tint).with_peer(pass.server);
@@ -83,8 +100,16 @@ pub(super) fn lanes(moment: &Moment<'_>, balancer: Option<&Balancer>) -> Lanes {
             arrivals(moment.past, &INFO, server, &["request"]).iter().map(|it| dot(it.time)),
         );
     }
-    lanes.bars = super::checks::silences(moment);
+    super::checks::add_missed(&mut lanes, moment);
+    lanes.bands = bands(moment, ignored.filter(|_| known.is_some()));
     let from = first.map_or(moment.now, |it| it.0.time);
+    let crash = moment
+        .past
+        .crashes()
+        .last()
+        .map(|it| it.0)
+        .filter(|it| from.since(*it) < WINDOW[0] && known.is_none());
+    let from = crash.map_or(from, |it| from.min(it + Span(LEAD.0 / 2)));
     to_scale(&mut lanes, (Time(from.0.saturating_sub(LEAD.0)), moment.now), WINDOW);
     if let Some((pass, again)) = first.filter(|it| moment.now.since(it.0.time) > LEAD) {
         let waited = again.unwrap_or(moment.now).since(pass.time).0 / Span::millis(1).0;

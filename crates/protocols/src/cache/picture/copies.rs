@@ -69,6 +69,10 @@ pub(super) fn over_time(moment: &Moment<'_>) -> Lanes {
         for bar in lanes.bars.iter_mut().filter(|it| it.node == ORIGIN) {
             bar.cell.text.id = Some("has-comments");
         }
+        for (number, it) in (1_u64..).zip(arrivals(moment.past, &INFO, ORIGIN, &["write"])) {
+            let words = Some(Phrase::new("nth-write").with("number", number));
+            lanes.arrows.push(LaneArrow::received(ORIGIN, it.time, words, Tint::Quiet));
+        }
         // Here the subject is the short time before a crash, which a true axis would squeeze.
         lanes.title = None;
         return lanes;

@@ -5,27 +5,28 @@ use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
+use crate::shared::declare::service_lanes::{arrivals, band, bar, next_crash, timeline};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
-/// How many readers of a single edge have a lane: usually, and where they may queue at the origin.
-const READERS: [u8; 2] = [2, 8];
+/// How many readers of a single edge have a lane, unless they may queue at the origin.
+const READERS: u8 = 2;
 /// The axis is linear, so that waits are true. It shows so much time.
-const WINDOW_MIN: Span = Span::millis(70);
+const WINDOW_MIN: Span = Span::millis(20);
 const WINDOW_MAX: Span = Span::seconds(1);
 const MICROS_PER_MILLI: u64 = 1_000;
 
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let config = moment.config;
     let mut lanes = timeline(config.edge_nodes().chain([ORIGIN]).collect(), &["fetch", "page"]);
-    if config.edges == 1 {
-        lanes.clients_above = READERS[usize::from(config.work.is_some())];
+    if config.edges == 1 && config.work.is_none() {
+        lanes.clients_above = READERS;
         lanes.times_operations = true;
     }
+    lanes.title = config.work.map(|_| Phrase::new("dot-readers"));
     // Where a question may stay unanswered for ever, the subject is that wait.
     let is_lossy = config.sabotage.ask_once;
     lanes.bars = if is_lossy { Vec::new() } else { super::copies::held(moment) };
@@ -47,6 +48,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let request = requests.iter().rfind(|it| (it.asked, it.node) == (*time, *edge));
         request.and_then(|it| it.answer).map_or(moment.now, |it| it.0).since(*time).0
     };
+    lanes.bands.extend(config.work.and_then(|_| readers_wait(moment, &requests)));
     // Like events in a row are named once, with their number and the longest wait.
     for row in notes.chunk_by(|a, b| (a.1, a.2.kind) == (b.1, b.2.kind)) {
         let longest =
@@ -68,6 +70,25 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         }
     }
     lanes
+}
+
+/// The latest time in which readers have waited without a break, if they were several.
+fn readers_wait(moment: &Moment<'_>, requests: &[PastRequest]) -> Option<Band> {
+    let (mut from, mut until, mut count) = (Time::ZERO, Time::ZERO, 0);
+    for request in requests.iter().filter(|it| it.node != ORIGIN) {
+        let end = request.answer.map_or(moment.now, |it| it.0);
+        if end == request.asked {
+            continue;
+        }
+        if request.asked >= until {
+            (from, count) = (request.asked, 0);
+        }
+        (until, count) = (until.max(end), count + 1);
+    }
+    let end = Some(until).filter(|it| *it < moment.now);
+    let mut band = band(from, end, counted("readers-wait", count));
+    band.tint = Tint::Quiet;
+    (count > 1).then_some(band)
 }
 
 /// For each edge, its oldest miss that has no answer.

@@ -62,6 +62,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             card.is_filled &= member.id == ORIGIN;
             card.status = Some(Phrase::new(if member.id == ORIGIN { "original" } else { "copy" }));
         }
+        if moment.focus == "fetches" && config.work.is_some() {
+            card.rows.push(queue_row(member.id == ORIGIN, node));
+        }
         picture.cards.push(card);
     }
     picture.structure = Structure::Tiers(vec![config.edge_nodes().collect(), vec![ORIGIN]]);
@@ -69,7 +72,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     (picture.figure, picture.figure_place) = (Some(figure), place);
     picture.has_quiet_clients = is_brief;
     let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
-    let is_sparse = is_sparse && (moment.focus != "fetches" || config.work.is_none());
+
     picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
 }
@@ -95,6 +98,18 @@ fn show_page(card: &mut Card, node: Option<&Node>, pages: &Disk) {
     };
     let empty = Content::Words(Phrase::new("is-empty"), Tint::Quiet);
     card.rows = vec![Row::memory(label, cell.map_or(empty, |it| Content::Cells(vec![it], 0)))];
+}
+
+/// The fetches that wait at the origin, or the readers that wait at an edge.
+fn queue_row(is_origin: bool, node: Option<&Node>) -> Row {
+    let count = match node {
+        Some(Node::Origin(it)) => it.queue.len(),
+        Some(Node::Edge(it)) => it.reads.len(),
+        None => 0,
+    };
+    let (label, tint) =
+        if is_origin { ("queue", Tint::Warning) } else { ("waiting", Tint::Hue(1)) };
+    Row::memory(label, dots(repeat(tint), count))
 }
 
 fn page_phrase(page: impl Into<Value>) -> Phrase {

@@ -3,7 +3,7 @@
 
 use super::super::protocol_info::{INFO, note};
 use super::super::{Clocks, Order, wall_clock_sync};
-use super::SUMS_MAX;
+use super::{LARGE_ERROR, SUMS_MAX};
 use crate::shared::declare::past_messages::arrived;
 use alloc::format;
 use alloc::vec::Vec;
@@ -16,6 +16,8 @@ type Moment<'a> = Illustrated<'a, Clocks>;
 
 /// How long before a post the lanes begin, if they leave out what was earlier.
 const LEAD: Span = Span::millis(2);
+/// The hybrid stamp of a receipt stays if a post follows within this time.
+const RECENT: Span = Span::millis(50);
 
 /// The lanes have an event for each of the notes, and an arrow for each post.
 pub(super) fn reduce(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[PastNote]) {
@@ -44,6 +46,8 @@ pub(super) fn reduce(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[PastNote])
                 true,
             );
             if order == Order::Hybrid {
+                // The stamp of the post says the same, in two parts.
+                arrow.words = None;
                 event.words =
                     Some(Phrase::new("post-at").with_phrase("post", text).with("wall", wall));
             }
@@ -56,7 +60,16 @@ pub(super) fn reduce(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[PastNote])
                 Some(next) => posts.contains(&(node, next.0)),
                 None => posts.iter().all(|it| it.0 != node),
             };
-            if order == Order::WallClock || !(leads_on || order == Order::Lamport) {
+            let is_kept = match order {
+                Order::WallClock => event.words.is_some(),
+                Order::Hybrid => {
+                    leads_on && next.is_some_and(|it| it.0.since(time) < RECENT)
+                        || next.is_none() && leads_on
+                }
+                Order::Vector => leads_on || place + SUMS_MAX / 2 >= notes.len(),
+                Order::Lamport => true,
+            };
+            if !is_kept {
                 continue;
             }
         }
@@ -109,7 +122,7 @@ fn explain_receipt(lanes: &mut Lanes, event: &mut LaneEvent, moment: &Moment<'_>
         }
         let words = Phrase::new("should-be").with_phrase("right", Phrase::text(right.join(" ")));
         event.words = (event.tint == Tint::Warning).then_some(words);
-    } else if matches!(order, Order::WallClock | Order::Hybrid) {
+    } else if order == Order::WallClock {
         let (Value::Span(own), Some(Value::Span(theirs))) = (own[0], carried("wall")) else {
             return;
         };
@@ -121,7 +134,10 @@ fn explain_receipt(lanes: &mut Lanes, event: &mut LaneEvent, moment: &Moment<'_>
             .bars
             .iter()
             .all(|it| it.node != node || it.until.is_some_and(|it| it <= event.time));
-        if theirs > own && is_steady && is_free {
+        if theirs > own && wall.0 + LARGE_ERROR.0 <= moment.now.0 {
+            // Its own clock is the wrong one, and shows less than the stamp of what has just come.
+            event.words = Some(Phrase::new("arrives"));
+        } else if theirs > own && is_steady && is_free {
             let words = Phrase::new("lags").with("theirs", theirs);
             let mut bar = Bar::new(node, event.time, Cell::new(words, Tint::Warning, false));
             bar.until = Some(event.time + Span(theirs.0 - own.0)).filter(|it| *it <= moment.now);

@@ -21,8 +21,9 @@ pub(super) fn of(moment: &Illustrated<'_, Clocks>) -> (Phrase, Tint) {
         Order::Hybrid => ("by-hybrid", 3),
     };
     let stamp = |post: &Post| post.timestamps.values()[field];
-    let stamped =
-        |post: &Post| Phrase::new("stamped").with("text", post.text).with("stamp", stamp(post));
+    // The lanes have a hybrid timestamp in its two parts.
+    let id = if order == Order::Hybrid { "post" } else { "stamped" };
+    let stamped = |post: &Post| Phrase::new(id).with("text", post.text).with("stamp", stamp(post));
     let posts = &disk.posts[disk.posts.len().saturating_sub(POSTS_MAX)..];
     let then = |before: Phrase, two: &[Post]| {
         let is_lower = match order {

@@ -50,8 +50,7 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
     let clock = |label, words| Row::disk(label, Content::plain(words));
     let time = Phrase::of(wall.since(Time::ZERO));
     let mut card = Card::new(Sign::new("MessagesSquare"), None);
-    // A hybrid clock needs the space for the wall clock beside it.
-    if moment.focus != "pair" && (order != Order::Hybrid || moment.focus.is_empty()) {
+    if moment.focus != "pair" {
         card.rows.push(Row::disk("chat", Content::Log(disk.posts.iter().map(post).collect(), 0)));
     }
     match order {
@@ -61,6 +60,7 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
             let vector = disk.clocks.vector.text();
             card.rows.push(Row::disk("vector", Content::Cells(cells(vector.as_str(), node), 0)));
         }
+        Order::Hybrid if !moment.focus.is_empty() => {}
         Order::Hybrid => card.rows.push(clock("hybrid", Phrase::of(disk.clocks.hybrid))),
     }
     let has_time = matches!(order, Order::WallClock | Order::Hybrid);

@@ -1,15 +1,17 @@
 //! One name over time: its true address as a bar, and the copies that resolvers keep of it.
 
 use super::{Moment, owner};
-use crate::dns::protocol_info::note;
+use crate::dns::protocol_info::{INFO, note};
 use crate::dns::{DomainName, Zone};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{Original, bar, next_crash, timeline, to_scale};
+use crate::shared::declare::service_lanes::{
+    Original, arrivals, bar, next_crash, timeline, to_scale,
+};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
 };
-use faultline_kernel::{Span, Time, Value};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The axis is true. It shows at least this time, and at most so many times to live.
 const WINDOW_MIN: Span = Span::millis(200);
@@ -30,19 +32,20 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     // Between two resolvers, the arrows of the name server cross no lane.
     let mut nodes: Vec<_> = config.resolver_nodes().collect();
     nodes.insert(nodes.len().div_ceil(2), original.node);
-    let mut lanes = timeline(nodes, &["address", "no-such-name"]);
+    let mut lanes = timeline(nodes, &["question", "address", "no-such-name"]);
     lanes.title = Some(Phrase::new("copies").with("name", name));
-    lanes.clients_above = u8::from(config.resolvers == 1);
     lanes.bars = original.bars();
+    describe_original(&mut lanes, moment, original.node);
     for (place, &(time, node, told)) in notes.iter().enumerate() {
         let is_remembered = REMEMBERING.contains(&told.kind);
         if is_remembered || LEARNING.contains(&told.kind) {
             let value = told.args[if is_remembered { 1 } else { 2 }];
             let tint = if original.had(value, time) { Tint::Good } else { Tint::Warning };
             let mut event = LaneEvent::new(node, time, None, tint);
-            // The first answer of all is no news, nor is a right one to a client with a lane.
-            if !lanes.events.is_empty() && (lanes.clients_above == 0 || tint == Tint::Warning) {
-                event.stamp.push(Cell::new(Phrase::new("tells").with("value", value), tint, true));
+            // Beside another resolver, the first answer of all is no news.
+            if !lanes.events.is_empty() || config.resolvers == 1 {
+                let words = Phrase::new(if tint == Tint::Good { "tells" } else { "tells-old" });
+                event.stamp.push(Cell::new(words.with("value", value), tint, true));
             }
             lanes.events.push(event);
             lanes.arrows.push(LaneArrow::received(node, time, None, Tint::Quiet));
@@ -63,12 +66,16 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let until = end.map(|it| it.0).into_iter().chain(crash).min();
         let overdue = Some(asked + ttl).filter(|_| config.sabotage.stretch_ttl);
         let overdue = overdue.filter(|it| time < *it && *it < until.unwrap_or(moment.now));
+
         lanes.bars.extend(original.copy(node, address, time, overdue.or(until)));
+        if lanes.bands.is_empty() {
+            let mut band = Band::new(asked, Phrase::new("lives").with("ttl", ttl), Tint::Quiet);
+            band.until = until.into_iter().chain([asked + ttl]).min().filter(|it| *it < moment.now);
+            lanes.bands.push(band);
+        }
         if let Some(from) = overdue {
             let cell = Cell::new(Phrase::new("overdue"), Tint::Warning, true);
             lanes.bars.push(bar(node, from, until, cell));
-            let words = Phrase::new("should-expire").with("ttl", ttl);
-            lanes.events.push(LaneEvent::new(node, from, Some(words), Tint::Plain));
         } else if let Some(end) = end.filter(|it| it.2.kind == note::FORGETS && Some(it.0) == until)
         {
             let words = Phrase::new("expires").with("ttl", config.kept_for(ttl));
@@ -80,6 +87,18 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let most = Span(config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
     to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, most]);
     lanes
+}
+
+/// The later addresses of the owner are new ones, and the queries that it gets need no words.
+fn describe_original(lanes: &mut Lanes, moment: &Moment<'_>, owner: NodeId) {
+    let later = lanes.bars.iter_mut().skip(1);
+    for bar in later.filter(|it| it.cell.text != super::address_phrase(None)) {
+        bar.cell.text.id = Some("new-address");
+    }
+    let queries = arrivals(moment.past, &INFO, owner, &["question"]);
+    lanes
+        .arrows
+        .extend(queries.iter().map(|it| LaneArrow::received(owner, it.time, None, Tint::Quiet)));
 }
 
 /// A stale copy is allowed, so it is hollow. “No such name” has no colour of an address.

@@ -5,15 +5,15 @@ use crate::dns::protocol_info::note;
 use crate::dns::stranger::GUESSES;
 use crate::dns::{Message, NameService, Node};
 use alloc::collections::BTreeSet;
-use alloc::vec;
+
 use faultline_kernel::illustration::{
-    Bars, Cell, Column, Content, Grid, InFlight, Phrase, Row, Tint, Trace,
+    Cell, Column, Content, Grid, InFlight, Phrase, Row, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
 const RESOLVER: NodeId = NodeId(0);
-/// The guesses stand in two rows, so that a phone has space for all.
-const COLUMNS: u32 = GUESSES / 2;
+/// The guesses stand in a square.
+const COLUMNS: u32 = 4;
 
 pub(super) struct Guesses {
     stranger: NodeId,
@@ -25,6 +25,8 @@ pub(super) struct Guesses {
     flying: BTreeSet<u32>,
     /// Whether the query got its answer from the stranger.
     is_guessed: bool,
+    /// The name server from which it got its answer.
+    answered_by: Option<NodeId>,
 }
 
 impl Guesses {
@@ -53,6 +55,7 @@ impl Guesses {
             has_begun: !past.notes(&[note::FORGES]).is_empty(),
             flying: moment.in_flight.iter().filter(|_| open.is_some()).filter_map(guess).collect(),
             is_guessed: answer.is_some_and(|it| it.from == stranger),
+            answered_by: answer.map(|it| it.from).filter(|it| *it != stranger),
         }
     }
 
@@ -64,18 +67,22 @@ impl Guesses {
             Some(GUESSES..) if self.has_begun && self.flying.is_empty() => {
                 arrow.saying(Phrase::new("missed").with("count", GUESSES))
             }
+            Some(_) if !self.flying.is_empty() => {
+                arrow.saying(Phrase::new("flying").with("count", self.flying.len() as u64))
+            }
             Some(_) | None => Trace::line(self.stranger, RESOLVER).weak(),
         }
     }
 
     fn cell(&self, number: u32) -> Option<Cell> {
         let (tint, filled) = match self.flying.contains(&number) {
-            _ if self.is_guessed && self.query == Some(number) => (Tint::Warning, true),
-            _ if self.query == Some(number) => (Tint::Hue(1), true),
+            _ if self.query == Some(number) => (Tint::Warning, true),
             true => (Tint::Warning, false),
             false => (Tint::Quiet, false),
         };
-        self.has_begun.then(|| Cell::new(Phrase::of(number), tint, filled))
+        let mut cell = Cell::new(Phrase::of(number), tint, filled);
+        cell.is_struck = tint == Tint::Quiet;
+        self.has_begun.then_some(cell)
     }
 
     /// The row of the resolver with the number that an answer needs.
@@ -85,26 +92,28 @@ impl Guesses {
         Row::memory("query", self.query.map_or(Content::Nothing, words))
     }
 
-    /// Among many numbers: how few of them the stranger tries at a time.
-    pub(super) fn odds(&self) -> Bars {
-        let tried = if self.has_begun { GUESSES.into() } else { 0 };
-        let all = vec![
-            (Phrase::new("possible"), u32::MAX.into(), Tint::Hue(1)),
-            (Phrase::new("guessed"), tried, Tint::Warning),
-        ];
-        let mut bars = Bars::new(Phrase::new("numbers"), all);
-        bars.unit = Some("amount");
-        bars
+    /// The server whose answer to the latest query was taken, with the number that it had.
+    pub(super) fn true_answer(&self) -> Option<Trace> {
+        let words = Phrase::new("true-answer").with("n", self.query?);
+        Some(Trace::arrow(self.answered_by?, RESOLVER, Tint::Good).saying(words))
     }
 
-    /// Among few numbers: each guess, and the one that fits.
+    /// Each guess below the number that it needs. Those that have failed are struck out.
     pub(super) fn grid(&self) -> Grid {
-        let rows = [Phrase::new("guesses"), Phrase::default()].map(|it| (it, Some(self.stranger)));
-        let mut grid = Grid::with_rows(Phrase::new("numbers"), rows.into());
+        let rows = (0..GUESSES / COLUMNS).map(|_| (Phrase::default(), Some(self.stranger)));
+        let title = Phrase::new("numbers").with("count", GUESSES);
+        let mut grid = Grid::with_rows(title, rows.collect());
         let column = |place: u32| {
-            Column::new(Phrase::default(), vec![self.cell(place), self.cell(place + COLUMNS)])
+            let cells = (0..GUESSES / COLUMNS).map(|row| self.cell(row * COLUMNS + place));
+            Column::new(Phrase::default(), cells.collect())
         };
         grid.columns = (0..COLUMNS).map(column).collect();
         grid
+    }
+
+    /// What decides, as a line above the nodes.
+    pub(super) fn tally(&self) -> (Phrase, Tint) {
+        let words = Phrase::new(if self.query.is_some() { "needs-number" } else { "no-query" });
+        (words.with("n", self.query), Tint::Plain)
     }
 }

@@ -6,6 +6,7 @@ mod copies;
 mod guesses;
 mod queries;
 
+use super::stranger::FORGED;
 use super::{Address, Disk, DomainName, NameService, Node, Resolver, Zone};
 use crate::shared::declare::service_cards::lettered;
 use crate::shared::declare::service_lanes::TIMELINE_STAGE;
@@ -65,14 +66,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(28), Some([800, 480]));
     } else if let Some(stranger) = config.stranger() {
         let guesses = guesses::Guesses::of(moment, stranger);
-        traces.push(guesses.trace());
+        // Of the resolver's links, only those of the answers that compete are drawn.
+        traces.retain(|it| it.is_arrow);
+        traces.extend([guesses.trace()].into_iter().chain(guesses.true_answer()));
+        picture.cards[config.server_of(Zone::Org).index()].is_idle = true;
         picture.cards[0].rows.insert(0, guesses.row());
-        picture.figure = Some(match config.sabotage.short_numbers {
-            true => Figure::Grid(guesses.grid()),
-            false => Figure::Bars(guesses.odds()),
-        });
-        (picture.figure_place, picture.has_quiet_clients) = (FigurePlace::Below(28), true);
-        picture.stage_needed = Some([820, 490]);
+        (picture.figure, picture.tally) =
+            (Some(Figure::Grid(guesses.grid())), Some(guesses.tally()));
+        (picture.figure_place, picture.has_quiet_clients) = (FigurePlace::Right(30), true);
+        (picture.stage_needed, picture.has_much_traffic) = (Some([820, 490]), true);
     }
     picture.structure =
         Structure::Tiers(vec![config.stranger().into_iter().collect(), resolvers, servers.into()]);
@@ -175,7 +177,11 @@ fn cache_rows(moment: &Moment<'_>, resolver: &Resolver, now: Time) -> Vec<Row> {
             Some(_) => Phrase::of(entry.key.in_zone_file()),
             None => Phrase::of(entry.key),
         };
-        let row = Row::new(name, Content::Words(address_phrase(entry.value), tint));
+        let mut words = address_phrase(entry.value);
+        if !is_true && config.stranger().is_some() && entry.value == Some(FORGED) {
+            words.id = Some("forged");
+        }
+        let row = Row::new(name, Content::Words(words, tint));
         let ttl = if entry.value.is_some() { config.ttl } else { config.negative_ttl };
         with_ttl(row, entry.expires, config.kept_for(ttl))
     });

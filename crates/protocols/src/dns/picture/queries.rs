@@ -15,34 +15,54 @@ const RESOLVER: NodeId = NodeId(0);
 /// How many of the latest clients have a bar.
 const CLIENTS: usize = 3;
 
-/// Only a query that has not arrived has words. The oldest open one is a bar.
+/// Only a query that has not arrived has words. The oldest open one is a bar, or once it is overdue
+/// a cross.
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let servers = Zone::ALL.map(|zone| moment.config.server_of(zone));
     let kinds = &["question", "referral", "address", "no-such-name"];
+    // A query that is never repeated is one of the root's, with which every lookup begins.
+    let asks_once = moment.config.sabotage.ask_once;
+    let servers = servers.into_iter().take(if asks_once { 1 } else { Zone::ALL.len() });
     let mut lanes = timeline([RESOLVER].into_iter().chain(servers).collect(), kinds);
-    lanes.clients_above = 1;
+    (lanes.clients_above, lanes.is_to_scale) = (1, asks_once);
+    for (time, node, told) in latest(moment.past.notes(&[note::LEARNS])) {
+        let mut event = LaneEvent::new(node, time, None, Tint::Good);
+        event.stamp.push(Cell::new(
+            Phrase::new("finds").with("name", told.args[0]),
+            Tint::Good,
+            true,
+        ));
+        lanes.events.extend((node == RESOLVER).then_some(event));
+    }
     for node in lanes.nodes.clone() {
-        let quiet = |time| LaneArrow::received(node, time, None, Tint::Quiet);
+        let quiet = |time| LaneArrow::received(node, time, None, Tint::Good);
         lanes
             .arrows
             .extend(arrivals(moment.past, &INFO, node, kinds).iter().map(|it| quiet(it.time)));
     }
-    for (time, node, told) in latest(moment.past.notes(&[note::LEARNS])) {
-        let words = Phrase::new("finds").with("name", told.args[0]);
-        lanes.events.extend(
-            (node == RESOLVER).then(|| LaneEvent::new(node, time, Some(words), Tint::Good)),
-        );
+    for (time, _, told) in latest(moment.past.notes(&[note::ASKS])) {
+        let words = Phrase::new("asks-for").with("name", told.args[2]);
+        let arrow = LaneArrow::sent(RESOLVER, time, Some(words), Tint::Warning);
+        lanes.arrows.insert(0, arrow);
     }
     if let Some(Node::Resolver(resolver)) = &moment.storages[RESOLVER.index()].node
         && let Some(lookup) = resolver.lookups.values().min_by_key(|it| it.since)
     {
         let waited = moment.clocks[RESOLVER.index()].since(lookup.since);
         let is_late = moment.config.sabotage.ask_once && waited > moment.config.retry;
-        let words = Phrase::new(if is_late { "never-again" } else { "awaits" });
-        let cell =
-            Cell::new(words.with("name", lookup.name.in_zone_file()), Tint::Warning, is_late);
+        let words = Phrase::new("awaits").with("name", lookup.name.in_zone_file());
+        let cell = Cell::new(words, Tint::Warning, false);
         let from = Time(moment.now.0.saturating_sub(waited.0));
-        lanes.bars.push(bar(RESOLVER, from, None, cell));
+        let due = from + moment.config.retry;
+        if is_late {
+            let words = Phrase::new("should-ask").with("retry", moment.config.retry);
+            let place = lanes.events.partition_point(|it| it.time <= due);
+            lanes
+                .events
+                .insert(place, LaneEvent::new(RESOLVER, due, Some(words), Tint::Warning).refusal());
+        } else {
+            lanes.bars.push(bar(RESOLVER, from, None, cell));
+        }
     }
     lanes
 }

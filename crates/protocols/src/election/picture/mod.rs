@@ -9,7 +9,8 @@ use super::protocol_info::note;
 use super::{Config, Election, Node};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure, Tint, Trace,
+    Card, Figure, FigurePlace, Illustrated, Illustration, Phrase, Region, Sign, Structure, Tint,
+    Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec};
 
@@ -29,10 +30,17 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Election>) -> Illustration {
             (picture.figure, picture.figure_place) = (None, FigurePlace::Beside);
             picture.stage_needed = (moment.config.servers <= 6).then_some([680, 410]);
         }
+        ("ways", Algorithm::Ring) => {
+            ring::add(&mut picture, moment);
+            (picture.figure, picture.figure_place) =
+                (Some(Figure::Grid(ring::visits(moment))), FigurePlace::Right(36));
+        }
         (_, Algorithm::Ring) => ring::add(&mut picture, moment),
         (_, Algorithm::Bully) => {
             picture.traces = Some(followers(moment));
             mark_deposed(&mut picture, moment);
+            picture.has_much_traffic = true;
+            picture.regions.extend(unasked(moment));
             picture.stage_needed = (moment.config.servers <= 5).then_some([640, 390]);
         }
     }
@@ -48,9 +56,22 @@ fn followers(moment: &Illustrated<'_, Election>) -> Vec<Trace> {
         let is_higher = moment.config.number(member.id) > moment.config.number(leader);
         let colour = if is_higher { Tint::Warning } else { tint(moment.config, leader) };
         let is_up = moment.storages.get(leader.index())?.node.is_some();
-        (is_up && is_free).then(|| Trace::arrow(member.id, leader, colour))
+        let mut arrow = Trace::arrow(member.id, leader, colour);
+        arrow.words = moment.config.sabotage.skip_question.then(|| Phrase::new("follows-it"));
+        (is_up && is_free).then_some(arrow)
     };
     moment.nodes().filter_map(follows).collect()
+}
+
+/// Where leaders do not ask, an area around the servers that are higher than the highest leader.
+fn unasked(moment: &Illustrated<'_, Election>) -> Option<Region> {
+    let config = Some(moment.config).filter(|it| it.sabotage.skip_question)?;
+    let leaders = moment.nodes().filter(|it| it.1.is_some_and(|node| node.leader == Some(it.0.id)));
+    let leader = leaders.map(|it| config.number(it.0.id)).max()?;
+    let higher: Vec<NodeId> =
+        moment.members.iter().map(|it| it.id).filter(|it| config.number(*it) > leader).collect();
+    let name = Phrase::new("unasked").with("leader", leader);
+    (!higher.is_empty()).then(|| Region::new(name, higher, Tint::Warning))
 }
 
 /// A server whose last news is that it has lost the lead says so.

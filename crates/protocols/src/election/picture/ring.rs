@@ -12,6 +12,8 @@ use faultline_kernel::{NodeId, Value};
 
 /// With more servers than these, the way of a number is a bar.
 const TABLE_MAX: u32 = 8;
+/// How many numbers a link lists: the latest.
+const LISTED_MAX: usize = 3;
 
 /// What a server has done with a number: the server, the kind of its note, and the number.
 type Deed = (NodeId, u8, u64);
@@ -57,7 +59,14 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
                 .any(|it| matches!(it.2, Message::Ring { content: RingMessage::Candidate(_), .. }));
         traces.push(match own().find(is_sending).filter(|_| !is_in_use) {
             Some(&(.., number)) => {
-                Trace::arrow(member.id, next, hue(config, number)).saying(Phrase::of(number))
+                // Where no number is stopped, several go the same way.
+                let all = own().filter(is_sending).take(if config.sabotage.pass_all {
+                    LISTED_MAX
+                } else {
+                    1
+                });
+                let words = Phrase::list(all.map(|it| Phrase::of(it.2)));
+                Trace::arrow(member.id, next, hue(config, number)).saying(words)
             }
             None => Trace::arrow(member.id, next, Tint::Quiet),
         });
@@ -87,6 +96,38 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
     });
     picture.has_much_traffic = true;
     (picture.traces, picture.figure_place) = (Some(traces), FigurePlace::Right(46));
+}
+
+/// A column for each number that was sent, with the servers that it has reached, in their order.
+pub(super) fn visits(moment: &Illustrated<'_, Election>) -> Grid {
+    let (config, deeds) = (moment.config, deeds(moment));
+    let hops = config.servers.min(TABLE_MAX) as usize;
+    let rows = (1..=hops as u64).map(|count| (Phrase::new("hop").with("count", count), None));
+    let mut grid = Grid::with_rows(Phrase::new("visits"), rows.collect());
+    for number in numbers(config) {
+        let Some(start) = deeds.iter().rposition(|it| (it.1, it.2) == (note::STARTS, number))
+        else {
+            continue;
+        };
+        let cell = |&(node, kind, _): &Deed| {
+            let (id, tint) = match kind {
+                note::PASSES_ALL => ("visit-higher", Tint::Warning),
+                note::COMES_BACK => ("visit-back", hue(config, number)),
+                note::PASSES_ON => ("visit-passes", hue(config, number)),
+                _ => ("visit-stops", Tint::Plain),
+            };
+            let words = Phrase::new(id).with("own", config.number(node));
+            let mut cell = Cell::new(words, tint, kind != note::PASSES_ON);
+            cell.sign = (kind == note::COMES_BACK).then_some(Sign::CROWN);
+            Some(cell)
+        };
+        let mut cells: Vec<_> =
+            deeds[start + 1..].iter().filter(|it| it.2 == number).map(cell).collect();
+        cells.resize(hops, None);
+        grid.columns.push(Column::new(name(number), cells));
+    }
+    grid.slots = 2;
+    grid
 }
 
 fn status(kind: u8) -> &'static str {

@@ -21,7 +21,11 @@ pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
     let (config, has_all) = (moment.config, moment.focus == "messages");
     let mut nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     nodes.sort_by_cached_key(|node| config.servers - config.number(*node));
+    if !has_all && nodes.len() > 3 {
+        nodes.drain(2..nodes.len() - 1);
+    }
     let mut lanes = Lanes::new(nodes);
+    lanes.sets_others_aside = true;
     lanes.messages = if has_all { LaneMessages::News } else { LaneMessages::Described };
     lanes.filled_width = 50;
     // The checks of one server stand for those of all.
@@ -51,12 +55,50 @@ pub(super) fn lanes(moment: &Illustrated<'_, Election>) -> Lanes {
         }
     }
     end_at(&mut lanes.bars, &ends(moment));
+    join_terms(&mut lanes.bars);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
+    lanes.bars.retain(|bar| lanes.nodes.contains(&bar.node));
     if !has_all {
         let missed = add_timeout(&mut lanes, moment, lowest);
-        add_checks(&mut lanes, moment, lowest, missed);
+        // Once one of two leaders has given way, only what has led to that matters.
+        match lanes.bands.last().filter(|it| it.until.is_some()).map(|it| it.from) {
+            Some(from) => keep_outcome(&mut lanes, moment, missed, from),
+            None => add_checks(&mut lanes, moment, lowest, missed),
+        }
     }
     lanes
+}
+
+/// Keeps the call to the leader that was missed, and its first announcement to each since a time.
+fn keep_outcome(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, Election>,
+    missed: Option<NodeId>,
+    from: Time,
+) {
+    lanes.arrows.retain(|it| it.peer == missed && (it.is_sent || it.time > from));
+    lanes.arrows.iter_mut().for_each(|it| it.is_stressed = it.is_sent);
+    // An answer arrives together with an announcement, so only its kind tells them apart.
+    lanes.messages = LaneMessages::Only(&["leader"]);
+    for node in lanes.nodes.clone() {
+        for it in latest(arrived(moment.past, &INFO, node, "leader")) {
+            if lanes.arrows.iter().all(|kept| (kept.node, kept.time) != (node, it.time)) {
+                lanes
+                    .arrows
+                    .insert(0, LaneArrow::received(node, it.time, None, Tint::Quiet).hidden());
+            }
+        }
+    }
+}
+
+/// A leader that only says again that it leads has one bar.
+fn join_terms(bars: &mut Vec<Bar>) {
+    for bar in core::mem::take(bars) {
+        match bars.iter_mut().rfind(|it| (it.node, it.until) == (bar.node, Some(bar.from))) {
+            Some(before) => before.until = bar.until,
+            None => bars.push(bar),
+        }
+    }
 }
 
 /// A server does not lead any more when it crashes or becomes a candidate.

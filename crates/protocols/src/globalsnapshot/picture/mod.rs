@@ -9,7 +9,7 @@ use super::{Disk, GlobalSnapshot, LocalSnapshot};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
-use count::Count;
+use count::{Count, Counted};
 use faultline_kernel::illustration::{
     Card, Cell, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneEvent, LaneMessages,
     Lanes, PastNote, PastRequest, Phrase, Sign, Tint,
@@ -47,7 +47,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     let has_cut = has_balances && is_over && !moment.config.sabotage.ignore_order;
     let (sum, tint) = count.sum(moment, &disks);
     let shown = own().filter(|it| !has_balances || !is_sum(it));
-    lanes.events.extend(shown.map(|it| event(it, tint == Tint::Warning)));
+    // A wrong sum comes from the payments that were made during the count.
+    let is_party = |node: NodeId| {
+        let mut during = payments.iter().filter(|it| Some(it.asked) >= began);
+        during.any(|it| it.node == node || it.args.contains(&node.into()))
+    };
+    lanes.events.extend(shown.map(|it| event(it, tint == Tint::Warning && is_party(it.1))));
     for PastRequest { node, asked, args, .. } in &payments {
         lanes.arrows.push(LaneArrow::sent(*node, *asked, Some(dollars(args[0])), MONEY).stressed());
     }
@@ -56,6 +61,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     } else {
         add_departures(&mut lanes, moment, &count);
         add_markers(&mut lanes, moment, &notes, has_balances);
+        if moment.config.sabotage.ignore_order && !payments.is_empty() {
+            // Only a marker that money can overtake matters.
+            let receiver = |it: &LaneArrow| if it.is_sent { it.peer } else { Some(it.node) };
+            lanes.arrows.retain(|it| it.tint != MARKER || receiver(it).is_some_and(is_party));
+        }
+        if is_over && has_balances {
+            lanes.cut = count.cut.iter().map(|it| (it.node, it.time)).collect();
+        }
     }
     if has_balances {
         lanes.messages = LaneMessages::Only(&["money"]);
@@ -66,12 +79,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
             periods::add_open_channel(&mut lanes, moment, &count);
         }
     } else {
-        lanes.messages = LaneMessages::Only(&["money", "marker", "question"]);
+        lanes.messages = LaneMessages::Only(&["money", "question"]);
+        add_repeats(&mut lanes, moment, &count, &notes);
         periods::add_recordings(&mut lanes, moment, &count);
     }
-    for (member, disk) in moment.members.iter().zip(&disks) {
-        picture.cards.push(card(member.id, disk, &count, has_balances));
-    }
+    picture.cards.extend(moment.members.iter().map(|member| card(member.id, &count)));
     picture.tally = Some((sum, tint));
     picture.stage_needed = (moment.members.len() <= 3).then_some([660, 400]);
     picture.figure = Some(Figure::Lanes(lanes));
@@ -92,13 +104,10 @@ fn awaited(part: &LocalSnapshot) -> Vec<NodeId> {
     (0..).map(NodeId).zip(&part.channels).filter(|it| it.1.is_open).map(|it| it.0).collect()
 }
 
-fn card(node: NodeId, disk: &Disk, count: &Count<'_>, has_balances: bool) -> Card {
+fn card(node: NodeId, count: &Count<'_>) -> Card {
     let is_counted = count.cut.iter().any(|it| it.node == node);
     let mut card = Card::new(Sign::new("Landmark"), None);
-    card.status = Some(match has_balances {
-        true => Phrase::new(if is_counted { "counted" } else { "not-counted" }),
-        false => Phrase::new("has").with("amount", disk.balance),
-    });
+    card.status = Some(Phrase::new(if is_counted { "counted" } else { "not-counted" }));
     card.tint = Some(if is_counted { Tint::Good } else { Tint::Plain });
     card
 }
@@ -125,12 +134,44 @@ fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, c
         let is_first = part.snapshot.initiator == from.node;
         let id = if moment.config.sabotage.no_markers { "sent-question" } else { "sent-marker" };
         for to in moment.members.iter().map(|member| member.id) {
-            let is_news = is_first || count.cut.iter().all(|it| it.node != to);
+            let is_counted = count.cut.iter().any(|it| it.node == to);
+            let is_news = if moment.focus == "balances" { !is_counted } else { is_first };
             let arrow =
                 LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), MARKER).with_peer(to);
             let is_elsewhere = !is_first && moment.config.sabotage.ignore_order;
             lanes.arrows.extend((is_news && !is_elsewhere).then(|| arrow.stressed()));
         }
+    }
+}
+
+/// The markers that the first server has sent again, and the report that has completed its sum.
+fn add_repeats(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, GlobalSnapshot>,
+    count: &Count<'_>,
+    notes: &[PastNote],
+) {
+    let is_first =
+        |it: &&Counted<'_>| it.part.is_some_and(|part| part.snapshot.initiator == it.node);
+    let Some(first) = count.cut.iter().find(is_first) else { return };
+    for (time, node, told) in latest(moment.past.notes(&[note::SENDS_AGAIN])) {
+        let Value::Node(to) = told.args[0] else { continue };
+        let is_open = count.cut.iter().all(|it| it.node != to || it.time > time);
+        if node == first.node && time > first.time && is_open {
+            let arrow = LaneArrow::sent(node, time, Some(Phrase::new("again")), MARKER);
+            lanes.arrows.push(arrow.with_peer(to).stressed());
+        }
+    }
+    let sum = notes.iter().rfind(|it| it.2.kind == note::ADDS_UP && it.0 > first.time);
+    let reports = arrived(moment.past, &INFO, first.node, "report");
+    if let Some(last) = sum.and_then(|sum| reports.iter().rfind(|it| it.time <= sum.0)) {
+        let arrow = LaneArrow::received(
+            first.node,
+            last.time,
+            Some(Phrase::new("sent-report")),
+            Tint::Good,
+        );
+        lanes.arrows.push(arrow.with_peer(last.from).stressed());
     }
 }
 

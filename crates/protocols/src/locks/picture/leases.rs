@@ -2,26 +2,26 @@
 
 use super::super::config::{LOCK_SERVICE, STORE, Sabotage};
 use super::super::protocol_info::{INFO, note};
-use super::super::{Config, Locks};
-use super::{View, own_tint, store_lane, task, tint};
+use super::super::{Config, Locks, Node};
+use super::{View, own_tint, rulers, store_lane, task, tint};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The kinds of message that are arrows. Of a read, that is the request if its token matters, and
 /// else the answer.
 fn messages(config: &Config, view: View) -> &'static [&'static str] {
-    let shows_tokens = view.has_fence(config) && !config.sabotage.read_without_token;
+    let shows_tokens = !config.sabotage.ignore_tokens;
     match view {
         _ if config.compare_and_set => &["value", "write", "refused"],
-        View::Requests => &["acquire", "taken", "grant", "release"],
-        View::Leases => &["acquire", "taken", "grant"],
+        View::Requests | View::Leases => &["acquire", "taken", "grant", "release"],
         View::All | View::Writes => &["grant", "release", "value", "write", "refused"],
         View::Holders | View::Tokens if shows_tokens => &["grant", "read", "write"],
         View::Holders | View::Tokens => &["grant", "value", "write"],
+        View::Clocks => &["grant", "write"],
     }
 }
 
@@ -31,7 +31,7 @@ fn nodes(moment: &Illustrated<'_, Locks>, view: View) -> Vec<NodeId> {
     let middle = match view {
         _ if moment.config.compare_and_set => STORE,
         View::Requests | View::Leases => LOCK_SERVICE,
-        View::All | View::Writes | View::Holders | View::Tokens => {
+        View::All | View::Writes | View::Holders | View::Tokens | View::Clocks => {
             return [LOCK_SERVICE].into_iter().chain(workers).chain([STORE]).collect();
         }
     };
@@ -50,7 +50,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
     // Beside reads and writes, only the requests since the last write are arrows.
     let written = notes.iter().rposition(|it| has_store && it.2.kind == note::STORES);
     for (place, told) in notes.iter().enumerate() {
-        let has_asks = !matches!(view, View::Holders | View::Tokens) && Some(place) > written;
+        let has_asks = !view.is_of_holders() && Some(place) > written;
         match told.1 {
             LOCK_SERVICE => add_of_service(&mut lanes, view, *told, has_asks),
             STORE => {}
@@ -69,11 +69,21 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
         store_lane::add(&mut lanes, moment, view, &notes);
     }
     mark_vain_work(&mut lanes, config, &notes);
-    if matches!(view, View::Holders | View::Tokens) {
+    // After an expiry, the space belongs to what follows from it.
+    let has_expired = lanes.events.iter().any(|it| it.node == LOCK_SERVICE);
+    if matches!(view, View::Leases | View::Requests | View::Holders) && !has_expired {
+        plan_expiry(&mut lanes, moment);
+    }
+    if view == View::Clocks {
+        rulers::add(&mut lanes, moment, &notes);
+    } else if view.is_of_holders() {
+        mark_overdue(&mut lanes);
+    }
+    if view.is_of_holders() {
         lanes.bars.retain(|bar| bar.cell.text.id != Some("waits"));
     }
     let is_sound = config.sabotage == Sabotage::default();
-    if matches!(view, View::Leases | View::Tokens | View::Holders) && is_sound {
+    if (view == View::Leases || view.is_of_holders()) && is_sound {
         // How long leases and pauses last is the subject, so equal times get equal widths.
         let whole = notes.first().map_or(Span(0), |first| moment.now.since(first.0));
         lanes.window = Some(Span(whole.0.clamp(config.lease.0 / 4, 3 * config.lease.0)));
@@ -105,6 +115,38 @@ fn end_bars(
         let time = notes.iter().rev().find(is_stored).map_or(moment.now, |it| it.0);
         switch(&mut lanes.bars, member.id, time, None);
     }
+}
+
+/// The running lease reaches to its end, if the clock of the lock service has kept pace so far.
+fn plan_expiry(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>) {
+    let Some(Node::LockService(service)) = &moment.storages[LOCK_SERVICE.index()].node else {
+        return;
+    };
+    let end = moment.now + service.until.since(moment.clocks[LOCK_SERVICE.index()]);
+    let is_it = |it: &&mut Bar| {
+        (it.node, it.until) == (LOCK_SERVICE, None) && it.from + moment.config.lease == end
+    };
+    lanes.bars.iter_mut().filter(is_it).for_each(|it| it.until = Some(end));
+}
+
+/// From the end of its lease on, a worker only believes that it holds the lock.
+fn mark_overdue(lanes: &mut Lanes) {
+    let mut overdue = Vec::new();
+    for end in lanes.events.iter().filter(|it| it.node == LOCK_SERVICE) {
+        let is_held = |it: &&mut Bar| {
+            it.cell.text.id == Some("holds")
+                && it.from < end.time
+                && it.until.is_none_or(|until| until > end.time)
+        };
+        let is_expiry = end.words.as_ref().is_some_and(|it| it.id != Some("forgets"));
+        for bar in lanes.bars.iter_mut().filter(is_held).filter(|_| is_expiry) {
+            let cell = Cell::new(Phrase::new("believes"), Tint::Warning, false);
+            let mut rest = Bar::new(bar.node, end.time, cell);
+            rest.until = bar.until.replace(end.time);
+            overdue.push(rest);
+        }
+    }
+    lanes.bars.extend(overdue);
 }
 
 /// Work whose compare-and-set has failed is hollow.
@@ -220,7 +262,7 @@ fn add_of_worker(
         note::FINDS_LEASE_VALID => {
             let Value::Span(left) = first else { return };
             let age = Span(config.usable_lease().0.saturating_sub(left.0));
-            let id = if view == View::Tokens { "checks-age" } else { "checks" };
+            let id = if view == View::Clocks { "checks-age" } else { "checks" };
             let words = Some(Phrase::new(id).with("span", age));
             return lanes.events.push(LaneEvent::new(node, time, words, Tint::Plain));
         }

@@ -1,6 +1,7 @@
 //! The picture: lanes with the leases, and the number in the store.
 
 mod leases;
+mod rulers;
 mod store_lane;
 
 use super::config::{LOCK_SERVICE, STORE};
@@ -18,8 +19,10 @@ enum View {
     Requests,
     /// How long leases last, without the store and without tokens.
     Leases,
-    /// Each lease by the clocks of both sides, and the tokens at the store.
+    /// The leases, and the tokens at the store.
     Tokens,
+    /// A lease as a ruler on the lanes of both sides, each by its own clock.
+    Clocks,
     /// A plain lock: neither leases nor tokens.
     Writes,
     /// The holders and the store, but not who waits.
@@ -32,6 +35,7 @@ impl View {
             "requests" => Self::Requests,
             "leases" => Self::Leases,
             "tokens" => Self::Tokens,
+            "clocks" => Self::Clocks,
             "writes" => Self::Writes,
             "holders" => Self::Holders,
             _ => Self::All,
@@ -45,7 +49,12 @@ impl View {
     /// Whether the store's lane shows its highest token instead of its number.
     fn has_fence(self, config: &Config) -> bool {
         let checks = !config.compare_and_set && !config.sabotage.ignore_tokens;
-        checks && matches!(self, Self::Tokens | Self::Holders)
+        checks && !config.sabotage.read_without_token && self.is_of_holders()
+    }
+
+    /// Whether it leaves out who waits.
+    fn is_of_holders(self) -> bool {
+        matches!(self, Self::Tokens | Self::Holders | Self::Clocks)
     }
 }
 
@@ -55,11 +64,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
     let view = View::of(moment.focus);
     for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
         let mut card = card(moment.config, view, member, node, disk);
-        let is_timed = match member.id {
-            LOCK_SERVICE => matches!(view, View::Requests | View::Leases | View::Tokens),
-            STORE => false,
-            _ => view == View::Tokens,
-        };
+        let is_timed = member.id == LOCK_SERVICE && matches!(view, View::Requests | View::Leases);
         if is_timed && !moment.config.compare_and_set {
             card.rows.insert(0, lease_row(moment.config, node, *clock));
         }
@@ -88,13 +93,9 @@ fn own_tint(worker: NodeId) -> Tint {
 
 /// How much of a lease is over by the clock of this node.
 fn lease_row(config: &Config, node: Option<&Node>, clock: Time) -> Row {
-    let used = |until: Time, whole: Span| Span((clock.0 + whole.0).saturating_sub(until.0));
-    let used = match node {
-        Some(Node::LockService(it)) => it.record.holder.map(|_| used(it.until, config.lease)),
-        Some(Node::Store(_) | Node::Worker(_)) | None => {
-            task(node).and_then(|it| it.lease).map(|it| used(it.until, config.usable_lease()))
-        }
-    };
+    let service = if let Some(Node::LockService(it)) = node { Some(it) } else { None };
+    let until = service.filter(|it| it.record.holder.is_some()).map(|it| it.until);
+    let used = until.map(|until| Span((clock.0 + config.lease.0).saturating_sub(until.0)));
     let words = used.map(|it| Phrase::new("used").with("used", it.0 / 1000));
     let content = words.map_or(Content::Nothing, |it| Content::plain(it.with("all", config.lease)));
     let part = used.map_or(0, |it| it.0.min(config.lease.0));

@@ -53,7 +53,7 @@ pub(super) fn add(
     let begin = accesses.first().map_or(begin, |it| it.time.min(begin));
     let is_fence = view.has_fence(config);
     match is_fence {
-        true => add_fences(lanes, moment, &accesses, begin),
+        true => add_fences(lanes, moment, &accesses),
         false => add_numbers(lanes, moment, notes, begin),
     }
     let mut before = Value::Nothing;
@@ -68,6 +68,10 @@ pub(super) fn add(
                     None => event(Phrase::new("stores").with("value", first), Tint::Good),
                 },
             },
+            note::STORES if view.is_of_holders() => {
+                let Some(old) = overtaken(&accesses, time) else { continue };
+                event(Phrase::new("accepts").with("token", old), Tint::Warning)
+            }
             note::REFUSES_TOKEN => {
                 let words = Phrase::new("old-token").with("token", second).with("highest", third);
                 event(words, Tint::Warning).refusal()
@@ -118,13 +122,9 @@ fn add_numbers(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, notes: &[Past
 }
 
 /// A bar for each highest token, unless the latest accesses do not explain the present one.
-fn add_fences(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, accesses: &[Access], at: Time) {
-    let (skips_reads, mut highest) = (moment.config.sabotage.read_without_token, 0);
-    let mut bars = Vec::new();
-    let none = Cell::new(Phrase::new("no-fence"), Tint::Plain, false);
-    let is_whole = accesses.len() < WORDED_MAX;
-    switch(&mut bars, STORE, at, (skips_reads && is_whole).then_some(none));
-    for access in accesses.iter().filter(|it| it.value.is_some() || !skips_reads) {
+fn add_fences(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, accesses: &[Access]) {
+    let (mut bars, mut highest) = (Vec::new(), 0);
+    for access in accesses {
         if access.token > highest {
             highest = access.token;
             let words = Phrase::new("fence").with("token", highest);

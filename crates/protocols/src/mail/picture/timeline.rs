@@ -6,16 +6,15 @@ use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_lanes::{arrivals, bar};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
 /// The notes that are dots on the lanes, each with its words and colour.
-const EVENTS: [(u8, &str, Tint); 4] = [
+const EVENTS: [(u8, &str, Tint); 3] = [
     (note::KNOWS_MAIL, "discards", Tint::Good),
     (note::RETURNS, "gives-up", Tint::Warning),
     (note::SETS_ASIDE, "gives-up", Tint::Warning),
-    (note::DELETES_EARLY, "deletes", Tint::Warning),
 ];
 /// The notes with which the bar of an inbox begins.
 const INBOX: [(u8, &str, Tint); 3] = [
@@ -50,7 +49,10 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
     }
     lanes.events.extend(needless_retries(moment));
     lanes.events.sort_by_key(|event| event.time);
-    lanes.bands = on_no_disk(moment);
+    lanes.bars.extend(without_copy(moment));
+    if sabotage.delete_early {
+        lanes.messages = LaneMessages::Only(&["mail", "bounce"]);
+    }
     let notes = latest(moment.past.notes(&[&ENDS[..], &[note::KEEPS]].concat()));
     for member in moment.members {
         let own: Vec<_> = notes.iter().filter(|it| it.1 == member.id).collect();
@@ -58,6 +60,8 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
     }
     if moment.focus == "ids" {
         lanes.arrows = with_ids(moment);
+    } else {
+        lanes.arrows = attempts(moment);
     }
     lanes
 }
@@ -74,23 +78,37 @@ fn needless_retries(moment: &Moment<'_>) -> Vec<LaneEvent> {
     latest(moment.past.notes(&kinds)).windows(2).filter_map(retry).collect()
 }
 
-/// From the first early deletion of the latest such email until it is in an inbox.
-fn on_no_disk(moment: &Moment<'_>) -> Vec<Band> {
+/// For each server that has deleted the latest such email early, the time until its delivery.
+fn without_copy(moment: &Moment<'_>) -> Vec<Bar> {
     let notes = latest(moment.past.notes(&[note::DELETES_EARLY, note::DELIVERS]));
     let last = notes.iter().rfind(|it| it.2.kind == note::DELETES_EARLY);
-    let mut bands: Vec<Band> = Vec::new();
-    for (time, _, told) in
-        notes.iter().filter(|it| last.is_some_and(|last| last.2.args[0] == it.2.args[0]))
-    {
-        match (bands.last_mut().filter(|it| it.until.is_none()), told.kind) {
-            (Some(open), note::DELIVERS) => open.until = Some(*time),
-            (None, note::DELETES_EARLY) => {
-                bands.push(Band::new(*time, Phrase::new("on-no-disk"), Tint::Warning));
-            }
-            _ => {}
-        }
+    let own = || notes.iter().filter(|it| last.is_some_and(|last| last.2.args[0] == it.2.args[0]));
+    let mut bars = Vec::new();
+    for &(time, node, _) in own().filter(|it| it.2.kind == note::DELETES_EARLY) {
+        let delivery = own().find(|it| it.2.kind == note::DELIVERS && it.0 > time);
+        switch(&mut bars, node, time, None);
+        let cell = Cell::new(Phrase::new("no-copy"), Tint::Warning, false);
+        bars.push(bar(node, time, delivery.map(|it| it.0), cell));
     }
-    bands
+    bars
+}
+
+/// The repeats to a server that has crashed have numbers in place of the text of the email.
+fn attempts(moment: &Moment<'_>) -> Vec<LaneArrow> {
+    let notes = latest(moment.past.notes(&[note::KEEPS, note::TRIES_AGAIN]));
+    let crashes = moment.past.crashes();
+    let arrow = |(place, (time, node, told)): (usize, &PastNote)| {
+        let [_, Value::Node(next), ..] = told.args else { return None };
+        let same = notes[..=place]
+            .iter()
+            .rev()
+            .filter(|it| it.1 == *node && it.2.args[..2] == told.args[..2]);
+        let repeats = same.take_while(|it| it.2.kind == note::TRIES_AGAIN).count() as u64;
+        let words = Some(Phrase::new("attempt").with("number", repeats + 1));
+        let is_numbered = repeats > 0 && crashes.iter().any(|it| it.1 == next && it.0 < *time);
+        is_numbered.then(|| LaneArrow::sent(*node, *time, words, Tint::Plain).with_peer(next))
+    };
+    notes.iter().enumerate().filter_map(arrow).collect()
 }
 
 /// A bar for each email in a server's queue, until the next server has accepted it.

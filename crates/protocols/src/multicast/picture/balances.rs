@@ -55,6 +55,7 @@ pub(super) fn add_stamps(lanes: &mut Lanes, disks: &[&Disk]) {
 /// warns if it counts a message twice, or if most servers have another. With `keeps_waits` it is
 /// the only one, behind the bars that are there.
 pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk], keeps_waits: bool) {
+    let is_total = drawing.is_total();
     let (lanes, plain) = (&mut drawing.lanes, |it| Cell::new(Phrase::of(it), Tint::Plain, false));
     let Some(first) = lanes.events.first().filter(|_| drawing.has_account) else { return };
     let begin = Time(first.time.0.saturating_sub(LEAD.0));
@@ -75,7 +76,7 @@ pub(super) fn add_bars(drawing: &mut Drawing, disks: &[&Disk], keeps_waits: bool
                 _ if has_copies(disk) => Tint::Warning,
                 all if all == disks.len() => Tint::Good,
                 _ if disks.iter().any(|it| has_copies(it)) => Tint::Plain,
-                most if 2 * most > disks.len() => Tint::Plain,
+                most if is_total && 2 * most > disks.len() => Tint::Plain,
                 _ => Tint::Warning,
             };
         }

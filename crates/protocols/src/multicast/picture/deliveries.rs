@@ -110,7 +110,7 @@ impl Drawing {
             if moment.focus != "sequencer" {
                 drawing.add_receivers(moment);
             }
-            drawing.add_outages(&latest(moment.past.crashes()), &all);
+            drawing.add_outages(moment.now, &latest(moment.past.crashes()), &all);
         }
         drawing.add_gaps();
         drawing
@@ -201,7 +201,8 @@ impl Drawing {
             note::NUMBERS => Phrase::new("numbers").with("number", third),
             note::PROPOSES => Phrase::new("proposes").with("clock", second),
             note::AGREES => Phrase::new("agrees").with("clock", second),
-            note::IGNORES_PROPOSALS => Phrase::new("decides").with("clock", second),
+            // Its words come with the whole timestamp.
+            note::IGNORES_PROPOSALS => return,
             mistake => {
                 event.tint = Tint::Warning;
                 let missing = missing.filter(|_| mistake != note::DELIVERS_COPY);

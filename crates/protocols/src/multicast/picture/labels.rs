@@ -6,6 +6,11 @@ use faultline_kernel::illustration::{Bar, Cell, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
 
 impl Drawing {
+    /// Whether all servers should deliver in one order.
+    pub(super) fn is_total(&self) -> bool {
+        matches!(self.order, Order::Sequencer | Order::AgreedTimestamps)
+    }
+
     /// A message with its number, if it has one and no other message has its text.
     pub(super) fn label(&self, text: Value) -> Phrase {
         let mut numbers = self.numbers.iter().filter(|it| it.0 == text);

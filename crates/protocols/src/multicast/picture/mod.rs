@@ -36,11 +36,16 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
         "balances" | "receiver" => Some([700, 420]),
         _ => (moment.members.len() <= 3).then_some([740, 440]),
     };
-    if moment.focus == "timestamps" {
-        picture.figure = Some(Figure::Grid(proposals::grid(moment, &drawing)));
+    if matches!(moment.focus, "timestamps" | "queues") {
+        picture.figure = Some(Figure::Grid(match moment.focus {
+            "queues" => proposals::queues(moment, &drawing, &disks),
+            _ => proposals::grid(moment, &drawing),
+        }));
+        let has_traces = moment.focus == "queues" && disks.len() <= 3;
+        picture.traces = has_traces.then(|| proposals::traces(moment, &drawing));
         picture.figure_place = FigurePlace::Right(45);
         picture.has_much_traffic = true;
-        picture.stage_needed = (moment.members.len() <= 3).then_some([800, 480]);
+        picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
         return picture;
     }
     arrange(&mut drawing, moment, &disks);
@@ -61,8 +66,10 @@ fn arrange(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>, disks: &[
                 false => LaneMessages::Only(&["multicast", "number"]),
             };
         }
+        "outage" => {}
         _ => balances::add_stamps(&mut drawing.lanes, disks),
     }
+    proposals::add_own(drawing, moment);
     let (lanes, last) = (&mut drawing.lanes, disks.len().saturating_sub(1));
     lanes.sets_others_aside = true;
     match moment.focus {
@@ -70,9 +77,12 @@ fn arrange(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>, disks: &[
         "receiver" | "pair" => lanes.nodes.retain(|it| [0, last].contains(&it.index())),
         "sequencer" => lanes.nodes.swap(0, last.min(1)),
         "outage" => {
-            lanes.nodes.swap(last.min(1), last);
+            lanes.nodes.swap(0, last.min(1));
+            lanes.bands.clear();
+            // Once a change waits in vain, the rounds before the crash are left out.
+            let is_stuck = lanes.bars.iter().any(|it| it.cell.text.id == Some("no-number"));
             let crash = moment.past.crashes().into_iter().rfind(|it| it.1 == SEQUENCER);
-            lanes.since = crash.map(|it| Time(it.0.0.saturating_sub(LEAD.0)));
+            lanes.since = crash.filter(|_| is_stuck).map(|it| Time(it.0.0.saturating_sub(LEAD.0)));
         }
         _ => {}
     }
@@ -83,10 +93,13 @@ fn has_copies(all: &[&Disk]) -> bool {
     all.iter().any(|it| it.deliveries as usize > it.messages.len())
 }
 
-/// Whether most of the servers that have delivered the same messages have another balance.
-fn differs(disk: &Disk, all: &[&Disk]) -> bool {
+/// Whether most of the servers that have delivered the same messages have another balance. Without
+/// a total order no balance is the right one, so any other counts.
+fn differs(drawing: &Drawing, disk: &Disk, all: &[&Disk]) -> bool {
     let peers = all.iter().filter(|it| it.delivered == disk.delivered);
-    2 * peers.clone().filter(|it| it.balance == disk.balance).count() <= peers.count()
+    let (same, count) =
+        (peers.clone().filter(|it| it.balance == disk.balance).count(), peers.count());
+    if drawing.is_total() { 2 * same <= count } else { same < count }
 }
 
 fn card(drawing: &Drawing, focus: &str, node: NodeId, disk: &Disk, all: &[&Disk]) -> Card {
@@ -119,8 +132,12 @@ fn card(drawing: &Drawing, focus: &str, node: NodeId, disk: &Disk, all: &[&Disk]
     if matches!(drawing.order, Order::Sequencer | Order::AgreedTimestamps) && !has_balances {
         card.rows.push(Row::disk("held-back", Content::Cells(held, more)));
     }
+    if matches!(focus, "queues" | "outage") {
+        card.rows.clear();
+    }
     let is_wrong = disk.early > 0 || disk.deliveries as usize > disk.messages.len();
-    let is_wrong = is_wrong || (drawing.has_account && differs(disk, all) && !has_copies(all));
+    let is_wrong =
+        is_wrong || (drawing.has_account && differs(drawing, disk, all) && !has_copies(all));
     card.tint = Some(if is_wrong { Tint::Warning } else { Tint::Plain });
     card
 }

@@ -4,10 +4,14 @@
 use super::super::protocol_info::note;
 use super::super::{Disk, Multicast};
 use super::deliveries::Drawing;
+use crate::shared::causality::lamport_clock::Timestamp;
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::Value;
-use faultline_kernel::illustration::{Cell, Column, Grid, Illustrated, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, Column, Grid, Illustrated, Phrase, Sign, Tint, Trace};
+
+/// How many places of a queue are shown.
+const QUEUE_MAX: usize = 6;
 
 /// A timestamp as a decimal: the clock, and the number of the server, which decides a tie.
 fn stamp(id: &'static str, clock: Value, of: Value) -> Phrase {
@@ -63,4 +67,91 @@ pub(super) fn grid(moment: &Illustrated<'_, Multicast>, drawing: &Drawing) -> Gr
     grid.slots = 2;
     add_places(&mut grid, moment);
     grid
+}
+
+/// For each server what it has delivered last, and then its hold-back queue, with the timestamps.
+pub(super) fn queues(
+    moment: &Illustrated<'_, Multicast>,
+    drawing: &Drawing,
+    disks: &[&Disk],
+) -> Grid {
+    let agreed = latest(moment.past.notes(&[note::AGREES]));
+    let row = |disk: &&Disk| -> Vec<Cell> {
+        let mut cells = Vec::new();
+        for message in disk.last_deliveries(QUEUE_MAX / 2) {
+            let text = message.content.label().into();
+            let mut cell = drawing.cell(text, true);
+            // Of several messages with one text, the timestamp could be that of any.
+            let mut notes = agreed.iter().filter(|it| it.2.args[0] == text);
+            let note = notes.next().filter(|_| notes.next().is_none());
+            cell.above = note.map(|it| stamp("is-final", it.2.args[1], it.2.args[2]));
+            cell.sign = Some(Sign::new("Check"));
+            cells.push(cell);
+        }
+        let mut held: Vec<(Option<Timestamp>, Cell)> = Vec::new();
+        for message in disk.held_back.iter().take(QUEUE_MAX).filter_map(|id| disk.messages.get(id))
+        {
+            let place = disk.places.get(&message.id);
+            let mut cell =
+                drawing.cell(message.content.label().into(), place.is_some_and(|it| it.is_final));
+            let id = if cell.filled { "is-final" } else { "is-proposed" };
+            let timestamp = place.map(|it| it.timestamp);
+            cell.above = timestamp.map(|it| stamp(id, it.clock.into(), it.node.into()));
+            held.insert(held.partition_point(|it| it.0 <= timestamp), (timestamp, cell));
+        }
+        cells.extend(held.into_iter().map(|it| it.1));
+        cells
+    };
+    let (rows, nodes): (Vec<_>, Vec<_>) =
+        (disks.iter().map(row).collect(), moment.members.iter().map(|it| it.id).collect());
+    let mut grid = Grid::new(Phrase::new("queues"), &nodes);
+    for place in 0..rows.iter().map(Vec::len).max().unwrap_or(0).min(QUEUE_MAX) {
+        let heading = Phrase::new("goes").with("place", place as u64 + 1);
+        grid.columns
+            .push(Column::new(heading, rows.iter().map(|it| it.get(place).cloned()).collect()));
+    }
+    grid.slots = 2;
+    grid
+}
+
+/// Where senders decide alone, their messages and events say the whole timestamp.
+pub(super) fn add_own(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>) {
+    for (time, node, told) in latest(moment.past.notes(&[note::IGNORES_PROPOSALS])) {
+        let [text, clock, ..] = told.args;
+        let lanes = &mut drawing.lanes;
+        let arrows = lanes.arrows.iter_mut().filter(|it| (it.node, it.time) == (node, time));
+        for words in arrows.filter_map(|it| it.words.as_mut()) {
+            *words = stamp("stamped", clock, node.into()).with("text", text);
+        }
+        for event in lanes.events.iter_mut().filter(|it| (it.node, it.time) == (node, time)) {
+            event.words = Some(stamp("decides", clock, node.into()));
+        }
+    }
+}
+
+/// The proposals on their ways to the senders. Once a timestamp is final, only the proposals for
+/// the last such message, and its final timestamp on its way to all.
+pub(super) fn traces(moment: &Illustrated<'_, Multicast>, drawing: &Drawing) -> Vec<Trace> {
+    let notes = latest(moment.past.notes(&[note::PROPOSES, note::AGREES]));
+    let agreed = notes.iter().rfind(|it| it.2.kind == note::AGREES);
+    let mut traces: Vec<Trace> = Vec::new();
+    let mut add = |from, to, tint, words| {
+        if from != to && traces.iter().all(|it| (it.from, it.to) != (from, to)) {
+            traces.push(Trace::arrow(from, to, tint).saying(words));
+        }
+    };
+    if let Some(&(_, node, told)) = agreed {
+        let [text, clock, of, _] = told.args;
+        for member in moment.members {
+            add(node, member.id, drawing.tint(text), stamp("is-final", clock, of));
+        }
+    }
+    for &(_, node, told) in notes.iter().rev().filter(|it| it.2.kind == note::PROPOSES) {
+        let [text, clock, ..] = told.args;
+        let sent = drawing.lanes.arrows.iter().rfind(|it| it.words == Some(Phrase::of(text)));
+        if let Some(sent) = sent.filter(|_| agreed.is_none_or(|it| it.2.args[0] == text)) {
+            add(node, sent.node, sent.tint, stamp("proposal", clock, node.into()));
+        }
+    }
+    traces
 }

@@ -8,7 +8,10 @@ use crate::shared::declare::past_messages::{arrived, number};
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Illustrated, LaneArrow, PastNote, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Span, Time};
+
+/// A shorter wait does not say how long it is.
+const TIMED_MIN: Span = Span::millis(50);
 
 impl Drawing {
     /// A number that has left together with its message must not have the words of that.
@@ -22,7 +25,7 @@ impl Drawing {
                 let Some((.., told)) = notes.iter().rev().find(is_it) else { continue };
                 let words = Phrase::new("numbered").with("number", number);
                 let (words, tint) = (words.with("text", told.args[0]), self.tint(told.args[0]));
-                let words = Some(words).filter(|_| moment.focus != "sequencer");
+                let words = Some(words).filter(|_| !matches!(moment.focus, "sequencer" | "outage"));
                 let arrow = LaneArrow::received(node, arrival.time, words, tint);
                 // Ahead of its message, a number would seem to be that message.
                 let is_used = notes.iter().any(|it| (it.0, it.1) == (arrival.time, node));
@@ -70,7 +73,12 @@ impl Drawing {
     }
 
     /// The times from a crash of the sequencer to its next number. Who waits then stands out.
-    pub(super) fn add_outages(&mut self, crashes: &[(Time, NodeId)], notes: &[PastNote]) {
+    pub(super) fn add_outages(
+        &mut self,
+        now: Time,
+        crashes: &[(Time, NodeId)],
+        notes: &[PastNote],
+    ) {
         for &(time, _) in crashes.iter().filter(|crash| crash.1 == SEQUENCER) {
             let mut band = Band::new(time, Phrase::new("outage"), Tint::Warning);
             let next = notes.iter().find(|it| it.2.kind == note::NUMBERS && it.0 > time);
@@ -80,8 +88,8 @@ impl Drawing {
                     && band.until.is_none_or(|until| until > bar.from)
             };
             for bar in self.lanes.bars.iter_mut().filter(is_stuck) {
-                bar.cell = Cell::new(Phrase::new("no-number"), Tint::Warning, true);
-                bar.is_timed = true;
+                bar.cell = Cell::new(Phrase::new("no-number"), bar.cell.tint, false);
+                bar.is_timed = now.since(bar.from) >= TIMED_MIN;
             }
             self.lanes.filled_width = 70;
             if self.lanes.bands.last().is_none_or(|last| last.until != band.until) {

@@ -7,6 +7,7 @@ mod token;
 mod turns;
 
 use super::config::{Algorithm, COORDINATOR};
+use super::protocol_info::note;
 use super::{Config, Mutex, Node, OwnRequest, Timestamp};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -34,6 +35,8 @@ const TRIANGLES: [[u8; 2]; 7] = [[4, 0], [2, 0], [1, 1], [2, 2], [3, 1], [0, 2],
 enum View {
     Timeline,
     Ring,
+    /// The ring alone, with what has become of the copies of the token.
+    Copies,
     Permissions,
     Queues,
     Waiting,
@@ -43,10 +46,11 @@ impl View {
     fn of(config: &Config, focus: &str) -> Self {
         match focus {
             "timeline" | "pair" | "neighbours" => Self::Timeline,
+            "copies" if config.algorithm == Algorithm::TokenRing => Self::Copies,
             _ if config.algorithm == Algorithm::TokenRing => Self::Ring,
             "permissions" => Self::Permissions,
             "queues" => Self::Queues,
-            "waiting" => Self::Waiting,
+            "waiting" | "quorums" => Self::Waiting,
             _ if config.algorithm == Algorithm::Maekawa || config.nodes > FEW => Self::Waiting,
             _ => Self::Timeline,
         }
@@ -59,7 +63,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
     picture.has_quiet_clients = true;
     picture.has_much_traffic = view != View::Timeline;
     picture.cards.extend(moment.nodes().map(|it| cards::card(moment, view, (it.0.id, it.1, it.2))));
-    picture.traces = Some(traces(moment));
+    picture.traces = Some(match config.algorithm == Algorithm::TokenRing {
+        true => token::ring(moment, view == View::Copies),
+        false => traces(moment),
+    });
+    if view == View::Waiting && config.nodes > FEW {
+        cards::describe_idle(&mut picture.cards, moment);
+    }
     (picture.figure, picture.figure_place) = match view {
         View::Timeline => (Some(Figure::Lanes(turns::lanes(moment))), FigurePlace::Alone),
         View::Ring => (
@@ -68,20 +78,24 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
         ),
         View::Permissions => {
             let is_one_row = config.algorithm == Algorithm::Coordinator;
-            let place = if is_one_row { FigurePlace::Below(31) } else { FigurePlace::Right(38) };
+            let place = if is_one_row { FigurePlace::Below(31) } else { FigurePlace::Right(45) };
             (Some(Figure::Grid(tables::permissions(moment))), place)
         }
         View::Queues => (Some(Figure::Grid(tables::queues(moment))), FigurePlace::Right(42)),
-        View::Waiting => (None, FigurePlace::Beside),
+        View::Waiting | View::Copies => (None, FigurePlace::Beside),
     };
     picture.stage_needed = match (view, config.nodes) {
         (View::Waiting, ..=3) => Some([620, 370]),
-        (View::Waiting, 4) => Some([660, 400]),
+        (View::Waiting | View::Copies, ..=4) => Some([660, 400]),
         (View::Waiting, ..=7) if config.algorithm != Algorithm::Maekawa => Some([700, 420]),
         (View::Timeline | View::Queues | View::Permissions, ..=4) => Some([740, 440]),
         (_, ..=7) => Some([800, 480]),
         _ => None,
     };
+    if moment.focus == "quorums" && view == View::Waiting {
+        picture.cards.iter_mut().for_each(|card| card.rows.clear());
+        picture.stage_needed = (config.nodes <= 7).then_some([720, 430]);
+    }
     if view == View::Permissions || (view == View::Waiting && config.nodes > 3) {
         picture.tally = Some((messages(moment), Tint::Plain));
         if config.algorithm == Algorithm::Maekawa && config.nodes as usize == TRIANGLES.len() {
@@ -151,18 +165,44 @@ fn blocker(moment: &Illustrated<'_, Mutex>, own: &OwnRequest, permitter: NodeId)
     node.waiting.contains(&own.at).then_some(holder.filter(|_| is_maekawa).unwrap_or(permitter))
 }
 
-/// The way of the token, or who waits for whom, and the links along which servers ask.
+/// Whether a request waits for this node, which is down, and has done so for longer than a message
+/// takes.
+fn is_stuck(moment: &Illustrated<'_, Mutex>, own: &OwnRequest, permitter: NodeId) -> bool {
+    let is_old = || {
+        let asks = moment.past.notes(&[note::ASKS, note::REQUESTS]);
+        let asked = asks.iter().rfind(|it| it.1 == own.at.node);
+        asked.is_none_or(|it| moment.now.since(it.0).0 >= moment.config.retry.0 / 10)
+    };
+    moment.storages[permitter.index()].node.is_none() && is_old()
+}
+
+/// The link of a server to the coordinator. While none wants to enter, it counts their messages.
+fn spoke(moment: &Illustrated<'_, Mutex>, server: NodeId) -> Trace {
+    let mut line = Trace::line(server, COORDINATOR);
+    if moment.storages[COORDINATOR.index()].node.is_none() {
+        return line.weak();
+    } else if requests(moment).next().is_some() || moment.config.nodes > MESH_MAX {
+        return line;
+    }
+    let (there, back) = (moment.past.arrivals(COORDINATOR), moment.past.arrivals(server));
+    let count = there.iter().filter(|it| it.from == server).count() + back.len();
+    if count > 0 && there.len() < COUNTED_MAX {
+        line.tint = tint(server);
+        line.words = Some(Phrase::new("on-link").with("count", count as u64));
+    }
+    line
+}
+
+/// Who waits for whom, and the links along which servers ask.
 fn traces(moment: &Illustrated<'_, Mutex>) -> Vec<Trace> {
     let (config, mut traces) = (moment.config, Vec::<Trace>::new());
     let ids = || moment.members.iter().map(|member| member.id);
-    if config.algorithm == Algorithm::TokenRing {
-        return ids().map(|id| Trace::arrow(id, config.successor(id), TOKEN)).collect();
-    }
+
     let joins = |traces: &[Trace], ends| traces.iter().any(|it| (it.from, it.to) == ends);
     for own in requests(moment) {
         let from = own.at.node;
         for permitter in own.missing(config) {
-            let is_down = moment.storages[permitter.index()].node.is_none();
+            let is_down = is_stuck(moment, own, permitter);
             let Some(to) = blocker(moment, own, permitter).or(is_down.then_some(permitter)) else {
                 continue;
             };
@@ -183,7 +223,10 @@ fn traces(moment: &Illustrated<'_, Mutex>) -> Vec<Trace> {
         };
         for to in ids().filter(|to| *to < from).filter(is_link) {
             if !joins(&traces, (from, to)) && !joins(&traces, (to, from)) {
-                traces.insert(0, Trace::line(from, to));
+                traces.insert(
+                    0,
+                    if is_mesh { Trace::line(from, to).weak() } else { spoke(moment, from) },
+                );
             }
         }
     }
@@ -200,6 +243,6 @@ fn messages(moment: &Illustrated<'_, Mutex>) -> Phrase {
             id = "many-messages";
         }
     }
-    let turns = moment.past.notes(&[super::protocol_info::note::ENTERS]).len() as u64;
+    let turns = moment.past.notes(&[note::ENTERS]).len() as u64;
     Phrase::new(id).with("count", count).with("turns", turns)
 }

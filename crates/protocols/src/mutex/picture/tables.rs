@@ -73,7 +73,10 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
                 Some(_) if moment.storages[from.index()].node.is_none() => {
                     open("down", Tint::Warning)
                 }
-                Some(own) if blocker(moment, own, from).is_some() => open("not-yet", Tint::Warning),
+                Some(own) if blocker(moment, own, from).is_some() => {
+                    let is_held = moment.config.algorithm == Algorithm::RicartAgrawala;
+                    open(if is_held { "held-back" } else { "not-yet" }, Tint::Warning)
+                }
                 Some(_) | None => open("asked", tint(turn.node)),
             }
         };
@@ -81,7 +84,7 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
         let cells = rows.iter().map(|it| asked.contains(it).then(|| answer(*it)));
         let mut column = Column::new(Phrase::new("asks").with("node", turn.node), cells.collect());
         let outcome = Phrase::new(if own.is_some() { "inside" } else { "got-in" });
-        let rows = asked.iter().map(|node| node.index()).collect();
+        let rows = (0..rows.len()).filter(|row| asked.contains(&rows[*row])).collect();
         column.quorum = (turn.has_entered && !turn.has_skipped).then_some((rows, outcome));
         column.quorum_tint = tint(turn.node);
         grid.columns.push(column);
@@ -95,11 +98,7 @@ pub(super) fn queues(moment: &Illustrated<'_, Mutex>) -> Grid {
     let queues: Vec<_> = moment.nodes().map(|it| queue(config, it.1)).collect();
     let cell = |&(at, is_granted): &(Timestamp, bool)| {
         let is_inside = super::requests(moment).any(|own| own.at == at && own.inside);
-        let mut cell = Cell::new(
-            Phrase::new("asks").with("node", at.node),
-            tint(at.node),
-            is_granted || is_inside,
-        );
+        let mut cell = Cell::new(Phrase::of(at.node), tint(at.node), is_granted || is_inside);
         cell.above = config.has_clocks().then(|| Phrase::new("timestamp").with("of", at.clock));
         cell
     };
@@ -107,5 +106,13 @@ pub(super) fn queues(moment: &Illustrated<'_, Mutex>) -> Grid {
         let cells = queues.iter().map(|queue| queue.get(place).map(cell)).collect();
         grid.columns.push(Column::new(Phrase::new("place").with("place", place as u64 + 1), cells));
     }
+    let head = queues.first().and_then(|it| it.first()).map(|it| it.0);
+    let head =
+        head.filter(|head| queues.iter().all(|it| it.first().is_some_and(|it| it.0 == *head)));
+    if let (Some(head), Some(column)) = (head, grid.columns.first_mut()) {
+        column.quorum = Some(((0..queues.len()).collect(), Phrase::new("in-all")));
+        column.quorum_tint = tint(head.node);
+    }
+    grid.slots = 3;
     grid
 }

@@ -7,9 +7,10 @@ use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, Content, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote,
+    Phrase, Row, Tint, Trace,
 };
-use faultline_kernel::{Span, Time};
+use faultline_kernel::{NodeId, Span, Time};
 
 /// How many passes of the token to each node may be in sight.
 const PASSES_MAX: usize = 20;
@@ -57,6 +58,44 @@ pub(super) fn begin_at_long_stay(lanes: &mut Lanes, notes: &[PastNote]) {
     let stay = lanes.bars.iter().find(|it| it.cell.filled && it.until.is_none());
     let stay = stay.filter(|stay| copy.is_some_and(|copy| copy.0 > stay.from));
     lanes.since = stay.map(|it| Time(it.from.0.saturating_sub(LEAD.0)));
+}
+
+/// The links of the ring. With `has_copies`, each says what has become of a recent copy on it.
+pub(super) fn ring(moment: &Illustrated<'_, Mutex>, has_copies: bool) -> Vec<Trace> {
+    let kinds = [note::PASSES_AGAIN, note::IGNORES_OLD_TOKEN];
+    let mut notes = if has_copies { latest(moment.past.notes(&kinds)) } else { Vec::new() };
+    notes.retain(|it| moment.now.since(it.0).0 < moment.config.retry.0 / 2);
+    notes.drain(..notes.len().saturating_sub(2 * COPIES_MAX));
+    let link = |from| {
+        let to = moment.config.successor(from);
+        let fate = || {
+            let sent = notes.iter().rfind(|it| (it.1, it.2.kind) == (from, note::PASSES_AGAIN))?;
+            let came =
+                arrived(moment.past, &INFO, to, "token").into_iter().find(|it| it.time > sent.0)?;
+            let token = number(&moment.past.carried(to, came.time), "token")?;
+            let is_old =
+                notes.iter().any(|it| (it.0, it.1, it.2.kind) == (came.time, to, kinds[1]));
+            let (id, tint) =
+                if is_old { ("is-ignored", Tint::Plain) } else { ("is-accepted", Tint::Good) };
+            Some(Trace::arrow(from, to, tint).saying(Phrase::new(id).with("number", token)))
+        };
+        fate().unwrap_or_else(|| Trace::arrow(from, to, Tint::Quiet))
+    };
+    moment.members.iter().map(|member| link(member.id)).collect()
+}
+
+/// For how long a server has neither had the token nor sent a copy, against the time for a copy.
+pub(super) fn silence(moment: &Illustrated<'_, Mutex>, node: NodeId) -> Row {
+    let kinds = [note::PASSES_AGAIN, note::LEAVES, note::IGNORES_OLD_TOKEN];
+    let mut notes = latest(moment.past.notes(&kinds));
+    notes.retain(|it| it.1 == node);
+    let is_new = |time: &Time| !notes.iter().any(|it| (it.0, it.2.kind) == (*time, kinds[2]));
+    let had = arrived(moment.past, &INFO, node, "token").iter().map(|it| it.time).rfind(is_new);
+    let sent = notes.iter().rfind(|it| it.2.kind != kinds[2]).map(|it| it.0);
+    let (since, retry) = (moment.now.since(had.max(sent).unwrap_or_default()), moment.config.retry);
+    let words =
+        Phrase::new("of-retry").with("millis", since.0 / Span::millis(1).0).with("retry", retry);
+    Row::memory("silent", Content::plain(words)).with_bar(retry.0.saturating_sub(since.0), retry.0)
 }
 
 /// The ring has the words of the token, and so its past arrows have none unless they are copies.

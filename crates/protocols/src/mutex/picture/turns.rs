@@ -44,6 +44,15 @@ pub(super) fn lanes(moment: &Illustrated<'_, Mutex>) -> Lanes {
         Algorithm::Coordinator => {
             lanes.bands.extend(turns(&lanes.bars, &lanes.bands));
             add_coordinator(&mut lanes, moment, &notes, &crashes);
+            if moment.focus == "neighbours" {
+                // A stay has a fixed length, so its end is known.
+                let end = |it: &Bar| Some(it.from + config.stay).filter(|end| *end > moment.now);
+                lanes
+                    .bars
+                    .iter_mut()
+                    .filter(|it| it.cell.filled && it.until.is_none())
+                    .for_each(|it| it.until = end(it));
+            }
             // Between two others, fewer arrows have to cross a lane.
             let second = lanes.nodes.len().min(2).saturating_sub(1);
             lanes.nodes.swap(0, second);
@@ -149,12 +158,15 @@ fn add_coordinator(
             }
             (note::QUEUES, _) => {
                 queue.push(of);
-                // Requests that come close together share a bar.
-                let is_old = |it: &&mut Bar| time.since(it.from).0 > moment.config.stay.0 / 10;
+                let is_old = |it: &&mut Bar| it.from < time;
                 let lasts = |it: &&mut Bar| it.until.is_none_or(|until| until > time);
                 if let Some(bar) = bars.last_mut().filter(is_old).filter(lasts) {
                     let mut next = bar.clone();
                     (bar.until, next.from) = (Some(time), time);
+                    // Between requests that come close together there is no space for words.
+                    if time.since(bar.from).0 <= moment.config.stay.0 / 10 {
+                        bar.cell.text = Phrase::default();
+                    }
                     bars.push(next);
                 }
             }
@@ -168,6 +180,7 @@ fn add_coordinator(
         }
     }
     end_at(&mut bars, crashes);
+    bars.retain(|it| it.cell.text != Phrase::default());
     lanes.bars.extend(bars);
 }
 

@@ -115,7 +115,7 @@ fn waits(moment: &Moment<'_>, calls: &[PastNote]) -> Vec<Bar> {
             let id = if bar.until.is_some() { "waited" } else { "has-waited" };
             bar.cell.text = Phrase::new(id).with("waited", waited);
         } else if bar.until.is_some() {
-            bar.cell.text = Phrase::default();
+            bar.cell.text = Phrase::new("retry");
         }
     }
     bars.extend(pauses);

@@ -1,10 +1,11 @@
 //! The picture: the orders for which each caller waits, the queue and the payments of the server,
 //! and the calls over time: one by one, or as a rate if the server is slow enough to be overloaded.
-//! The focus `timeline` has only the calls, `waits` the time that each order was queued, and
-//! `backlog` the unpaid orders.
+//! The focus `timeline` has only the calls, `waits` the time that each order was queued,
+//! `backlog` the unpaid orders, and `orders` the calls and pauses of each.
 
 mod calls;
 mod load;
+mod orders;
 
 use super::config::Sabotage;
 use super::{Caller, Config, Disk, Key, Node, RemoteCalls, Server};
@@ -35,6 +36,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (figure, place) = match moment.focus {
         "waits" => (Figure::Bars(load::waits(moment)), FigurePlace::Below(66)),
         "backlog" => (Figure::Chart(load::backlog(moment)), FigurePlace::Below(58)),
+        "orders" => {
+            let place =
+                if config.callers > 1 { FigurePlace::Alone } else { FigurePlace::Below(72) };
+            (Figure::Grid(orders::grid(moment)), place)
+        }
         "timeline" => {
             let mut lanes = calls::lanes(moment);
             // What the client is told matters where that may be wrong, or never come.
@@ -66,7 +72,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     (picture.figure, picture.figure_place) = (Some(figure), place);
     (picture.has_quiet_clients, picture.has_much_traffic) = (true, as_dots);
-    picture.stage_needed = Some(if are_few { TIMELINE_STAGE } else { [830, 500] });
+    picture.stage_needed =
+        Some(if are_few && moment.focus != "orders" { TIMELINE_STAGE } else { [830, 500] });
     picture
 }
 

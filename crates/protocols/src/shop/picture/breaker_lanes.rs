@@ -10,12 +10,10 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, Phrase, Tint,
+    Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{Span, Time};
 
-/// How many pauses of the breaker the lanes show.
-const WINDOW_PAUSES: u64 = 2;
 /// How many of the latest things of each kind are looked at.
 const LATEST_MAX: usize = 48;
 
@@ -28,7 +26,8 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
     lanes.title = Some(Phrase::new("calls"));
     add_calls(&mut lanes, moment);
     let pause = moment.config.breaker_pause;
-    lanes.window = Some(Span((WINDOW_PAUSES * pause.0).min(moment.now.0).max(pause.0 / 2)));
+    lanes.messages = LaneMessages::Described;
+    lanes.window = Some(Span((pause.0 + pause.0 / 4).min(moment.now.0).max(pause.0 / 2)));
     lanes.bars.extend(moment.config.breaker.map(|_| states(moment)).unwrap_or_default());
     // The calls that stop at an open breaker leave its bar no space for words.
     for bar in lanes.bars.iter_mut().filter(|it| it.cell.text.id == Some("breaker-is-open")) {
@@ -37,6 +36,21 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
         lanes.bands.push(band);
         bar.cell = Cell::new(Phrase::default(), Tint::Warning, false);
     }
+    let ended = lanes.bands.last().and_then(|it| it.until).map(|it| moment.now.since(it));
+    if let Some(since) = ended.filter(|it| it.0 < pause.0 / 3) {
+        // The trial is short, so it gets the space.
+        lanes.window = Some(Span((2 * since.0).max(pause.0 / 3)));
+    }
+    if lanes.bands.last().is_some_and(|it| moment.now.since(it.from).0 > pause.0 / 2) {
+        let opened = lanes.bands.last().map(|it| it.from);
+        lanes.arrows.retain(|it| Some(it.time) > opened.map(|it| it + moment.config.timeout));
+    }
+    // A call that left before the breaker opened would seem to have passed it.
+    let grace = Span(moment.config.timeout.0 / 10);
+    let is_open = |time: Time| {
+        lanes.bands.iter().any(|it| it.from + grace < time && it.until.is_none_or(|end| time < end))
+    };
+    lanes.arrows.retain(|it| !is_open(it.time));
     lanes.bars.extend(super::waiting::bars(moment));
     for (time, node, told) in latest(moment.past.notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE])) {
         let is_open = |it: &Band| it.from < time && it.until.is_none_or(|until| time < until);
@@ -51,7 +65,9 @@ pub(super) fn lanes(moment: &Illustrated<'_, Shop>) -> Lanes {
         if let Some(last) = lanes.events.last_mut().filter(|it| it.tint == tint) {
             last.words = None;
         }
-        lanes.events.push(LaneEvent::new(node, time, Some(counted(id, count + 1)), tint));
+        let mut event = LaneEvent::new(node, time, Some(counted(id, count + 1)), tint);
+        event.is_refusal = told.kind == note::FAILS_AT_ONCE;
+        lanes.events.push(event);
     }
     lanes
 }
@@ -65,6 +81,10 @@ fn add_calls(lanes: &mut Lanes, moment: &Illustrated<'_, Shop>) {
         let is_trial = trials.iter().any(|it| before < it.0 && it.0 <= call.time);
         let tint = if began.is_some() { Tint::Warning } else { Tint::Good };
         let words = (is_trial && began.is_none()).then(|| Phrase::new("trial"));
+        if words.is_some() {
+            let reply = LaneArrow::sent(PAYMENT, call.time, Some(Phrase::new("in-time")), tint);
+            lanes.arrows.push(reply.stressed());
+        }
         lanes.arrows.push(LaneArrow::received(PAYMENT, call.time, words, tint));
         match (began, lanes.bars.last_mut()) {
             (Some(_), Some(slow)) if was_slow => slow.until = Some(call.time),
@@ -77,13 +97,7 @@ fn add_calls(lanes: &mut Lanes, moment: &Illustrated<'_, Shop>) {
         }
         (before, was_slow) = (call.time, began.is_some());
     }
-    // The calls that are on their way look like the last one that has arrived.
-    let tint = if was_slow { Tint::Warning } else { Tint::Good };
-    let since = arrivals(moment.past, &INFO, PAYMENT, &["charge"]).last().and_then(|it| it.asked);
-    for reply in arrivals(moment.past, &INFO, ORDERS, &["yes"]).iter().filter(|it| it.asked > since)
-    {
-        lanes.arrows.push(LaneArrow::sent(ORDERS, reply.time, None, tint).with_peer(PAYMENT));
-    }
+
     let is_charge = |message: &Message| matches!(message, Message::Call(Step::Charge, _));
     let lasts = was_slow && trials.iter().all(|it| it.0 < before);
     if let Some(slow) =

@@ -72,6 +72,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             // Before a lane there is no space for the workers.
             card.rows.remove(0);
         }
+        if let ("breaker", Some(Node::Orders(orders))) = (moment.focus, node) {
+            show_switch(&mut card, &orders.breaker, *clock);
+        }
         picture.cards.push(card);
     }
     let calls = [
@@ -148,6 +151,15 @@ fn mark_waits(picture: &mut Illustration, moment: &Moment<'_>, steps: &[PastNote
     });
     if reserved.is_some_and(|it| moment.now.since(it.0) >= SLOW_MIN) {
         warn(&mut picture.cards[PAYMENT.index()], Phrase::new("is-slow"));
+        picture.cards[ORDERS.index()].tint = Some(Tint::Warning);
+    }
+    picture.cards[LOGIN.index()].is_idle = true;
+    picture.cards[DATABASE.index()].is_idle = true;
+    if let Some(Node::Gateway(gateway)) = &moment.storages[GATEWAY.index()].node
+        && gateway.visits.values().all(|it| it.request != Request::Look)
+    {
+        let card = &mut picture.cards[CATALOGUE.index()];
+        (card.status, card.tint) = (Some(Phrase::new("has-no-work")), Some(Tint::Good));
     }
     let charging = charging(moment).count();
     for trace in picture.traces.iter_mut().flatten().filter(|_| charging > 0) {
@@ -227,6 +239,17 @@ fn orders_card(config: &Config, orders: &Orders, disk: &Disk, now: Time) -> Card
         None => Row::disk("open-orders", cells(open, disk.open.len())),
     });
     card
+}
+
+/// The breaker as the heading of a card: a plug that is in or out.
+fn show_switch(card: &mut Card, breaker: &Breaker, now: Time) {
+    let (sign, id, tint) = match breaker.open_until {
+        None => (Sign::new("Plug"), "breaker-is-closed", Tint::Good),
+        Some(until) if now < until => (Sign::new("Unplug"), "breaker-is-open", Tint::Warning),
+        Some(_) => (Sign::new("Plug"), "is-half-open", Tint::Hue(1)),
+    };
+    (card.sign, card.status) = (Some(sign), Some(Phrase::new(id)));
+    (card.tint, card.is_filled) = (Some(tint), true);
 }
 
 /// While the breaker is open, the bar is the time until a call may try again.

@@ -38,7 +38,12 @@ pub(super) fn lanes(moment: &Moment<'_>, steps: &[PastNote]) -> Lanes {
     let timeouts = latest(moment.past.notes(&TIMEOUTS));
     let timeout = timeouts.iter().rfind(|it| it.2.args.contains(&shown));
     add_steps(&mut lanes, &own, timeout.map(|it| it.2.kind));
-    lanes.bars.extend(doubt(moment, &own, timeout));
+    if let Some(doubt) = doubt(moment, &own, timeout) {
+        let words = Some(Phrase::new("call-charge"));
+        let call = LaneArrow::sent(ORDERS, doubt.from, words, Tint::Hue(1));
+        lanes.arrows.push(call.with_peer(PAYMENT));
+        lanes.bars.push(doubt.timed());
+    }
     if let Some(&(time, node, told)) = timeout {
         let id = if told.kind == note::ASSUMES_PAID { "assumes" } else { "times-out" };
         let words = Phrase::new(id).with("waited", moment.config.timeout);
@@ -58,7 +63,9 @@ pub(super) fn lanes(moment: &Moment<'_>, steps: &[PastNote]) -> Lanes {
             || !others.iter().any(|it| it.0 > asked && it.0.since(asked) < moment.config.timeout)
     };
     for reply in replies.iter().filter(|it| it.asked.is_none_or(is_own)) {
-        lanes.arrows.push(LaneArrow::received(ORDERS, reply.time, None, Tint::Quiet));
+        let arrow = LaneArrow::received(ORDERS, reply.time, None, Tint::Quiet);
+        let is_late = timeout.is_some_and(|it| it.0 < reply.time);
+        lanes.arrows.push(if is_late { arrow.hidden() } else { arrow });
     }
     lanes
 }

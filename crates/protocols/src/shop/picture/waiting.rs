@@ -17,7 +17,7 @@ use faultline_kernel::illustration::{
 /// How many points a curve has at most.
 const POINTS_MAX: usize = 400;
 /// How many workers, and how many places of the queue, are shown.
-const PLACES: usize = 7;
+const PLACES: usize = 5;
 
 /// How many requests of some kinds were open, at the latest times at which that changed.
 fn open(moment: &Moment<'_>, is_wanted: &dyn Fn(&PastRequest) -> bool) -> Vec<(Time, u64)> {
@@ -55,9 +55,8 @@ pub(super) fn workers(moment: &Moment<'_>) -> Grid {
     let empty = Gateway::default();
     let memory = &moment.storages[GATEWAY.index()].node;
     let gateway = if let Some(Node::Gateway(it)) = memory { it } else { &empty };
-    let rows = [Phrase::new("in-work"), Phrase::new("in-queue")];
-    let rows = rows.map(|name| (name, Some(GATEWAY)));
-    let mut grid = Grid::with_rows(Phrase::new("at-gateway"), rows.into());
+    let mut grid =
+        Grid::with_rows(Phrase::new("at-gateway"), vec![(Phrase::default(), Some(GATEWAY))]);
     let served = worker_cells(moment.config, gateway);
     let waiting = gateway.waiting.iter().take(PLACES).map(|it| request_cell(it.1)).collect();
     let mut parts = [(served, moment.config.workers), (waiting, gateway.waiting.len())];
@@ -65,13 +64,20 @@ pub(super) fn workers(moment: &Moment<'_>) -> Grid {
         cells.truncate(PLACES - 1);
         cells.push(Cell::new(counted("more", *count + 1 - PLACES), Tint::Plain, false));
     }
-    let column = |place| {
-        Column::new(Phrase::default(), parts.iter().map(|it| it.0.get(place).cloned()).collect())
-    };
-    grid.columns = (0..parts[0].0.len().max(parts[1].0.len())).map(column).collect();
+    // The queue stands before the workers, with its head next to them.
+    for place in (0..PLACES).rev() {
+        let heading = if place == 0 { Phrase::new("in-queue") } else { Phrase::default() };
+        grid.columns.push(Column::new(heading, vec![parts[1].0.get(place).cloned()]));
+    }
+    for cell in &parts[0].0 {
+        let mut column = Column::new(Phrase::default(), vec![Some(cell.clone())]);
+        (column.quorum, column.quorum_tint) =
+            (Some((vec![0], Phrase::new("in-work"))), Tint::Plain);
+        grid.columns.push(column);
+    }
     let look = |id, tint| Cell::new(Phrase::new(id), tint, true);
     grid.key = vec![look("needs-payment", Tint::Hue(2)), look("needs-no-payment", Tint::Hue(1))];
-    grid.slots = PLACES;
+
     grid
 }
 
