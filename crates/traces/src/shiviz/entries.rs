@@ -19,6 +19,8 @@ const MATCHED_BYTES_MAX: usize = 32 << 20;
 /// An entry of a log.
 pub(super) struct Entry<'t> {
     pub(super) host: u32,
+    /// Its number among the events of its host. Searches read it, and leave the clock alone.
+    pub(super) number: u64,
     /// Hosts and their counts, in the order of the hosts.
     pub(super) clock: Box<[(u32, u64)]>,
     pub(super) text: &'t str,
@@ -117,16 +119,16 @@ impl<'t> Entries<'t> {
         let counts: BTreeMap<String, u64> = serde_json::from_str(&json).map_err(|_| {
             in_line(format!("{} is no vector clock such as {{\"a\":1}}", excerpt(clock.trim())))
         })?;
-        if counts.get(host).is_none_or(|count| *count == 0) {
+        let Some(number) = counts.get(host).copied().filter(|count| *count > 0) else {
             return Err(in_line(format!("the clock has no count for “{}”", excerpt(host))));
-        }
+        };
         let mut place = |name: &str| self.hosts.place(name, Class::Server).map_err(in_line);
         let host = place(host)?;
         let counted = counts.iter().filter(|(_, count)| **count > 0);
         let clock = counted.map(|(name, count)| Ok((place(name)?, *count)));
         let mut clock = clock.collect::<Result<Box<[_]>, String>>()?;
         clock.sort_unstable();
-        self.list.push(Entry { host, clock, text: text.trim(), line });
+        self.list.push(Entry { host, number, clock, text: text.trim(), line });
         Ok(())
     }
 }

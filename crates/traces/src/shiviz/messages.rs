@@ -20,22 +20,19 @@ pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<
     for (place, entry) in list.iter().enumerate() {
         let (host, count) = own_position(entry);
         let before = previous(&list, place).map(|before| &list[before]);
-        if let Some(before) = before.filter(|before| before.count(host) == count) {
+        if let Some(before) = before.filter(|before| before.number == count) {
             let (name, lines) = (&hosts.list[host as usize].name, (before.line, entry.line));
             return Err(format!(
                 "lines {} and {} are both event {count} of “{name}”; has the log several runs?",
                 lines.0, lines.1
             ));
         }
-        missing += usize::from(before.map_or(0, |before| before.count(host)) + 1 < count);
+        missing += usize::from(before.map_or(0, |before| before.number) + 1 < count);
     }
-    let senders: Vec<Vec<usize>> = (0..list.len()).map(|place| senders(&list, place)).collect();
+    let first_of = |host| list.partition_point(|it| (it.host as usize) < host);
+    let firsts: Vec<usize> = (0..hosts.list.len()).map(first_of).collect();
+    let senders: Vec<_> = (0..list.len()).map(|place| senders(&list, &firsts, place)).collect();
     let times = times(&list, &senders)?;
-    let text = |entry: &Entry<'_>| shortened(entry.text, TEXT_BYTES_MAX);
-    for (entry, at_us) in list.iter().zip(times.iter().copied()) {
-        let action = Action::Log { node: entry.host, text: text(entry) };
-        recording.events.push(Event { at_us, action });
-    }
     // Each receiver gets a copy of its sender's text.
     let sent = || senders.iter().flatten().map(|it| list[*it].text.len().min(TEXT_BYTES_MAX));
     if list.len() + sent().count() > EVENTS_MAX
@@ -46,17 +43,7 @@ pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<
              {SENT_BYTES_MAX} bytes"
         ));
     }
-    for (receiver, senders) in senders.iter().enumerate() {
-        // An event has one cause, so several messages arrive one after the other.
-        for (earlier_us, sender) in (1..).zip(senders) {
-            let (node, to) = (list[*sender].host, list[receiver].host);
-            let (kind, text) = ("message".to_owned(), text(&list[*sender]));
-            let arrives_us = Some(times[receiver] - earlier_us);
-            let action = Action::Send { node, to, kind, text, arrives_us };
-            recording.events.push(Event { at_us: times[*sender], action });
-        }
-    }
-    recording.events.sort_by_key(|event| event.at_us);
+    recording.events = events(&list, &senders, &times);
     recording.nodes = hosts.list;
     let remarks = &mut recording.remarks;
     remarks.push("Vector clocks show no message that was lost, or that brought no news.".into());
@@ -65,9 +52,34 @@ pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<
     Ok(())
 }
 
+/// The entries and their messages in the order of time. They are made in that order: sorting
+/// finished events would move far more memory.
+fn events(list: &[Entry<'_>], senders: &[Vec<usize>], times: &[u64]) -> Vec<Event> {
+    let logged = (0..list.len()).map(|entry| (entry, None));
+    // An event has one cause, so several messages arrive one after the other.
+    let sent = (0..).zip(senders).flat_map(|(receiver, senders)| {
+        (1..).zip(senders).map(move |(earlier_us, sender)| (*sender, Some((receiver, earlier_us))))
+    });
+    let mut order: Vec<(usize, Option<(u32, u32)>)> = logged.chain(sent).collect();
+    order.sort_by_key(|(entry, _)| times[*entry]);
+    let event = |(entry, arrival): (usize, Option<(u32, u32)>)| {
+        let (node, text) = (list[entry].host, shortened(list[entry].text, TEXT_BYTES_MAX));
+        let action = match arrival {
+            None => Action::Log { node, text },
+            Some((receiver, earlier_us)) => {
+                let (to, kind) = (list[receiver as usize].host, "message".to_owned());
+                let arrives_us = Some(times[receiver as usize] - u64::from(earlier_us));
+                Action::Send { node, to, kind, text, arrives_us }
+            }
+        };
+        Event { at_us: times[entry], action }
+    };
+    order.into_iter().map(event).collect()
+}
+
 /// The host of an entry, and its number among that host's events.
 fn own_position(entry: &Entry<'_>) -> (u32, u64) {
-    (entry.host, entry.count(entry.host))
+    (entry.host, entry.number)
 }
 
 /// The entry before this one at its host.
@@ -75,14 +87,25 @@ fn previous(list: &[Entry<'_>], place: usize) -> Option<usize> {
     place.checked_sub(1).filter(|before| list[*before].host == list[place].host)
 }
 
+/// The last entry up to a host's event with this number. `firsts` says where each host's entries
+/// begin: in a log without gaps that spares the search.
+fn last_up_to(list: &[Entry<'_>], firsts: &[usize], position: (u32, u64)) -> Option<usize> {
+    let (host, number) = position;
+    let without_gaps = usize::try_from(number - 1).ok();
+    without_gaps
+        .and_then(|before| before.checked_add(firsts[host as usize]))
+        .filter(|place| list.get(*place).map(own_position) == Some(position))
+        .or_else(|| list.partition_point(|it| own_position(it) <= position).checked_sub(1))
+}
+
 /// The entries from which this one receives. Where the log lacks the sender's entry, the last one
 /// before that stands for it.
-fn senders(list: &[Entry<'_>], place: usize) -> Vec<usize> {
+fn senders(list: &[Entry<'_>], firsts: &[usize], place: usize) -> Vec<usize> {
     let entry = &list[place];
     let known = |host| previous(list, place).map_or(0, |before| list[before].count(host));
     let sender = |&(host, count): &(u32, u64)| {
         let known = Some(known(host)).filter(|known| host != entry.host && count > *known)?;
-        let last = list.partition_point(|it| own_position(it) <= (host, count)).checked_sub(1)?;
+        let last = last_up_to(list, firsts, (host, count))?;
         (own_position(&list[last]) > (host, known)).then_some(last)
     };
     let all: Vec<usize> = entry.clock.iter().filter_map(sender).collect();

@@ -9,6 +9,7 @@ use entries::Entries;
 use faultline_foreign::excerpt;
 use faultline_foreign::recording::Recording;
 use regex_lite::Regex;
+use std::borrow::Cow;
 
 /// The expressions of GoVector and of ShiViz. Their logs are read line by line, which is quicker.
 const USUAL: [&str; 3] = [
@@ -43,7 +44,10 @@ pub(crate) fn is_log(head: &str) -> bool {
 }
 
 pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let text = match text.contains('\r') {
+        true => Cow::from(text.replace("\r\n", "\n").replace('\r', "\n")),
+        false => Cow::from(text),
+    };
     let (own_expression, own_delimiter, log) = split_header(&text);
     let source = options.expression.as_deref().or(own_expression);
     let expression = source.filter(|it| !USUAL.contains(it));
