@@ -66,6 +66,22 @@ async function crashesANodeAndAsksWhy({ tab, site }) {
   assert.ok(new Set(inks).size > 2 && !inks.includes("rgb(0, 0, 0)"), `${[...new Set(inks)]}`);
 }
 
+async function leavesWhileAFileArrives({ tab, site }) {
+  await tab.goto(`${site}?autoplay=0`);
+  await tab.waitFor(".node-button");
+  await tab.evaluate(() => {
+    const read = ReadableStreamDefaultReader.prototype.read;
+    ReadableStreamDefaultReader.prototype.read = async function () {
+      const part = await read.call(this);
+      globalThis.hasBegun ||= part.value?.every((byte) => byte === "x".charCodeAt(0));
+      return part;
+    };
+    globalThis.faultlineLoader.read("endless").catch(() => {});
+  });
+  await tab.until(() => globalThis.hasBegun);
+  await tab.goto(`${site}?autoplay=0`);
+}
+
 async function opensASharedLink({ tab, site, shared }) {
   await tab.goto(`${site}?autoplay=0&panels=sentence#${shared.fragment}`);
   await tab.waitFor(".sentence", shared.moment.at(-2));
@@ -177,6 +193,7 @@ async function fitsFrames({ tab, site, t }) {
 const STAGES = {
   "a story plays to its question, which is answered": followsAStory,
   "a node is crashed, and Why? tells the cause": crashesANodeAndAsksWhy,
+  "leaving the page while a file arrives is no error": leavesWhileAFileArrives,
   "a link that Chromium has shared gives the same run": opensASharedLink,
   "so does one with a program, whose fault is found again": runsASharedProgram,
   "a concept has its text beside its run": readsAConcept,

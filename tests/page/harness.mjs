@@ -79,6 +79,8 @@ export function serveFolders(t, folders, headers = { "Access-Control-Allow-Origi
   return listen(t, async (request, response) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     const { pathname } = new URL(request.url, "http://localhost");
+    // A file that begins to arrive and never ends.
+    if (pathname.startsWith("/endless")) return void response.write("x".repeat(5_000));
     const prefix = Object.keys(folders).find((start) => pathname.startsWith(start));
     const name = normalize(pathname.slice(prefix?.length)) || "index.html";
     const path = prefix && join(folders[prefix], name === "." ? "index.html" : name);

@@ -95,6 +95,24 @@ async function unpacked(name, response) {
   return format ? whole.pipeThrough(new DecompressionStream(format)) : whole;
 }
 
+/**
+ * All bytes of a stream. If a `Response` read them, Firefox would log an error whenever the reader
+ * leaves the page while a file arrives.
+ * @type {(content: ReadableStream<Uint8Array>) => Promise<ArrayBuffer>}
+ */
+async function bytesOf(content) {
+  const reader = content.getReader();
+  /** @type {(start: number) => Promise<Uint8Array<ArrayBuffer>>} */
+  const readFrom = async (start) => {
+    const { value } = await reader.read();
+    if (!value) return new Uint8Array(start);
+    const all = await readFrom(start + value.length);
+    all.set(value, start);
+    return all;
+  };
+  return (await readFrom(0)).buffer;
+}
+
 /** @type {<T>(name: string, consume: (content: ReadableStream) => Promise<T>) => Promise<T>} */
 async function load(name, consume) {
   try {
@@ -223,8 +241,7 @@ globalThis.faultlineLoader = {
     find(".starting").remove();
     setTimeout(keepOffline, OFFLINE_DELAY_MS);
   },
-  read: (name) => load(name.replace(/^concepts\//, conceptsFolder), (content) =>
-    new Response(content).arrayBuffer()),
+  read: (name) => load(name.replace(/^concepts\//, conceptsFolder), bytesOf),
   async editor() {
     await importFile(setting("editor"));
     keepOffline()?.then((it) => it?.keep(setting("editor"))).catch(() => {});
