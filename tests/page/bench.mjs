@@ -12,6 +12,7 @@ const SLOW_LINK =
   { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 const FRAMES = 300;
 const JUMPS = 60;
+const SETTLING_MS = 500;
 /** For each figure a story with a crowded picture, and that moment in ms. */
 const CROWDED = [
   ["graph", "p=supervision&scene=comes-back", 610],
@@ -32,6 +33,13 @@ function summary(numbers) {
   const order = sorted(numbers);
   const at = (part) => round(order[Math.min(order.length - 1, Math.floor(part * order.length))]);
   return { median: at(0.5), min: at(0), max: at(1), p95: at(0.95), runs: order.length };
+}
+
+/** Waits for the parts that every visit loads once, a moment after its start. */
+async function settled(page) {
+  await page.locator(".zoom-buttons").waitFor({ state: "attached" });
+  await page.waitForLoadState("networkidle");
+  await page.waitForTimeout(SETTLING_MS);
 }
 
 /** Runs in the page before its own scripts: records the first frame in which a message moves. */
@@ -167,6 +175,7 @@ async function jumps(browser, site, t, servers, seconds) {
   await page.waitForFunction((seconds) =>
     Number.parseFloat(document.querySelector(".clock")?.textContent) >= seconds, seconds,
   { timeout: 120_000 });
+  await settled(page);
   const { x, y, width, height } = await page.getByRole("slider").boundingBox();
   const work = await mainThreadClock(page);
   const spent = [];

@@ -47,7 +47,7 @@ function readDiagram(user) {
     });
     const links = all(".link").map((link) => {
       const isCut = link.querySelector("g") !== null;
-      const hasHead = link.querySelector("path[fill]") !== null;
+      const hasHead = link.querySelector("polyline[fill]") !== null;
       const kind = isCut ? ["cut", "one-way"][Number(hasHead)] : "open";
       return { ends: [link.dataset.of, link.dataset.to], kind, hasHead };
     });
@@ -55,8 +55,8 @@ function readDiagram(user) {
       text: message.textContent, to: message.dataset.to, at: centre(message.querySelector("rect")),
     }));
     const { x, y } = document.querySelector(".picture").getBoundingClientRect();
-    const walls = all(".partition path[stroke]").map((wall) =>
-      wall.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number))
+    const walls = all(".partition polyline[stroke]").map((wall) =>
+      wall.getAttribute("points").split(" ").map((point) => point.split(",").map(Number))
         .map(([across, down]) => [x + across, y + down]));
     return { nodes, links, messages, walls };
   });

@@ -57,11 +57,12 @@ for (const [compresses, limit] of [[true, FIRST_LOAD_MAX], [false, PLAIN_FIRST_L
 function recordFirstDrawing() {
   globalThis.positions = () => {
     const { x, y, width, height } = document.querySelector(".stage").getBoundingClientRect();
-    return [x, y, width, height, document.querySelector(".node").getAttribute("transform")];
+    const node = document.querySelector(".node[data-of] > rect").getBoundingClientRect();
+    return [x, y, width, height, node.toJSON()];
   };
   // Not in a frame: a busy machine may build the page before there is one.
   const observer = new MutationObserver(() => {
-    if (!document.querySelector(".node[transform]")) return;
+    if (!document.querySelector(".node[data-of] > rect")) return;
     observer.disconnect();
     const pageIsBuilt = document.querySelector(".node-button") !== null;
     globalThis.atFirst = [...globalThis.positions(), pageIsBuilt];

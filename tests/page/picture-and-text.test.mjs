@@ -116,7 +116,7 @@ test("with forced colours the picture has only those of the system", async (t) =
       probe.style.cssText = `forced-color-adjust: none; color: ${name}`;
       return getComputedStyle(probe).color;
     });
-    const used = [...document.querySelectorAll(".picture :is(rect, path, text)")]
+    const used = [...document.querySelectorAll(".picture :is(rect, path, polyline, text)")]
       .flatMap((shape) => [getComputedStyle(shape).fill, getComputedStyle(shape).stroke]);
     return [...new Set(used)].filter((colour) => !system.includes(colour));
   });

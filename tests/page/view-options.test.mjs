@@ -67,7 +67,7 @@ test("with reduced motion a playing run shows one step after another", async (t)
     const onFrame = (now) => {
       const clock = document.querySelector(".clock").textContent;
       const places = [...document.querySelectorAll(".message")].map((message) =>
-        message.getAttribute("transform"));
+        JSON.stringify(message.getBoundingClientRect()));
       samples.push([now, clock, places.join()]);
       if (now - samples[0][0] < 4500) requestAnimationFrame(onFrame);
     };

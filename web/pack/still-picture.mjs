@@ -40,8 +40,8 @@ export async function stillPicture(html, script, program) {
   if (!picture.querySelector(".node")) throw new Error("the first picture has no nodes");
   // What says which node or message a shape stands for is only of use in the live picture.
   const shapes = picture.innerHTML.replace(/ (data-\w+|class)="(?![^"]*dimmed)[^"]*"/g, "")
-    .replace(/><\/(rect|path|circle|line)>/g, "/>")
-    .replace(/\n| transform="translate\(0 0\)"/g, "");
+    .replace(/><\/(rect|path|polyline|circle|line)>/g, "/>")
+    .replace(/\n/g, "");
   const kept = ["viewBox", "font-family"].map((name) => `${name}="${picture.getAttribute(name)}"`);
   await window.happyDOM.close();
   const svg = `<svg class="picture still" ${kept.join(" ")}>${shapes}</svg>`;

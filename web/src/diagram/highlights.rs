@@ -2,7 +2,9 @@
 //! would do.
 
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::svg_element::{Description, KeptElement, keep_all, path, rect_attributes};
+use crate::diagram::svg_element::{
+    Description, KeptElement, keep_all, point_list, rect_attributes,
+};
 use web_sys::Element;
 
 /// The elements, before all marks.
@@ -35,5 +37,6 @@ pub(crate) fn ring(class: &str, around: Rect) -> Description {
 
 /// A line through these points.
 pub(crate) fn line(class: &str, points: &[Point]) -> Description {
-    ("path", vec![("d", path(points, Point::default())), ("class", class.to_owned())])
+    let points = point_list(points, Point::default());
+    ("polyline", vec![("points", points), ("class", class.to_owned())])
 }

@@ -107,15 +107,16 @@ pub(crate) fn rect_attributes(rect: Rect, radius: f32) -> Vec<(&'static str, Str
     ]
 }
 
-/// The `d` attribute of a path through all of `points`, seen from `origin`.
-pub(crate) fn path(points: &[Point], origin: Point) -> String {
+/// The coordinates of all of `points`, seen from `origin`.
+pub(crate) fn point_list(points: &[Point], origin: Point) -> String {
     let mut text = String::new();
     for point in points {
-        text.push(if text.is_empty() { 'M' } else { 'L' });
         write_number(&mut text, point.x - origin.x);
-        text.push(' ');
+        text.push(',');
         write_number(&mut text, point.y - origin.y);
+        text.push(' ');
     }
+    text.pop();
     text
 }
 

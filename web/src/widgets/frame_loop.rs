@@ -9,11 +9,11 @@ use crate::widgets::timeline;
 use core::sync::atomic::{AtomicBool, Ordering};
 use web_sys::Element;
 
-/// While playing, the panels are redrawn at most this often, in milliseconds.
+/// While playing, the panels and the clock are redrawn at most this often, in milliseconds. Nobody
+/// reads them faster, and each change makes the browser lay out the page.
 const PANEL_INTERVAL_MS: f64 = 120.0;
-/// The same for the clock and the playhead. Nobody reads them faster, and each change makes the
-/// browser lay out the page.
-const READOUT_INTERVAL_MS: f64 = 60.0;
+/// The same for the playhead.
+const PLAYHEAD_INTERVAL_MS: f64 = 60.0;
 /// No frame counts for more than this, so that the run does not jump after the tab was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
 /// With reduced motion, playing shows each step for this long, in milliseconds.
@@ -32,7 +32,8 @@ pub(crate) struct FrameOutcome {
 pub(crate) struct FrameLoop {
     last_frame_ms: Option<f64>,
     panels_redrawn_at: f64,
-    readouts_updated_at: f64,
+    clock_updated_at: f64,
+    playhead_moved_at: f64,
     stepped_at: f64,
     clock_text: String,
     speed_text: String,
@@ -73,9 +74,15 @@ impl FrameLoop {
         let redraw_panels =
             changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
         let moves = playing && !was_at_rest && !reduced_motion;
-        if !moves || redraw_panels || now - self.readouts_updated_at >= READOUT_INTERVAL_MS {
-            self.readouts_updated_at = now;
-            self.update_readouts(lab, playback_refs);
+        let updates_clock =
+            !moves || redraw_panels || now - self.clock_updated_at >= PANEL_INTERVAL_MS;
+        if updates_clock {
+            self.clock_updated_at = now;
+            self.update_clock(lab, playback_refs);
+        }
+        if updates_clock || now - self.playhead_moved_at >= PLAYHEAD_INTERVAL_MS {
+            self.playhead_moved_at = now;
+            move_playhead(lab, playback_refs);
         }
         if redraw_panels {
             self.panels_redrawn_at = now;
@@ -95,19 +102,21 @@ impl FrameLoop {
         lab.change(|session| session.tick_in_steps(REDUCED_MOTION_STEP_MS));
     }
 
-    fn update_readouts(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {
-        let (time, horizon, speed) = lab.read(|session| {
-            let speed = if session.playing() { session.virtual_speed() } else { 0.0 };
-            (session.moment().time, timeline::horizon(session), speed)
+    fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {
+        let (time, speed) = lab.read(|session| {
+            (session.moment().time, if session.playing() { session.virtual_speed() } else { 0.0 })
         });
-        if let Some(playhead) = playback_refs.playhead.cast::<Element>() {
-            set(&playhead, "x", &timeline::percent(time, horizon));
-        }
-        if let Some(played) = playback_refs.played.cast::<Element>() {
-            set(&played, "x2", &timeline::percent(time, horizon));
-        }
         set_text_if_changed(&playback_refs.clock, &mut self.clock_text, words::clock(time));
         set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));
+    }
+}
+
+fn move_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs) {
+    let place = lab.read(|it| timeline::percent(it.moment().time, timeline::horizon(it)));
+    for (part, attribute) in [(&playback_refs.playhead, "x"), (&playback_refs.played, "x2")] {
+        if let Some(element) = part.cast::<Element>() {
+            set(&element, attribute, &place);
+        }
     }
 }
 

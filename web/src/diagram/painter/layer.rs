@@ -13,6 +13,8 @@ pub(super) struct Layer {
 
 struct PaintedMark {
     mark: Mark,
+    /// How far it has moved as a whole since it appeared.
+    offset: Point,
     group: KeptElement,
     elements: Vec<KeptElement>,
 }
@@ -28,51 +30,83 @@ impl Layer {
         let mut old = std::mem::take(&mut self.marks).into_iter();
         for mark in marks {
             // A plain link and the arrow of a message have one subject, and places far apart.
-            let is_same = |it: &PaintedMark| {
+            let is_kept = |it: &PaintedMark| {
                 it.mark.subject == mark.subject
                     && (it.mark.shapes.len() == 1) == (mark.shapes.len() == 1)
             };
-            let kept = old.as_slice().iter().position(is_same).and_then(|place| old.nth(place));
+            let kept = old.as_slice().iter().position(is_kept).and_then(|place| old.nth(place));
             let mut painted = kept.unwrap_or_else(|| {
                 let next = old.as_slice().first().map(|it| &it.group.element);
-                let group = KeptElement::new(&self.group, next, shapes::group(mark));
-                PaintedMark { mark: mark.clone(), group, elements: Vec::new() }
+                let offset = Point::default();
+                let group = KeptElement::new(&self.group, next, shapes::group(mark, offset));
+                PaintedMark { mark: mark.clone(), offset, group, elements: Vec::new() }
             });
-            if painted.mark != *mark || painted.elements.is_empty() {
-                painted.update(&self.group, mark);
-            }
+            painted.update(&self.group, mark);
             self.marks.push(painted);
         }
     }
 }
 
 impl PaintedMark {
-    /// Shapes are placed from the origin of their mark: one that moves changes a single attribute.
+    /// A mark that moves changes a single attribute, its transform. One that stands still has none:
+    /// each transform is work for the browser in every frame.
     fn update(&mut self, layer: &Element, mark: &Mark) {
-        let origin: Point = shapes::origin(mark);
-        let stays = shapes::origin(&self.mark) == origin;
-        self.group.update(layer, shapes::group(mark));
+        let moved = movement(&self.mark, mark);
+        self.offset = self.offset + moved.unwrap_or_default();
+        if moved.is_some() || self.mark.is_dimmed != mark.is_dimmed {
+            self.mark.is_dimmed = mark.is_dimmed;
+            self.group.update(layer, shapes::group(mark, self.offset));
+        }
         self.elements.truncate(mark.shapes.len());
+        self.mark.shapes.truncate(self.elements.len());
         for (place, shape) in mark.shapes.iter().enumerate() {
-            let before = self.mark.shapes.get(place).filter(|_| place < self.elements.len());
-            if stays && before == Some(shape) {
-                continue;
-            }
-            let (parent, description) = (&self.group.element, shapes::describe(shape, origin));
-            match self.elements.get_mut(place) {
-                Some(element) => element.update(parent, description),
-                None => self.elements.push(KeptElement::new(parent, None, description)),
-            }
-            let element = &self.elements[place].element;
-            match (shape, before) {
-                (Shape::Text(_, text, ..), Some(Shape::Text(_, old, ..))) if text == old => {}
-                (Shape::Sign(_, sign, _), Some(Shape::Sign(_, old, _))) if sign == old => {}
-                (Shape::Text(_, text, ..), _) => set_text(element, text),
-                // A sign is compiled into the program, and the only markup here.
-                (Shape::Sign(_, sign, _), _) => element.set_inner_html(sign),
-                (Shape::Box(..) | Shape::Path(..), _) => {}
+            if moved.is_some() || !self.mark.shapes.get(place).is_some_and(|it| is_same(it, shape))
+            {
+                self.paint(place, shape);
             }
         }
-        self.mark = mark.clone();
+    }
+
+    /// Shows a shape in place of the one that is there, or after the last one.
+    fn paint(&mut self, place: usize, shape: &Shape) {
+        let (parent, description) = (&self.group.element, shapes::describe(shape, self.offset));
+        match self.elements.get_mut(place) {
+            Some(element) => element.update(parent, description),
+            None => self.elements.push(KeptElement::new(parent, None, description)),
+        }
+        let element = &self.elements[place].element;
+        match (shape, self.mark.shapes.get(place)) {
+            (Shape::Text(_, text, ..), Some(Shape::Text(_, old, ..))) if text == old => {}
+            (Shape::Sign(_, sign, _), Some(Shape::Sign(_, old, _))) if sign == old => {}
+            (Shape::Text(_, text, ..), _) => set_text(element, text),
+            // A sign is compiled into the program, and the only markup here.
+            (Shape::Sign(_, sign, _), _) => element.set_inner_html(sign),
+            (Shape::Box(..) | Shape::Path(..), _) => {}
+        }
+        match self.mark.shapes.get_mut(place) {
+            Some(shown) => *shown = shape.clone(),
+            None => self.mark.shapes.push(shape.clone()),
+        }
+    }
+}
+
+/// How far the first box of a mark has moved, if it has, and has kept its size.
+fn movement(before: &Mark, now: &Mark) -> Option<Point> {
+    let (Shape::Box(before, ..), Shape::Box(now, ..)) =
+        (before.shapes.first()?, now.shapes.first()?)
+    else {
+        return None;
+    };
+    let grown = now.size() - before.size();
+    (before != now && grown.x.abs() + grown.y.abs() < 0.01).then(|| now.centre() - before.centre())
+}
+
+/// Equality, without reading the long markup of a sign.
+fn is_same(one: &Shape, other: &Shape) -> bool {
+    match (one, other) {
+        (Shape::Sign(place, sign, colour), Shape::Sign(other_place, other_sign, other_colour)) => {
+            std::ptr::eq(*sign, *other_sign) && (place, colour) == (other_place, other_colour)
+        }
+        _ => one == other,
     }
 }

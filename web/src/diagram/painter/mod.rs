@@ -1,13 +1,13 @@
 //! The painter keeps the elements of the diagram up to date with the picture.
 //!
-//! What moves has layers of its own, so that the browser need not draw the rest in every frame:
-//! what is behind the nodes, the dots of messages, the nodes, and what is before them.
+//! There are four layers: what is behind the nodes, the dots of messages, the nodes, and what is
+//! before them. With many nodes the browser keeps them apart, and need not draw all in every frame.
 
 mod layer;
 mod shapes;
 
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::svg_element::{KeptElement, add_element, fill_in, keep_all, set};
+use crate::diagram::svg_element::{KeptElement, add_element, fill_in, keep_all, set, toggle};
 use crate::diagram::viewport::Viewport;
 use faultline_lab::picture::{FONT_FAMILY, Mark, Picture, Shape, Subject};
 use layer::Layer;
@@ -17,6 +17,8 @@ use web_sys::{Element, HtmlElement};
 /// More dots than these are joined to a few paths: a browser cannot move hundreds of elements in
 /// every frame.
 const SINGLE_DOTS_MAX: usize = 40;
+/// With so few nodes, layers of the browser cost more than they save.
+const NODES_IN_ONE_LAYER_MAX: usize = 12;
 
 /// The elements of the diagram, and the picture that they show.
 pub(crate) struct Painter {
@@ -100,7 +102,10 @@ impl Painter {
             layer.update(marks);
         }
         keep_all(&mut self.joined_dots, &self.layers[1].group, shapes::join_dots(joined));
-        self.outlines = outlines(nodes);
+        let count = std::mem::replace(&mut self.outlines, outlines(nodes)).len();
+        if count != self.outlines.len() {
+            toggle(&self.svg, "layered", self.outlines.len() > NODES_IN_ONE_LAYER_MAX);
+        }
         self.picture = picture;
         self.move_buttons();
     }

@@ -3,20 +3,12 @@
 
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::svg_element::{
-    Description, fill_in, number, path, rect_attributes, write_number,
+    Description, fill_in, number, point_list, rect_attributes, write_number,
 };
 use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject};
 
-/// The point from which the shapes of a mark are placed.
-pub(super) fn origin(mark: &Mark) -> Point {
-    match mark.shapes.first() {
-        Some(Shape::Box(rect, ..)) => rect.centre(),
-        _ => Point::default(),
-    }
-}
-
 /// The group of a mark. Its class and its nodes say what it stands for.
-pub(super) fn group(mark: &Mark) -> Description {
+pub(super) fn group(mark: &Mark, offset: Point) -> Description {
     let (class, nodes) = match mark.subject {
         Subject::Node(node) => ("node", [Some(node), None]),
         Subject::InFigure(node) => ("in-figure", [Some(node), None]),
@@ -29,12 +21,13 @@ pub(super) fn group(mark: &Mark) -> Description {
         _ => ("figure", [None; 2]),
     };
     let [from, to] = nodes.map(|node| node.map(|node| node.to_string()).unwrap_or_default());
-    let Point { x, y } = origin(mark);
+    let moved =
+        (offset != Point::default()).then(|| fill_in("translate(# #)", &[offset.x, offset.y]));
     let attributes = vec![
         ("class", [class, if mark.is_dimmed { " dimmed" } else { "" }].concat()),
         ("data-of", from),
         ("data-to", to),
-        ("transform", fill_in("translate(# #)", &[x, y])),
+        ("transform", moved.unwrap_or_default()),
     ];
     ("g", attributes)
 }
@@ -45,7 +38,10 @@ pub(super) fn describe(shape: &Shape, origin: Point) -> Description {
         Shape::Box(rect, radius, paint) => {
             ("rect", painted(rect_attributes(shifted(rect), *radius), *paint))
         }
-        Shape::Path(points, paint) => ("path", painted(vec![("d", path(points, origin))], *paint)),
+        // The `d` of a path is a style, and a change makes the browser compute all styles of it.
+        Shape::Path(points, paint) => {
+            ("polyline", painted(vec![("points", point_list(points, origin))], *paint))
+        }
         Shape::Text(rect, _, font, colour) => {
             let rect = shifted(rect);
             let attributes = vec![
