@@ -25,6 +25,14 @@ fn outlines(run: &ViewOfRun<'_>, area: Rect) -> Vec<Rect> {
     run.scene.nodes.iter().map(|node| pill_size(&run.name(node.id))).map(place).collect()
 }
 
+/// A step that is only about the figure names no node that runs, unless it sets a task.
+fn has_names(run: &ViewOfRun<'_>) -> bool {
+    let Some(direction) = run.direction else { return true };
+    let mut steps = direction.scenario.steps.iter();
+    steps.any(|it| it.at_us == run.scene.moment.time && it.exercise.is_some())
+        || direction.pointer.is_none_or(|it| it.on.iter().any(|it| !it.starts_with("figure")))
+}
+
 /// The box of a violation points at the last thing of the figure that has a warning.
 pub(in crate::picture) fn draw(
     canvas: &mut Canvas,
@@ -49,11 +57,16 @@ pub(in crate::picture) fn draw(
             culprit = Some(*rect);
         }
     }
+    let is_named = has_names(run);
     for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
         let is_up = node.condition == Condition::Up;
         let colour = if is_up { Colour::Quiet } else { Colour::Warning };
         canvas.begin(Subject::Node(node.id));
-        canvas.pill(*outline, &run.name(node.id), Paint::outline(colour, 1.0).dashed_if(!is_up));
+        let paint = Paint::outline(colour, 1.0).dashed_if(!is_up);
+        match is_named || !is_up {
+            true => canvas.pill(*outline, &run.name(node.id), paint),
+            false => canvas.boxed(*outline, PILL_HEIGHT / 2.0, Paint::default()),
+        }
         canvas.taken.push(*outline);
     }
     let arranged = |outlines| Arrangement { detail: Detail::Disc(4.0), outlines, area };
