@@ -53,3 +53,5 @@ echo-picture-replies = { $count ->
     [one] has had 1 reply
    *[other] has had { $count } replies
 }
+echo-picture-waits = waits
+echo-picture-timeout = timer runs out

@@ -1,19 +1,38 @@
 //! The picture: a card for each node, and below them the messages along the time. A phrase `ID` has
 //! its text `picture-ID` in `en.ftl`.
 
+use super::protocol_info::note;
 use super::{Disk, Echo, Node};
+use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use alloc::vec;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row, Sign,
+    Bar, Card, Cell, LaneEvent, Tint, Content, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row, Sign,
 };
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Echo>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
-    let lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
-    (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Below(40));
+    let lanes = lanes(moment);
+    (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Below(52));
     picture.stage_needed = Some([780, 460]);
     picture
+}
+
+/// The messages along the time, and a bar for each time in which a node waits for a reply.
+fn lanes(moment: &Illustrated<'_, Echo>) -> Lanes {
+    let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
+    // No node remembers when it has waited, but the notes of the run tell it.
+    for (time, node, told) in latest(moment.past.notes(&[note::ASKS, note::ASKS_AGAIN, note::ECHOED])) {
+        let waits = Cell::new(Phrase::new("waits"), Tint::Plain, false);
+        switch(&mut lanes.bars, node, time, (told.kind != note::ECHOED).then_some(waits));
+        if told.kind == note::ASKS_AGAIN {
+            let words = Some(Phrase::new("timeout"));
+            lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning));
+        }
+    }
+    end_at(&mut lanes.bars, &latest(moment.past.crashes()));
+    lanes.bars = lanes.bars.into_iter().map(Bar::timed).collect();
+    lanes
 }
 
 /// `node` is `None` while the node is down. A card has the same rows at every moment.

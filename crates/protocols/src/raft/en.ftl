@@ -41,15 +41,22 @@ raft-message-append-entries = AppendEntries
         [one] { $entry ->
             [none] { $prev-log-index ->
                 [0] Append first entry
-               *[other] Append after { $prev-log-index } (term { $prev-log-term })
+               *[other] Term { $term }, if entry { $prev-log-index } is term { $prev-log-term }
             }
-           *[other] Append { $entry }
+           *[other] { $lists ->
+                [1] Voters: { $group }
+                [2] Old + new list
+               *[other] Append { $entry }
+            }
         }
        *[other] Append { $entries } entries
     }
 raft-message-heartbeat = AppendEntries (heartbeat)
     .meaning = The leader shows that it is up, so that no follower starts an election.
-    .short = heartbeat
+    .short = { $term ->
+        [1] heartbeat
+       *[other] heartbeat, term { $term }
+    }
 raft-message-append-accepted = AppendEntries reply (accepted)
     .meaning = The server confirms the leader’s log up to the index in this message.
     .article = an
@@ -119,6 +126,7 @@ raft-field-record = record
 raft-field-records-there = records received
 raft-field-lease-until = lease until (its own clock)
 raft-field-group = configuration
+raft-field-lists = lists of voters
 raft-field-votes-old = votes in the old configuration
 raft-field-votes-new = votes in the new configuration
 raft-field-next-index = next index
@@ -488,7 +496,7 @@ raft-picture-new-list = new list
 
 raft-picture-ballots = Elections: { $it } of { $whole } votes win
 raft-picture-candidacy = { $it }, term { $term }
-raft-picture-pre-vote = { $it } only asks
+raft-picture-pre-vote = vote for { $it }?
 raft-picture-ran-out = after { $it }
 raft-picture-own-vote = own vote
 raft-picture-for = for { $it }
@@ -509,14 +517,13 @@ raft-picture-no-leader = no leader for { $it }
 raft-picture-no-commit = no commit for { $it }
 raft-picture-steps-down = steps down
 raft-picture-says-no = says no
-raft-picture-waits = timer: must wait
+raft-picture-waits = timeout: must wait
 raft-picture-ignores = ignores { $it }
 raft-picture-has-lease = leader with a lease
 raft-picture-heartbeat = heartbeat
 raft-picture-lease-over = lease over
 raft-picture-promise = elects no other
 raft-picture-part = part { $it }
-raft-picture-commits = commits { $it }
 raft-picture-two-leaders = two leaders
 raft-picture-has = has { $it }
 raft-picture-is-writing = still writing { $it }
@@ -536,19 +543,47 @@ raft-picture-resigns-in = steps down in
 raft-picture-promised = promise left
 raft-picture-is-over = none
 raft-picture-backs = with { $it }
-raft-picture-no-voter = not a voter
+raft-picture-no-voter = leader, but no voter
 raft-picture-hears = hears { $it } of { $whole }
 raft-picture-silent = { $it } is silent
 raft-picture-number = { $it }
 raft-picture-header = header
-raft-picture-new-only = new
 raft-picture-is-down = { $it } is down
-raft-picture-millis = { $count } ms
-raft-picture-rounds = Rounds of catching up
-raft-picture-limit = a round must take less than { $it }
+raft-picture-limit = Logs. A round of catching up must take less than { $it }
 raft-picture-entry = the entry
 raft-picture-never-saved = never saved
 raft-picture-yes = Yes
 raft-picture-silence = no heartbeat for { $it }
-raft-picture-overdue = the lease should be over
-raft-picture-cut-short = ends too soon
+raft-picture-overdue = a true clock ends it here
+raft-picture-cut-short = its “{ $whole }” took { $it }
+raft-picture-round-took = round { $it }: { $took }
+raft-picture-are-few = { $it } of { $whole }: too few
+raft-picture-are-enough = { $it } of { $whole }: a majority
+raft-picture-are-committed = { $it } of { $whole }: committed
+raft-picture-are-not-committed = { $it } of { $whole }, not committed
+raft-picture-counted = { $list } { $it }
+raft-picture-votes-in = { $list }, votes
+raft-picture-copies-in = { $list }, copies
+raft-picture-voted = voted for { $it }
+raft-picture-refused-list = refused list: it would take { $it } of { $whole }
+raft-picture-miscounted = { $it } counts { $count }, with itself
+raft-picture-heartbeat-ends = the heartbeat’s last entry
+raft-picture-afterwards = result
+raft-picture-is-now = { $key } is { $it }
+raft-picture-under-way = under way
+raft-picture-forgot = has forgotten its vote
+raft-picture-it-takes = It takes { $it } of { $whole }
+raft-picture-on-its-way = on its way
+raft-picture-last-write = last write
+raft-picture-seeks-votes = seeks votes
+raft-picture-takes-now = now it takes { $it } of { $whole }
+raft-picture-leader = leader
+raft-picture-margin = margin
+raft-picture-vote-for-me = Vote for me?
+raft-picture-read-waits = a read of { $key } waits
+raft-picture-was-read = read { $key } → { $it }
+raft-picture-was-written = write { $key }={ $it } → done
+raft-picture-writes = writes: { $it }
+raft-picture-wait = waiting: { $it }
+raft-picture-round-trip = round trip { $it }
+raft-picture-all-done = { $it } committed

@@ -2,6 +2,7 @@
 
 use super::Chunk;
 use super::entry::Entries;
+use super::server_set_names::server_names;
 use alloc::rc::Rc;
 use faultline_kernel::{MessageView, ProtocolMessage};
 
@@ -225,6 +226,13 @@ fn view(message: &Message) -> MessageView {
             fields.push(("entries", entries.count().into()));
             for entry in entries.as_slice() {
                 fields.push(("entry", entry.label().into()));
+            }
+            if let [entry] = entries.as_slice()
+                && let Some(list) = entry.command.configuration()
+                && list.learners.is_empty()
+            {
+                fields.push(("lists", (1 + u32::from(list.is_joint())).into()));
+                fields.push(("group", server_names(list.voters).into()));
             }
             fields.push(("leader-commit", (*leader_commit).into()));
         }

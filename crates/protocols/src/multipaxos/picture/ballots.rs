@@ -26,10 +26,13 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     }
     let mut lanes = Lanes::new(order);
     lanes.messages = LaneMessages::Described;
-    lanes.is_to_scale = moment.config.insist && moment.config.backoff > Span::ZERO;
+    lanes.is_to_scale = moment.config.insist;
     if moment.config.sabotage.forget_promise {
         // The first election only sets the scene.
         let first = moment.past.notes(&[note::PROPOSES]).first().map(|it| it.0);
+        let is_forgotten = !notes(moment, &[note::FORGETS_PROMISE]).is_empty();
+        let promise = notes(moment, &[note::PREPARES]).pop().filter(|_| is_forgotten);
+        let first = promise.map(|it| it.0).or(first);
         lanes.since = first.map(|it| Time(it.0.saturating_sub(moment.config.heartbeat.0 / 10)));
     }
     add_bars(moment, &mut lanes);
@@ -114,7 +117,8 @@ fn add_phase_1(moment: &Moment<'_>, lanes: &mut Lanes) {
         let [Value::Node(owner), ballot, ..] = told.args else { continue };
         if !is_rival(node, time) || recent.iter().any(|it| (it.0, it.1) == (time, node)) {
             lanes.arrows.push(LaneArrow::received(node, time, prepare(ballot), Tint::node(owner)));
-            let reply = LaneArrow::sent(node, time, None, Tint::Quiet).with_peer(owner);
+            let reply = LaneArrow::sent(node, time, Some(Phrase::new("reply-promise")), Tint::Warning);
+            let reply = reply.with_peer(owner);
             lanes.arrows.extend(is_shared.then_some(reply));
         }
     }
@@ -152,8 +156,10 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
     let accepts = |node: &NodeId| arrivals(moment, *node, &["accept"]);
     let accepts: Vec<_> = servers(moment).iter().map(accepts).collect();
     let (all, last_start) = (notes(moment, KINDS), notes(moment, &[note::PREPARES]).pop());
+    // Where two commands may be chosen for one slot, each is a bar.
+    let is_unsafe = moment.config.sabotage.forget_promise || moment.config.sabotage.share_ballots;
     for (place, &(time, node, told)) in all.iter().enumerate() {
-        let [first, second, third, _] = told.args;
+        let [first, second, third, fourth] = told.args;
         let mut event = LaneEvent::new(node, time, None, Tint::Warning);
         match told.kind {
             note::PROPOSES => {
@@ -173,6 +179,14 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
                 ));
                 event.words = Some(Phrase::new("accepts").with("command", first));
                 event.tint = tint_of(first);
+            }
+            note::IS_CHOSEN if is_unsafe => {
+                let words = Phrase::new("slot-has").with("slot", fourth).with("command", third);
+                let open = lanes.bars.iter().any(|it| it.node == node && it.until.is_none() && it.cell.filled && it.from <= time);
+                if open {
+                    switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint_of(third), true)));
+                }
+                event.tint = tint_of(third);
             }
             note::IS_CHOSEN => {
                 event.tint = tint_of(third);

@@ -28,6 +28,16 @@ pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
             Focus::Logs | Focus::Phases | Focus::Votes => Vec::new(),
             Focus::Requests => [variables(node), last_applied(node)].into(),
             Focus::Clients => [variables(node)].into(),
+            Focus::Quorums if config.lease.is_some() => {
+                [lease_row(config, node, *clock), variables(node)].into()
+            }
+            Focus::Ballots if config.sabotage.forget_promise => {
+                let of = |it| (it != Ballot::NONE).then(|| Content::plain(ballot_phrase(it)));
+                let forgotten = || Content::Words(Phrase::new("forgets"), Tint::Warning);
+                let known = node.map(|it| of(it.promised).unwrap_or_else(forgotten));
+                let saved = Row::disk("on-disk", of(disk.promised).unwrap_or_default());
+                [Row::memory("in-memory", known.unwrap_or_default()), saved].into()
+            }
             Focus::Quorums if last > 1 => {
                 [slot_row(node, disk, last - 1), slot_row(node, disk, last)].into()
             }
@@ -35,7 +45,7 @@ pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
                 [slot_row(node, disk, 1), replies(config, node).unwrap_or_else(Row::blank)].into()
             }
             Focus::Rounds | Focus::Ballots => [log(node, disk)].into(),
-            Focus::Leases => [lease_row(config, node, *clock)].into(),
+            Focus::Leases => [lease_row(config, node, *clock), variables(node)].into(),
         };
         card
     };

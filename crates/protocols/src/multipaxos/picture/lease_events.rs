@@ -127,7 +127,7 @@ fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
         event.is_refusal = told.kind == note::KEEPS_LEASE;
         if told.kind == note::IS_CHOSEN {
             event.stamp.push(Cell::new(words, tint, true));
-        } else if told.kind == note::PREPARES && lanes.events.iter().any(is_repeat) {
+        } else if told.kind != note::KEEPS_LEASE && lanes.events.iter().any(is_repeat) {
             continue;
         } else if !lanes.events.iter().any(is_repeat) {
             event.words = Some(words);

@@ -9,7 +9,7 @@ use super::super::protocol_info::note;
 use super::{Moment, arrivals, clients, lease_events, notes, servers};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Band, Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The most time that is shown, in leases.
@@ -47,18 +47,49 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&bars, "two-leases");
     lanes.bands.extend(vacancies(moment, &bars));
-    bars.extend(servers(moment).into_iter().flat_map(|node| granted(moment, node, length)));
+    bars.extend(servers(moment).into_iter().flat_map(|node| granted(moment, node, length, since)));
     end_at(&mut bars, &latest(moment.past.crashes()));
-    // The words of what began earlier have no space.
-    for bar in bars
-        .iter_mut()
-        .filter(|it| it.until.is_some_and(|it| it.since(since).0 < moment.config.heartbeat.0 / 3))
-    {
-        bar.cell.text = Phrase::default();
+    // What only reaches into the picture has no space for its words.
+    let least = since + Span(moment.config.heartbeat.0 / 3);
+    bars.retain(|bar| bar.from >= since || bar.until.is_none_or(|it| it > least));
+    if moment.config.sabotage.break_lease {
+        add_breaches(moment, &mut lanes, &bars, length);
     }
+    add_planned_ends(moment, &mut bars);
     bars.sort_by_key(|bar| bar.from);
     lanes.bars = bars;
     lanes
+}
+
+/// A cross where a server breaks its grant.
+fn add_breaches(moment: &Moment<'_>, lanes: &mut Lanes, bars: &[Bar], length: Span) {
+    let kinds = [note::PREPARES, note::PROMISES, note::PROMISES_AND_REPORTS];
+    for (time, node, _) in notes(moment, &kinds) {
+        let is_ended = |it: &Bar| it.node == node && it.until == Some(time) && !it.cell.filled;
+        let heartbeats = arrivals(moment, node, &["heartbeat"]);
+        let due = heartbeats.iter().rfind(|it| it.0 < time).map(|it| it.0 + length);
+        let Some(due) = due.filter(|it| *it > time && bars.iter().any(is_ended)) else { continue };
+        let early = Span::millis(due.since(time).0 / 1_000);
+        let words = Phrase::new("was-broken").with("early", early);
+        lanes.events.retain(|it| (it.node, it.time) != (node, time));
+        lanes.events.push(LaneEvent::new(node, time, Some(words), Tint::Warning).refusal());
+    }
+    lanes.events.sort_by_key(|it| it.time);
+}
+
+/// A lease that runs is drawn to its end, if the clock of its server is true.
+fn add_planned_ends(moment: &Moment<'_>, bars: &mut [Bar]) {
+    for bar in bars.iter_mut().filter(|it| it.until.is_none()) {
+        let place = bar.node.index();
+        let node = moment.storages[place].node.as_ref();
+        let node = node.filter(|_| moment.clocks[place] == moment.now);
+        bar.until = match bar.cell.text.id {
+            Some("has-lease") => node.and_then(|it| lease::valid_until(it, moment.config)),
+            Some("is-bound") => node.and_then(|it| Some(it.granted_lease?.until)),
+            _ => None,
+        };
+        bar.until.take_if(|it| *it <= moment.now);
+    }
 }
 
 /// The first heartbeat after the first write: what comes before only sets the scene.
@@ -141,20 +172,25 @@ fn held(moment: &Moment<'_>, leadership: &Bar, length: Span) -> Vec<Bar> {
 }
 
 /// The times in which a server is bound by the heartbeats of another.
-fn granted(moment: &Moment<'_>, node: NodeId, length: Span) -> Vec<Bar> {
+fn granted(moment: &Moment<'_>, node: NodeId, length: Span, since: Time) -> Vec<Bar> {
     const KINDS: &[u8] =
         &[note::REFUSES, note::PREPARES, note::PROMISES, note::PROMISES_AND_REPORTS, note::LEADS];
     let mut own = notes(moment, KINDS);
     own.retain(|it| it.1 == node);
     let (mut bars, mut last_renewal) = (Vec::new(), Vec::new());
-    for (time, leader, _) in latest(arrivals(moment, node, &["heartbeat"])) {
+    let mut heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
+    // A heartbeat soon after the left edge stands for the earlier ones.
+    if heartbeats.iter().any(|it| it.0 > since && it.0.since(since).0 < moment.config.heartbeat.0 / 3) {
+        heartbeats.retain(|it| it.0 > since);
+    }
+    for (time, leader, _) in heartbeats {
         if own.iter().any(|it| it.0 == time && it.2.kind == note::REFUSES) {
             continue;
         }
         let end = own.iter().filter(|it| it.0 > time).find(|it| match it.2.kind {
             note::LEADS => true,
             note::REFUSES => false,
-            _ => !moment.config.sabotage.break_lease && it.2.args[0] != Value::Node(leader),
+            _ => it.2.args[0] != Value::Node(leader),
         });
         let until = end.map_or(time + length, |end| end.0.min(time + length));
         let cell =
@@ -174,14 +210,11 @@ fn granted(moment: &Moment<'_>, node: NodeId, length: Span) -> Vec<Bar> {
 
 /// A grant that has ended says how long it lasted after its last renewal.
 fn with_end(moment: &Moment<'_>, mut bar: Bar, renewed: Time, length: Span) -> [Option<Bar>; 2] {
-    let Some(lasted) = bar.until.map(|until| until.since(renewed)) else {
+    let lasted = bar.until.map(|until| until.since(renewed));
+    let Some(lasted) = lasted.filter(|_| !moment.config.sabotage.break_lease) else {
         return [Some(bar), None];
     };
-    let id = match lasted < length {
-        false => "was-bound",
-        true if moment.config.sabotage.break_lease => "was-broken",
-        true => "was-short",
-    };
+    let id = if lasted < length { "was-short" } else { "was-bound" };
     let mut last = bar.clone();
     last.from = renewed;
     last.cell.text.id = Some(id);

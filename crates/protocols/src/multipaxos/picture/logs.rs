@@ -50,7 +50,7 @@ pub(super) fn grid(moment: &Moment<'_>, by_request: bool) -> Grid {
                     let is_skipped = !moment.config.sabotage.apply_twice && slot <= log.chosen();
                     cell.is_struck = id == "retry" && cell.above.is_some() && is_skipped;
                 }
-                Some(vote) if has_ballots => cell.above = Some(ballot_phrase(vote.ballot)),
+                Some(vote) if has_ballots && moment.focus != "phases" => cell.above = Some(ballot_phrase(vote.ballot)),
                 Some(_) | None => {}
             }
             Some(cell)
@@ -97,7 +97,7 @@ pub(super) fn with_effects(moment: &Moment<'_>) -> Grid {
         column.cells.push(vote.map(|Vote { command, .. }| {
             let is_repeat = store.is_duplicate(command);
             store.apply(command, skips);
-            let tint = store.variables().next().map_or(Tint::Plain, |it| Tint::Hue(it.1.into()));
+            let tint = if is_repeat && !skips { Tint::Warning } else { Tint::Plain };
             let mut cell = Cell::new(Phrase::of(store.label()), tint, false);
             cell.above =
                 is_repeat.then(|| Phrase::new(if skips { "skipped" } else { "applied-again" }));
@@ -121,7 +121,7 @@ pub(super) fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> 
     let log = of(node, disk);
     if slot == log.collected() && slot == disk.log.collected() {
         let mut cell = Cell::new(Phrase::of(disk.store.label()), Tint::Good, true);
-        cell.above = Some(Phrase::new("in-snapshot"));
+        cell.above = Some(Phrase::new("in-snapshot").with("slot", slot));
         return Some(cell);
     } else if slot <= log.collected() {
         let mut cell = Cell::new(Phrase::default(), Tint::Good, true);

@@ -20,6 +20,9 @@ struct Choice {
 /// The colour of those who promised, which is far from those of the first commands.
 const PROMISED: Tint = Tint::Hue(0);
 
+/// More areas of servers with leases could not be told apart.
+const CAMPS_MAX: usize = 3;
+
 /// How many of the latest choices are looked at.
 const CHOICES_MAX: usize = 16;
 
@@ -37,7 +40,33 @@ pub(super) fn places(moment: &Moment<'_>) -> Vec<[u8; 2]> {
     (0..servers).map(place).collect()
 }
 
+/// The running servers that a lease binds to each leader, and those that are free.
+fn camps(moment: &Moment<'_>) -> Vec<Region> {
+    let mut camps: Vec<(Option<NodeId>, Vec<NodeId>)> = Vec::new();
+    for ((member, node, _), clock) in moment.nodes().zip(moment.clocks) {
+        let Some(node) = node else { continue };
+        let bound = node.granted_lease.filter(|it| it.until > *clock).and_then(|it| it.leader);
+        let bound = node.leading().map(|_| member.id).or(bound);
+        match camps.iter_mut().find(|it| it.0 == bound) {
+            Some(camp) => camp.1.push(member.id),
+            None => camps.push((bound, Vec::from([member.id]))),
+        }
+    }
+    let region = |(leader, servers): (Option<NodeId>, Vec<NodeId>)| {
+        let quorum = leader.map_or(moment.config.phase1_quorum, |_| moment.config.phase2_quorum);
+        let name = leader.map_or(Phrase::new("are-free"), |it| Phrase::new("is-bound").with("leader", it));
+        let id = if servers.len() < quorum.enough as usize { "too-few" } else { "are-enough" };
+        let name = Phrase::new(id).with_phrase("who", name).with("count", servers.len() as u64);
+        let tint = leader.map_or(Tint::Warning, Tint::node);
+        Region::new(name.with("servers", moment.config.servers), servers, tint).tight()
+    };
+    camps.into_iter().take(CAMPS_MAX).map(region).collect()
+}
+
 pub(super) fn regions(moment: &Moment<'_>) -> Vec<Region> {
+    if moment.config.lease.is_some() {
+        return camps(moment);
+    }
     let (choices, starts) = (choices(moment), notes(moment, &[note::PREPARES]));
     let ballot = |start: &&PastNote| ballot_of(start.2.args[0]);
     let highest = starts.iter().max_by_key(ballot);

@@ -35,6 +35,9 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
                 end_band(&mut lanes, time);
                 let cell = Cell::new(Phrase::new("leads-all"), Tint::Plain, false);
                 switch(&mut lanes.bars, node, time, Some(cell));
+                let words = Phrase::new("elects").with("count", moment.config.phase1_quorum.enough);
+                let words = words.with("servers", moment.config.servers);
+                lanes.events.push(LaneEvent::new(node, time, Some(words), Tint::Warning));
             }
             note::IS_PREEMPTED => switch(&mut lanes.bars, node, time, None),
             note::PROPOSES => {
@@ -55,6 +58,8 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
                     end_band(&mut lanes, time);
                     let words = Phrase::new("enough").with("count", first).with("servers", second);
                     lanes.events.push(LaneEvent::new(node, time, Some(words), tint_of(third)));
+                } else {
+                    lanes.events.push(LaneEvent::new(node, time, None, tint_of(third)));
                 }
             }
         }
@@ -82,8 +87,9 @@ fn add_replies(
     tint: Tint,
 ) {
     let replies = arrivals(moment, node, ids).into_iter().filter(|it| it.2 == Some(sent));
+    let mut words = ids.contains(&"promise").then(|| Phrase::new("reply-promise"));
     for (time, from, _) in replies.take(quorum.enough as usize - 1) {
-        lanes.arrows.push(LaneArrow::received(node, time, None, tint).with_peer(from));
+        lanes.arrows.push(LaneArrow::received(node, time, words.take(), tint).with_peer(from));
     }
 }
 

@@ -1,8 +1,9 @@
 //! Who voted for whom: a column for each candidacy, with the answer of each server and its reason.
 
+use super::super::Message;
 use super::super::quorum::majority;
 use super::history::{CANDIDACIES, term_of};
-use super::{Moment, all_servers, latest_notes, note, number, saying, voters};
+use super::{Moment, all_servers, counts, latest_notes, logs, note, number, recently, saying, voters};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
 use faultline_kernel::{NodeId, Note, Value};
@@ -19,10 +20,18 @@ const PRE_VOTES: [u8; 3] = [note::WOULD_VOTE, note::WOULD_KEEP_LEADER, note::WOU
 type Candidacy = (Value, Option<u64>);
 
 pub(super) fn grid(moment: &Moment<'_>) -> Grid {
-    let others = [note::STARTS_PRE_VOTE, note::BECOMES_LEADER];
+    let others = [note::STARTS_PRE_VOTE, note::BECOMES_LEADER, note::LOSES_QUORUM];
     let kinds = [&CANDIDACIES[..], &VOTES, &PRE_VOTES, &others].concat();
     let mut all: Vec<(Candidacy, Column)> = Vec::new();
-    for (_, node, note) in latest_notes(moment, &kinds) {
+    for (time, node, note) in latest_notes(moment, &kinds) {
+        // Where servers ask first, answers hold only while the same server leads.
+        let is_old = note.kind == note::BECOMES_LEADER && moment.now.since(time) > recently(moment);
+        if moment.config.pre_vote && (is_old || note.kind == note::LOSES_QUORUM) {
+            all.clear();
+        }
+        if note.kind == note::LOSES_QUORUM {
+            continue;
+        }
         let own = (node.into(), (note.kind != note::STARTS_PRE_VOTE).then(|| term_of(&note)));
         if CANDIDACIES.contains(&note.kind) || note.kind == note::STARTS_PRE_VOTE {
             // Of a server's questions, only the last one matters, and that until it stands.
@@ -45,24 +54,65 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     if moment.config.pre_vote {
         // Questions come again and again. Those that reach nobody, and earlier terms, are left out.
         let is_answered = |it: &(Candidacy, Column)| it.1.cells.iter().flatten().count() > 1;
-        let has_answers = all.iter().any(|it| it.0.1.is_none() && is_answered(it));
-        all.retain(|it| !has_answers || is_answered(it));
+        all.retain(is_answered);
         let won = all.iter().rposition(|it| it.1.quorum.is_some());
         all.drain(..won.map_or(0, |it| (it + 1).min(all.len() - 1)));
     }
     let voters = voters::in_force(moment).voters.count();
-    let title = saying("ballots", majority(voters)).with("whole", voters);
+    let id = if moment.config.pre_vote { "it-takes" } else { "ballots" };
+    let title = saying(id, majority(voters)).with("whole", voters);
     let mut grid = Grid::new(title, &all_servers(moment));
-    grid.slots = 3 - usize::from(moment.config.pre_vote);
-    for (.., mut column) in all.drain(all.len().saturating_sub(COLUMNS_MAX)..) {
-        let is_yes =
-            |row: &usize| column.cells[*row].as_ref().is_some_and(|it| it.tint != Tint::Warning);
+    grid.slots = 2;
+    grid.columns.extend(last_write(moment).filter(|_| moment.config.pre_vote));
+    for ((candidate, term), mut column) in all.drain(all.len().saturating_sub(COLUMNS_MAX)..) {
+        // A vote is hollow, and does not count, while it is on its way.
+        for (from, to, message) in &moment.in_flight {
+            if let Message::Vote { term: of, granted: true } = message
+                && (candidate, term) == ((*to).into(), Some((*of).into()))
+                && !counts::votes(moment, *to).contains(*from)
+                && let Some(cell) = &mut column.cells[from.index()]
+            {
+                (cell.filled, cell.above) = (false, Some(Phrase::new("on-its-way")));
+            }
+        }
+        let counts = |it: &Cell| it.filled || it.tint == Tint::Good;
+        let is_yes = |row: &usize| column.cells[*row].as_ref().is_some_and(counts);
         let rows: Vec<usize> = (0..column.cells.len()).filter(is_yes).collect();
         let count = saying("share", rows.len() as u64).with("whole", voters);
         column.quorum = Some(column.quorum.map_or((Vec::new(), count), |it| (rows, it.1)));
         grid.columns.push(column);
     }
     grid
+}
+
+/// Who has the last write of the foremost server, or before the first one who replies to it.
+fn last_write(moment: &Moment<'_>) -> Option<Column> {
+    let (me, node) = voters::foremost(moment)?;
+    let index = node.log.last_index();
+    let write = node.log.entry(index).filter(|it| counts::is_write(it.command));
+    let (heading, text, these) = match write {
+        Some(it) => {
+            let text = logs::text(&node.log, index, it);
+            (Phrase::new("last-write"), text, counts::holders(moment, node, index))
+        }
+        None => {
+            let (peers, clock) = (&node.leader_state()?.peers, moment.clocks[me.index()]);
+            if counts::is_new_leader(moment, me, node) {
+                return None;
+            }
+            let replies =
+                |it: &NodeId| *it == me || clock.since(peers[it.index()].last_heard) < recently(moment);
+            let these = all_servers(moment).into_iter().filter(replies).collect();
+            (Phrase::new("in-touch"), saying("backs", me), these)
+        }
+    };
+    let (words, tint) = counts::verdict(node.configuration().voters, these, "are-enough");
+    let cell = Cell::new(text, Tint::Hue(node.log.last_term().into()), tint == Tint::Good);
+    let cells = all_servers(moment).into_iter().map(|it| these.contains(it).then(|| cell.clone()));
+    let mut column = Column::new(heading, cells.collect());
+    column.quorum = Some((these.iter().map(NodeId::index).collect(), words));
+    column.quorum_tint = tint;
+    Some(column)
 }
 
 /// A candidacy with the candidate's own vote, and for how long it had waited.

@@ -3,7 +3,7 @@
 use super::super::quorum::majority;
 use super::super::{FollowerProgress, Leader, Log, Node, ReadMode, Role, show};
 use super::logs::{self, log_of};
-use super::{Moment, latest_notes, note, plain, recently, running, saying, voters};
+use super::{Moment, counts, latest_notes, note, plain, recently, running, saying, voters};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::Content::Words;
 use faultline_kernel::illustration::{Card, Content, PastNote, Phrase, Row, Sign, Tint};
@@ -59,6 +59,7 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
             let term = log.last_term();
             vec![Row::disk("last-entry", Words(saying("term", term), Tint::Hue(term.into())))]
         }
+        "logs" if leader.is_some_and(|it| counts::is_new_leader(moment, me, it.0)) => vec![duty],
         "logs" => vec![usual],
         "members" => {
             let saved = || storage.disk.configurations(config).last().map(|it| it.1);
@@ -71,12 +72,16 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
             let next = peers.filter(|it| !it.probing).map(|it| it.next_index).min();
             let count = next.map_or(0, |it| (log.last_index() + 1).saturating_sub(it));
             let dots = count.min(logs::INDEXES_MAX);
-            vec![Row::memory(
-                "held-back",
-                Content::Dots(vec![Tint::Warning; dots as usize], count - dots),
-            )]
+            let waiting = Content::Dots(vec![Tint::Warning; dots as usize], count - dots);
+            let peers = leader.iter().flat_map(|it| &it.1.peers).filter(|it| !it.probing);
+            let used = peers.map(|it| it.in_flight).max().unwrap_or(0);
+            let words = Content::plain(saying("share", used).with("whole", config.window));
+            let window = Row::memory("under-way", words).with_bar(used.into(), config.window.into());
+            vec![window, Row::memory("held-back", waiting)]
         }
-        "joining" | "snapshots" | "disks" => {
+        "disks" => vec![stored(log), Row::blank()],
+        "joining" if config.catch_up => Vec::new(),
+        "joining" | "snapshots" => {
             let all = moment.storages.iter().map(|it| log_of(it).0.last_index());
             let (count, whole) = (log.last_index(), all.max().unwrap_or(0));
             let words = Content::plain(saying("share", count).with("whole", whole));
@@ -103,8 +108,13 @@ fn status(moment: &Moment<'_>, me: NodeId, node: &Node) -> Option<Phrase> {
     }
     let [all, own] = [voters::in_force(moment), node.configuration()].map(|it| it.members());
     let resigned = |it: &PastNote| it.1 == me && it.2.args[0] == node.current_term.into();
+    let has_voted = |it: &PastNote| it.1 == me && it.2.args[1] == node.current_term.into();
+    let may_forget = moment.config.sabotage.forget_vote && node.voted_for.is_none();
+    if may_forget && latest_notes(moment, &[note::GRANTS_VOTE]).iter().any(has_voted) {
+        return Some(Phrase::new("forgot"));
+    }
     match &node.role {
-        Role::Leader(_) => None,
+        Role::Leader(_) => (!own.contains(me)).then(|| Phrase::new("no-voter")),
         Role::Candidate(it) if moment.focus != "terms" && !it.is_pre_vote => None,
         Role::Follower | Role::Candidate(_) => match (all.contains(me), own.contains(me)) {
             (true, false) => Some(Phrase::new("added")),
@@ -125,7 +135,8 @@ fn stored(log: &Log) -> Row {
     Row::disk("stored", words.unwrap_or_default())
 }
 
-/// Who has replied to a leader: since the oldest read that waits, or else recently.
+/// Who has replied to a leader: since the oldest read that waits, or else recently. A new one still
+/// shows its votes.
 fn replies(moment: &Moment<'_>, me: NodeId, (node, leader): (&Node, &Leader)) -> Row {
     let (voters, read) = (node.configuration().all_voters(), leader.reads.waiting.front());
     let has_replied = |peer: &FollowerProgress| match read {
@@ -133,11 +144,14 @@ fn replies(moment: &Moment<'_>, me: NodeId, (node, leader): (&Node, &Leader)) ->
         None if peer.round == 0 && peer.match_index == 0 => false,
         None => moment.clocks[me.index()].since(peer.last_heard) < recently(moment),
     };
-    let yes = voters.iter().filter(|it| *it == me || has_replied(&leader.peers[it.index()]));
+    let votes = counts::is_new_leader(moment, me, node).then(|| counts::votes(moment, me));
+    let yes = voters.iter().filter(|it| match votes.filter(|_| read.is_none()) {
+        Some(votes) => votes.contains(*it),
+        None => *it == me || has_replied(&leader.peers[it.index()]),
+    });
     let of = voters.count();
     let count = VoteCount { yes: yes.collect(), no: Vec::new(), of, enough: majority(of) };
-
-    Row::memory("in-touch", Content::Votes(count))
+    Row::memory(if votes.is_some() && read.is_none() { "votes" } else { "in-touch" }, Content::Votes(count))
 }
 
 /// The time that a leader has left to hear from a majority.

@@ -1,25 +1,63 @@
 //! What has become of the entries of logs: which were lost, which differ from the leader's, and
 //! which parts of a snapshot have arrived.
 
-use super::super::{Command, ReadMode};
+use super::super::{Command, Message};
 use super::logs::{self, INDEXES_MAX, Look, log_of};
-use super::{Moment, all_servers, latest_notes, leader, note, number, saying};
+use super::{Moment, all_servers, counts, latest_notes, leader, note, number, saying};
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
+use faultline_kernel::{NodeId, Value};
 use faultline_kernel::illustration::{Cell, Column, Grid, PastNote, Phrase, Sign, Tint};
+
+/// The highest index that any server has committed.
+fn line(moment: &Moment<'_>) -> u64 {
+    let commits = latest_notes(moment, &[note::COMMITS, note::COMMITS_OLD_TERM]);
+    commits.iter().map(|it| number(it.2.args[0])).fold(logs::committed(moment), u64::max)
+}
+
+/// The logs with a frame around the copies that are counted.
+pub(super) fn counted(moment: &Moment<'_>, look: Look<'_>) -> Grid {
+    let mut grid = logs(moment, None, look);
+    counts::frame(moment, &mut grid, line(moment));
+    if moment.config.sabotage.truncate_always {
+        mark_cut(moment, &mut grid);
+    }
+    grid
+}
+
+/// Leaves out the terms of the entries while there is only one.
+pub(super) fn without_first_term(moment: &Moment<'_>, grid: &mut Grid) {
+    if moment.storages.iter().all(|it| log_of(it).0.last_term() <= 1) {
+        for cell in grid.columns.iter_mut().flat_map(|it| &mut it.cells).flatten() {
+            cell.above.take_if(|it| it.id == Some("term"));
+        }
+    }
+}
+
+/// Where a heartbeat cuts the log of a follower that deletes what follows a message. Entries that
+/// only wait at the leader are left out.
+fn mark_cut(moment: &Moment<'_>, grid: &mut Grid) {
+    let coming = moment.in_flight.iter().find_map(|(_, to, message)| {
+        let Message::AppendEntries { prev_log_index, entries, .. } = message else { return None };
+        let last = log_of(&moment.storages[to.index()]).0.last_index();
+        (entries.is_empty() && *prev_log_index < last).then_some(*prev_log_index)
+    });
+    let done = latest_notes(moment, &[note::REPLACES_ENTRIES]).pop();
+    let done = done.filter(|it| moment.now.since(it.0) < moment.config.heartbeat);
+    let end = coming.or(done.map(|it| number(it.2.args[2]).saturating_sub(1)));
+    for column in grid.columns.iter_mut().filter(|it| Some(&it.heading) == end.map(Phrase::of).as_ref()) {
+        column.line_after = Some(Phrase::new("heartbeat-ends"));
+    }
+    let is_copied = |it: &Column| it.cells.iter().flatten().count() > 1;
+    grid.columns.truncate(grid.columns.iter().rposition(is_copied).map_or(1, |it| it + 2));
+    without_first_term(moment, grid);
+}
 
 /// The logs with what no server remembers: commits before a crash, and deleted entries.
 pub(super) fn logs(moment: &Moment<'_>, counted: Option<u64>, look: Look<'_>) -> Grid {
     let commits = latest_notes(moment, &[note::COMMITS, note::COMMITS_OLD_TERM]);
     let deletions = latest_notes(moment, &[note::REPLACES_ENTRIES]);
     let writes = latest_notes(moment, &[note::APPENDS_ENTRY, note::CHANGES_CONFIGURATION]);
-    let line = match leader(moment) {
-        // Reads go by what the leader knows.
-        Some((_, node)) if moment.config.read_mode == ReadMode::Index => node.commit_index,
-        _ => commits.iter().map(|it| number(it.2.args[0])).fold(logs::committed(moment), u64::max),
-    };
-    let counted = counted.map(|it| it.min(line));
-    let mut grid = logs::grid(moment, line, counted, &|server, index, cell| {
+    let mut grid = logs::grid(moment, line(moment), counted, &|server, index, cell| {
         if let Some(cell) = cell.as_mut().filter(|_| moment.storages[server.index()].node.is_none())
         {
             cell.filled |= commits.iter().any(|it| it.1 == server && number(it.2.args[0]) >= index);
@@ -30,15 +68,16 @@ pub(super) fn logs(moment: &Moment<'_>, counted: Option<u64>, look: Look<'_>) ->
             it.1 == server && place.is_some_and(|place| place < number(it.2.args[1]))
         };
         let log = log_of(&moment.storages[server.index()]).0;
-        if index > log.before().index
+        if index < log.before().index && cell.is_none() {
+            let mut part = Cell::new(Phrase::default(), Tint::Good, true);
+            part.joins_next = true;
+            *cell = Some(part);
+        } else if index > log.before().index
             && deletions.iter().any(covers)
             && let Some(lost) = other_entry(moment, &writes, index, log.term_at(index))
         {
             match cell {
-                Some(cell) => {
-                    (cell.above, cell.is_above_struck, cell.tint) =
-                        (Some(lost), true, Tint::Warning)
-                }
+                Some(cell) => (cell.above, cell.is_above_struck) = (Some(lost), true),
                 None => *cell = Some(struck(lost)),
             }
         }
@@ -77,6 +116,7 @@ pub(super) fn compared(moment: &Moment<'_>) -> Grid {
     let leader = leader(moment);
     let model = leader.map_or(NodeId(0), |it| it.0);
     let log = |server: NodeId| log_of(&moment.storages[server.index()]).0;
+    let refusals = latest_notes(moment, &[note::LACKS_PREVIOUS_ENTRY, note::PREVIOUS_ENTRY_DIFFERS]);
     let mut grid = logs::grid(moment, 0, None, &|server, index, cell| {
         let is_same = index <= log(model).before().index
             || log(server).term_at(index) == log(model).term_at(index);
@@ -88,13 +128,18 @@ pub(super) fn compared(moment: &Moment<'_>) -> Grid {
             cell.iter_mut().for_each(|cell| cell.above.clone_from(&write));
         }
         let peer = leader.and_then(|it| it.1.leader_state()?.peers.get(server.index()));
-        if server != model && peer.is_some_and(|it| it.probing && it.next_index == index + 1) {
+        let is_at = |it: &PastNote| it.1 == server && it.2.args[..2] == [model.into(), index.into()];
+        let is_checked = peer.is_some_and(|it| {
+            (it.probing && it.next_index == index + 1) || (!is_same && refusals.iter().any(is_at))
+        });
+        if server != model && is_checked {
             let sign = if is_same { Sign::new("Check") } else { Sign::new("X") };
             cell.get_or_insert(Cell::new(Phrase::default(), Tint::Warning, false)).sign =
                 Some(sign);
         }
     });
     grid.title = Phrase::new("terms");
+    let mut grid = if moment.members.len() > 3 { grid } else { logs::with_values(moment, grid) };
 
     let looks = [("as-on", Tint::Plain, true), ("differs", Tint::Warning, false)];
     grid.key = looks.map(|(id, tint, filled)| Cell::new(saying(id, model), tint, filled)).into();
@@ -104,6 +149,7 @@ pub(super) fn compared(moment: &Moment<'_>) -> Grid {
 /// The first records of each server's snapshot, or of the one that it is being sent.
 pub(super) fn parts(moment: &Moment<'_>) -> Grid {
     let notes = latest_notes(moment, &[note::DISCARDS_CHUNKS, note::INSTALLS_SNAPSHOT]);
+    let sources = latest_notes(moment, &[note::KEEPS_CHUNK, note::INSTALLS_SNAPSHOT]);
     let mut rows: Vec<Vec<Cell>> = Vec::new();
     for (member, node, disk) in moment.nodes() {
         let partial = node.and_then(|it| it.partial_snapshot.as_ref());
@@ -112,7 +158,11 @@ pub(super) fn parts(moment: &Moment<'_>) -> Grid {
             Some(it) => it.records.iter().take(INDEXES_MAX as usize).copied().collect(),
             None => whole().collect(),
         };
-        let tint = Tint::Hue(partial.map_or(disk.current_term, |it| it.term).into());
+        // A snapshot has the colour of the server that took it.
+        let last_from = |kind| sources.iter().rfind(|it| it.1 == member.id && it.2.kind == kind);
+        let kind = if partial.is_some() { note::KEEPS_CHUNK } else { note::INSTALLS_SNAPSHOT };
+        let source = last_from(kind).map(|it| it.2.args[0]);
+        let tint = Tint::node(if let Some(Value::Node(it)) = source { it } else { member.id });
         let cell = |text| Cell::new(Phrase::of(text), tint, partial.is_none());
         let mut row: Vec<Cell> = records.iter().map(|it| cell(it.label())).collect();
         row.iter_mut().take(1).for_each(|first| first.text = Phrase::new("header"));

@@ -2,11 +2,12 @@
 //! clients asked and heard.
 
 use super::super::ReadMode;
-use super::{Moment, all_servers, latest_notes, leases, note, number, recently, saying, voters};
+use super::super::quorum::majority;
+use super::{Moment, all_servers, latest_notes, leases, logs, note, number, recently, saying, voters};
 use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Note, Span, Time};
 
@@ -28,11 +29,10 @@ const CHANGES: [u8; 7] = [
     note::LEAVES,
 ];
 /// The notes that are events on a lane, each with its words, which may use its first argument.
-const EVENTS: [(u8, &str); 7] = [
+const EVENTS: [(u8, &str); 6] = [
     (note::GRANTS_VOTE, "yes"),
     (note::LOSES_QUORUM, "steps-down"),
     (note::STEPS_DOWN, "steps-down"),
-    (note::WAITS_FOR_LEASE, "waits"),
     (note::IGNORES_CANDIDATE, "ignores"),
     (note::WOULD_KEEP_LEADER, "says-no"),
     (note::CANDIDATE_IS_BEHIND, "says-no"),
@@ -57,6 +57,11 @@ pub(super) fn of_clients(moment: &Moment<'_>, count: u8) -> Lanes {
 pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     let (mut lanes, config) = (Lanes::new(all_servers(moment)), moment.config);
     let (count, timeout, mut bars) = (lanes.nodes.len(), config.election_timeout, roles(moment));
+    if count > ARROWS_SERVERS_MAX {
+        return overview(moment, bars);
+    } else if config.read_mode == ReadMode::Lease {
+        return leases::lanes(moment, bars);
+    }
     // Only an election that has just begun has arrows and answers, and the first one not for long.
     let won = bars.iter().find(|bar| bar.cell.filled).map_or(Time::ZERO, |bar| bar.from);
     let starts = || bars.iter().filter(|bar| !bar.cell.filled).map(|bar| (bar.node, bar.from));
@@ -64,12 +69,16 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     let since = starts().map(|it| it.1).rfind(is_recent).unwrap_or(moment.now);
     let hidden = |(node, time)| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
     lanes.arrows = starts().filter(|it| it.1 < since).map(hidden).collect();
-    bars.retain(|bar| bar.cell.filled || (bar.from >= won && count <= ARROWS_SERVERS_MAX));
+    bars.retain(|bar| bar.cell.filled || bar.from >= won);
     for (time, node, it) in latest_notes(moment, &EVENTS.map(|it| it.0)) {
         let id = EVENTS.iter().find(|row| row.0 == it.kind).map_or("", |row| row.1);
         let words = Some(saying(id, it.args[0]));
         match id {
-            "yes" | "says-no" if time < since || count > ARROWS_SERVERS_MAX => {}
+            "yes" if time < since => {}
+            "says-no" if time < since => {
+                let event = LaneEvent::new(node, time, None, Tint::Warning);
+                lanes.events.extend((it.kind == note::WOULD_KEEP_LEADER).then(|| event.refusal()));
+            }
             "yes" => lanes.arrows.push(LaneArrow::sent(node, time, words, Tint::Good).stressed()),
             "says-no" => {
                 lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning).refusal())
@@ -83,20 +92,8 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     }
     (lanes.bars, lanes.clients_above) = (bars, 1);
     lanes.messages = LaneMessages::Only(&["request-vote", "pre-vote", "timeout-now"]);
-    if count > ARROWS_SERVERS_MAX {
-        // An overview to scale, in which a dot for each commit shows the progress.
-        let commits = latest_notes(moment, &[note::COMMITS]);
-        let dot = |it: &PastNote| LaneEvent::new(it.1, it.0, None, Tint::Good);
-        lanes.events = commits.iter().map(dot).collect();
-        lanes.bands = gaps(moment, commits.iter().map(|it| (it.0, it.0)), timeout.max, "no-commit");
-        (lanes.messages, lanes.clients_above) = (LaneMessages::None, 0);
-    } else if config.read_mode == ReadMode::Lease {
-        let length = timeout.min.0 * if moment.focus == "leases" { 1 } else { 2 };
-        lanes.since = Some(Time(moment.now.0.saturating_sub(length)));
-        leases::add(moment, &mut lanes);
-    } else if config.sabotage.stale_reads {
-        // What matters is which of two leaders a client asks.
-        lanes.messages = LaneMessages::None;
+    if config.sabotage.stale_reads {
+        add_rivals(moment, &mut lanes);
     } else {
         let changes = latest_notes(moment, &[note::CHANGES_CONFIGURATION, note::STARTS_TRANSFER]);
         lanes.since = changes.last().map(|it| Time(it.0.0.saturating_sub(timeout.min.0 / 8)));
@@ -107,6 +104,65 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
         let members = voters::in_force(moment).members();
         lanes.bars = with_silences(moment, lanes.bars, &|it| !members.contains(it));
     }
+    lanes
+}
+
+/// What matters is which of two leaders a client asks, and that only its writes go to the others.
+fn add_rivals(moment: &Moment<'_>, lanes: &mut Lanes) {
+    lanes.messages = LaneMessages::Described;
+    lanes.arrows.clear();
+    let reigns: Vec<_> = lanes.bars.iter().filter(|bar| bar.cell.filled).collect();
+    if let [_, .., last] = reigns[..] {
+        lanes.since = Some(Time(last.from.0.saturating_sub(moment.config.heartbeat.0)));
+    }
+    let Some((written, me, write)) = latest_notes(moment, &[note::APPENDS_ENTRY]).pop() else {
+        return;
+    };
+    let (words, tint) = (Phrase::of(write.args[2]), Tint::Hue(number(write.args[1])));
+    for (time, node, it) in latest_notes(moment, &[note::STORES_ENTRIES]) {
+        if time > written && it.args[0] == me.into() && it.args[2] == write.args[0] {
+            lanes.arrows.push(LaneArrow::received(node, time, Some(words.clone()), tint));
+            let has = Phrase::new("has").with_phrase("it", words.clone());
+            switch(&mut lanes.bars, node, time, Some(Cell::new(has, tint, false)));
+        }
+    }
+    end_at(&mut lanes.bars, &latest(moment.past.crashes()));
+}
+
+/// Many servers to scale: who leads, who seeks votes, and a dot for each commit.
+fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
+    let mut lanes = Lanes::new(all_servers(moment));
+    let won = roles.iter().find(|bar| bar.cell.filled).map_or(Time::ZERO, |bar| bar.from);
+    for mut bar in roles.into_iter().filter(|it| it.from >= won) {
+        if bar.cell.filled {
+            bar.cell.filled = false;
+        } else {
+            bar.cell = Cell::new(Phrase::new("seeks-votes"), Tint::Quiet, false);
+        }
+        let goes_on = |it: &&mut Bar| it.node == bar.node && it.until == Some(bar.from);
+        match lanes.bars.iter_mut().rfind(goes_on).filter(|it| it.cell == bar.cell) {
+            Some(last) => last.until = bar.until,
+            None => lanes.bars.push(bar),
+        }
+    }
+    let (mut commits, mut known) = (Vec::new(), moment.config.group as usize);
+    for (time, node, it) in latest_notes(moment, &[note::COMMITS, note::CHANGES_CONFIGURATION]) {
+        if it.kind == note::COMMITS {
+            commits.push((time, time));
+            lanes.events.push(LaneEvent::new(node, time, None, Tint::Good));
+            continue;
+        }
+        let log = logs::log_of(&moment.storages[node.index()]).0;
+        let list = log.entry(number(it.args[0])).and_then(|it| it.command.configuration());
+        let voters = list.map_or(voters::in_force(moment).voters, |it| it.voters);
+        let words = saying("takes-now", majority(voters.count())).with("whole", voters.count());
+        let added = voters.iter().nth(known).unwrap_or(node);
+        lanes.events.push(LaneEvent::new(added, time, Some(words), Tint::Plain));
+        known = voters.count() as usize;
+    }
+    let least = moment.config.election_timeout.min;
+    lanes.bands = gaps(moment, commits.into_iter(), least, "no-commit");
+    lanes.messages = LaneMessages::None;
     lanes
 }
 

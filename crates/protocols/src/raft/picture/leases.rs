@@ -4,52 +4,135 @@
 use super::super::protocol_info::{INFO, note};
 
 use super::super::Node;
-use super::{Moment, running};
+use super::{Moment, all_servers, latest_notes, number, running, saying};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::{vec, vec::Vec};
-use faultline_kernel::illustration::{Arrival, Bar, Cell, LaneArrow, Lanes, Phrase, Tint};
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::illustration::{Arrival, Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// A smaller difference from the true time is not drawn.
 const TOLERANCE: Span = Span::millis(1);
 
-/// Adds the latest lease of each leader, and the promises of each server, to the roles.
-pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
-    let starts: Vec<_> = lanes.bars.iter().map(|bar| (bar.from, bar.node)).collect();
-    for (me, node) in running(moment) {
-        // Only heartbeats that have arrived renew a promise. One has words, and one its reply.
-        let heard = latest(of_leaders(moment, me));
-        for (age, it) in heard.iter().rev().filter(|it| is_of(it, &["heartbeat"])).enumerate() {
-            let words = (age == 0).then(|| Phrase::new("heartbeat"));
-            lanes.arrows.push(LaneArrow::received(me, it.time, words, Tint::Plain).stressed());
-            let reply = LaneArrow::sent(me, it.time, None, Tint::Good);
-            lanes.arrows.extend((age == 1).then(|| reply.stressed()));
-        }
-        let mut promises = promises(moment, me, node, &heard);
-        end_at(&mut promises, &starts);
-        let bars = &mut lanes.bars;
-        bars.splice(0..0, promises);
-        let reign = bars.iter().rposition(|bar| bar.node == me && bar.cell.filled);
-        let Some(reign) = reign else { continue };
-        let Some([from, due, until]) = lease(moment, me, node, bars[reign].from) else { continue };
-        // The lease takes the place of the leader's bar.
-        bars[reign].cell.text = Phrase::default();
-        let states = [
-            (from, "has-lease", Tint::Good, true),
-            (due, "overdue", Tint::Warning, true),
-            (until, "lease-over", Tint::Warning, false),
-        ];
-        for (time, id, tint, filled) in states {
-            if time <= moment.now && (id != "overdue" || time + TOLERANCE < until) {
-                switch(bars, me, time, Some(Cell::new(Phrase::new(id), tint, filled)));
-            }
-        }
-    }
-    lanes.bars.sort_by_key(|bar| bar.from);
-    lanes.bands = overlaps(&lanes.bars, "two-leaders");
+/// A leader's lease, in true time.
+#[derive(Clone, Copy)]
+struct Lease {
+    /// When it began, with the reply that completed a majority after a time without one.
+    from: Time,
+    /// When the heartbeat that renewed it last was sent.
+    asked: Time,
+    /// The reply that completed the majority for that heartbeat.
+    reply: Arrival,
+    /// When a true clock would end it.
+    due: Time,
+    /// When the leader's clock does.
+    until: Time,
 }
 
-fn is_of(arrival: &Arrival, ids: &[&str]) -> bool {
+/// The latest lease of each leader and the promises of each server, from the heartbeat on that
+/// renewed the oldest of these leases last.
+pub(super) fn lanes(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
+    let (mut lanes, config) = (Lanes::new(all_servers(moment)), moment.config);
+    (lanes.bars, lanes.messages, lanes.is_to_scale) = (roles, LaneMessages::Described, true);
+    let starts: Vec<_> = lanes.bars.iter().map(|bar| (bar.from, bar.node)).collect();
+    let mut oldest: Option<(NodeId, Lease)> = None;
+    for (me, node) in running(moment) {
+        let mut promises = promises(moment, me, node, &mut lanes.events);
+        end_at(&mut promises, &starts);
+        let bars = &mut lanes.bars;
+        let reign = bars.iter().rposition(|bar| bar.node == me && bar.cell.filled);
+        let lease = reign.and_then(|it| lease(moment, me, node, bars[it].from));
+        if let Some((reign, lease)) = reign.zip(lease) {
+            bars[reign].cell.text = Phrase::new("leader");
+            add_lease(moment, &mut lanes, me, lease);
+            oldest = oldest.filter(|it| it.1.asked < lease.asked).or(Some((me, lease)));
+        }
+        lanes.bars.splice(0..0, promises);
+    }
+    let renewal = oldest.map_or(0, |it| it.1.asked.0.saturating_sub(config.heartbeat.0 / 2));
+    let since = Time(renewal.max(moment.now.0.saturating_sub(3 * config.election_timeout.min.0)));
+    lanes.since = Some(since);
+    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.bands = overlaps(&lanes.bars, "two-leaders");
+    if let Some((me, lease)) = oldest {
+        add_renewal(moment, &mut lanes, me, lease);
+    }
+    add_events(moment, &mut lanes, since);
+    lanes.events.sort_by_key(|it| it.time);
+    lanes
+}
+
+/// The lease takes the place of the leader's bar. Its end is known ahead only by a true clock.
+fn add_lease(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease) {
+    let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
+    switch(&mut lanes.bars, me, lease.from, cell("has-lease", Tint::Good, true));
+    let is_late = lease.due + TOLERANCE < lease.until;
+    if lease.until <= moment.now {
+        switch(&mut lanes.bars, me, lease.until, cell("lease-over", Tint::Quiet, false));
+    } else if !is_late {
+        switch(&mut lanes.bars, me, lease.until, None);
+    }
+    if is_late && lease.due <= moment.now {
+        let words = Some(Phrase::new("overdue"));
+        lanes.events.push(LaneEvent::new(me, lease.due, words, Tint::Warning));
+    }
+}
+
+/// The heartbeat and the reply that renewed a lease, the last heartbeat that each server has had
+/// from its leader, and the time by which the promise outlasted the lease.
+fn add_renewal(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease) {
+    for (server, _) in running(moment) {
+        let mut heard = of_leaders(moment, server);
+        heard.retain(|it| it.from == me && it.time > lease.asked);
+        let first = heard.first().filter(|_| server == lease.reply.from).map(|it| it.time);
+        let words = Some(Phrase::new("heartbeat"));
+        lanes.arrows.extend(first.map(|it| LaneArrow::received(server, it, words, Tint::Plain)));
+        let last = heard.last().map(|it| it.time).filter(|it| Some(*it) != first);
+        lanes.arrows.extend(last.map(|it| LaneArrow::received(server, it, None, Tint::Plain)));
+    }
+    lanes.arrows.push(LaneArrow::received(me, lease.reply.time, None, Tint::Good));
+    let is_promise = |it: &&Bar| it.node == lease.reply.from && it.cell.text.id == Some("promise");
+    let promise = lanes.bars.iter().filter(is_promise).rfind(|it| it.from <= lease.reply.time);
+    let end = promise.and_then(|it| it.until).filter(|it| (lease.until..=moment.now).contains(it));
+    if let Some(end) = end {
+        let mut band = Band::new(lease.until, Phrase::new("margin"), Tint::Good);
+        band.until = Some(end);
+        lanes.bands.push(band);
+    }
+}
+
+/// What clients were told, what promises prevented, and the votes.
+fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
+    for it in latest(moment.past.requests()).into_iter().filter(|it| it.asked > since) {
+        let answer = it.answer.map(|it| (it.0, INFO.answers[usize::from(it.1)].id, it.2));
+        let (time, id, value) = match (INFO.requests[usize::from(it.kind)].id, answer) {
+            ("read", None) => (it.asked, "read-waits", Value::Nothing),
+            ("read", Some((time, _, value @ Value::Number(_)))) => (time, "was-read", value),
+            ("write", Some((time, "done", _))) => (time, "was-written", it.args[1]),
+            _ => continue,
+        };
+        let tint = if answer.is_some() { Tint::Hue(number(value)) } else { Tint::Warning };
+        let mut event = LaneEvent::new(it.node, time, None, tint);
+        event.stamp.push(Cell::new(saying(id, value).with("key", it.args[0]), tint, true));
+        lanes.events.push(event);
+    }
+    let kinds = [note::WAITS_FOR_LEASE, note::IGNORES_CANDIDATE, note::GRANTS_VOTE];
+    for (time, node, it) in latest_notes(moment, &kinds).into_iter().filter(|it| it.0 > since) {
+        let id = if it.kind == note::WAITS_FOR_LEASE { "waits" } else { "ignores" };
+        let event = LaneEvent::new(node, time, Some(saying(id, it.args[0])), Tint::Warning);
+        let tint = Tint::Hue(number(it.args[1]));
+        if it.kind == note::GRANTS_VOTE {
+            lanes.arrows.push(LaneArrow::received(node, time, None, tint));
+            lanes.arrows.push(LaneArrow::sent(node, time, None, tint));
+        } else if it.kind == note::WAITS_FOR_LEASE {
+            lanes.events.push(event);
+        } else if lanes.events.iter().all(|it| it.node != node || it.words != event.words) {
+            lanes.arrows.push(LaneArrow::received(node, time, Some(Phrase::new("vote-for-me")), tint));
+            lanes.events.push(event.refusal());
+        }
+    }
+}
+
+pub(super) fn is_of(arrival: &Arrival, ids: &[&str]) -> bool {
     INFO.messages.get(usize::from(arrival.kind)).is_some_and(|kind| ids.contains(&kind.id))
 }
 
@@ -74,44 +157,48 @@ pub(super) fn of_leaders(moment: &Moment<'_>, me: NodeId) -> Vec<Arrival> {
 
 /// Each message of a leader renews a promise for the shortest election timeout. A fast clock ends
 /// it before that.
-fn promises(moment: &Moment<'_>, me: NodeId, node: &Node, heard: &[Arrival]) -> Vec<Bar> {
+fn promises(moment: &Moment<'_>, me: NodeId, node: &Node, events: &mut Vec<LaneEvent>) -> Vec<Bar> {
     let (mut bars, whole) = (Vec::<Bar>::new(), moment.config.election_timeout.min);
+    let heard = latest(of_leaders(moment, me));
     let Some((last, shown)) = heard.last().zip(node.last_heard_leader) else { return bars };
     let length = truly(moment, me, [last.time, shown], whole);
-    let begin = |time, id, tint| Bar::new(me, time, Cell::new(Phrase::new(id), tint, false));
+    let is_short = length.0 + TOLERANCE.0 < whole.0;
     for (place, it) in heard.iter().enumerate() {
         if bars.last().is_none_or(|bar| bar.until.is_some()) {
-            bars.push(begin(it.time, "promise", Tint::Good));
+            bars.push(Bar::new(me, it.time, Cell::new(Phrase::new("promise"), Tint::Good, false)));
         }
-        let (end, next) = (it.time + length, heard.get(place + 1).map_or(moment.now, |it| it.time));
-        if end < next {
+        let (end, next) = (it.time + length, heard.get(place + 1).map(|it| it.time));
+        let has_ended = end < next.unwrap_or(moment.now);
+        if has_ended || (next.is_none() && length.0.abs_diff(whole.0) <= TOLERANCE.0) {
             switch(&mut bars, me, end, None);
-            let mut rest = begin(end, "cut-short", Tint::Warning);
-            rest.until = Some(next.min(it.time + whole));
-            bars.extend((length.0 + TOLERANCE.0 < whole.0).then_some(rest));
+        }
+        if has_ended && is_short {
+            let took = Span::millis((length.0 + 500) / 1000);
+            let words = saying("cut-short", took).with("whole", whole);
+            events.push(LaneEvent::new(me, end, Some(words), Tint::Warning));
         }
     }
     bars
 }
 
-/// When the lease began, with the reply that completed a majority after a time without one; when a
-/// true clock would end it; and when the leader's does.
-fn lease(moment: &Moment<'_>, me: NodeId, node: &Node, since: Time) -> Option<[Time; 3]> {
+/// The lease of a server that has led since a time.
+fn lease(moment: &Moment<'_>, me: NodeId, node: &Node, since: Time) -> Option<Lease> {
     let rounds = Some(&node.leader_state()?.heartbeat_rounds).filter(|it| !it.lease_void)?;
     let length = moment.config.lease();
     let mut confirmed = vec![Time::ZERO; moment.members.len()];
-    let mut latest: Option<(Time, Time)> = None;
+    let mut latest: Option<(Time, Time, Arrival)> = None;
     for reply in moment.past.arrivals(me).iter().filter(|it| is_of(it, &["append-accepted"])) {
         let Some(asked) = reply.asked.filter(|it| *it >= since) else { continue };
         *confirmed.get_mut(reply.from.index())? = asked;
         let follows = |it: &NodeId| *it == me || confirmed[it.index()] >= asked;
         let list = node.configuration();
         if list.is_quorum(list.all_voters().iter().filter(follows).collect()) {
-            let unbroken = latest.filter(|(_, before)| reply.time <= *before + length);
-            latest = Some((unbroken.map_or(reply.time, |it| it.0), asked));
+            let unbroken = latest.filter(|(_, before, _)| reply.time <= *before + length);
+            latest = Some((unbroken.map_or(reply.time, |it| it.0), asked, *reply));
         }
     }
-    let (from, asked) = latest.filter(|_| rounds.lease_until > Time::ZERO)?;
+    let (from, asked, reply) = latest.filter(|_| rounds.lease_until > Time::ZERO)?;
     let began = Time(rounds.lease_until.0.saturating_sub(length.0));
-    Some([from, asked + length, asked + truly(moment, me, [asked, began], length)])
+    let until = asked + truly(moment, me, [asked, began], length);
+    Some(Lease { from, asked, reply, due: asked + length, until })
 }

@@ -130,7 +130,7 @@ fn copies(moment: &Moment<'_>, index: u64, line: u64) -> Option<[Option<Cell>; 2
 }
 
 /// How many of a server's voters are among these, in its one list or in the old and the new one.
-pub(super) fn shares(moment: &Moment<'_>, node: &Node, these: ServerSet) -> [Option<Cell>; 2] {
+fn shares(moment: &Moment<'_>, node: &Node, these: ServerSet) -> [Option<Cell>; 2] {
     let (since, Configuration { old, voters, .. }) =
         node.configurations.last().copied().unwrap_or_default();
     let lists = if moment.config.joint && since > 0 { [old, voters] } else { [voters, old] };

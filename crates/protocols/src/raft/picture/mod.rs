@@ -4,10 +4,12 @@
 mod ballots;
 mod cards;
 mod changes;
+mod counts;
 mod disks;
 mod history;
 mod leases;
 mod logs;
+mod pipeline;
 mod plain;
 mod voters;
 
@@ -50,13 +52,15 @@ fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> O
     let (low, alone) = ((Below(25), [820, 500]), (Alone, [820, 480]));
     let (figure, needed) = match focus {
         "votes" => (Figure::Grid(ballots::grid(moment)), *stage),
-        "logs" => (Figure::Grid(changes::logs(moment, Some(u64::MAX), &|_, _, _| {})), of_logs(48)),
+        "logs" => (Figure::Grid(changes::counted(moment, &|_, _, _| {})), of_logs(48)),
         "compared" => (Figure::Grid(changes::compared(moment)), of_logs(62)),
         "snapshots" => (Figure::Grid(changes::parts(moment)), of_logs(48)),
         "entries" => (Figure::Grid(plain::entries(moment)), of_logs(58)),
         "members" if count <= 3 => (Figure::Grid(voters::grid(moment)), (Right(38), [800, 450])),
-        "members" => (Figure::Grid(voters::grid(moment)), (Right(40), [880, 500])),
-        "joining" if moment.config.catch_up => (Figure::Bars(plain::rounds(moment)), low),
+        "members" => (Figure::Grid(voters::grid(moment)), (Right(38), [880, 500])),
+        "joining" if moment.config.catch_up => {
+            (Figure::Grid(voters::rounds(moment)), (Below(46), [880, 520]))
+        }
         "joining" => (Figure::Grid(voters::grid(moment)), (Below(45), [880, 520])),
         "latency" => (Figure::Lanes(history::of_clients(moment, 1)), low),
         "clients" => (Figure::Lanes(history::of_clients(moment, 2)), low),
@@ -102,10 +106,10 @@ fn places(moment: &Moment<'_>) -> Option<&'static [[u8; 2]]> {
         ("members", 3) if group == 2 => &[[0, 0], [0, 1], [1, 1]],
         ("members", 3) => &[[0, 0], [1, 0], [1, 1]],
         ("members", 4) => &[[1, 0], [0, 1], [2, 1], [1, 2]],
-        ("members", 5) if joint => &[[1, 1], [0, 0], [2, 0], [0, 2], [2, 2]],
-        ("members", 5) => &[[0, 2], [0, 0], [2, 0], [2, 1], [2, 3]],
+        ("members", 5) if joint => &[[0, 1], [2, 0], [0, 0], [0, 2], [2, 2]],
+        ("members", 5) => &[[0, 4], [0, 0], [2, 0], [2, 2], [2, 5]],
         ("joining", 4) => &[[1, 1], [0, 0], [0, 2], [3, 1]],
-        ("joining", 5) => &[[3, 0], [0, 0], [0, 1], [6, 1], [9, 0]],
+        ("joining", 5) => &[[3, 1], [0, 0], [0, 2], [7, 2], [9, 0]],
         _ => return None,
     })
 }

@@ -1,12 +1,11 @@
 //! Pictures without the words of Raft, for what all replicated services share: copies of a value,
-//! a log of writes, and how long things take.
+//! and a log of writes.
 
 use super::super::{Command, Node};
-use super::{Moment, changes, history, latest_notes, leader, logs, note, saying};
+use super::{Moment, changes, history, latest_notes, logs, note, saying, voters};
 
-use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bars, Cell, Content, Grid, Lanes, Phrase, Row, Tint};
-use faultline_kernel::{Span, Value};
+use alloc::{format, vec::Vec};
+use faultline_kernel::illustration::{Band, Cell, Content, Grid, Lanes, Phrase, Row, Tint};
 
 /// The hues of values. The grey one is left to empty entries.
 const HUES: [u64; 5] = [0, 1, 2, 3, 5];
@@ -56,41 +55,42 @@ pub(super) fn entries(moment: &Moment<'_>) -> Grid {
         if let Some((.., it)) = repeat {
             cell.is_struck = it.kind == note::SKIPS_DUPLICATE;
             let id = if cell.is_struck { "skipped" } else { "applied-again" };
-            (cell.above, cell.tint) = (Some(saying(id, it.args[1])), Tint::Warning);
+            cell.tint = if cell.is_struck { Tint::Quiet } else { Tint::Warning };
+            cell.above = Some(saying(id, it.args[1]));
         }
     });
     grid.slots = 1;
     let counts =
         grid.columns.iter_mut().flat_map(|it| it.cells.iter_mut().skip(moment.members.len()));
     counts.for_each(|count| *count = count.take().map(logs::with_verdict));
+    if is_few && moment.config.snapshot_every == 0 {
+        add_results(moment, &mut grid);
+    }
     if is_few { grid } else { logs::with_values(moment, grid) }
 }
 
-/// How long the last two rounds of the latest catching up have taken (diss. §4.2.1).
-pub(super) fn rounds(moment: &Moment<'_>) -> Bars {
-    let ends = [
-        note::STARTS_CATCH_UP,
-        note::STARTS_ROUND,
-        note::HAS_CAUGHT_UP,
-        note::NEW_SERVER_IS_SILENT,
-    ];
-    let (mut all, limit) = (Vec::new(), moment.config.election_timeout.min);
-    let bar = |name, took: Span, tint| (name, (took.0 + 500) / 1000, tint);
-    for (.., it) in latest_notes(moment, &ends) {
-        let tint = if it.kind == ends[2] { Tint::Good } else { Tint::Warning };
-        match it.args {
-            [round, Value::Span(took), ..] => all.push(bar(saying("round", round), took, tint)),
-            [_, node, Value::Span(took), _] => all.push(bar(saying("silent", node), took, tint)),
-            _ => all.clear(),
-        }
+/// Adds a row with the result of each write that the foremost server has applied, and leaves out
+/// what comes before the first one.
+fn add_results(moment: &Moment<'_>, grid: &mut Grid) {
+    grid.rows.push((Phrase::new("afterwards"), None));
+    let (server, mut value) = (voters::foremost(moment), None);
+    let last = moment.storages.iter().map(|it| logs::log_of(it).0.last_index()).max().unwrap_or(0);
+    let first = (last + 1).saturating_sub(grid.columns.len() as u64);
+    let mut start = None;
+    for (place, column) in grid.columns.iter_mut().enumerate() {
+        let index = first + place as u64;
+        let result = server.and_then(|(me, node)| {
+            let Command::Put { key, value: new } = node.log.entry(index)?.command else { return None };
+            start.get_or_insert(place);
+            let own = column.cells[me.index()].as_ref().filter(|_| index <= node.last_applied)?;
+            if !own.is_struck {
+                value = Some((key, new));
+            }
+            let (key, value) = value.filter(|it| it.0 == key)?;
+            let tint = if own.tint == Tint::Warning { own.tint } else { Tint::Plain };
+            Some(Cell::new(saying("is-now", value).with_phrase("key", Phrase::text(format!("{key}"))), tint, false))
+        });
+        column.cells.push(result);
     }
-    all.extend(leader(moment).and_then(|(me, node)| {
-        let it = node.leader_state()?.catching_up.as_ref()?;
-        let took = moment.clocks[me.index()].since(it.since);
-        Some(bar(saying("round", it.round), took, Tint::Plain))
-    }));
-    let mut bars = Bars::new(Phrase::new("rounds"), all.split_off(all.len().saturating_sub(2)));
-    bars.bars.resize(2, Default::default());
-    (bars.unit, bars.level) = (Some("millis"), Some((limit.0 / 1000, saying("limit", limit))));
-    bars
+    grid.columns.drain(..start.unwrap_or(0));
 }

@@ -3,16 +3,18 @@
 
 use super::super::quorum::{ServerSet, majority};
 use super::super::{Configuration, Node, Role};
-use super::{Moment, all_servers, changes, latest_notes, logs, note, running, saying};
+use super::{Moment, changes, counts, latest_notes, logs, note, number, running, saying};
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Cell, Column, Grid, Illustration, Phrase, Region, Tint};
+use faultline_kernel::{NodeId, Span, Value};
+use faultline_kernel::illustration::{Grid, Illustration, Phrase, Region, Sign, Tint};
 
 /// More areas than these could not be told apart.
 const REGIONS_MAX: usize = 3;
+/// How many of the last indexes stand beside the areas.
+const INDEXES_MAX: usize = 4;
 /// The colours of the old and the new list.
 const OLD: Tint = Tint::Hue(1);
-const NEW: Tint = Tint::Hue(3);
+const NEW: Tint = Tint::Hue(2);
 
 /// The latest leader, or else the running server whose log is most up to date.
 pub(super) fn foremost<'a>(moment: &Moment<'a>) -> Option<(NodeId, &'a Node)> {
@@ -24,21 +26,90 @@ pub(super) fn in_force(moment: &Moment<'_>) -> Configuration {
     foremost(moment).map_or(Configuration::of_first(moment.config.group), |it| it.1.configuration())
 }
 
-/// Draws the lists of those who lead, stand or have made a list. The servers behind leaders whose
-/// lists differ may be majorities that do not overlap, as in Figure 10 of the paper.
+/// Draws the lists. Of several servers that lead or stand it draws who is behind each: by lists that
+/// differ, these may be majorities that do not overlap, as in Figure 10 of the paper.
 pub(super) fn draw(moment: &Moment<'_>, picture: &mut Illustration) {
+    let rivals = || running(moment).filter(|it| contends(it.1));
+    if rivals().count() > 1 && foremost(moment).is_some_and(|it| it.1.leader_state().is_some()) {
+        for (me, node) in rivals().take(REGIONS_MAX) {
+            let (these, list) = (backers(moment, me, node), node.configuration().all_voters());
+            let name = counted(saying("backs", me), list, these);
+            let these = these.intersection(list).iter().collect();
+            picture.regions.push(Region::new(name, these, Tint::node(me)).tight());
+        }
+    } else {
+        draw_lists(moment, picture);
+    }
+    picture.regions.extend(refused(moment).into_iter().chain(miscounted(moment)));
+}
+
+fn contends(node: &Node) -> bool {
+    match &node.role {
+        Role::Leader(_) => true,
+        Role::Candidate(it) => !it.is_pre_vote,
+        Role::Follower => false,
+    }
+}
+
+fn counted(name: Phrase, list: ServerSet, these: ServerSet) -> Phrase {
+    let verdict = counts::verdict(list, these, "are-enough").0;
+    Phrase::new("counted").with_phrase("list", name).with_phrase("it", verdict)
+}
+
+/// The list that a leader has just refused to make, because it was too early.
+fn refused(moment: &Moment<'_>) -> Option<Region> {
+    let (time, me, _) = latest_notes(moment, &[note::CHANGE_IS_TOO_EARLY]).pop()?;
+    let node = moment.storages[me.index()].node.as_ref();
+    let node = node.filter(|_| moment.now.since(time).0 < moment.config.heartbeat.0 / 2)?;
+    let request = moment.past.requests().into_iter().rfind(|it| (it.asked, it.node) == (time, me))?;
+    let Value::Node(server) = request.args[0] else { return None };
+    let voters = node.configuration().voters;
+    let all = moment.members.iter().map(|it| it.id);
+    let list: Vec<_> = all.filter(|it| voters.contains(*it) != (*it == server)).collect();
+    let name = saying("refused-list", majority(list.len() as u32)).with("whole", list.len() as u64);
+    Some(Region::new(name, list, Tint::Warning).tight())
+}
+
+/// The servers by whose copies one has committed its own removal, if they are no majority.
+fn miscounted(moment: &Moment<'_>) -> Option<Region> {
+    let (_, me, left) = latest_notes(moment, &[note::LEAVES]).pop()?;
+    let node = moment.storages[me.index()].node.as_ref()?;
+    let these = counts::holders(moment, node, number(left.args[0]));
+    let name = saying("miscounted", me).with("count", these.count());
+    let region = Region::new(name, these.iter().collect(), Tint::Warning).tight();
+    (!node.configuration().is_quorum(these)).then_some(region)
+}
+
+/// What is being decided, and who is in favour: an election, or an entry that is not safe yet.
+fn decision(moment: &Moment<'_>) -> Option<(Option<NodeId>, ServerSet)> {
+    if let Some((me, node)) = running(moment).filter(|it| contends(it.1)).last()
+        && (node.leader_state().is_none() || counts::is_new_leader(moment, me, node))
+        && node.current_term > 1
+    {
+        return Some((Some(me), counts::votes(moment, me)));
+    }
+    let (me, node) = foremost(moment)?;
+    let index = counts::in_question(moment, me, node);
+    let these = counts::holders(moment, node, index);
+    let is_open = node.leader_state().is_some() && index > node.commit_index;
+    let is_shown = moment.focus == "members" && index > 0;
+    (is_shown && (is_open || !node.configuration().is_quorum(these))).then_some((None, these))
+}
+
+/// The lists of those who lead, stand or have made a list, each with its count.
+fn draw_lists(moment: &Moment<'_>, picture: &mut Illustration) {
     let (present, made) = (in_force(moment), latest_notes(moment, &[note::CHANGES_CONFIGURATION]));
     let maker = |node: &Node| {
         let index = node.configurations.last()?.0;
         let entry = [index.into(), node.log.term_at(index)?.into()];
         made.iter().rfind(|it| it.2.args[..2] == entry).map(|it| it.1)
     };
-    let counts = |(me, node): &(NodeId, &Node)| {
+    let matters = |(me, node): &(NodeId, &Node)| {
         let stands = node.role != Role::Follower && present.all_voters().contains(*me);
         stands || node.leader_state().is_some() || maker(node) == Some(*me)
     };
     let mut lists: Vec<(ServerSet, Phrase, Tint)> = Vec::new();
-    for (me, node) in running(moment).filter(counts).chain(foremost(moment)) {
+    for (me, node) in running(moment).filter(matters).chain(foremost(moment)) {
         let Configuration { voters, old, .. } = node.configuration();
         let (name, tint) = match node.configurations.last().filter(|_| moment.config.joint) {
             Some((0, _)) => ("old-list", OLD),
@@ -54,69 +125,106 @@ pub(super) fn draw(moment: &Moment<'_>, picture: &mut Illustration) {
     if let ([(_, name, _)], false) = (&mut lists[..], moment.config.joint) {
         *name = Phrase::new("voters");
     }
+    let decision = decision(moment);
+    let decider = decision.and_then(|it| moment.storages[it.0?.index()].node.as_ref());
+    let own = decider.map_or(present, Node::configuration);
     for (list, name, tint) in lists.into_iter().take(REGIONS_MAX) {
-        let words = saying("majority-of-list", majority(list.count())).with("whole", list.count());
-        let words = words.with_phrase("list", name);
-        picture.regions.push(Region::new(words, list.iter().collect(), tint));
+        let words = match decision.filter(|_| [own.old, own.voters].contains(&list)) {
+            Some((candidate, these)) => {
+                let id = if candidate.is_some() { "votes-in" } else { "copies-in" };
+                counted(Phrase::new(id).with_phrase("list", name), list, these)
+            }
+            None => saying("majority-of-list", majority(list.count()))
+                .with("whole", list.count())
+                .with_phrase("list", name),
+        };
+        let region = Region::new(words, list.iter().collect(), tint);
+        let is_skew = moment.members.len() == 5 && moment.focus == "members";
+        picture.regions.push(if is_skew { region.tight() } else { region });
     }
     let learners = present.learners.iter().collect();
     picture.regions.push(Region::new(Phrase::new("learners"), learners, Tint::Plain));
-    let leaders: Vec<_> = running(moment).filter(|it| it.1.leader_state().is_some()).collect();
-    for (me, node) in leaders.iter().filter(|_| leaders.len() > 1) {
-        for server in backers(moment, *me, node).0.iter() {
-            let card = &mut picture.cards[server.index()];
-            (card.tint, card.is_filled) = (Some(Tint::node(*me)), true);
-            card.status = (server != *me).then(|| saying("backs", *me));
+    if let Some((Some(candidate), votes)) = decision {
+        for voter in votes.iter().filter(|it| *it != candidate) {
+            let card = &mut picture.cards[voter.index()];
+            (card.sign, card.status) = (Some(Sign::new("Check")), Some(saying("voted", candidate)));
         }
     }
 }
 
 /// The servers of its term that have confirmed an entry to a server, or until one has, those whose
-/// votes it has; and whether they are votes.
-fn backers(moment: &Moment<'_>, me: NodeId, node: &Node) -> (ServerSet, bool) {
-    let peers = match &node.role {
-        Role::Leader(leader) => &leader.peers,
-        Role::Candidate(it) => return (it.granted, !it.is_pre_vote),
-        Role::Follower => return Default::default(),
-    };
-    let has_confirmed = |it: NodeId| it != me && peers[it.index()].match_index > 0;
-    let is_new = !moment.members.iter().any(|it| has_confirmed(it.id));
+/// votes it has.
+fn backers(moment: &Moment<'_>, me: NodeId, node: &Node) -> ServerSet {
+    let peers = node.leader_state().filter(|_| !counts::is_new_leader(moment, me, node));
+    let Some(peers) = peers.map(|it| &it.peers) else { return counts::votes(moment, me) };
     let backs = |(it, other): &(NodeId, &Node)| {
-        let has_voted = (is_new || *it == me) && other.voted_for == Some(me);
-        other.current_term == node.current_term && (has_voted || has_confirmed(*it))
+        other.current_term == node.current_term && (*it == me || peers[it.index()].match_index > 0)
     };
-    (running(moment).filter(backs).map(|it| it.0).collect(), is_new)
+    running(moment).filter(backs).map(|it| it.0).collect()
 }
 
-/// The logs, with the lists in their own colour, and the votes of the latest election beside them.
+/// The logs, with the lists in their own colours.
 pub(super) fn grid(moment: &Moment<'_>) -> Grid {
-    let mut grid = changes::logs(moment, Some(u64::MAX), &|server, index, cell| {
+    let mut grid = changes::counted(moment, &|server, index, cell| {
         let entry = logs::log_of(&moment.storages[server.index()]).0.entry(index);
         let list = entry.and_then(|it| it.command.configuration());
         let Some((cell, list)) = cell.as_mut().zip(list) else { return };
         if moment.config.joint && !list.is_joint() && list.learners.is_empty() {
-            cell.text = Phrase::new("new-only");
+            cell.text = Phrase::new("new-list");
         }
-        if cell.tint == OLD && !moment.config.sabotage.early_change {
-            cell.tint = NEW;
-        }
-        if !list.members().contains(server) {
-            cell.above = Some(Phrase::new("no-voter"));
+        if cell.tint != Tint::Warning && !moment.config.sabotage.early_change {
+            cell.tint = if list.is_joint() { Tint::Hue(3) } else { NEW };
         }
         if let Some(kind) = cell.above.take_if(|_| moment.focus == "joining") {
             cell.text =
                 Phrase::new("list").with_phrase("kind", kind).with_phrase("it", cell.text.clone());
         }
     });
-    let elections = running(moment).map(|it| (it, backers(moment, it.0, it.1)));
-    let latest = elections.filter(|it| it.1.1).max_by_key(|it| it.0.1.current_term);
-    if let Some(((me, node), (votes, _))) = latest.filter(|it| it.0.1.current_term > 1) {
-        let vote = |it| votes.contains(it).then(|| Cell::new(saying("for", me), Tint::Good, false));
-        let mut cells: Vec<_> = all_servers(moment).into_iter().map(vote).collect();
-        cells.extend(logs::shares(moment, node, votes).map(|it| it.map(logs::with_verdict)));
-        cells.truncate(grid.rows.len());
-        grid.columns.iter_mut().for_each(|it| it.cells[moment.members.len()..].fill(None));
-        grid.columns.push(Column::new(Phrase::new("votes"), cells));
+    changes::without_first_term(moment, &mut grid);
+    if moment.focus == "members" {
+        grid.columns.drain(..grid.columns.len().saturating_sub(INDEXES_MAX));
+        grid.slots = 1;
+    }
+    // Beside many columns, or beside areas that count, a frame needs no more than its number.
+    let frames = grid.columns.iter_mut().filter_map(|it| it.quorum.as_mut());
+    frames.for_each(|it| it.1.id = Some("share"));
+    grid
+}
+
+/// The logs, in a colour for each round of the latest catching up (diss. Figure 4.5).
+pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
+    let (mut grid, mut rounds) = (grid(moment), Vec::<(u64, Phrase)>::new());
+    let limit = moment.config.election_timeout.min;
+    let kinds = [
+        note::STARTS_CATCH_UP,
+        note::STARTS_ROUND,
+        note::HAS_CAUGHT_UP,
+        note::NEW_SERVER_IS_SILENT,
+    ];
+    for (.., it) in latest_notes(moment, &kinds) {
+        let (count, [_, second, third, _]) = (rounds.len() as u64, it.args);
+        if let Some((_, words)) = rounds.last_mut() {
+            *words = match second {
+                Value::Span(took) => {
+                    saying("round-took", count).with("took", Span::millis((took.0 + 500) / 1000))
+                }
+                _ => saying("silent", second),
+            };
+        }
+        if it.kind == note::STARTS_CATCH_UP {
+            rounds = Vec::from([(number(second), saying("round", 1_u64))]);
+        } else if it.kind == note::STARTS_ROUND {
+            rounds.push((number(third), saying("round", count + 1)));
+        }
+    }
+    grid.title = saying("limit", limit);
+    let last = moment.storages.iter().map(|it| logs::log_of(it).0.last_index()).max().unwrap_or(0);
+    for (index, column) in (0..=last).rev().zip(grid.columns.iter_mut().rev()) {
+        let round = rounds.iter().position(|it| index <= it.0);
+        let tint = round.map_or(Tint::Quiet, |it| Tint::Hue(it as u64 + 1));
+        column.cells.iter_mut().flatten().for_each(|cell| cell.tint = tint);
+        column.line_after = rounds.iter().rfind(|it| it.0 == index).map(|it| it.1.clone());
+        column.quorum.take_if(|_| column.line_after.is_some());
     }
     grid
 }
