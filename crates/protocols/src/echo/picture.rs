@@ -6,7 +6,8 @@ use super::{Disk, Echo, Node};
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use alloc::vec;
 use faultline_kernel::illustration::{
-    Bar, Card, Cell, LaneEvent, Tint, Content, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row, Sign,
+    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneEvent, Lanes, Phrase,
+    Row, Sign, Tint,
 };
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Echo>) -> Illustration {
@@ -22,7 +23,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Echo>) -> Illustration {
 fn lanes(moment: &Illustrated<'_, Echo>) -> Lanes {
     let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
     // No node remembers when it has waited, but the notes of the run tell it.
-    for (time, node, told) in latest(moment.past.notes(&[note::ASKS, note::ASKS_AGAIN, note::ECHOED])) {
+    for (time, node, told) in
+        latest(moment.past.notes(&[note::ASKS, note::ASKS_AGAIN, note::ECHOED]))
+    {
         let waits = Cell::new(Phrase::new("waits"), Tint::Plain, false);
         switch(&mut lanes.bars, node, time, (told.kind != note::ECHOED).then_some(waits));
         if told.kind == note::ASKS_AGAIN {
@@ -31,7 +34,7 @@ fn lanes(moment: &Illustrated<'_, Echo>) -> Lanes {
         }
     }
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
-    lanes.bars = lanes.bars.into_iter().map(Bar::timed).collect();
+    lanes.bars.iter_mut().for_each(|bar| bar.is_timed = bar.until.is_some());
     lanes
 }
 

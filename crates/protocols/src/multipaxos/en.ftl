@@ -377,3 +377,7 @@ multipaxos-picture-too-few = { $who }: { $count } of { $servers }, too few
 multipaxos-picture-are-enough = { $who }: { $count } of { $servers }, enough
 multipaxos-picture-slot-has = slot { $slot }: { $command } chosen
 multipaxos-picture-elects = { $count } of { $servers }: leader
+multipaxos-picture-clock = its clock
+multipaxos-picture-clock-true = right
+multipaxos-picture-clock-ahead = { $by } ahead
+multipaxos-picture-clock-behind = { $by } behind

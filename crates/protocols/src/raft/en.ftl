@@ -41,7 +41,7 @@ raft-message-append-entries = AppendEntries
         [one] { $entry ->
             [none] { $prev-log-index ->
                 [0] Append first entry
-               *[other] Term { $term }, if entry { $prev-log-index } is term { $prev-log-term }
+               *[other] Term { $term }: append after { $prev-log-index } (term { $prev-log-term })
             }
            *[other] { $lists ->
                 [1] Voters: { $group }
@@ -556,18 +556,20 @@ raft-picture-yes = Yes
 raft-picture-silence = no heartbeat for { $it }
 raft-picture-overdue = a true clock ends it here
 raft-picture-cut-short = its “{ $whole }” took { $it }
-raft-picture-round-took = round { $it }: { $took }
+raft-picture-round-took = { $it ->
+    [1] round 1: { $took }
+   *[other] then { $took }
+}
 raft-picture-are-few = { $it } of { $whole }: too few
 raft-picture-are-enough = { $it } of { $whole }: a majority
 raft-picture-are-committed = { $it } of { $whole }: committed
-raft-picture-are-not-committed = { $it } of { $whole }, not committed
-raft-picture-counted = { $list } { $it }
-raft-picture-votes-in = { $list }, votes
-raft-picture-copies-in = { $list }, copies
+raft-picture-counted = { $list }: { $it } of { $whole }, { $verdict }
+raft-picture-votes-in = { $list }: { $it } of { $whole } votes, { $verdict }
+raft-picture-copies-in = { $list }: { $it } of { $whole } have it, { $verdict }
 raft-picture-voted = voted for { $it }
 raft-picture-refused-list = refused list: it would take { $it } of { $whole }
 raft-picture-miscounted = { $it } counts { $count }, with itself
-raft-picture-heartbeat-ends = the heartbeat’s last entry
+raft-picture-heartbeat-ends = heartbeat’s end
 raft-picture-afterwards = result
 raft-picture-is-now = { $key } is { $it }
 raft-picture-under-way = under way
@@ -576,7 +578,7 @@ raft-picture-it-takes = It takes { $it } of { $whole }
 raft-picture-on-its-way = on its way
 raft-picture-last-write = last write
 raft-picture-seeks-votes = seeks votes
-raft-picture-takes-now = now it takes { $it } of { $whole }
+raft-picture-takes-now = new voters: it takes { $it } of { $whole }
 raft-picture-leader = leader
 raft-picture-margin = margin
 raft-picture-vote-for-me = Vote for me?
@@ -587,3 +589,11 @@ raft-picture-writes = writes: { $it }
 raft-picture-wait = waiting: { $it }
 raft-picture-round-trip = round trip { $it }
 raft-picture-all-done = { $it } committed
+raft-picture-are-old = { $it } of { $whole }, but an old term
+raft-picture-hearing = gets heartbeats
+raft-picture-has-stored = has stored { $it }
+raft-picture-clock = its clock
+raft-picture-clock-true = right
+raft-picture-clock-ahead = { $by } ahead
+raft-picture-clock-behind = { $by } behind
+raft-picture-new-entry = new entry

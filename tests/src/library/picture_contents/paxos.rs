@@ -246,7 +246,7 @@ fn logs_have_gaps_until_a_new_leader_fills_them() {
 fn a_log_says_what_became_of_a_repeated_request() {
     for (story, count) in [("asked-twice", [1, 0]), ("applied-twice", [0, 1])] {
         let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
-        assert_eq!(counts(&picture, ["skipped", "applied again"]), count);
+        assert_eq!(counts(&picture, ["skipped, so still", "applied again"]), count);
     }
 }
 
@@ -264,7 +264,7 @@ fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
 fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
     let Some(fast) = picture_at("multipaxos", "lease-fast-clocks", 310_000) else { return };
     assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "its “800 ms” took 70 ms")[0][1]);
-    assert_eq!(counts(&fast, ["two leaders with a lease"]), [1]);
+    assert_eq!(counts(&fast, ["two leases"]), [1]);
     let Some(safe) = picture_at("multipaxos", "lease", 320_000) else { return };
     let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "bound to n1"));
     assert!(!held.is_empty() && held.iter().all(|bar| bar[1] < granted[0][1]));

@@ -32,10 +32,7 @@ fn bar(picture: &Picture, node: u32, words: &str) -> Rect {
 #[test]
 fn only_copies_on_disk_are_counted() {
     let Some(picture) = picture_at("raft", "taken-back", 255_900) else { return };
-    assert!(
-        has(&in_figure(&picture), &["z=3 on disk", "1 of 3"]),
-        "n2 has deleted what it confirmed"
-    );
+    assert!(in_figure(&picture).contains(&"1 of 3: committed"), "n2 has deleted what it confirmed");
     let Some(picture) = picture_at("raft", "answered-too-soon", 160_700) else { return };
     assert!(in_row(&picture, 1).contains(&"still writing the entry"));
     assert!(in_row(&picture, 0).contains(&"has the entry"));
@@ -46,20 +43,19 @@ fn a_leader_counts_confirmations_and_no_majority_for_an_old_term() {
     let Some(picture) = picture_at("raft", "first-leader", 423_720) else { return };
     assert!(has(&in_figure(&picture), &["confirmed", "3 of 5"]), "all five have it");
     let Some(picture) = picture_at("raft", "figure-8-safe", 150_300) else { return };
-    assert!(has(&in_figure(&picture), &["x=2: old term", "3 of 5"]));
+    assert!(in_figure(&picture).contains(&"3 of 5, but an old term"));
 }
 
 #[test]
 fn a_committed_entry_is_counted_among_the_voters_that_committed_it() {
     let Some(picture) = picture_at("raft", "two-changes-at-once", 275_000) else { return };
-    assert!(has(&in_figure(&picture), &["confirmed", "2 of 3"]));
+    assert!(in_figure(&picture).contains(&"2 of 3"));
 }
 
 #[test]
 fn a_server_that_a_leader_cannot_reach_is_not_with_it() {
     let Some(picture) = picture_at("raft", "two-changes-at-once", 176_000) else { return };
-    let is_with = |it| texts(&picture, |of| of == Subject::Node(NodeId(it))).contains(&"with n2");
-    assert_eq!([2, 3].map(is_with), [true, false]);
+    assert!(in_figure(&picture).contains(&"with n2: 2 of 3, majority"), "n4 has voted for it too");
 }
 
 #[test]
@@ -71,7 +67,7 @@ fn the_parts_of_another_leaders_snapshot_are_deleted() {
 #[test]
 fn rounds_of_catching_up_are_measured() {
     let Some(picture) = picture_at("raft", "caught-up-first", 694_400) else { return };
-    assert!(["247 ms", "48 ms"].iter().all(|it| in_figure(&picture).contains(it)));
+    assert!(["round 1: 247 ms", "then 48 ms"].iter().all(|it| in_figure(&picture).contains(it)));
 }
 
 #[test]
@@ -97,6 +93,21 @@ fn a_deleted_entry_leaves_a_trace() {
 fn entries_wait_behind_a_full_window() {
     let Some(picture) = picture_at("raft", "flow-control", 340_500) else { return };
     assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["waiting", "6"]));
+}
+
+#[test]
+fn batches_name_their_entries_and_take_two_round_trips() {
+    let Some(picture) = picture_at("raft", "flow-control", 477_800) else { return };
+    let all = texts(&picture, |_| true);
+    assert!(["x=3, x=4, x=5", "round trip 2", "8 committed"].iter().all(|it| all.contains(it)));
+    assert!(!all.contains(&"round trip 3"));
+}
+
+#[test]
+fn each_of_two_leaders_has_its_own_count() {
+    let Some(picture) = picture_at("raft", "leader-cut-off", 727_700) else { return };
+    let counts = ["2 of 5: too few", "3 of 5: committed"];
+    assert!(counts.iter().all(|it| in_figure(&picture).contains(it)));
 }
 
 #[test]
@@ -134,7 +145,7 @@ fn a_forgotten_vote_leaves_the_card_and_is_given_twice() {
 #[test]
 fn a_joint_configuration_counts_votes_in_each_list() {
     let Some(picture) = picture_at("raft", "joint-election", 419_200) else { return };
-    let names = ["too few", "1 of 3", "majority", "2 of 3"];
+    let names = ["old list: 1 of 3 votes, too few", "new list: 2 of 3 votes, majority"];
     assert!(has(&in_figure(&picture), &names), "{:?}", in_figure(&picture));
 }
 
@@ -222,11 +233,6 @@ fn a_lease_ends_before_the_promises_unless_a_clock_is_wrong() {
     for (story, time_us) in stories {
         let Some(picture) = picture_at("raft", story, time_us) else { return };
         let ends = [(0, "leader with a lease"), (1, "elects no other")];
-        let ends = if story == "lease-slow-clock" {
-            [(0, "the lease should be over"), ends[1]]
-        } else {
-            ends
-        };
         let [lease, promise] = ends.map(|(node, words)| bar(&picture, node, words).right);
         assert_eq!(lease < promise, story == "lease-read", "{story}");
     }

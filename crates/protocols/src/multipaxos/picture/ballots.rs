@@ -27,17 +27,25 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(order);
     lanes.messages = LaneMessages::Described;
     lanes.is_to_scale = moment.config.insist;
-    if moment.config.sabotage.forget_promise {
-        // The first election only sets the scene.
-        let first = moment.past.notes(&[note::PROPOSES]).first().map(|it| it.0);
-        let is_forgotten = !notes(moment, &[note::FORGETS_PROMISE]).is_empty();
-        let promise = notes(moment, &[note::PREPARES]).pop().filter(|_| is_forgotten);
-        let first = promise.map(|it| it.0).or(first);
+    if !moment.config.insist && !moment.config.sabotage.share_ballots {
+        // The first election only sets the scene, and so does a promise once it is forgotten.
+        lanes.is_to_scale = !notes(moment, &[note::FORGETS_PROMISE]).is_empty();
+        let kind = if lanes.is_to_scale { note::IS_CHOSEN } else { note::PROPOSES };
+        let first = moment.past.notes(&[kind]).first().map(|it| it.0);
         lanes.since = first.map(|it| Time(it.0.saturating_sub(moment.config.heartbeat.0 / 10)));
     }
     add_bars(moment, &mut lanes);
     add_phase_1(moment, &mut lanes);
     add_commands(moment, &mut lanes);
+    // A wait that runs is drawn to its end, by a true clock.
+    for (time, node, told) in notes(moment, &[note::BACKS_OFF]) {
+        let is_it = |it: &&mut Bar| (it.node, it.from, it.until) == (node, time, None);
+        if let (Some(bar), Value::Span(wait)) = (lanes.bars.iter_mut().rfind(is_it), told.args[0])
+            && moment.clocks[node.index()] == moment.now
+        {
+            bar.until = Some(time + wait).filter(|it| *it > moment.now);
+        }
+    }
     lanes
 }
 
@@ -117,7 +125,8 @@ fn add_phase_1(moment: &Moment<'_>, lanes: &mut Lanes) {
         let [Value::Node(owner), ballot, ..] = told.args else { continue };
         if !is_rival(node, time) || recent.iter().any(|it| (it.0, it.1) == (time, node)) {
             lanes.arrows.push(LaneArrow::received(node, time, prepare(ballot), Tint::node(owner)));
-            let reply = LaneArrow::sent(node, time, Some(Phrase::new("reply-promise")), Tint::Warning);
+            let reply =
+                LaneArrow::sent(node, time, Some(Phrase::new("reply-promise")), Tint::Warning);
             let reply = reply.with_peer(owner);
             lanes.arrows.extend(is_shared.then_some(reply));
         }
@@ -156,6 +165,8 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
     let accepts = |node: &NodeId| arrivals(moment, *node, &["accept"]);
     let accepts: Vec<_> = servers(moment).iter().map(accepts).collect();
     let (all, last_start) = (notes(moment, KINDS), notes(moment, &[note::PREPARES]).pop());
+    let starts = notes(moment, &[note::PREPARES]);
+    let is_rival = |node| starts.iter().any(|it| it.1 == node);
     // Where two commands may be chosen for one slot, each is a bar.
     let is_unsafe = moment.config.sabotage.forget_promise || moment.config.sabotage.share_ballots;
     for (place, &(time, node, told)) in all.iter().enumerate() {
@@ -182,9 +193,16 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
             }
             note::IS_CHOSEN if is_unsafe => {
                 let words = Phrase::new("slot-has").with("slot", fourth).with("command", third);
-                let open = lanes.bars.iter().any(|it| it.node == node && it.until.is_none() && it.cell.filled && it.from <= time);
+                let open = lanes.bars.iter().any(|it| {
+                    it.node == node && it.until.is_none() && it.cell.filled && it.from <= time
+                });
                 if open {
-                    switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint_of(third), true)));
+                    switch(
+                        &mut lanes.bars,
+                        node,
+                        time,
+                        Some(Cell::new(words, tint_of(third), true)),
+                    );
                 }
                 event.tint = tint_of(third);
             }
@@ -196,6 +214,8 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
                     true,
                 ));
             }
+            // Of a duel, what the others make of it is enough.
+            note::REFUSES if moment.config.insist && is_rival(node) => continue,
             note::REFUSES if accepts[node.index()].iter().any(|it| it.0 == time) => {
                 let is_it = |it: &&PastNote| it.2.kind == note::PROPOSES && it.2.args[2] == second;
                 let command = all[..place].iter().rfind(is_it).map(|it| it.2.args[0]);

@@ -5,6 +5,7 @@ use super::super::{Config, Disk, lease, show};
 use super::{Focus, Moment, logs};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_picture::{self, ballot_phrase};
+use crate::shared::declare::clock_picture::clock_row;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::CommandId;
 use alloc::vec::Vec;
@@ -45,6 +46,10 @@ pub(super) fn all(moment: &Moment<'_>, focus: Focus) -> Vec<Card> {
                 [slot_row(node, disk, 1), replies(config, node).unwrap_or_else(Row::blank)].into()
             }
             Focus::Rounds | Focus::Ballots => [log(node, disk)].into(),
+            Focus::Leases if config.clock_ratio > 1 => {
+                [lease_row(config, node, *clock), variables(node), clock_row(*clock, moment.now)]
+                    .into()
+            }
             Focus::Leases => [lease_row(config, node, *clock), variables(node)].into(),
         };
         card

@@ -6,10 +6,10 @@ use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, overlaps
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::Operation;
 use alloc::vec::Vec;
-use faultline_kernel::Value;
 use faultline_kernel::illustration::{
     Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
+use faultline_kernel::{Time, Value};
 
 /// A bar for each time in which a server leads.
 pub(super) fn leaderships(moment: &Moment<'_>, is_filled: bool) -> Vec<Bar> {
@@ -51,6 +51,9 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         lanes.events.push(begins(bar));
         let words = Some(Phrase::new("reply-promise"));
         lanes.arrows.push(LaneArrow::received(bar.node, bar.from, words, Tint::Plain));
+    }
+    if let [_, .., last] = &leaderships[..] {
+        lanes.since = Some(Time(last.from.0.saturating_sub(moment.config.heartbeat.0 / 2)));
     }
     lanes.bands = overlaps(&leaderships, "two-leaders");
     lanes

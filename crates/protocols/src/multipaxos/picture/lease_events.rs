@@ -13,7 +13,8 @@ const HEARTBEATS_SERVERS_MAX: u32 = 5;
 const IGNORED_MAX: usize = 2;
 
 pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, leaderships: &[Bar], since: Time) {
-    if moment.config.servers <= HEARTBEATS_SERVERS_MAX {
+    // Once another server leads, the heartbeats of the first are history.
+    if moment.config.servers <= HEARTBEATS_SERVERS_MAX && leaderships.len() != 2 {
         add_heartbeats(moment, lanes, leaderships, since);
     }
     add_takeover(moment, lanes, leaderships);
@@ -37,7 +38,9 @@ fn add_heartbeats(moment: &Moment<'_>, lanes: &mut Lanes, leaderships: &[Bar], s
         for (time, from, _) in
             heartbeats.into_iter().filter(|it| it.0 > since && !is_new(it.1, it.0))
         {
-            lanes.arrows.push(LaneArrow::received(node, time, words.take(), Tint::Plain));
+            let is_recent = |_: &Phrase| moment.now.since(time) < moment.config.heartbeat;
+            let words = words.take().filter(is_recent);
+            lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain));
             let reply = |words| LaneArrow::sent(node, time, Some(words), Tint::node(from));
             lanes.arrows.extend(grant.take().map(reply));
         }

@@ -7,9 +7,12 @@
 use super::super::lease;
 use super::super::protocol_info::note;
 use super::{Moment, arrivals, clients, lease_events, notes, servers};
+use crate::shared::declare::clock_picture::window_for_ends;
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The most time that is shown, in leases.
@@ -56,6 +59,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         add_breaches(moment, &mut lanes, &bars, length);
     }
     add_planned_ends(moment, &mut bars);
+    lanes.window = window_for_ends(&bars, since, moment.now);
     bars.sort_by_key(|bar| bar.from);
     lanes.bars = bars;
     lanes
@@ -180,7 +184,12 @@ fn granted(moment: &Moment<'_>, node: NodeId, length: Span, since: Time) -> Vec<
     let (mut bars, mut last_renewal) = (Vec::new(), Vec::new());
     let mut heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
     // A heartbeat soon after the left edge stands for the earlier ones.
-    if heartbeats.iter().any(|it| it.0 > since && it.0.since(since).0 < moment.config.heartbeat.0 / 3) {
+    let may_break = moment.config.sabotage.break_lease;
+    if !may_break
+        && heartbeats
+            .iter()
+            .any(|it| it.0 > since && it.0.since(since).0 < moment.config.heartbeat.0 / 3)
+    {
         heartbeats.retain(|it| it.0 > since);
     }
     for (time, leader, _) in heartbeats {
@@ -201,7 +210,8 @@ fn granted(moment: &Moment<'_>, node: NodeId, length: Span, since: Time) -> Vec<
     }
     let lease = moment.storages[node.index()].node.as_ref().and_then(|it| it.granted_lease);
     let lease = lease.filter(|it| it.leader.is_some_and(|leader| leader != node));
-    settle(moment, &mut bars, lease.map(|it| it.until));
+    let has_broken = may_break && bars.last().is_some_and(|it| it.until <= Some(moment.now));
+    settle(moment, &mut bars, lease.filter(|_| !has_broken).map(|it| it.until));
     let crashes = moment.past.crashes();
     let has_crashed = crashes.iter().any(|it| it.1 == node);
     let parts = |(bar, renewed)| with_end(moment, bar, renewed, length).into_iter().flatten();

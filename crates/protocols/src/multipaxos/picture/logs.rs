@@ -49,8 +49,11 @@ pub(super) fn grid(moment: &Moment<'_>, by_request: bool) -> Grid {
                     cell.above = vote.command.command_id.map(name);
                     let is_skipped = !moment.config.sabotage.apply_twice && slot <= log.chosen();
                     cell.is_struck = id == "retry" && cell.above.is_some() && is_skipped;
+                    cell.tint = if cell.is_struck { Tint::Quiet } else { cell.tint };
                 }
-                Some(vote) if has_ballots && moment.focus != "phases" => cell.above = Some(ballot_phrase(vote.ballot)),
+                Some(vote) if has_ballots && moment.focus != "phases" => {
+                    cell.above = Some(ballot_phrase(vote.ballot))
+                }
                 Some(_) | None => {}
             }
             Some(cell)
@@ -129,7 +132,7 @@ pub(super) fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> 
         return Some(cell);
     }
     let Some(vote) = log.vote(slot) else {
-        return (slot < log.last()).then(|| Cell::new(Phrase::new("gap"), Tint::Warning, false));
+        return (slot < log.last()).then(|| Cell::new(Phrase::new("gap"), Tint::Quiet, false));
     };
     let is_chosen = slot <= log.chosen() || show::leader_knows_chosen(node, slot);
     Some(kv_picture::command(vote.command, is_chosen))

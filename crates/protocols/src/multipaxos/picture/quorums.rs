@@ -43,10 +43,16 @@ pub(super) fn places(moment: &Moment<'_>) -> Vec<[u8; 2]> {
 /// The running servers that a lease binds to each leader, and those that are free.
 fn camps(moment: &Moment<'_>) -> Vec<Region> {
     let mut camps: Vec<(Option<NodeId>, Vec<NodeId>)> = Vec::new();
-    for ((member, node, _), clock) in moment.nodes().zip(moment.clocks) {
+    let bound_to = |place: usize| {
+        let lease = moment.storages[place].node.as_ref()?.granted_lease?;
+        lease.leader.filter(|_| lease.until > moment.clocks[place])
+    };
+    let leaders: Vec<_> = (0..moment.members.len()).map(bound_to).collect();
+    for ((member, node, _), bound) in moment.nodes().zip(&leaders) {
         let Some(node) = node else { continue };
-        let bound = node.granted_lease.filter(|it| it.until > *clock).and_then(|it| it.leader);
-        let bound = node.leading().map(|_| member.id).or(bound);
+        // One that has stepped down stays with those that are still bound to it.
+        let is_head = node.leading().is_some() || leaders.contains(&Some(member.id));
+        let bound = bound.or(is_head.then_some(member.id));
         match camps.iter_mut().find(|it| it.0 == bound) {
             Some(camp) => camp.1.push(member.id),
             None => camps.push((bound, Vec::from([member.id]))),
@@ -54,7 +60,8 @@ fn camps(moment: &Moment<'_>) -> Vec<Region> {
     }
     let region = |(leader, servers): (Option<NodeId>, Vec<NodeId>)| {
         let quorum = leader.map_or(moment.config.phase1_quorum, |_| moment.config.phase2_quorum);
-        let name = leader.map_or(Phrase::new("are-free"), |it| Phrase::new("is-bound").with("leader", it));
+        let name =
+            leader.map_or(Phrase::new("are-free"), |it| Phrase::new("is-bound").with("leader", it));
         let id = if servers.len() < quorum.enough as usize { "too-few" } else { "are-enough" };
         let name = Phrase::new(id).with_phrase("who", name).with("count", servers.len() as u64);
         let tint = leader.map_or(Tint::Warning, Tint::node);

@@ -3,7 +3,9 @@
 use super::super::Message;
 use super::super::quorum::majority;
 use super::history::{CANDIDACIES, term_of};
-use super::{Moment, all_servers, counts, latest_notes, logs, note, number, recently, saying, voters};
+use super::{
+    Moment, all_servers, counts, latest_notes, logs, note, number, recently, saying, voters,
+};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
 use faultline_kernel::{NodeId, Note, Value};
@@ -100,8 +102,9 @@ fn last_write(moment: &Moment<'_>) -> Option<Column> {
             if counts::is_new_leader(moment, me, node) {
                 return None;
             }
-            let replies =
-                |it: &NodeId| *it == me || clock.since(peers[it.index()].last_heard) < recently(moment);
+            let replies = |it: &NodeId| {
+                *it == me || clock.since(peers[it.index()].last_heard) < recently(moment)
+            };
             let these = all_servers(moment).into_iter().filter(replies).collect();
             (Phrase::new("in-touch"), saying("backs", me), these)
         }
@@ -111,7 +114,7 @@ fn last_write(moment: &Moment<'_>) -> Option<Column> {
     let cells = all_servers(moment).into_iter().map(|it| these.contains(it).then(|| cell.clone()));
     let mut column = Column::new(heading, cells.collect());
     column.quorum = Some((these.iter().map(NodeId::index).collect(), words));
-    column.quorum_tint = tint;
+    (column.quorum_tint, column.is_quorum_open) = (tint, tint != Tint::Good);
     Some(column)
 }
 

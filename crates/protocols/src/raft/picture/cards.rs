@@ -4,6 +4,7 @@ use super::super::quorum::majority;
 use super::super::{FollowerProgress, Leader, Log, Node, ReadMode, Role, show};
 use super::logs::{self, log_of};
 use super::{Moment, counts, latest_notes, note, plain, recently, running, saying, voters};
+use crate::shared::declare::clock_picture::clock_row;
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::Content::Words;
 use faultline_kernel::illustration::{Card, Content, PastNote, Phrase, Row, Sign, Tint};
@@ -51,7 +52,9 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
     let with_terms = ["votes", "logs", "members", "clients", "terms", "leases"];
     card.chip.take_if(|_| !with_terms.contains(&moment.focus));
     card.rows = match moment.focus {
-        "votes" if config.pre_vote => vec![alone.or(votes).unwrap_or(stored(log)), duty],
+        "votes" if config.pre_vote => {
+            vec![alone.or(votes).unwrap_or(stored(log, log.last_term().into())), duty]
+        }
         "votes" => vec![vote, duty],
         "logs" | "entries" | "compared" if is_few => vec![copy],
         // Voters compare the terms of the last entries first.
@@ -67,31 +70,14 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
             vec![Row::disk("own-list", list.map(Content::plain).unwrap_or_default())]
         }
         "disks" if config.window == 1 => Vec::new(),
-        "disks" if leader.is_some() => {
-            let peers = leader.iter().flat_map(|it| &it.1.peers);
-            let next = peers.filter(|it| !it.probing).map(|it| it.next_index).min();
-            let count = next.map_or(0, |it| (log.last_index() + 1).saturating_sub(it));
-            let dots = count.min(logs::INDEXES_MAX);
-            let waiting = Content::Dots(vec![Tint::Warning; dots as usize], count - dots);
-            let peers = leader.iter().flat_map(|it| &it.1.peers).filter(|it| !it.probing);
-            let used = peers.map(|it| it.in_flight).max().unwrap_or(0);
-            let words = Content::plain(saying("share", used).with("whole", config.window));
-            let window = Row::memory("under-way", words).with_bar(used.into(), config.window.into());
-            vec![window, Row::memory("held-back", waiting)]
-        }
-        "disks" => vec![stored(log), Row::blank()],
+        "disks" => leader.map_or(vec![entries(moment, log), copy], |it| window(moment, it)),
         "joining" if config.catch_up => Vec::new(),
-        "joining" | "snapshots" => {
-            let all = moment.storages.iter().map(|it| log_of(it).0.last_index());
-            let (count, whole) = (log.last_index(), all.max().unwrap_or(0));
-            let words = Content::plain(saying("share", count).with("whole", whole));
-            vec![Row::disk("entries", words).with_bar(count, whole)]
-        }
-        "latency" => vec![stored(log)],
+        "joining" | "snapshots" => vec![entries(moment, log)],
+        "latency" => vec![stored(log, log.last_index().saturating_sub(1))],
         "clients" if config.check_quorum => vec![duty, alone.unwrap_or(vote)],
         "clients" => vec![copy, duty],
         "terms" | "leases" if config.read_mode == ReadMode::Lease => {
-            vec![copy, lease(moment, me, node)]
+            vec![copy, lease(moment, me, node), clock_row(moment.clocks[me.index()], moment.now)]
         }
         "terms" | "leases" if !config.sabotage.stale_reads => vec![votes.unwrap_or(duty)],
         "entries" | "compared" => Vec::new(),
@@ -118,7 +104,7 @@ fn status(moment: &Moment<'_>, me: NodeId, node: &Node) -> Option<Phrase> {
         Role::Candidate(it) if moment.focus != "terms" && !it.is_pre_vote => None,
         Role::Follower | Role::Candidate(_) => match (all.contains(me), own.contains(me)) {
             (true, false) => Some(Phrase::new("added")),
-            (false, true) => Some(Phrase::new("removed")),
+            (false, true) if !moment.config.sabotage.early_change => Some(Phrase::new("removed")),
             _ => latest_notes(moment, &[note::LOSES_QUORUM])
                 .iter()
                 .any(resigned)
@@ -127,11 +113,31 @@ fn status(moment: &Moment<'_>, me: NodeId, node: &Node) -> Option<Phrase> {
     }
 }
 
+/// How many entries a log has, of those of the longest.
+fn entries(moment: &Moment<'_>, log: &Log) -> Row {
+    let all = moment.storages.iter().map(|it| log_of(it).0.last_index());
+    let (count, whole) = (log.last_index(), all.max().unwrap_or(0));
+    let words = Content::plain(saying("share", count).with("whole", whole));
+    Row::disk("entries", words).with_bar(count, whole)
+}
+
+/// A leader's messages that are under way to one follower, and the entries that wait behind them.
+fn window(moment: &Moment<'_>, (node, leader): (&Node, &Leader)) -> Vec<Row> {
+    let peers = || leader.peers.iter().filter(|it| !it.probing);
+    let next = peers().map(|it| it.next_index).min();
+    let count = next.map_or(0, |it| (node.log.last_index() + 1).saturating_sub(it));
+    let dots = count.min(logs::INDEXES_MAX);
+    let waiting = Content::Dots(vec![Tint::Warning; dots as usize], count - dots);
+    let (used, whole) = (peers().map(|it| it.in_flight).max().unwrap_or(0), moment.config.window);
+    let words = Content::plain(saying("share", used).with("whole", whole));
+    let window = Row::memory("under-way", words).with_bar(used.into(), whole.into());
+    vec![window, Row::memory("held-back", waiting)]
+}
+
 /// The last entry of a log, if it is a write.
-fn stored(log: &Log) -> Row {
+fn stored(log: &Log, hue: u64) -> Row {
     let write = log.entry(log.last_index()).filter(|it| it.command.written_key().is_some());
-    let tint = Tint::Hue(log.last_index().saturating_sub(1));
-    let words = write.map(|it| Content::Words(Phrase::of(it.command.label()), tint));
+    let words = write.map(|it| Content::Words(Phrase::of(it.command.label()), Tint::Hue(hue)));
     Row::disk("stored", words.unwrap_or_default())
 }
 
@@ -145,13 +151,17 @@ fn replies(moment: &Moment<'_>, me: NodeId, (node, leader): (&Node, &Leader)) ->
         None => moment.clocks[me.index()].since(peer.last_heard) < recently(moment),
     };
     let votes = counts::is_new_leader(moment, me, node).then(|| counts::votes(moment, me));
-    let yes = voters.iter().filter(|it| match votes.filter(|_| read.is_none()) {
-        Some(votes) => votes.contains(*it),
+    let known = votes.or_else(|| counts::confirmers(moment, me)).filter(|_| read.is_none());
+    let yes = voters.iter().filter(|it| match known {
+        Some(known) => known.contains(*it),
         None => *it == me || has_replied(&leader.peers[it.index()]),
     });
     let of = voters.count();
     let count = VoteCount { yes: yes.collect(), no: Vec::new(), of, enough: majority(of) };
-    Row::memory(if votes.is_some() && read.is_none() { "votes" } else { "in-touch" }, Content::Votes(count))
+    Row::memory(
+        if votes.is_some() && read.is_none() { "votes" } else { "in-touch" },
+        Content::Votes(count),
+    )
 }
 
 /// The time that a leader has left to hear from a majority.

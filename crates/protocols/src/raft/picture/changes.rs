@@ -5,8 +5,8 @@ use super::super::{Command, Message};
 use super::logs::{self, INDEXES_MAX, Look, log_of};
 use super::{Moment, all_servers, counts, latest_notes, leader, note, number, saying};
 use alloc::vec::Vec;
-use faultline_kernel::{NodeId, Value};
 use faultline_kernel::illustration::{Cell, Column, Grid, PastNote, Phrase, Sign, Tint};
+use faultline_kernel::{NodeId, Value};
 
 /// The highest index that any server has committed.
 fn line(moment: &Moment<'_>) -> u64 {
@@ -44,7 +44,9 @@ fn mark_cut(moment: &Moment<'_>, grid: &mut Grid) {
     let done = latest_notes(moment, &[note::REPLACES_ENTRIES]).pop();
     let done = done.filter(|it| moment.now.since(it.0) < moment.config.heartbeat);
     let end = coming.or(done.map(|it| number(it.2.args[2]).saturating_sub(1)));
-    for column in grid.columns.iter_mut().filter(|it| Some(&it.heading) == end.map(Phrase::of).as_ref()) {
+    for column in
+        grid.columns.iter_mut().filter(|it| Some(&it.heading) == end.map(Phrase::of).as_ref())
+    {
         column.line_after = Some(Phrase::new("heartbeat-ends"));
     }
     let is_copied = |it: &Column| it.cells.iter().flatten().count() > 1;
@@ -116,7 +118,8 @@ pub(super) fn compared(moment: &Moment<'_>) -> Grid {
     let leader = leader(moment);
     let model = leader.map_or(NodeId(0), |it| it.0);
     let log = |server: NodeId| log_of(&moment.storages[server.index()]).0;
-    let refusals = latest_notes(moment, &[note::LACKS_PREVIOUS_ENTRY, note::PREVIOUS_ENTRY_DIFFERS]);
+    let refusals =
+        latest_notes(moment, &[note::LACKS_PREVIOUS_ENTRY, note::PREVIOUS_ENTRY_DIFFERS]);
     let mut grid = logs::grid(moment, 0, None, &|server, index, cell| {
         let is_same = index <= log(model).before().index
             || log(server).term_at(index) == log(model).term_at(index);
@@ -128,7 +131,8 @@ pub(super) fn compared(moment: &Moment<'_>) -> Grid {
             cell.iter_mut().for_each(|cell| cell.above.clone_from(&write));
         }
         let peer = leader.and_then(|it| it.1.leader_state()?.peers.get(server.index()));
-        let is_at = |it: &PastNote| it.1 == server && it.2.args[..2] == [model.into(), index.into()];
+        let is_at =
+            |it: &PastNote| it.1 == server && it.2.args[..2] == [model.into(), index.into()];
         let is_checked = peer.is_some_and(|it| {
             (it.probing && it.next_index == index + 1) || (!is_same && refusals.iter().any(is_at))
         });

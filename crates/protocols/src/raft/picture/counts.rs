@@ -15,6 +15,17 @@ pub(super) fn votes(moment: &Moment<'_>, me: NodeId) -> ServerSet {
     votes.map(|it| it.from).chain([me]).collect()
 }
 
+/// A server, and those who have replied to the heartbeat for its last read, if that is recent.
+pub(super) fn confirmers(moment: &Moment<'_>, me: NodeId) -> Option<ServerSet> {
+    let notes = latest_notes(moment, &[note::CONFIRMS_LEADERSHIP]);
+    let asked = notes.iter().rfind(|it| it.1 == me).map(|it| it.0);
+    let asked = asked.filter(|it| moment.now.since(*it) < moment.config.heartbeat)?;
+    let all = moment.past.arrivals(me).into_iter();
+    let replies =
+        all.filter(|it| leases::is_of(it, &["append-accepted"]) && it.asked >= Some(asked));
+    Some(replies.map(|it| it.from).chain([me]).collect())
+}
+
 /// Whether a server has been elected a moment ago, and no follower has confirmed an entry yet.
 pub(super) fn is_new_leader(moment: &Moment<'_>, me: NodeId, node: &Node) -> bool {
     let is_unconfirmed = |it: NodeId| {
@@ -41,12 +52,13 @@ pub(super) fn in_question(moment: &Moment<'_>, me: NodeId, node: &Node) -> u64 {
     let start = start.filter(|it| moment.config.read_mode == ReadMode::Index || is_copied(*it));
     let is_write = |it: &u64| node.log.entry(*it).is_some_and(|it| is_write(it.command));
     let write = (done + 1..=last).take(logs::INDEXES_MAX as usize).find(is_write);
-    let commit = latest_notes(moment, &[note::COMMITS]).into_iter().rfind(|it| it.1 == me);
+    let commits = latest_notes(moment, &[note::COMMITS, note::COMMITS_OLD_TERM]);
+    let commit = commits.into_iter().rfind(|it| it.1 == me);
     let is_news = commit.is_some_and(|it| moment.now.since(it.0).0 < moment.config.heartbeat.0 / 2);
     match start.or(write) {
         Some(index) if index == last || is_copied(index) || !is_news => index,
-        Some(_) => done,
-        None => last,
+        _ if is_news => done,
+        _ => last,
     }
 }
 
@@ -73,14 +85,16 @@ pub(super) fn frame(moment: &Moment<'_>, grid: &mut Grid, line: u64) {
         let column = grid.columns.iter_mut().find(|it| it.heading == Phrase::of(index));
         let Some((column, entry)) = column.zip(node.log.entry(index)) else { continue };
         let is_taken = column.quorum.is_some() && !is_write(entry.command);
-        if is_taken || list.is_joint() || (!is_known && index <= line) {
+        // What an earlier list has committed is not counted by this one.
+        let is_earlier = index <= node.commit_index && list != node.configuration_at(index);
+        if is_taken || is_earlier || list.is_joint() || (!is_known && index <= line) {
             continue;
         }
         let (is_own, is_done) = (entry.term == node.current_term, node.commit_index >= index);
         let counts =
             |it: &NodeId| *it == me || !is_own || leader.peers[it.index()].match_index >= index;
         let counted: ServerSet = holders(moment, node, index).iter().filter(counts).collect();
-        let enough = if is_done { "are-committed" } else { "are-not-committed" };
+        let enough = if is_done { "are-committed" } else { "are-old" };
         let (mut words, tint) = verdict(list.voters, counted, enough);
         words.id = if is_done { Some(enough) } else { words.id };
         let rows = list.voters.intersection(counted).iter().map(NodeId::index);

@@ -58,6 +58,10 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let yes = LaneArrow::sent(node, time, Some(Phrase::new("yes")), Tint::Good);
         lanes.arrows.extend((time > written).then(|| yes.stressed()));
     }
+    for (time, node, _) in latest_notes(moment, &[note::BECOMES_LEADER]) {
+        let first = LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
+        lanes.arrows.extend((time > written).then_some(first));
+    }
     // Those without the write may be electing another leader.
     let mut others = history::with_silences(moment, history::roles(moment), &|_| true);
     others.retain(|it| lanes.bars.iter().all(|bar| bar.node != it.node));

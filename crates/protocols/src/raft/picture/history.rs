@@ -3,7 +3,9 @@
 
 use super::super::ReadMode;
 use super::super::quorum::majority;
-use super::{Moment, all_servers, latest_notes, leases, logs, note, number, recently, saying, voters};
+use super::{
+    Moment, all_servers, latest_notes, leases, logs, note, number, recently, saying, voters,
+};
 use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -54,6 +56,18 @@ pub(super) fn of_clients(moment: &Moment<'_>, count: u8) -> Lanes {
     lanes
 }
 
+/// The operations of two clients, and for how long the first server has led.
+pub(super) fn of_first_server(moment: &Moment<'_>) -> Lanes {
+    let (mut lanes, me) = (of_clients(moment, 2), NodeId(0));
+    (lanes.nodes, lanes.bars, lanes.is_to_scale) = (Vec::from([me]), roles(moment), true);
+    lanes.bars.retain(|it| it.node == me && it.cell.filled);
+    for (time, node, _) in latest_notes(moment, &[note::LOSES_QUORUM]) {
+        let event = LaneEvent::new(node, time, Some(Phrase::new("steps-down")), Tint::Warning);
+        lanes.events.extend((node == me).then_some(event));
+    }
+    lanes
+}
+
 pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     let (mut lanes, config) = (Lanes::new(all_servers(moment)), moment.config);
     let (count, timeout, mut bars) = (lanes.nodes.len(), config.election_timeout, roles(moment));
@@ -66,9 +80,15 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     let won = bars.iter().find(|bar| bar.cell.filled).map_or(Time::ZERO, |bar| bar.from);
     let starts = || bars.iter().filter(|bar| !bar.cell.filled).map(|bar| (bar.node, bar.from));
     let is_recent = |time: &Time| *time >= won && moment.now.since(*time) < recently(moment);
-    let since = starts().map(|it| it.1).rfind(is_recent).unwrap_or(moment.now);
+    let is_won = |it: &&Bar| {
+        bars.iter()
+            .any(|next| next.cell.filled && (next.node, Some(next.from)) == (it.node, it.until))
+    };
+    let winner = bars.iter().filter(|it| !it.cell.filled).rfind(is_won).map(|it| it.from);
+    let since = winner.filter(is_recent).or(starts().map(|it| it.1).rfind(is_recent));
+    let since = since.unwrap_or(moment.now);
     let hidden = |(node, time)| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
-    lanes.arrows = starts().filter(|it| it.1 < since).map(hidden).collect();
+    lanes.arrows = starts().filter(|it| it.1 != since).map(hidden).collect();
     bars.retain(|bar| bar.cell.filled || bar.from >= won);
     for (time, node, it) in latest_notes(moment, &EVENTS.map(|it| it.0)) {
         let id = EVENTS.iter().find(|row| row.0 == it.kind).map_or("", |row| row.1);
@@ -77,7 +97,9 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
             "yes" if time < since => {}
             "says-no" if time < since => {
                 let event = LaneEvent::new(node, time, None, Tint::Warning);
-                lanes.events.extend((it.kind == note::WOULD_KEEP_LEADER).then(|| event.refusal()));
+                let is_recent = moment.now.since(time).0 < 2 * timeout.max.0;
+                let is_shown = is_recent && it.kind == note::WOULD_KEEP_LEADER;
+                lanes.events.extend(is_shown.then(|| event.refusal()));
             }
             "yes" => lanes.arrows.push(LaneArrow::sent(node, time, words, Tint::Good).stressed()),
             "says-no" => {
@@ -103,8 +125,26 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
         lanes.bands = gaps(moment, reigns, Span::ZERO, "no-leader");
         let members = voters::in_force(moment).members();
         lanes.bars = with_silences(moment, lanes.bars, &|it| !members.contains(it));
+        if config.pre_vote {
+            members.iter().for_each(|it| add_hearing(moment, &mut lanes.bars, it));
+        }
     }
     lanes
+}
+
+/// Since when a server hears from a leader without a break, if it does: then it says no to others.
+fn add_hearing(moment: &Moment<'_>, bars: &mut Vec<Bar>, me: NodeId) {
+    let mut since = moment.now;
+    for it in latest(leases::of_leaders(moment, me)).iter().rev() {
+        if since.since(it.time) > recently(moment) {
+            break;
+        }
+        since = it.time;
+    }
+    let is_free = bars.iter().all(|it| it.node != me || it.until.is_some_and(|it| it <= since));
+    if since < moment.now && is_free && moment.storages[me.index()].node.is_some() {
+        bars.push(Bar::new(me, since, Cell::new(Phrase::new("hearing"), Tint::Good, false)));
+    }
 }
 
 /// What matters is which of two leaders a client asks, and that only its writes go to the others.
@@ -115,14 +155,14 @@ fn add_rivals(moment: &Moment<'_>, lanes: &mut Lanes) {
     if let [_, .., last] = reigns[..] {
         lanes.since = Some(Time(last.from.0.saturating_sub(moment.config.heartbeat.0)));
     }
-    let Some((written, me, write)) = latest_notes(moment, &[note::APPENDS_ENTRY]).pop() else {
-        return;
-    };
+    let write = latest_notes(moment, &[note::APPENDS_ENTRY]).pop();
+    let last_start = lanes.bars.last().map(|it| it.from);
+    let Some((written, me, write)) = write.filter(|it| Some(it.0) >= last_start) else { return };
     let (words, tint) = (Phrase::of(write.args[2]), Tint::Hue(number(write.args[1])));
     for (time, node, it) in latest_notes(moment, &[note::STORES_ENTRIES]) {
         if time > written && it.args[0] == me.into() && it.args[2] == write.args[0] {
             lanes.arrows.push(LaneArrow::received(node, time, Some(words.clone()), tint));
-            let has = Phrase::new("has").with_phrase("it", words.clone());
+            let has = Phrase::new("has-stored").with_phrase("it", words.clone());
             switch(&mut lanes.bars, node, time, Some(Cell::new(has, tint, false)));
         }
     }
@@ -135,7 +175,7 @@ fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
     let won = roles.iter().find(|bar| bar.cell.filled).map_or(Time::ZERO, |bar| bar.from);
     for mut bar in roles.into_iter().filter(|it| it.from >= won) {
         if bar.cell.filled {
-            bar.cell.filled = false;
+            bar.cell = Cell::new(Phrase::new("leader"), bar.cell.tint, false);
         } else {
             bar.cell = Cell::new(Phrase::new("seeks-votes"), Tint::Quiet, false);
         }
@@ -145,6 +185,9 @@ fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
             None => lanes.bars.push(bar),
         }
     }
+    let least = moment.config.election_timeout.min;
+    let is_long = |it: &Bar| it.until.is_none_or(|end| end.since(it.from) > least);
+    lanes.bars.retain(|it| it.cell.tint != Tint::Quiet || is_long(it));
     let (mut commits, mut known) = (Vec::new(), moment.config.group as usize);
     for (time, node, it) in latest_notes(moment, &[note::COMMITS, note::CHANGES_CONFIGURATION]) {
         if it.kind == note::COMMITS {
@@ -160,7 +203,6 @@ fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
         lanes.events.push(LaneEvent::new(added, time, Some(words), Tint::Plain));
         known = voters.count() as usize;
     }
-    let least = moment.config.election_timeout.min;
     lanes.bands = gaps(moment, commits.into_iter(), least, "no-commit");
     lanes.messages = LaneMessages::None;
     lanes

@@ -5,9 +5,12 @@ use super::super::protocol_info::{INFO, note};
 
 use super::super::Node;
 use super::{Moment, all_servers, latest_notes, number, running, saying};
+use crate::shared::declare::clock_picture::window_for_ends;
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::{vec, vec::Vec};
-use faultline_kernel::illustration::{Arrival, Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Arrival, Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// A smaller difference from the true time is not drawn.
@@ -48,11 +51,15 @@ pub(super) fn lanes(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
         }
         lanes.bars.splice(0..0, promises);
     }
-    let renewal = oldest.map_or(0, |it| it.1.asked.0.saturating_sub(config.heartbeat.0 / 2));
+    let renewal = oldest.map_or(0, |it| it.1.asked.0.saturating_sub(config.heartbeat.0 / 4));
     let since = Time(renewal.max(moment.now.0.saturating_sub(3 * config.election_timeout.min.0)));
-    lanes.since = Some(since);
+    (lanes.since, lanes.window) = (Some(since), window_for_ends(&lanes.bars, since, moment.now));
     lanes.bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
+    // An election of a few milliseconds has no space for words.
+    let is_brief =
+        |it: &&mut Bar| it.until.is_some_and(|end| end.since(it.from).0 < config.heartbeat.0 / 4);
+    lanes.bars.iter_mut().filter(is_brief).for_each(|it| it.cell.text = Phrase::default());
     if let Some((me, lease)) = oldest {
         add_renewal(moment, &mut lanes, me, lease);
     }
@@ -83,9 +90,13 @@ fn add_renewal(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease)
     for (server, _) in running(moment) {
         let mut heard = of_leaders(moment, server);
         heard.retain(|it| it.from == me && it.time > lease.asked);
-        let first = heard.first().filter(|_| server == lease.reply.from).map(|it| it.time);
-        let words = Some(Phrase::new("heartbeat"));
-        lanes.arrows.extend(first.map(|it| LaneArrow::received(server, it, words, Tint::Plain)));
+        let is_answered = |it: &&Arrival| server == lease.reply.from && it.time < lease.reply.time;
+        let first = heard.iter().rfind(is_answered);
+        lanes.arrows.extend(first.map(|it| {
+            let id = if is_of(it, &["heartbeat"]) { "heartbeat" } else { "new-entry" };
+            LaneArrow::received(server, it.time, Some(Phrase::new(id)), Tint::Plain)
+        }));
+        let first = first.map(|it| it.time);
         let last = heard.last().map(|it| it.time).filter(|it| Some(*it) != first);
         lanes.arrows.extend(last.map(|it| LaneArrow::received(server, it, None, Tint::Plain)));
     }
@@ -100,7 +111,7 @@ fn add_renewal(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease)
     }
 }
 
-/// What clients were told, what promises prevented, and the votes.
+/// What clients were told, each answer once, what promises prevented, and the votes.
 fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
     for it in latest(moment.past.requests()).into_iter().filter(|it| it.asked > since) {
         let answer = it.answer.map(|it| (it.0, INFO.answers[usize::from(it.1)].id, it.2));
@@ -113,6 +124,7 @@ fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
         let tint = if answer.is_some() { Tint::Hue(number(value)) } else { Tint::Warning };
         let mut event = LaneEvent::new(it.node, time, None, tint);
         event.stamp.push(Cell::new(saying(id, value).with("key", it.args[0]), tint, true));
+        lanes.events.retain(|it| (it.node, &it.stamp) != (event.node, &event.stamp));
         lanes.events.push(event);
     }
     let kinds = [note::WAITS_FOR_LEASE, note::IGNORES_CANDIDATE, note::GRANTS_VOTE];
@@ -126,7 +138,12 @@ fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
         } else if it.kind == note::WAITS_FOR_LEASE {
             lanes.events.push(event);
         } else if lanes.events.iter().all(|it| it.node != node || it.words != event.words) {
-            lanes.arrows.push(LaneArrow::received(node, time, Some(Phrase::new("vote-for-me")), tint));
+            lanes.arrows.push(LaneArrow::received(
+                node,
+                time,
+                Some(Phrase::new("vote-for-me")),
+                tint,
+            ));
             lanes.events.push(event.refusal());
         }
     }

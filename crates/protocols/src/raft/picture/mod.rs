@@ -44,9 +44,10 @@ pub(super) fn illustrate<const HAS_FOCUS: bool>(moment: &Moment<'_>) -> Illustra
 
 /// Makes the picture of a focus, if there is one, with the place of its figure and its stage.
 fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> Option<()> {
-    let (focus, count) = (moment.focus, moment.members.len());
+    let (focus, count, config) = (moment.focus, moment.members.len(), moment.config);
+    let has_results = focus == "entries" && config.snapshot_every == 0;
     let of_logs = |percent| match count {
-        ..=3 => (Below(if focus == "logs" { 56 } else { 48 }), [760, 470]),
+        ..=3 => (Below(if focus == "logs" || has_results { 56 } else { 48 }), [760, 470]),
         _ => (Right(percent), [860, 500]),
     };
     let (low, alone) = ((Below(25), [820, 500]), (Alone, [820, 480]));
@@ -63,6 +64,9 @@ fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> O
         }
         "joining" => (Figure::Grid(voters::grid(moment)), (Below(45), [880, 520])),
         "latency" => (Figure::Lanes(history::of_clients(moment, 1)), low),
+        "clients" if config.check_quorum => {
+            (Figure::Lanes(history::of_first_server(moment)), (Below(32), [880, 540]))
+        }
         "clients" => (Figure::Lanes(history::of_clients(moment, 2)), low),
         "service" => (Figure::Lanes(plain::outside(moment)), (Below(22), [740, 480])),
         "copies" => (Figure::Lanes(Lanes::default()), (Beside, [700, 420])),
@@ -107,9 +111,9 @@ fn places(moment: &Moment<'_>) -> Option<&'static [[u8; 2]]> {
         ("members", 3) => &[[0, 0], [1, 0], [1, 1]],
         ("members", 4) => &[[1, 0], [0, 1], [2, 1], [1, 2]],
         ("members", 5) if joint => &[[0, 1], [2, 0], [0, 0], [0, 2], [2, 2]],
-        ("members", 5) => &[[0, 4], [0, 0], [2, 0], [2, 2], [2, 5]],
+        ("members", 5) => &[[0, 2], [0, 0], [2, 0], [1, 1], [2, 2]],
         ("joining", 4) => &[[1, 1], [0, 0], [0, 2], [3, 1]],
-        ("joining", 5) => &[[3, 1], [0, 0], [0, 2], [7, 2], [9, 0]],
+        ("joining", 5) => &[[3, 0], [0, 0], [0, 1], [6, 1], [9, 0]],
         _ => return None,
     })
 }

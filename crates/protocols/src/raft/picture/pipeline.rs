@@ -64,7 +64,9 @@ fn add_messages(
         let words = carried(log, count, last).filter(|_| lanes.nodes.first() == Some(&node));
         lanes.arrows.push(LaneArrow::received(node, time, words, tint));
         let words = Some(Phrase::new("stored")).filter(|_| batches.len() == 1 && known.is_none());
-        lanes.arrows.push(LaneArrow::sent(node, time, words, Tint::Quiet));
+        let leader = moment.storages[me.index()].node.as_ref().and_then(|it| it.leader_state());
+        let is_back = leader.is_some_and(|it| it.peers[node.index()].match_index >= last);
+        lanes.arrows.extend(is_back.then(|| LaneArrow::sent(node, time, words, Tint::Quiet)));
     }
     for (from, to, message) in &moment.in_flight {
         if let Message::AppendEntries { prev_log_index, entries, .. } = message

@@ -80,15 +80,21 @@ fn add_results(moment: &Moment<'_>, grid: &mut Grid) {
     for (place, column) in grid.columns.iter_mut().enumerate() {
         let index = first + place as u64;
         let result = server.and_then(|(me, node)| {
-            let Command::Put { key, value: new } = node.log.entry(index)?.command else { return None };
+            let Command::Put { key, value: new } = node.log.entry(index)?.command else {
+                return None;
+            };
             start.get_or_insert(place);
             let own = column.cells[me.index()].as_ref().filter(|_| index <= node.last_applied)?;
             if !own.is_struck {
                 value = Some((key, new));
             }
             let (key, value) = value.filter(|it| it.0 == key)?;
-            let tint = if own.tint == Tint::Warning { own.tint } else { Tint::Plain };
-            Some(Cell::new(saying("is-now", value).with_phrase("key", Phrase::text(format!("{key}"))), tint, false))
+            let tint = if own.tint == Tint::Warning { own.tint } else { hue(value) };
+            Some(Cell::new(
+                saying("is-now", value).with_phrase("key", Phrase::text(format!("{key}"))),
+                tint,
+                false,
+            ))
         });
         column.cells.push(result);
     }

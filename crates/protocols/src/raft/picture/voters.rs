@@ -5,8 +5,8 @@ use super::super::quorum::{ServerSet, majority};
 use super::super::{Configuration, Node, Role};
 use super::{Moment, changes, counts, latest_notes, logs, note, number, running, saying};
 use alloc::vec::Vec;
-use faultline_kernel::{NodeId, Span, Value};
 use faultline_kernel::illustration::{Grid, Illustration, Phrase, Region, Sign, Tint};
+use faultline_kernel::{NodeId, Span, Value};
 
 /// More areas than these could not be told apart.
 const REGIONS_MAX: usize = 3;
@@ -26,21 +26,23 @@ pub(super) fn in_force(moment: &Moment<'_>) -> Configuration {
     foremost(moment).map_or(Configuration::of_first(moment.config.group), |it| it.1.configuration())
 }
 
-/// Draws the lists. Of several servers that lead or stand it draws who is behind each: by lists that
+/// Draws the lists, or who is behind each of several servers that lead or stand. By lists that
 /// differ, these may be majorities that do not overlap, as in Figure 10 of the paper.
 pub(super) fn draw(moment: &Moment<'_>, picture: &mut Illustration) {
     let rivals = || running(moment).filter(|it| contends(it.1));
-    if rivals().count() > 1 && foremost(moment).is_some_and(|it| it.1.leader_state().is_some()) {
+    let refused = refused(moment);
+    let has_camps = rivals().count() > 1 || refused.is_some();
+    if has_camps && foremost(moment).is_some_and(|it| it.1.leader_state().is_some()) {
         for (me, node) in rivals().take(REGIONS_MAX) {
             let (these, list) = (backers(moment, me, node), node.configuration().all_voters());
-            let name = counted(saying("backs", me), list, these);
+            let name = counted("counted", saying("backs", me), list, these);
             let these = these.intersection(list).iter().collect();
             picture.regions.push(Region::new(name, these, Tint::node(me)).tight());
         }
     } else {
         draw_lists(moment, picture);
     }
-    picture.regions.extend(refused(moment).into_iter().chain(miscounted(moment)));
+    picture.regions.extend(refused.into_iter().chain(miscounted(moment)));
 }
 
 fn contends(node: &Node) -> bool {
@@ -51,9 +53,12 @@ fn contends(node: &Node) -> bool {
     }
 }
 
-fn counted(name: Phrase, list: ServerSet, these: ServerSet) -> Phrase {
-    let verdict = counts::verdict(list, these, "are-enough").0;
-    Phrase::new("counted").with_phrase("list", name).with_phrase("it", verdict)
+/// The name of an area, with how many of its list are in favour and whether that is enough.
+fn counted(id: &'static str, name: Phrase, list: ServerSet, these: ServerSet) -> Phrase {
+    let count = list.intersection(these).count();
+    let verdict = if count >= majority(list.count()) { "majority" } else { "too-few" };
+    let words = saying(id, count).with("whole", list.count()).with_phrase("list", name);
+    words.with_phrase("verdict", Phrase::new(verdict))
 }
 
 /// The list that a leader has just refused to make, because it was too early.
@@ -61,7 +66,8 @@ fn refused(moment: &Moment<'_>) -> Option<Region> {
     let (time, me, _) = latest_notes(moment, &[note::CHANGE_IS_TOO_EARLY]).pop()?;
     let node = moment.storages[me.index()].node.as_ref();
     let node = node.filter(|_| moment.now.since(time).0 < moment.config.heartbeat.0 / 2)?;
-    let request = moment.past.requests().into_iter().rfind(|it| (it.asked, it.node) == (time, me))?;
+    let request =
+        moment.past.requests().into_iter().rfind(|it| (it.asked, it.node) == (time, me))?;
     let Value::Node(server) = request.args[0] else { return None };
     let voters = node.configuration().voters;
     let all = moment.members.iter().map(|it| it.id);
@@ -132,7 +138,7 @@ fn draw_lists(moment: &Moment<'_>, picture: &mut Illustration) {
         let words = match decision.filter(|_| [own.old, own.voters].contains(&list)) {
             Some((candidate, these)) => {
                 let id = if candidate.is_some() { "votes-in" } else { "copies-in" };
-                counted(Phrase::new(id).with_phrase("list", name), list, these)
+                counted(id, name, list, these)
             }
             None => saying("majority-of-list", majority(list.count()))
                 .with("whole", list.count())
@@ -155,7 +161,8 @@ fn draw_lists(moment: &Moment<'_>, picture: &mut Illustration) {
 /// The servers of its term that have confirmed an entry to a server, or until one has, those whose
 /// votes it has.
 fn backers(moment: &Moment<'_>, me: NodeId, node: &Node) -> ServerSet {
-    let peers = node.leader_state().filter(|_| !counts::is_new_leader(moment, me, node));
+    let is_new = node.current_term > 1 && counts::is_new_leader(moment, me, node);
+    let peers = node.leader_state().filter(|_| !is_new);
     let Some(peers) = peers.map(|it| &it.peers) else { return counts::votes(moment, me) };
     let backs = |(it, other): &(NodeId, &Node)| {
         other.current_term == node.current_term && (*it == me || peers[it.index()].match_index > 0)
@@ -184,6 +191,8 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     if moment.focus == "members" {
         grid.columns.drain(..grid.columns.len().saturating_sub(INDEXES_MAX));
         grid.slots = 1;
+        // What is still open is counted in the areas.
+        grid.columns.iter_mut().filter(|it| it.is_quorum_open).for_each(|it| it.quorum = None);
     }
     // Beside many columns, or beside areas that count, a frame needs no more than its number.
     let frames = grid.columns.iter_mut().filter_map(|it| it.quorum.as_mut());

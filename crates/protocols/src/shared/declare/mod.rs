@@ -3,6 +3,7 @@
 
 pub(crate) mod progress_deadlines;
 pub(crate) mod lane_bars;
+pub(crate) mod clock_picture;
 pub(crate) mod past_messages;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
