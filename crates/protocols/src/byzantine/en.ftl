@@ -148,13 +148,16 @@ byzantine-picture-received = { $count ->
 byzantine-picture-focus = All generals
 byzantine-picture-focus-one-lieutenant = What one lieutenant hears
 byzantine-picture-tie = a tie, so retreats
-byzantine-picture-signed-twice = signed by both: “{ $order }”
-byzantine-picture-messages = { $count ->
-    [one] 1 message
-   *[other] { $count } messages
-}
-byzantine-picture-received-by = Messages so far: { $count }, of which { $own } to { $general }
-byzantine-picture-what-each-said = What each told { $general }, directly or by way of …
+byzantine-picture-signed-twice = countersigned: “{ $order }”
+byzantine-picture-received-by = { $general } has { $own } of the { $count } messages so far
 byzantine-picture-direct = direct
-byzantine-picture-most = most
-byzantine-picture-counts-as-retreat = nothing: counts as retreat
+byzantine-picture-most = majority
+byzantine-picture-said = { $general } said
+byzantine-picture-via = via { $general }
+byzantine-picture-is-traitor = traitor
+byzantine-picture-count = { $count } of { $of }
+byzantine-picture-two-orders = two orders, so retreats
+byzantine-picture-ignored = ignored
+byzantine-picture-forged-by = forged by { $general }
+byzantine-picture-signed-by = signed: { $generals }
+byzantine-picture-counts-as-retreat = silent counts as retreat

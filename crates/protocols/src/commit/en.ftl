@@ -71,7 +71,7 @@ commit-message-new-ballot = new ballot (1a)
     .short = Which votes?
 commit-message-promise = Promise (1b)
     .meaning = The acceptor reports the votes that it has. It will accept nothing in a lower ballot.
-    .short = { $yes } voted yes
+    .short = I have { $yes } yes votes
 commit-message-accept = Accept (2a)
     .meaning = The acceptors are to accept these votes. A vote that was not found is a no.
     .short = Accept: { $yes } voted yes
@@ -215,7 +215,7 @@ commit-picture-held = held
 commit-picture-booked = booked
 commit-picture-sold-out = sold out
 commit-picture-free = free
-commit-picture-blocked = blocked
+commit-picture-blocked = still held: blocked
 commit-picture-is-idle = idle
 commit-picture-collects-votes = collects the votes
 commit-picture-precommits = says: all voted yes
@@ -242,8 +242,12 @@ commit-picture-no-vote = No
 commit-picture-says-precommit = PreCommit
 commit-picture-says-commit = Commit
 commit-picture-says-abort = Abort
-commit-picture-reader-finds = A reader would now find these bookings: { $counts }
-commit-picture-found = { $count } × { $place }
+commit-picture-reader-finds = Bookings that a reader would find now: { $counts }
+commit-picture-found = { $count ->
+    [0] no { $place }
+    [one] a { $place }
+   *[other] { $count } × { $place }
+    }
 commit-picture-partly-booked-for = partly booked: { $time }
 commit-picture-phase = Phase { $number }: { $name }
 commit-picture-short-phase = { $number }: { $name }
@@ -255,3 +259,14 @@ commit-picture-partly-booked = partly booked
 commit-picture-sent-inquire = Outcome?
 commit-picture-sent-report = No idea
 commit-picture-yes-vote = Yes
+commit-picture-focus-disks = Memory and disk
+commit-picture-in-memory = in memory
+commit-picture-on-disk = on disk
+commit-picture-is-gone = vote lost
+commit-picture-never-written = no vote
+commit-picture-is-writing = writing …
+commit-picture-has-forgotten = has forgotten its yes
+commit-picture-books-unheld = books what it did not hold
+commit-picture-voted = voted
+commit-picture-minority = minority: { $count } of { $all }
+commit-picture-has-yes = voted yes

@@ -124,10 +124,10 @@ generals-picture-night-count = { $count ->
     [one] 1 night
    *[other] { $count } nights
 }
-generals-picture-messengers = The messengers of each night
-generals-picture-sending = { $night }: { $number ->
-    [1] plan
-   *[other] reply
+generals-picture-messengers = Messengers of A and B, caught ones first
+generals-picture-sending = night { $night }: { $number ->
+    [1] A
+   *[other] B
 }
 generals-picture-arrived = arrived
 generals-picture-on-way = on his way
@@ -138,5 +138,10 @@ generals-picture-rule = { $wanted ->
     [one] needs a confirmation
    *[other] needs { $wanted } confirmations
 }
-generals-picture-plans-arrived = { $arrived } of { $sent } plans arrive
-generals-picture-replies-arrived = { $arrived } of { $sent } replies arrive
+generals-picture-plans-caught = { $caught } of { $sent } plans caught
+generals-picture-replies-caught = { $caught } of { $sent } confirmations caught
+generals-picture-got-through = { $number ->
+    [1] plan
+   *[other] confirmation
+}: { $count } of { $all } arrive
+generals-picture-under-way = { $on-way } of { $all } still on their way

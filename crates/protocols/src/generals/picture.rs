@@ -44,8 +44,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Generals>) -> Illustration {
         picture.figure_place = FigurePlace::Below(55);
         picture.stage_needed = Some([660, 390]);
     } else if moment.focus == "messengers" {
-        picture.figure = Some(Figure::Grid(messengers(moment)));
-        (picture.traces, picture.has_much_traffic) = (Some(Vec::new()), true);
+        let (grid, traces) = messengers(moment);
+        picture.figure = Some(Figure::Grid(grid));
+        (picture.traces, picture.has_much_traffic) = (Some(traces), true);
         picture.figure_place = FigurePlace::Below(58);
         picture.stage_needed = Some([800, 460]);
     } else {
@@ -75,7 +76,8 @@ fn card(config: &Config, general: NodeId, plan: Option<KnownPlan>) -> Card {
     card
 }
 
-/// How many of the latest plans have arrived, and how many of the first confirmations.
+/// How many of the latest plans were caught, and how many of the first confirmations. The colours
+/// are those of the bars that this leads to.
 fn first_messages(moment: &Illustrated<'_, Generals>) -> Vec<Trace> {
     let notes = moment.past.notes(&[note::PLANS, note::LEARNS_PLAN, note::IS_CONFIRMED]);
     let mut counts = [0_u64; 3];
@@ -86,10 +88,11 @@ fn first_messages(moment: &Illustrated<'_, Generals>) -> Vec<Trace> {
     }
     let arrow = |from: u32, id| {
         let [sent, arrived] = [from, from + 1].map(|it| counts[it as usize]);
-        let words = Phrase::new(id).with("sent", sent).with("arrived", arrived);
-        Trace::arrow(NodeId(from), NodeId(1 - from), Tint::node(NodeId(from))).saying(words)
+        let words = Phrase::new(id).with("sent", sent).with("caught", sent.saturating_sub(arrived));
+        Trace::arrow(NodeId(from), NodeId(1 - from), [Tint::Plain, Tint::Warning][from as usize])
+            .saying(words)
     };
-    let arrows = [arrow(0, "plans-arrived"), arrow(1, "replies-arrived")];
+    let arrows = [arrow(0, "plans-caught"), arrow(1, "replies-caught")];
     arrows.into_iter().take(moment.config.last_message() as usize).collect()
 }
 
@@ -123,8 +126,8 @@ fn nights(notes: &[PastNote]) -> Bars {
     let bars = [
         (Phrase::new("both"), both, Tint::Good),
         (Phrase::new("neither"), neither, Tint::Quiet),
-        (alone(FIRST), first, if first > 0 { Tint::Warning } else { Tint::Quiet }),
         (alone(NodeId(1)), second, Tint::Warning),
+        (alone(FIRST), first, if first > 0 { Tint::Warning } else { Tint::Quiet }),
     ];
     let mut bars = Bars::new(Phrase::new("nights").with("nights", counted), bars.into());
     bars.unit = Some("night-count");
@@ -133,7 +136,8 @@ fn nights(notes: &[PastNote]) -> Bars {
 
 /// A row for each of the latest messages, with a cell for each messenger who carried it: first
 /// the caught ones, and last those who have arrived, whom a narrow stage thus keeps.
-fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
+/// One message of the last night has an arrow, unless all its messengers were caught.
+fn messengers(moment: &Illustrated<'_, Generals>) -> (Grid, Vec<Trace>) {
     let notes = moment.past.notes(&[note::PLANS, note::LEARNS_PLAN, note::IS_CONFIRMED]);
     let (mut night, mut sendings) = (0_u64, Vec::new());
     for past in &notes {
@@ -143,9 +147,9 @@ fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
     }
     let sendings = &sendings[sendings.len().saturating_sub(ROWS_MAX)..];
     let count = moment.config.messengers.min(MESSENGERS_MAX);
-    let column = |number: u32| Column::new(Phrase::of(number), Vec::new());
+    let (last_night, mut traces) = (night, Vec::<Trace>::new());
     let mut grid = Grid::with_rows(Phrase::new("messengers"), Vec::new());
-    grid.columns = (1..=count).map(column).collect();
+    grid.columns = (0..count).map(|_| Column::new(Phrase::default(), Vec::new())).collect();
     for (place, &(time, general, night, number)) in sendings.iter().enumerate() {
         let next = sendings[place + 1..].iter().find(|it| it.1 == general).map(|it| it.0);
         let arrivals = moment.past.arrivals(NodeId(u32::from(general == FIRST)));
@@ -153,7 +157,17 @@ fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
         let arrived = arrivals.iter().filter(|it| is_own(it.time)).count();
         let on_way = moment.in_flight.iter().filter(|it| it.0 == general && next.is_none()).count();
         let name = Phrase::new("sending").with("night", night);
-        grid.rows.push((name.with("number", number), None));
+        grid.rows.push((name.with("number", general.0 + 1), None));
+        let all = moment.config.messengers;
+        let tally = |id| Phrase::new(id).with("count", arrived as u64).with("all", all);
+        if night == last_night && next.is_none() && (on_way == 0 || traces.is_empty()) {
+            let arrow = Trace::arrow(general, NodeId(u32::from(general == FIRST)), Tint::Good);
+            let arrow = match on_way {
+                0 => arrow.saying(tally("got-through").with("number", number)),
+                _ => arrow.weak().saying(tally("under-way").with("on-way", on_way as u64)),
+            };
+            traces = (arrived + on_way > 0).then_some(arrow).into_iter().collect();
+        }
         for (rank, column) in grid.columns.iter_mut().rev().enumerate() {
             let kind = usize::from(rank >= arrived) + usize::from(rank >= arrived + on_way);
             column.cells.push(Some(fate(Phrase::default(), kind)));
@@ -163,7 +177,7 @@ fn messengers(moment: &Illustrated<'_, Generals>) -> Grid {
     grid.key = fates.map(|(kind, id)| fate(Phrase::new(id), kind)).collect();
     grid.rows.resize(ROWS_MAX, (Phrase::default(), None));
     grid.columns.iter_mut().for_each(|column| column.cells.resize(ROWS_MAX, None));
-    grid
+    (grid, traces)
 }
 
 /// The place in the exchange of the message that follows this note.
@@ -214,6 +228,10 @@ fn lanes(moment: &Illustrated<'_, Generals>) -> Lanes {
     let kinds = [note::PLANS, note::LEARNS_PLAN, note::IS_CONFIRMED, note::ATTACKS, note::STAYS];
     let notes = moment.past.notes(&kinds);
     lanes.bands = bands(&notes);
+    if moment.config.last_message() > WORDED_MAX {
+        // One night of many messages needs the whole width.
+        lanes.since = lanes.bands.last().map(|night| night.from);
+    }
     let (notes, crashes) = (&notes[notes.len().saturating_sub(NOTES_MAX)..], moment.past.crashes());
     lanes.arrows = notes.iter().filter_map(|note| arrow(moment.config, note)).collect();
     for general in moment.members.iter().map(|general| general.id) {

@@ -227,7 +227,6 @@ paxos-picture-forgets = forgot promise { $ballot }
 paxos-picture-learns = learns { $value }
 paxos-picture-backs-off = waits
 paxos-picture-gives-way = gives way
-paxos-picture-heartbeat = heartbeat
 paxos-picture-hears-no-leader = two leaders
 paxos-picture-hears-leader = one leader
 paxos-picture-chosen-band = { $value } is chosen
@@ -236,20 +235,20 @@ paxos-picture-ballots = What the acceptors answered
 paxos-picture-accept = Accept { $ballot }
 paxos-picture-no-report = promise
 paxos-picture-proposal = proposes { $value }
-paxos-picture-has-accepted = accepted { $value }
+paxos-picture-has-accepted = accepted { $value } in ballot { $ballot }
 paxos-picture-phase-1 = Phase 1
 paxos-picture-phase-2 = Phase 2
 paxos-picture-needs = A ballot needs { $promises } of { $acceptors } promises, then { $votes } of { $acceptors } votes
 paxos-picture-chose = chose { $value } in ballot { $ballot }
 paxos-picture-promisers = promised ballot { $ballot }
-paxos-picture-request = Accept { $ballot }: { $value }
-paxos-picture-waited = +{ $time }
+paxos-picture-request = Accept { $value }
+paxos-picture-waited = waits { $time }
 paxos-picture-is-idle = has no request
-paxos-picture-reply-promise = Promise: no value yet
+paxos-picture-reply-promise = Promise { $ballot }
 paxos-picture-reply-accepted = Accepted
 paxos-picture-too-low = { $promised ->
-    [none] refused
-   *[other] refused: { $ballot } < { $promised }
+    [none] { $value } refused
+   *[other] { $value } refused: promised { $promised }
     }
 paxos-picture-decides = decides { $value }
 paxos-picture-attempt = { $value ->
@@ -260,11 +259,8 @@ paxos-picture-decided = { $value ->
     [none] undecided
    *[other] has decided
     }
-paxos-picture-numbered = ballot { $ballot }: { $value }
-paxos-picture-accepts = accepts { $ballot }: { $value }
 paxos-picture-proposed = Accept { $ballot }: { $value }
 paxos-picture-comes-late = Prepare { $ballot } is too late
-paxos-picture-promised-twice = promised { $ballot } to both
 paxos-picture-reply-report = Promise, reports { $value }
 paxos-picture-ignored = ignored
 paxos-picture-enough-promises = { $count } of { $acceptors } promises
@@ -280,6 +276,25 @@ paxos-picture-as-learner = learner
 paxos-picture-holds = has { $value }
 paxos-picture-replies = { $count }, needs { $enough }
 paxos-picture-unaware = these { $count } know nothing of { $value }
-paxos-picture-nth-vote = vote { $count }
+paxos-picture-nth-vote = { $count ->
+    [one] 1 vote for { $value }
+   *[other] { $count } votes for { $value }
+    }
 paxos-picture-decision = Decision: { $value }
 paxos-picture-candidates = Different values proposed: { $count }
+paxos-picture-focus-votes = Promises and votes
+paxos-picture-focus-reports = What the proposers have heard
+paxos-picture-focus-leaders = Who leads
+paxos-picture-has-voted = accepted { $value }
+paxos-picture-uses = uses
+paxos-picture-promised = promised
+paxos-picture-forgotten = { $ballot }, forgotten
+paxos-picture-is-beaten = ballot { $ballot } failed
+paxos-picture-refuses = refused { $value }
+paxos-picture-unheard = not heard
+paxos-picture-no-vote = reported none
+paxos-picture-ignores = { $value }: ignored
+paxos-picture-may-have-chosen = for all { $proposer } knows, these chose { $value }
+paxos-picture-answers = asked for { $wish }, answers { $value }
+paxos-picture-its-vote = its vote
+paxos-picture-reported = reported { $value }

@@ -41,7 +41,7 @@ pub(super) fn send_heartbeats(cx: &mut impl Cx<Paxos>) {
     cx.set_timer(Timer::Heartbeat, heartbeat_period(leader_timeout));
 }
 
-pub(super) fn heartbeat_period(leader_timeout: Span) -> Span {
+fn heartbeat_period(leader_timeout: Span) -> Span {
     Span((leader_timeout.0 / HEARTBEATS_PER_TIMEOUT).max(1))
 }
 

@@ -253,8 +253,8 @@ pbft-picture-numbers = The order of requests at each correct replica
 pbft-picture-number = number { $number }
 pbft-picture-is-executed = executed
 pbft-picture-not-executed = not yet
-pbft-picture-only-told = only told
-pbft-picture-votes = has { $count }, needs { $enough }
+pbft-picture-only-told = not prepared
+pbft-picture-votes = { $count } of { $enough } votes
 pbft-picture-agree = agree
 pbft-picture-believes-number = told #{ $number }: { $command }
 pbft-picture-has-executed = executed { $command }
@@ -268,5 +268,20 @@ pbft-picture-equal-replies = { $count ->
    *[other] { $count } equal replies
     }
 pbft-picture-waits = { $command } waits { $time }
-pbft-picture-committed = committed
 pbft-picture-differ = stories differ
+pbft-picture-executed-early = executed early
+pbft-picture-timeout = timeout
+pbft-picture-expired = expired
+pbft-picture-unheeded = ignored
+pbft-picture-heard = { $node } heard these { $count }
+pbft-picture-new-order = new view: #{ $number } is { $command }
+pbft-picture-reported = { $count ->
+    [0] none reports it
+    [one] 1 reports it
+   *[other] { $count } report it
+    }
+pbft-picture-how-many = { $count ->
+    [0] nothing
+    [one] 1 request
+   *[other] { $count } requests
+    }

@@ -71,7 +71,7 @@ fn blocked_participants_hold_their_places_and_the_coordinator_has_no_decision() 
     let Some(picture) = picture_at("commit", "blocked", 900_000) else { return };
     assert_has(&card(&picture, 1), &["crashed", "decision", "none", "votes", "lost"]);
     assert_has(&card(&picture, 3), &["Hotel", "blocked", "bed", "held"]);
-    assert_eq!(count(&picture, "blocked"), 3);
+    assert_eq!(count(&picture, "still held: blocked"), 3);
 }
 
 #[test]
@@ -87,7 +87,8 @@ fn a_commit_has_its_phases_and_is_partly_booked_until_the_last_company_hears() {
 #[test]
 fn the_acceptors_that_decide_are_those_on_the_larger_side() {
     let Some(picture) = picture_at("commit", "partition-and-acceptors", 460_000) else { return };
-    assert_eq!(areas(&picture), [[false, false, false, false, false, true, true]]);
+    let majority = [false, false, false, false, false, true, true];
+    assert_eq!(areas(&picture), [majority, [false, false, false, false, true, false, false]]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! What grids, charts, key rings and trees do for every protocol.
 
+use super::paxos::usual_at;
 use crate::library::pictures::{go_to, outlines, picture_at};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
@@ -37,8 +38,8 @@ fn has_pole(picture: &Picture, start: &str) -> bool {
 
 #[test]
 fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
-    let Some(before) = picture_at("paxos", "ignored-report", 90_000) else { return };
-    let Some(after) = picture_at("paxos", "ignored-report", 196_000) else { return };
+    let Some(before) = usual_at("paxos", "ignored-report", 90_000) else { return };
+    let Some(after) = usual_at("paxos", "ignored-report", 196_000) else { return };
     assert!(place(&after, "Prepare 2").left > place(&after, "Prepare 1").right);
     assert_eq!(place(&before, "Prepare 1"), place(&after, "Prepare 1"));
 }

@@ -11,13 +11,28 @@ const LAPTOP: Point = Point::new(900.0, 520.0);
 
 /// The run of a story without its steps, in the usual picture; `None` without its protocol.
 fn usual(protocol: &str, story: &str, change: impl Fn(&mut Scenario)) -> Option<Session> {
+    focused(protocol, story, "", change)
+}
+
+fn focused(
+    protocol: &str,
+    story: &str,
+    focus: &str,
+    change: impl Fn(&mut Scenario),
+) -> Option<Session> {
     words::id(&[protocol, "title"])?;
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
-    (written["focus"], written["steps"]) = (json!(""), json!([]));
+    (written["focus"], written["steps"], written["places"]) = (json!(focus), json!([]), json!({}));
     let mut scenario: Scenario = serde_json::from_value(written).expect("it can be read");
     change(&mut scenario);
     Some(open(&scenario))
+}
+
+pub(super) fn usual_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
+    let mut session = usual(protocol, story, |_| {})?;
+    go_to(&mut session, Time(time_us));
+    Some(session.picture(LAPTOP))
 }
 
 fn counts<const N: usize>(picture: &Picture, words: [&str; N]) -> [usize; N] {
@@ -79,17 +94,32 @@ fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen(
 }
 
 #[test]
-fn a_forgotten_promise_is_a_bar_of_its_own() {
-    let cases = [("paxos", 280_000, "forgot promise 2"), ("multipaxos", 330_000, "no promise")];
-    for (protocol, time_us, words) in cases {
-        let Some(picture) = picture_at(protocol, "forgotten-promise", time_us) else { continue };
-        assert_eq!(counts(&picture, [words]), [1], "{protocol}");
+fn a_forgotten_promise_is_marked() {
+    if let Some(picture) = picture_at("multipaxos", "forgotten-promise", 330_000) {
+        assert_eq!(counts(&picture, ["no promise"]), [1]);
     }
-    let words = ["will not vote", "forgotten", "despite promise 4"];
-    for (time_us, count) in [(391_000, [1, 0, 0]), (403_500, [0, 1, 0]), (493_300, [0, 0, 1])] {
+    let words = ["will not vote", "forgotten", "promised 4"];
+    for (time_us, count) in [(391_000, [1, 0, 1]), (403_500, [0, 1, 1]), (493_300, [0, 0, 1])] {
         let Some(picture) = picture_at("fastpaxos", "forgotten-promise", time_us) else { return };
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
+}
+
+#[test]
+fn an_acceptor_that_forgets_its_promise_is_in_two_majorities() {
+    let Some(picture) = picture_at("paxos", "forgotten-promise", 310_000) else { return };
+    let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));
+    assert!(["2, forgotten", "red", "blue"].iter().all(|it| card.contains(it)), "{card:?}");
+    assert_eq!(areas(&picture), [[3, 4], [3, 5]]);
+}
+
+#[test]
+fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
+    let Some(picture) = picture_at("paxos", "adopted-value", 179_000) else { return };
+    let mut card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
+    card.retain(|it| it.starts_with("reported") || it.ends_with("heard"));
+    assert_eq!(card, ["reported blue", "not heard", "reported none"]);
+    assert_eq!(areas(&picture), [[3, 4]]);
 }
 
 #[test]
@@ -128,14 +158,14 @@ fn a_value_is_chosen_with_the_vote_that_completes_a_majority() {
 #[test]
 fn a_duel_has_promises_and_refusals_and_no_vote() {
     let Some(picture) = picture_at("paxos", "duelling-proposers", 102_000) else { return };
-    let words = ["promised 2", "refused: 1 < 2", "refused: 2 < 3", "accepted blue", "accepted red"];
+    let words = ["promised 2", "blue refused", "red refused", "has blue", "has red"];
     assert_eq!(counts(&picture, words), [1, 1, 1, 0, 0]);
 }
 
 #[test]
 fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
     let Some(picture) = picture_at("paxos", "duel-ended", 162_000) else { return };
-    assert_eq!(counts(&picture, ["+5 ms", "+9 ms"]), [1, 1]);
+    assert_eq!(counts(&picture, ["waits 5 ms", "waits 9 ms"]), [1, 1]);
 }
 
 #[test]
@@ -162,9 +192,9 @@ fn a_read_from_memory_says_if_a_newer_value_is_chosen() {
 }
 
 #[test]
-fn a_shared_round_has_a_column_for_each_proposal() {
-    let words = ["round 2: red", "round 2: blue", "on its way", "too late"];
-    for (time_us, count) in [(340_500, [1, 1, 10, 0]), (370_000, [1, 1, 0, 5])] {
+fn two_values_race_to_each_acceptor_in_a_shared_round() {
+    let words = ["round 2", "red or blue?", "red chosen"];
+    for (time_us, count) in [(340_500, [1, 5, 0]), (370_000, [1, 0, 1])] {
         let Some(picture) = picture_at("fastpaxos", "shared-round", time_us) else { return };
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
@@ -180,9 +210,10 @@ fn phase_1_has_one_band_however_many_slots_follow() {
 }
 
 #[test]
-fn a_refusal_compares_two_ballots() {
-    let Some(picture) = picture_at("paxos", "stale-accept", 312_000) else { return };
-    assert_eq!(counts(&picture, ["refused: 1 < 2"]), [3]);
+fn a_refusal_names_the_promise() {
+    let Some(mut session) = focused("paxos", "stale-accept", "numbers", |_| {}) else { return };
+    go_to(&mut session, Time(312_000));
+    assert_eq!(counts(&session.picture(LAPTOP), ["blue refused: promised 2"]), [3]);
 }
 
 #[test]
@@ -289,7 +320,7 @@ fn a_collision_doubles_the_message_delays() {
 
 #[test]
 fn a_coordinator_counts_the_unheard_acceptors_for_each_value() {
-    let words = ["not heard", "up to 4 red", "up to 4 blue", "maybe chosen", "too few in 1"];
+    let words = ["not heard", "red: at most 4", "blue: at most 4", "maybe chosen", "not chosen"];
     for (story, count) in [("recovery", [4, 1, 0, 1, 1]), ("bare-majority", [4, 0, 1, 2, 0])] {
         let Some(picture) = picture_at("fastpaxos", story, 381_000) else { return };
         assert_eq!(counts(&picture, words), count, "{story}");

@@ -38,7 +38,7 @@ fn the_nights_are_counted_by_who_attacked() {
     let Some(picture) = picture_at("generals", "a-thousand-nights", 60_000_000) else { return };
     let mut counts = figure(&picture);
     counts.retain(|text| text.ends_with(" nights"));
-    assert_eq!(counts, ["646 nights", "205 nights", "0 nights", "149 nights"]);
+    assert_eq!(counts, ["646 nights", "205 nights", "149 nights", "0 nights"]);
 }
 
 #[test]
@@ -59,11 +59,14 @@ fn the_reports_of_two_lieutenants_to_each_other_are_both_drawn() {
 
 #[test]
 fn a_forgery_is_believed_only_if_signatures_are_not_checked() {
-    let stories =
-        [("signed-order", "valid", "ignored"), ("unchecked-signature", "not checked", "believed")];
+    let stories = [
+        ("signed-order", "signed: Cmdr", "ignored"),
+        ("unchecked-signature", "not checked", "retreat"),
+    ];
     for (story, seal, verdict) in stories {
         let Some(picture) = picture_at("byzantine", story, 91_000) else { return };
-        assert_has(&row(&picture, 2), &[seal, "from Carl", &format!("forged: {verdict}")]);
+        let card = card(&picture, 2);
+        assert!(card.ends_with(&[seal, "attack", "forged by Carl", verdict]), "{card:?}");
     }
 }
 
@@ -72,7 +75,7 @@ fn what_a_traitor_told_each_replica_has_too_few_votes() {
     let Some(picture) = picture_at("pbft", "two-stories", 130_000) else { return };
     let told = [2, 3, 4].map(|replica| link(&picture, 1, replica));
     assert_eq!(told, [["#1 is x=2"], ["#1 is x=1"], ["#2 is x=2"]]);
-    assert_eq!(row(&picture, 3), ["n3", "has 2, needs 3", "x=1"]);
+    assert_eq!(row(&picture, 3), ["n3", "2 of 3 votes", "x=1"]);
 }
 
 #[test]
@@ -80,6 +83,7 @@ fn a_new_primary_is_told_what_was_prepared() {
     let Some(picture) = picture_at("pbft", "prepared-survives", 345_000) else { return };
     assert_has(&link(&picture, 3, 2), &["prepared #1: x=1"]);
     assert_eq!(row(&picture, 1), ["n1", "executed", "x=1"]);
+    assert_has(&figure(&picture), &["n2 heard these 3", "3 report it"]);
 }
 
 #[test]
@@ -144,9 +148,11 @@ fn each_messenger_has_arrived_is_on_his_way_or_is_lost() {
 }
 
 #[test]
-fn a_lieutenant_counts_the_messages_from_each_general() {
+fn a_lieutenant_outvotes_a_traitor_who_does_not_tell_all_the_same() {
     let Some(picture) = picture_at("byzantine", "seven-generals", 240_000) else { return };
-    assert_eq!([link(&picture, 1, 2), link(&picture, 6, 2)], [["1 message"], ["5 messages"]]);
+    assert_eq!([link(&picture, 5, 2), link(&picture, 5, 7)], [["attack"], ["silent"]]);
+    assert!(row(&picture, 5).ends_with(&["3 of 5", "retreat"]), "{:?}", row(&picture, 5));
+    assert_has(&figure(&picture), &["5 of 6"]);
 }
 
 #[test]
@@ -159,6 +165,6 @@ fn the_bytes_for_values_are_told_from_those_for_comparing() {
 #[test]
 fn a_vote_that_a_crash_has_taken_leaves_a_promised_place_free() {
     let Some(picture) = picture_at("commit", "vote-not-on-disk", 180_000) else { return };
-    let is_free = |company| row(&picture, company).contains(&"free, though promised");
+    let is_free = |company| card(&picture, company).contains(&"has forgotten its yes");
     assert_eq!([2, 3, 4].map(is_free), [false, true, false]);
 }

@@ -1,5 +1,5 @@
 //! The picture is that of the paper: the commander's orders, and what the lieutenants say that he
-//! said. Many reports, and signed orders, stand in a table.
+//! said. Among many generals, the reports and signed orders stand in a table.
 
 mod one_lieutenant;
 
@@ -25,8 +25,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let are_few = config.generals <= ON_CARDS_MAX;
     for general in config.not_on(&[]) {
         let mut card = heading(config, general, known(moment, general));
-        if are_few && !config.signed && is_loyal_lieutenant(config, general) {
-            card.rows = reports(config, general, known(moment, general));
+        if are_few && is_loyal_lieutenant(config, general) {
+            card.rows = match config.signed {
+                true => signed_orders(moment, general),
+                false => reports(config, general, known(moment, general)),
+            };
         }
         picture.cards.push(card);
     }
@@ -36,9 +39,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.stage_needed = Some(if config.generals == 3 { [660, 400] } else { [780, 460] });
     if moment.focus == "one-lieutenant" && !config.signed {
         one_lieutenant::show(moment, &mut picture);
-    } else if config.signed {
+    } else if config.signed && !are_few {
         picture.figure = Some(Figure::Grid(signatures(moment)));
-        picture.figure_place = if are_few { FigurePlace::Below(42) } else { FigurePlace::Beside };
     } else if !are_few {
         picture.figure = Some(Figure::Grid(table(moment)));
         picture.figure_place = FigurePlace::Right(50);
@@ -92,6 +94,8 @@ fn heading(config: &Config, general: NodeId, known: Option<&KnownOrder>) -> Card
             let id = if 2 * count == votes.len() as u64 { "tie" } else { "majority" };
             let majority = Phrase::new(id).with("order", order.word()).with("count", count);
             card.status = Some(majority.with("of", votes.len() as u64));
+        } else if config.signed && known.is_some_and(|it| it.heard.len() > 1) {
+            card.status = Some(Phrase::new("two-orders"));
         }
     }
     card
@@ -113,6 +117,28 @@ fn reports(config: &Config, me: NodeId, known: Option<&KnownOrder>) -> Vec<Row> 
         )
     };
     config.not_on(&[me]).map(row).collect()
+}
+
+/// A row for each order that has come to a lieutenant, with those who have signed it.
+fn signed_orders(moment: &Moment<'_>, me: NodeId) -> Vec<Row> {
+    let forged = forgeries(moment);
+    let row = |order: Order| {
+        let path = known(moment, me)?.heard.iter().find(|it| *it.1 == order).map(|it| it.0);
+        let is_it = |it: &&(NodeId, NodeId, Value)| {
+            (it.1, it.2) == (me, order.word()) && path.is_none_or(|path| path.last() == Some(&it.0))
+        };
+        let said = Content::Words(Phrase::of(order.word()), tint(order));
+        if let Some((forger, ..)) = forged.iter().find(is_it) {
+            let ignored = Content::Words(Phrase::new("ignored"), Tint::Warning);
+            let label = Phrase::new("forged-by").with("general", *forger);
+            return Some(Row::new(label, if path.is_some() { said } else { ignored }));
+        }
+        let signers = Phrase::list(path?.iter().map(|it| short_name(*it)));
+        let id = if moment.config.skip_signature_check { "unchecked" } else { "signed-by" };
+        Some(Row::new(Phrase::new(id).with_phrase("generals", signers), said))
+    };
+    let rows = [Order::Attack, Order::Retreat].into_iter().filter_map(row);
+    rows.chain([Row::blank(), Row::blank()]).take(2).collect()
 }
 
 /// For each loyal lieutenant and each order: from whom he has it, and whether its seal is whole.

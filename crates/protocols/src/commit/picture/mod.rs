@@ -1,18 +1,20 @@
 //! The pictures: the coordinator's votes and decision, what each company holds for the trip, and
 //! the same along the time.
 
+mod acceptors;
 mod timeline;
 
+use super::Commit;
 use super::config::COORDINATOR;
 use super::disk::{Disk, TransactionState};
 use super::node_state::{Node, Waiting};
 use super::protocol_info::{INFO, note};
-use super::{Commit, Config};
 use crate::shared::consensus::quorum::majority;
+use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Region,
-    Row, Sign, Structure, Tint, Trace,
+    Card, Content, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Row, Sign,
+    Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, NodeSpec, Value, VoteCount};
 
@@ -37,18 +39,28 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
         picture.cards.push(match member.class {
             "coordinator" => coordinator(moment, node, disk),
             "participant" => participant(moment, member, node, disk),
-            _ => acceptor(member, disk),
+            _ => acceptors::card(config, member, disk),
         });
     }
-    let link = |participant| Trace::line(participant, COORDINATOR);
+    let link = |participant: NodeId| {
+        let is_told = moment.storages[participant.index()].disk.state.outcome() == Some(true)
+            && arrived(moment.past, &INFO, participant, "commit")
+                .iter()
+                .any(|it| it.from == COORDINATOR);
+        match is_told {
+            true => Trace::arrow(COORDINATOR, participant, Tint::Good),
+            false => Trace::line(participant, COORDINATOR),
+        }
+    };
     // With acceptors, the coordinator is only one of those who may decide.
     let linked = config.participants().filter(|_| config.acceptors == 0);
     picture.traces = Some(linked.map(link).collect());
     picture.has_quiet_clients = config.acceptors > 0;
-    picture.regions.extend(deciding_acceptors(moment));
+    acceptors::add(moment, &mut picture);
     let (lanes, place, stage) = match moment.focus {
         "timeline" => (Some(timeline::phases(moment)), FigurePlace::Alone, [860, 500]),
         "bookings" => (Some(timeline::bookings(moment)), FigurePlace::Alone, [860, 500]),
+        "disks" => (None, FigurePlace::Beside, [720, 430]),
         _ if config.acceptors > 0 => (None, FigurePlace::Beside, [860, 500]),
         _ => (Some(timeline::states(moment)), FigurePlace::Below(34), [800, 460]),
     };
@@ -57,6 +69,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Commit>) -> Illustration {
         (picture.structure, picture.traces) = (Structure::Ring, Some(Vec::new()));
         picture.has_quiet_clients = true;
     }
+    picture.has_quiet_clients |= moment.focus == "disks";
     picture.has_much_traffic = place != FigurePlace::Alone;
     if place == FigurePlace::Alone {
         picture.has_quiet_clients = lanes.as_ref().is_some_and(|it| it.clients_above == 0);
@@ -80,27 +93,6 @@ fn found(moment: &Illustrated<'_, Commit>) -> Phrase {
     Phrase::new("reader-finds").with_phrase("counts", counts)
 }
 
-/// The majority of the acceptors that was heard last in this transaction.
-fn deciding_acceptors(moment: &Illustrated<'_, Commit>) -> Option<Region> {
-    const FINDS: [u8; 2] = [note::FINDS_ALL_VOTES, note::LACKS_VOTES];
-    let kinds = [FINDS[0], FINDS[1], note::YES_IS_CHOSEN, note::NO_IS_CHOSEN, note::BEGINS];
-    let (time, node, last) = moment.past.notes(&kinds).pop()?;
-    let reply = match last.kind {
-        note::BEGINS => return None,
-        kind if FINDS.contains(&kind) => "promise",
-        _ => "accepted",
-    };
-    let (all, mut nodes) = (moment.config.acceptors, Vec::new());
-    for arrival in moment.past.arrivals(node).iter().rev().filter(|it| it.time <= time) {
-        let is_reply = INFO.messages[usize::from(arrival.kind)].id == reply;
-        if is_reply && nodes.len() < majority(all) as usize && !nodes.contains(&arrival.from) {
-            nodes.push(arrival.from);
-        }
-    }
-    let name = Phrase::new("majority").with("count", majority(all)).with("all", all);
-    (nodes.len() == majority(all) as usize).then(|| Region::new(name, nodes, Tint::Good))
-}
-
 fn word(id: &'static str, tint: Tint) -> Content {
     Content::Words(Phrase::new(id), tint)
 }
@@ -115,9 +107,12 @@ fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Dis
         None => word("undecided", Tint::Quiet),
     };
     card.rows.push(Row::disk("decision", decision));
+    if node.is_some_and(|node| node.blocked) {
+        (card.tint, card.is_filled) = (Some(Tint::Warning), true);
+    }
     let all = config.participants;
     if config.acceptors > 0 {
-        card.rows.push(acceptances(config, node));
+        card.rows.push(acceptances(moment, node));
     } else if moment.focus == "asking" && (node.is_none() || disk.state.outcome() == Some(false)) {
         card.rows.push(Row::memory("votes", Content::Nothing));
     } else if moment.focus == "asking" || all > LISTED_VOTES_MAX {
@@ -154,13 +149,16 @@ fn vote(node: &Node, voter: NodeId, last: Option<&PastNote>) -> Content {
 }
 
 /// The acceptors that have answered a node in its present ballot.
-fn acceptances(config: &Config, node: Option<&Node>) -> Row {
+fn acceptances(moment: &Illustrated<'_, Commit>, node: Option<&Node>) -> Row {
     let yes = match node.map(|node| &node.waiting) {
         Some(Waiting::Acceptances { by, .. }) => by.iter().copied().collect(),
         Some(Waiting::Promises(by)) => by.keys().copied().collect(),
-        _ => return Row::blank(),
+        _ if node.is_some_and(|node| node.blocked) => {
+            acceptors::heard(moment, COORDINATOR).unwrap_or_default()
+        }
+        _ => return Row::memory("acceptors", Content::Nothing),
     };
-    let (of, enough) = (config.acceptors, majority(config.acceptors));
+    let (of, enough) = (moment.config.acceptors, majority(moment.config.acceptors));
     Row::memory("acceptors", Content::Votes(VoteCount { yes, no: Vec::new(), of, enough }))
 }
 
@@ -177,23 +175,6 @@ fn status(node: &Node) -> Option<&'static str> {
         Waiting::Reports(_) => "inquires",
         Waiting::Promises(_) | Waiting::Acceptances { .. } => "needs-acceptors",
     })
-}
-
-/// The acceptors that a participant has heard from since it last asked them, while it is in doubt.
-fn reached(moment: &Illustrated<'_, Commit>, me: NodeId, node: Option<&Node>) -> Row {
-    let mut notes = moment.past.notes(&[note::STARTS_BALLOT, note::VOTES_YES]).into_iter();
-    let asked = notes.rfind(|it| it.1 == me).filter(|it| it.2.kind == note::STARTS_BALLOT);
-    let is_in_doubt = node.is_some_and(|node| node.state() == TransactionState::Prepared);
-    let Some((since, ..)) = asked.filter(|_| is_in_doubt) else { return Row::blank() };
-    let mut yes = Vec::new();
-    for arrival in moment.past.arrivals(me).iter().filter(|it| it.time >= since) {
-        if INFO.messages[usize::from(arrival.kind)].id == "promise" && !yes.contains(&arrival.from)
-        {
-            yes.push(arrival.from);
-        }
-    }
-    let (of, enough) = (moment.config.acceptors, majority(moment.config.acceptors));
-    Row::memory("acceptors", Content::Votes(VoteCount { yes, no: Vec::new(), of, enough }))
 }
 
 fn participant(
@@ -222,19 +203,38 @@ fn participant(
     if state == Some(TransactionState::PreCommitted) {
         card.tint = Some(Tint::Hue(1));
     }
-    card.rows.extend((config.acceptors > 0).then(|| reached(moment, member.id, node)));
+    card.rows.extend((config.acceptors > 0).then(|| acceptors::reached(moment, member.id, node)));
     card.is_filled = node.is_some_and(|node| node.blocked || node.state().outcome().is_some());
+    if moment.focus == "disks" {
+        add_votes(moment, member.id, &mut card, [record.state, disk.state]);
+    }
     card
 }
 
-fn acceptor(member: &NodeSpec, disk: &Disk) -> Card {
-    let name = Phrase::new("acceptor").with("number", member.rank + 1);
-    let mut card = Card::new(Sign::new("Stamp"), Some(name));
-    let place =
-        |it: &NodeId| Cell::new(Phrase::new("place").with("number", it.0), Tint::Good, true);
-    card.rows
-        .push(Row::disk("yes", Content::Cells(disk.ballots.yes.iter().map(place).collect(), 0)));
-    card.status = Some(Phrase::new("keeps-votes"));
-    card.tint = Some(Tint::Plain);
-    card
+/// Rows for the vote of a participant in its memory and on its disk.
+fn add_votes(
+    moment: &Illustrated<'_, Commit>,
+    me: NodeId,
+    card: &mut Card,
+    states: [TransactionState; 2],
+) {
+    let has_yes = |state| !matches!(state, TransactionState::Working | TransactionState::Aborted);
+    let ([in_memory, on_disk], is_up) =
+        (states.map(has_yes), moment.storages[me.index()].node.is_some());
+    let is_forgotten = timeline::has_forgotten(moment, me);
+    let yes = || word("has-yes", Tint::Good);
+    let (memory, disk) = match (in_memory, on_disk) {
+        _ if is_forgotten => (word("is-gone", Tint::Warning), word("never-written", Tint::Warning)),
+        (_, true) => (yes(), yes()),
+        (true, false) => (yes(), word("is-writing", Tint::Quiet)),
+        (false, false) => (Content::Nothing, Content::Nothing),
+    };
+    card.rows.splice(0..0, [Row::memory("in-memory", memory), Row::disk("on-disk", disk)]);
+    if is_forgotten && is_up {
+        let status = if states[0].outcome().is_some() { "books-unheld" } else { "has-forgotten" };
+        (card.status, card.tint) = (Some(Phrase::new(status)), Some(Tint::Warning));
+        card.is_filled = true;
+    } else if states[0] == TransactionState::Prepared {
+        card.tint = Some(Tint::Plain);
+    }
 }

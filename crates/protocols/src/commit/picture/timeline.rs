@@ -7,10 +7,10 @@ use crate::commit::protocol_info::note;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
-use faultline_kernel::Span;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
+use faultline_kernel::{NodeId, Span};
 
 type Moment<'a> = Illustrated<'a, Commit>;
 
@@ -91,6 +91,38 @@ fn mark_unsaved(moment: &Moment<'_>, bars: &mut Vec<Bar>) {
     }
 }
 
+/// Whether a crash has taken the last yes of a participant.
+pub(super) fn has_forgotten(moment: &Moment<'_>, me: NodeId) -> bool {
+    let mut notes = moment.past.notes(&STATES.map(|it| it.0));
+    notes.retain(|it| it.1 == me);
+    let Some(vote) = notes.iter().rposition(|it| it.2.kind == note::VOTES_TOO_EARLY) else {
+        return false;
+    };
+    let crash = moment.past.crashes().into_iter().find(|it| it.1 == me && it.0 > notes[vote].0);
+    crash.is_some_and(|(crash, _)| match notes.get(vote + 1) {
+        Some((time, _, next)) => *time > crash && next.kind != note::RECOVERS,
+        None => moment.storages[me.index()].disk.state != TransactionState::Prepared,
+    })
+}
+
+/// The kinds of message of the round that three phases have reached. All of them, with a takeover,
+/// would be a thicket.
+fn latest_round(moment: &Moment<'_>) -> &'static [&'static str] {
+    const TAKES_OVER: [u8; 2] = [note::TAKES_OVER_TO_COMMIT, note::TAKES_OVER_TO_ABORT];
+    let kinds =
+        [note::BEGINS, note::LEARNS_ALL_YES, note::MISSES_OUTCOME, TAKES_OVER[0], TAKES_OVER[1]];
+    let notes = moment.past.notes(&kinds);
+    let trip = notes.rsplit(|it| it.2.kind == note::BEGINS).next().unwrap_or_default();
+    let has = |kinds: &[u8]| trip.iter().any(|it| kinds.contains(&it.2.kind));
+    if has(&[note::MISSES_OUTCOME]) && !has(&TAKES_OVER) {
+        &["inquire", "report"]
+    } else if has(&kinds) {
+        &["precommit", "precommitted", "commit", "abort"]
+    } else {
+        ROUNDS
+    }
+}
+
 /// The no votes and the coordinator's announcements, in the colours of what they lead to.
 fn outcomes(moment: &Moment<'_>) -> Vec<LaneArrow> {
     let kinds = [note::VOTES_NO, note::PRE_COMMITS, note::COMMITS, note::ABORTS];
@@ -123,8 +155,7 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
     (lanes.messages, lanes.clients_above) = (LaneMessages::News, 1);
     (lanes.events, lanes.filled_width) = (events(moment), 16);
     if moment.config.three_phases {
-        // A takeover repeats the rounds, which leaves no space for its inquiries.
-        (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
+        (lanes.messages, lanes.clients_above) = (LaneMessages::Only(latest_round(moment)), 0);
     }
     if moment.config.vote_unsaved {
         (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
@@ -168,6 +199,7 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         band.until = bar.until;
         band
     };
+    lanes.arrows.extend(takeover_arrows(moment, takeovers, decision));
     lanes.bands = state_bars(changes, moment.past).into_iter().map(band).collect();
     lanes
 }
@@ -198,4 +230,26 @@ pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     let bands = trips.iter().map(|trip| band(trip)).enumerate();
     lanes.bands = bands.filter(|(place, it)| is_known(*place, it)).map(|it| it.1).collect();
     lanes
+}
+
+/// The rounds of one who takes over, in their usual colours. The coordinator gets no arrows.
+fn takeover_arrows(
+    moment: &Moment<'_>,
+    takeovers: Vec<PastNote>,
+    decision: Option<&PastNote>,
+) -> Vec<LaneArrow> {
+    let mut replies = latest(moment.past.notes(&[note::LEARNS_ALL_YES]));
+    replies.retain(|reply| takeovers.last().is_some_and(|it| reply.0 < it.0));
+    let replies = replies.into_iter().map(|it| LaneArrow::sent(it.1, it.0, None, Tint::Quiet));
+    let rounds = latest(takeovers).into_iter().chain(decision.copied());
+    let arrows = rounds.filter_map(|(time, node, told)| {
+        let (id, tint) = match told.kind {
+            note::TAKES_OVER_TO_COMMIT => ("says-precommit", Tint::Hue(1)),
+            note::COMMITS => ("says-commit", Tint::Good),
+            _ => return None,
+        };
+        let arrow = LaneArrow::sent(node, time, Some(Phrase::new(id)), tint);
+        Some([arrow.clone(), arrow.with_peer(COORDINATOR).hidden()])
+    });
+    arrows.flatten().chain(replies.map(LaneArrow::hidden)).collect()
 }

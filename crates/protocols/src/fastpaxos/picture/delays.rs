@@ -5,6 +5,7 @@ use super::super::coordinator::is_fast;
 use super::Moment;
 use crate::shared::consensus::ballot_deeds::{Act, Deed, Deeds};
 use crate::shared::consensus::ballot_lanes::stages;
+use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -19,10 +20,17 @@ const MARGIN: Span = Span::millis(1);
 
 pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds) -> Lanes {
     let roles = moment.config.roles;
-    let order = [roles.proposers(), roles.acceptors(), roles.learners(), roles.coordinators()];
+    // Further proposers stand below the acceptors, so that their arrows cross no others.
+    let (all, is_one) = (roles.proposers(), moment.focus == "fast-path");
+    let (first, others) = (all.start..all.start + 1, all.start + 1..all.end);
+    let order = match is_one {
+        true => [first, roles.acceptors(), roles.learners(), roles.coordinators(), 0..0],
+        false => [first, roles.acceptors(), others, roles.coordinators(), roles.learners()],
+    };
     let mut lanes = Lanes::new(order.into_iter().flat_map(nodes).collect());
-    lanes.messages = LaneMessages::Described;
-    lanes.bands = delays(deeds, moment.config.classic_quorum.enough);
+    (lanes.messages, lanes.is_to_scale) = (LaneMessages::Described, true);
+    lanes.sets_others_aside = true;
+    lanes.bands = delays(deeds, roles.acceptors().len());
     lanes.since = lanes.bands.first().map(|band| Time(band.from.0.saturating_sub(MARGIN.0)));
     let shown = &deeds.0[deeds.0.len().saturating_sub(DEEDS_MAX)..];
     for (place, deed) in shown.iter().enumerate() {
@@ -32,7 +40,7 @@ pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds) -> Lanes {
         count_votes(moment, &mut lanes, shown, node, count == 0);
     }
     lanes.events.sort_by_key(|event| event.time);
-    lanes.title = Some(score(shown));
+    lanes.title = Some(score(moment, shown));
     lanes
 }
 
@@ -40,18 +48,25 @@ fn add(moment: &Moment<'_>, lanes: &mut Lanes, deed: &Deed, later: &[Deed]) {
     let roles = moment.config.roles;
     let words = |id, value: Value| Phrase::new(id).with("ballot", deed.ballot).with("value", value);
     let next_round = later.iter().find(|it| matches!(it.act, Act::Proposes(_)));
-    let tint = |value| if next_round.is_some() { Tint::Quiet } else { Tint::Of(value) };
     let sent =
         |words, tint, peer| LaneArrow::sent(deed.node, deed.time, words, tint).with_peer(peer);
     if let Act::Sends(value) = deed.act {
-        // A proposal that an acceptor turns away changes nothing.
-        let is_taken = |node: &NodeId| {
-            let vote =
-                later.iter().find(|it| it.node == *node && matches!(it.act, Act::Accepts(_)));
-            vote.is_none_or(|vote| vote.act == Act::Accepts(value) && is_fast(vote.ballot))
-        };
-        let takers = nodes(roles.acceptors()).filter(is_taken);
-        lanes.arrows.extend(takers.map(|it| sent(Some(Phrase::of(value)), tint(value), it)));
+        for acceptor in nodes(roles.acceptors()) {
+            let is_vote = |it: &&Deed| it.node == acceptor && matches!(it.act, Act::Accepts(_));
+            let vote = later.iter().find(is_vote);
+            if vote.is_none_or(|vote| vote.act == Act::Accepts(value) && is_fast(vote.ballot)) {
+                lanes.arrows.push(sent(None, Tint::Of(value), acceptor));
+                continue;
+            }
+            // It was turned away, which matters only until the next round.
+            let mut arrivals = moment.past.arrivals(acceptor).into_iter();
+            let late = arrivals.find(|it| it.from == deed.node && it.time > deed.time);
+            if let Some(late) = late.filter(|_| next_round.is_none()) {
+                lanes.arrows.push(sent(None, Tint::Quiet, acceptor));
+                let event = LaneEvent::new(acceptor, late.time, None, Tint::Of(value));
+                lanes.events.push(event.refusal());
+            }
+        }
     } else if let Act::Proposes(value) = deed.act {
         if lanes.since.is_some_and(|since| deed.time < since) {
             return;
@@ -59,20 +74,27 @@ fn add(moment: &Moment<'_>, lanes: &mut Lanes, deed: &Deed, later: &[Deed]) {
         let (id, event) =
             if value == Value::Nothing { ("accept-any", "opens") } else { ("accept", "settles") };
         let arrows =
-            nodes(roles.acceptors()).map(|it| sent(Some(words(id, value)), tint(value), it));
+            nodes(roles.acceptors()).map(|it| sent(Some(words(id, value)), Tint::Of(value), it));
         lanes.arrows.extend(arrows);
         let tint = if value == Value::Nothing { Tint::Plain } else { Tint::Warning };
         lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words(event, value)), tint));
     } else if let Act::Accepts(value) = deed.act {
-        let mut event = LaneEvent::new(deed.node, deed.time, None, Tint::Of(value));
-        event.stamp.push(Cell::new(Phrase::of(value), Tint::Of(value), next_round.is_none()));
-        lanes.events.push(event);
+        let is_void = next_round.is_some_and(|it| it.ballot > deed.ballot);
+        let id = if is_fast(deed.ballot) { "has-voted" } else { "has-accepted" };
+        let cell = Cell::new(words(id, value), Tint::Of(value), !is_fast(deed.ballot) && !is_void);
+        // With one value there is nothing to compare, and bars would hide its way.
+        match moment.focus == "fast-path" {
+            true => lanes.events.push(LaneEvent::new(deed.node, deed.time, None, cell.tint)),
+            false => switch(&mut lanes.bars, deed.node, deed.time, Some(cell)),
+        }
         // The votes that told a coordinator of a collision.
+        let is_settled = later.iter().any(|it| matches!(it.act, Act::Learns(_)));
         if let Some(next) = next_round.filter(|it| it.ballot.0 == deed.ballot.0 + 1) {
             let mut heard = votes_heard(moment, next.node);
             let is_heard =
                 heard.any(|it| it.1 == deed.node && it.0 > deed.time && it.0 <= next.time);
-            lanes.arrows.extend(is_heard.then(|| sent(None, Tint::Quiet, next.node)));
+            let tint = if is_settled { Tint::Quiet } else { Tint::Of(value) };
+            lanes.arrows.extend(is_heard.then(|| sent(None, tint, next.node)));
         }
     }
 }
@@ -84,7 +106,7 @@ fn votes_heard(moment: &Moment<'_>, node: NodeId) -> impl Iterator<Item = (Time,
     votes.filter(|it| kinds[usize::from(it.kind)].id == "accepted").map(|it| (it.time, it.from))
 }
 
-/// The votes of the latest round on their way to a learner, numbered until it has enough. Those of
+/// The votes of the latest round on their way to a learner, until it has enough. Those of
 /// a collision tell it nothing.
 fn count_votes(
     moment: &Moment<'_>,
@@ -114,22 +136,19 @@ fn count_votes(
             times.extend(arrival);
         }
     }
-    times.sort_unstable();
-    for (count, time) in (1_u64..).zip(times) {
-        let words = match learned.is_some_and(|it| it.time == time) {
-            true => Phrase::new("has-enough")
-                .with("count", moment.config.quorum(ballot).enough)
-                .with("value", value),
-            false => Phrase::of(count),
-        };
-        lanes.events.push(LaneEvent::new(learner, time, Some(words), Tint::Of(value)));
+    for time in times {
+        let words = Phrase::new("has-enough").with("count", moment.config.quorum(ballot).enough);
+        let words = learned.is_some_and(|it| it.time == time).then(|| words.with("value", value));
+        lanes.events.push(LaneEvent::new(learner, time, words, Tint::Of(value)));
     }
 }
 
-/// The votes of the latest round.
-fn score(deeds: &[Deed]) -> Phrase {
+/// The votes of the latest round that has any, and how many it needed if another has followed.
+fn score(moment: &Moment<'_>, deeds: &[Deed]) -> Phrase {
     let proposals = deeds.iter().filter(|it| matches!(it.act, Act::Proposes(_)));
-    let Some(round) = proposals.map(|it| it.ballot).max() else { return Phrase::new("no-round") };
+    let Some(last) = proposals.map(|it| it.ballot).max() else { return Phrase::new("no-round") };
+    let votes = deeds.iter().filter(|it| matches!(it.act, Act::Accepts(_)));
+    let round = votes.map(|it| it.ballot).max().unwrap_or(last);
     let mut counts: Vec<(Value, u64)> = Vec::new();
     for deed in deeds.iter().filter(|it| it.ballot == round) {
         let Act::Accepts(value) = deed.act else { continue };
@@ -142,31 +161,38 @@ fn score(deeds: &[Deed]) -> Phrase {
         Phrase::new("votes-for").with("value", value).with("count", count)
     };
     let name = Phrase::new(if is_fast(round) { "fast" } else { "classic-round" });
-    let title = Phrase::new(if counts.is_empty() { "no-votes" } else { "score" });
+    let id = if round < last { "failed-score" } else { "score" };
+    let title = Phrase::new(if counts.is_empty() { "no-votes" } else { id });
+    let title = title.with("enough", moment.config.quorum(round).enough);
     let title = title.with_phrase("round", name.with("ballot", round));
     title.with_phrase("votes", Phrase::list(counts.into_iter().map(count)))
 }
 
 /// A band for each message delay from the first proposal on, until a node knows the chosen value or
-/// a timeout starts another round. One to the acceptors ends when a majority has voted.
-fn delays(deeds: &Deeds, majority: u32) -> Vec<Band> {
-    let (mut beginnings, mut end, mut votes) = (Vec::new(), None, 0);
-    for deed in deeds.0.iter().skip_while(|deed| !matches!(deed.act, Act::Sends(_))) {
-        votes += u32::from(matches!(deed.act, Act::Accepts(_)));
-        let begins = match beginnings.len() {
-            0 => true,
-            2 => matches!(deed.act, Act::Proposes(_)),
-            1 | 3 => votes >= majority,
-            _ => false,
-        };
-        if matches!(deed.act, Act::Learns(_) | Act::Starts) {
+/// a timeout starts another round. One to the acceptors ends with the last of their votes.
+fn delays(deeds: &Deeds, acceptors: usize) -> Vec<Band> {
+    let (mut beginnings, mut end, mut votes) = (Vec::new(), None, Vec::new());
+    let mut begin = |time| {
+        let number = beginnings.len() as u64 + 1;
+        let tint = if number <= 2 { Tint::Good } else { Tint::Warning };
+        beginnings.extend(
+            (number <= 4).then(|| (time, Phrase::new("delay").with("number", number), tint)),
+        );
+    };
+    let mut later = deeds.0.iter().skip_while(|deed| !matches!(deed.act, Act::Sends(_)));
+    later.next().into_iter().for_each(|first| begin(first.time));
+    for deed in later {
+        let is_over = matches!(deed.act, Act::Learns(_) | Act::Starts);
+        let is_proposal = matches!(deed.act, Act::Proposes(_));
+        votes.extend(matches!(deed.act, Act::Accepts(_)).then_some(deed.time));
+        if is_over || is_proposal || votes.len() >= acceptors {
+            votes.drain(..).next_back().into_iter().for_each(&mut begin);
+        }
+        if is_over {
             end = Some(deed.time);
             break;
-        } else if begins {
-            let number = beginnings.len() as u64 + 1;
-            let tint = if number <= 2 { Tint::Good } else { Tint::Warning };
-            beginnings.push((deed.time, Phrase::new("delay").with("number", number), tint));
-            votes = 0;
+        } else if is_proposal {
+            begin(deed.time);
         }
     }
     stages(beginnings, end)

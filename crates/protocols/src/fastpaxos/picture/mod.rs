@@ -1,4 +1,4 @@
-//! The pictures: the nodes beside the table of all rounds, or the rounds along the time.
+//! The pictures: the table of all rounds, beside the nodes or alone, or the rounds along the time.
 
 mod cards;
 mod delays;
@@ -12,7 +12,8 @@ use crate::shared::consensus::ballot_table::BallotTable;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Lanes, Structure, Tint, Trace,
+    Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Lanes, Phrase, Structure, Tint,
+    Trace,
 };
 use faultline_kernel::{NodeId, Note, Value};
 
@@ -24,14 +25,27 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let choices = deeds.choices(&|round| moment.config.quorum(round).enough);
     picture.cards = cards::all(moment);
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
-    if matches!(moment.focus, "delays" | "timeline") {
+    if matches!(moment.focus, "delays" | "fast-path" | "timeline") {
         // The lanes have the values.
         picture.cards.iter_mut().for_each(|card| card.is_filled = false);
         let lanes = match moment.focus {
-            "delays" => delays::lanes(moment, &deeds),
-            _ => timeline(moment, &deeds, &acceptors, &first_choices(choices)),
+            "timeline" => timeline(moment, &deeds, &acceptors, &first_choices(choices)),
+            _ => delays::lanes(moment, &deeds),
         };
+        // What a coordinator learns on the side has no arrow, and would have no cause.
+        for (card, (member, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
+            let knows = node.is_some_and(|node| node.chosen.is_some());
+            if knows && roles.coordinators().contains(&member.id.0) {
+                (card.status, card.tint) = (Some(Phrase::new("stands-by")), Some(Tint::Plain));
+            }
+        }
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+    } else if moment.focus == "history" {
+        let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
+        picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
+        picture.figure_place = FigurePlace::Alone;
+        picture.stage_needed = Some([700, 420]);
+        return picture;
     } else {
         // All others talk to the acceptors, which stand beside their rows.
         let first = roles.proposers().start;
@@ -53,8 +67,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
         picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
-        picture.figure_place = FigurePlace::Right(if is_full { 48 } else { 54 });
-        let sources = acceptors.iter().filter(|_| !is_full).filter_map(|it| source(&deeds, *it));
+        picture.figure_place = FigurePlace::Right(48);
+        // Once a value is chosen, the table has all that matters of where it came from.
+        let has_sources = !is_full && choices.is_empty() && moment.focus != "promises";
+        let sources = acceptors.iter().filter(|_| has_sources).filter_map(|it| source(&deeds, *it));
         picture.traces = Some(sources.collect());
     }
     picture.stage_needed = Some([900, 520]);

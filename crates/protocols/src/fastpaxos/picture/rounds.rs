@@ -8,14 +8,16 @@ use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::Act;
 use crate::shared::consensus::ballot_table::{BallotTable, promise_cell};
 use alloc::vec::Vec;
+use faultline_kernel::Value;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Sign, Tint};
-use faultline_kernel::{NodeId, Value};
 
 /// What a coordinator has heard from an acceptor: `None` if nothing, and else its last vote.
 type Report = Option<Option<(Ballot, Value)>>;
 
 /// For how many values a coordinator's count is shown.
 const VALUES_MAX: usize = 2;
+/// For how many columns the table has slots if it is the whole stage.
+const HISTORY_SLOTS: usize = 5;
 
 pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
     let config = moment.config;
@@ -23,22 +25,23 @@ pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
     let title = Phrase::new(if fast == classic { "all-rounds" } else { "rounds" });
     let mut grid = Grid::new(title.with("fast", fast).with("classic", classic), table.acceptors);
     let (rounds, has_promises) = (table.ballots(), moment.focus == "promises");
+    let (is_history, is_shared) = (moment.focus == "history", config.sabotage.share_ballots);
+    grid.slots = if is_history { HISTORY_SLOTS } else { 0 };
     for round in &rounds {
         let mut votes = votes(moment, table, *round);
         let has_votes = votes.cells.iter().any(Option::is_some);
         let is_last = rounds.last() == Some(round);
-        let proposals: Vec<_> = table.deeds.proposals(*round).collect();
-        if is_last && config.sabotage.share_ballots && round.0 > 1 && !proposals.is_empty() {
-            grid.columns.extend(proposals.iter().map(|it| share(moment, table, *round, *it)));
-            continue;
-        } else if has_promises && has_votes {
+        let is_undecided = is_shared && table.deeds.proposals(*round).count() < 2;
+        if has_promises && has_votes {
             add_promises(table, *round, &mut votes);
-        } else if is_last && round.0 > 1 && !has_promises && !config.sabotage.share_ballots {
-            grid.columns.extend(heard(moment, table, *round, has_votes));
+        } else if round.0 > 1 && !is_undecided && (is_last || is_history && has_votes) {
+            let counts = !(has_votes || is_history || has_promises || is_shared);
+            grid.columns.extend(heard(moment, table, *round, counts));
         }
+        let is_raced = is_shared && round.0 > 1 && add_race(moment, table, *round, &mut votes);
         // A round that came to nothing needs no column.
-        let is_awaited = has_promises || config.sabotage.share_ballots || grid.columns.is_empty();
-        if has_votes || (is_last && is_awaited) {
+        if has_votes || is_last && (is_raced || grid.columns.len() < if is_history { 1 } else { 2 })
+        {
             grid.columns.push(votes);
         }
     }
@@ -61,31 +64,38 @@ fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column 
     votes
 }
 
-/// What has become of the value that one of the coordinators of a round has proposed.
-fn share(
+/// The values that are on their way to each acceptor in a round that coordinators share, and above
+/// a vote the value that came too late. Returns whether any value was proposed.
+fn add_race(
     moment: &Moment<'_>,
     table: &BallotTable<'_>,
     round: Ballot,
-    (from, value): (NodeId, Value),
-) -> Column {
-    let mut column =
-        table.votes(round, Phrase::new("shared").with("ballot", round).with("value", value));
-    for (cell, node) in column.cells.iter_mut().zip(table.acceptors) {
-        let is_on_its_way = moment.in_flight.iter().any(|it| {
-            (it.0, it.1) == (from, *node)
-                && matches!(it.2, Message::Accept(vote) if vote.ballot == round)
-        });
-        let hollow = |id| Some(Cell::new(Phrase::new(id), Tint::Of(value), false));
-        match cell {
-            Some(own) if own.text == Phrase::of(value) => {}
-            Some(_) => *cell = hollow("too-late"),
-            None => *cell = hollow("on-its-way").filter(|_| is_on_its_way),
+    votes: &mut Column,
+) -> bool {
+    let proposals: Vec<Value> = table.deeds.proposals(round).map(|it| it.1).collect();
+    for (cell, node) in votes.cells.iter_mut().zip(table.acceptors) {
+        if let Some(cell) = cell {
+            let late = proposals.iter().find(|it| Phrase::of(**it) != cell.text);
+            cell.above = late.map(|it| Phrase::of(*it));
+            cell.is_above_struck = late.is_some();
+            continue;
         }
+        let is_coming = |value: &Value| {
+            moment.in_flight.iter().any(|(_, to, message)| {
+                let Message::Accept(vote) = message else { return false };
+                to == node && (vote.ballot, vote.value.into()) == (round, *value)
+            })
+        };
+        let mut coming = proposals.iter().copied().filter(is_coming);
+        *cell = coming.next().map(|first| match coming.find(|it| *it != first) {
+            Some(last) => {
+                let words = Phrase::new("either").with("first", first).with("last", last);
+                Cell::new(words, Tint::Warning, false)
+            }
+            None => Cell::new(Phrase::new("perhaps").with("value", first), Tint::Of(first), false),
+        });
     }
-    column
-        .quorum
-        .take_if(|_| table.choices.iter().all(|it| (it.ballot, it.value) != (round, value)));
-    column
+    !proposals.is_empty()
 }
 
 /// A lock where an acceptor has promised not to vote in this round, and what has become of it.
@@ -102,26 +112,24 @@ fn add_promises(table: &BallotTable<'_>, round: Ballot, votes: &mut Column) {
             true => ("is-forgotten", Tint::Warning, Sign::new("LockOpen")),
             false => ("will-not-vote", Tint::Plain, Sign::new("Lock")),
         };
-        let is_struck = cell.is_none() && last.act == Act::Forgets;
-        let above = if cell.is_some() { "in-spite-of" } else { "has-promised" };
         let cell = cell.get_or_insert(Cell::new(words(id), tint, false));
-        (cell.above, cell.sign) = (Some(words(above)), Some(sign));
-        cell.is_above_struck = is_struck;
+        (cell.above, cell.sign) = (Some(words("has-promised")), Some(sign));
+        cell.is_above_struck = last.act == Act::Forgets;
     }
 }
 
-/// The reports on which the coordinator of a round decides. From its decision to the first vote,
-/// the count for each value takes their place if they come from a fast round. If they come from
+/// The reports on which the coordinator of a round decides. With `has_counts`, the count for each
+/// value takes their place once it has decided, if they come from a fast round. If they come from
 /// several rounds, the count for the latest stands below them.
 fn heard(
     moment: &Moment<'_>,
     table: &BallotTable<'_>,
     round: Ballot,
-    has_votes: bool,
+    has_counts: bool,
 ) -> Vec<Column> {
-    if table.deeds.in_ballot(round).all(|deed| deed.act != Act::Starts) {
+    let Some(start) = table.deeds.in_ballot(round).find(|deed| deed.act == Act::Starts) else {
         return Vec::new();
-    }
+    };
     let (mut counted, has_decided) = table.deeds.counted(moment, round);
     for (from, _, message) in moment.in_flight.iter().filter(|_| !has_decided) {
         let is_promise = matches!(message, Message::Promise { round: it, .. } if *it == round);
@@ -137,13 +145,12 @@ fn heard(
     }
     let is_one_round = votes().all(|vote| vote.0 == last);
     let mut values = Vec::new();
-    for (_, value) in votes().filter(|vote| vote.0 == last && is_fast(last) && !has_votes) {
+    for (_, value) in votes().filter(|vote| vote.0 == last && is_fast(last)) {
         values.extend((!values.contains(value)).then_some(*value));
     }
     let enough = moment.config.fast_quorum.enough as usize;
-    let mut counts =
-        values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
-    if has_decided && is_one_round && !values.is_empty() {
+    let counts = values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
+    if has_counts && has_decided && is_one_round && !values.is_empty() {
         return counts.collect();
     }
     let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
@@ -155,11 +162,22 @@ fn heard(
         if !is_one_round {
             cell.above = vote.map(|vote| Phrase::new("from-round").with("ballot", vote.0));
         }
+        if vote.is_some_and(|vote| vote.0 < last) {
+            cell.tint = Tint::Quiet;
+        } else if vote.is_some() && moment.focus == "history" {
+            cell.sign = Some(Sign::new("ArrowRight"));
+        }
         Some(cell)
     };
-    let heading = Phrase::new("told").with("ballot", round);
+    let heading = Phrase::new("told").with("coordinator", start.node);
     let mut column = Column::new(heading, reports.iter().map(cell).collect());
-    column.quorum = counts.next().filter(|_| !is_one_round).map(|it| (Vec::new(), it.heading));
+    if !is_one_round && !has_decided && is_fast(last) {
+        let count = |is_it: &dyn Fn(&Report) -> bool| reports.iter().filter(|it| is_it(it)).count();
+        let votes = count(&|it| it.flatten().is_some_and(|vote| vote.0 == last)) as u64;
+        let unheard = count(&Option::is_none) as u64;
+        let sum = Phrase::new("sum").with("votes", votes).with("unheard", unheard);
+        column.quorum = Some((Vec::new(), sum.with("count", votes + unheard)));
+    }
     [column].into()
 }
 
@@ -182,7 +200,7 @@ fn at_most(reports: &[Report], (round, value): (Ballot, Value), enough: usize) -
     let heading = Phrase::new("at-most").with("value", value).with("count", rows.len() as u64);
     rows.retain(|_| is_enough);
     let mut column = Column::new(heading, cells);
-    column.quorum = Some((rows, verdict.with("ballot", round)));
+    column.quorum = Some((rows, verdict));
     (column.quorum_tint, column.is_quorum_open) = (Tint::Of(value), true);
     column
 }

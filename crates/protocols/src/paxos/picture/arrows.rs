@@ -7,8 +7,8 @@ use super::timeline::Timeline;
 use crate::shared::consensus::ballot_deeds::{Act, Deed, Deeds};
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
+use faultline_kernel::Value;
 use faultline_kernel::illustration::{LaneArrow, Phrase, Tint};
-use faultline_kernel::{NodeId, Time, Value};
 
 /// Of how many of the latest deeds the messages are drawn.
 const DEEDS_MAX: usize = 80;
@@ -17,8 +17,6 @@ pub(super) struct Arrows<'a, 'b> {
     pub(super) moment: &'a Moment<'b>,
     pub(super) timeline: Timeline,
     pub(super) deeds: &'a Deeds,
-    /// The value that a node wants at a time.
-    pub(super) wish: &'a dyn Fn(NodeId, Time) -> Value,
 }
 
 impl Arrows<'_, '_> {
@@ -53,23 +51,24 @@ impl Arrows<'_, '_> {
         let roles = self.moment.config.roles;
         let is_kept = roles.shared || matches!(self.timeline, Timeline::Phases | Timeline::Duel);
         let is_over = |it: &Deed| it.node == start.node && it.act != Act::Starts;
+        let refuses = |it: &Deed| matches!(it.act, Act::Refuses(_)) && it.ballot < start.ballot;
+        let is_decisive = self.timeline == Timeline::Numbers && later.iter().any(refuses);
         let is_current = is_kept || !later.iter().any(|it| matches!(it.act, Act::Accepts(_)));
-        if is_kept || !later.iter().any(is_over) {
-            let tint = Tint::Of((self.wish)(start.node, start.time));
+        if is_kept || is_decisive || !later.iter().any(is_over) {
             let words = self.words("prepare", start, Value::Nothing);
-            let prepare = LaneArrow::sent(start.node, start.time, words, tint);
+            let prepare = LaneArrow::sent(start.node, start.time, words, Tint::Plain);
             arrows.extend(self.to_acceptors(prepare));
         }
         if matches!(self.timeline, Timeline::Duel | Timeline::Numbers) {
             return;
         }
         let counts = |it: &&Deed| !has_proposed || counted.contains(&it.node);
-        let mut plain = self.words("reply-promise", start, Value::Nothing);
+        let plain = self.words("reply-promise", start, Value::Nothing);
         for deed in later.iter().filter(|it| it.ballot == start.ballot).filter(counts) {
             let (words, tint) = if let Act::Promises(Some((_, value))) = deed.act {
                 (self.words("reply-report", start, value), Tint::Of(value))
             } else if deed.act == Act::Promises(None) && is_current {
-                (plain.take(), Tint::Plain)
+                (plain.clone(), Tint::Plain)
             } else {
                 continue;
             };
@@ -103,6 +102,7 @@ impl Arrows<'_, '_> {
         } else {
             arrows.extend(self.to_acceptors(LaneArrow::sent(from, proposal.time, words, tint)));
         }
+        // Until the proposer has counted them, the replies would hide the moment of the choice.
         if self.timeline != Timeline::Phases {
             return;
         }
@@ -110,7 +110,7 @@ impl Arrows<'_, '_> {
         let arrivals = self.moment.past.arrivals(from);
         let counts = |vote: &&Deed| {
             let mut replies = arrivals.iter().filter(|it| it.asked == Some(proposal.time));
-            learned.is_none_or(|end| replies.any(|it| it.from == vote.node && it.time <= end.time))
+            learned.is_some_and(|end| replies.any(|it| it.from == vote.node && it.time <= end.time))
         };
         let mut words = Some(Phrase::new("reply-accepted"));
         for vote in answers.filter(|it| it.act == Act::Accepts(value)).filter(counts) {

@@ -1,11 +1,13 @@
-//! The pictures: the nodes beside the table of all ballots; the quorums as areas; timelines
-//! with more or fewer messages; and proposals and decisions alone.
+//! The pictures: the nodes beside the table of all ballots; promises, reports and votes on
+//! the cards; the quorums as areas; timelines; the leaders; and proposals and decisions alone.
 
 mod arrows;
 mod cards;
 mod decision;
+mod leaders;
 mod quorums;
 mod timeline;
+mod votes;
 
 use super::Paxos;
 use super::protocol_info::note;
@@ -53,6 +55,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let lanes = decision::lanes(moment, &deeds, &first_choices(choices));
         picture.stage_needed = Some([700, times(lanes.nodes.len(), 62).saturating_add(100)]);
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+    } else if matches!(moment.focus, "votes" | "reports") {
+        votes::show(moment, &deeds, &first_choices(choices), &mut picture);
+    } else if moment.focus == "leaders" {
+        leaders::show(moment, &deeds, &first_choices(choices), &mut picture);
     } else if moment.focus == "quorums" {
         let (first, second) = (moment.config.phase1_quorum, moment.config.phase2_quorum);
         let needs =

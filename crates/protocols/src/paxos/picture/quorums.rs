@@ -11,12 +11,13 @@ use faultline_kernel::illustration::{Phrase, Region, Structure, Tint};
 /// The most acceptors that stand in a zigzag.
 const ZIGZAG_MAX: u32 = 7;
 
+pub(super) fn chose(choice: &Choice) -> Region {
+    let name = Phrase::new("chose").with("value", choice.value).with("ballot", choice.ballot);
+    Region::new(name, choice.acceptors.clone(), Tint::Of(choice.value)).tight()
+}
+
 /// The acceptors that chose a value, and those that have promised the highest later ballot.
 pub(super) fn regions(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) -> Vec<Region> {
-    let chose = |choice: &Choice| {
-        let name = Phrase::new("chose").with("value", choice.value).with("ballot", choice.ballot);
-        Region::new(name, choice.acceptors.clone(), Tint::Of(choice.value)).tight()
-    };
     let mut regions: Vec<Region> = choices.iter().map(chose).collect();
     let promises = deeds.0.iter().filter(|deed| matches!(deed.act, Act::Promises(_)));
     let highest = promises.clone().map(|deed| deed.ballot).max().unwrap_or(Ballot::NONE);
@@ -28,7 +29,9 @@ pub(super) fn regions(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) ->
         for deed in promises.clone().filter(|deed| deed.ballot == ballot) {
             members.extend((!members.contains(&deed.node)).then_some(deed.node));
         }
-        if choices.iter().all(|choice| choice.ballot < ballot) {
+        // Quorums of two sizes are worth comparing within one ballot, too.
+        let are_unequal = moment.config.phase1_quorum.enough != moment.config.phase2_quorum.enough;
+        if are_unequal && !may_miss || choices.iter().all(|choice| choice.ballot < ballot) {
             let (counted, has_proposed) = deeds.counted(moment, ballot);
             let counted_some = !counted.is_empty();
             let members = if has_proposed && counted_some { counted } else { members };

@@ -1,6 +1,5 @@
 //! Ballots along the time, with the acceptors between the proposers.
 
-use super::super::leader::heartbeat_period;
 use super::super::protocol_info::note;
 use super::Moment;
 use super::arrows::Arrows;
@@ -9,16 +8,14 @@ use crate::shared::consensus::ballot_lanes::{BallotLanes, Style, chosen_bands, s
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
-};
+use faultline_kernel::illustration::{Bar, Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time, Value};
-
-/// How many heartbeats from before the first ballot have arrows.
-const EARLY_HEARTBEATS_MAX: usize = 8;
 
 /// A shorter random wait would be a bar without width.
 const WAIT_MIN: Span = Span::millis(1);
+
+/// For how long after a value is learned its phases stay to scale.
+const AFTERMATH: Span = Span::millis(10);
 
 /// How much a timeline shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,12 +47,10 @@ impl Timeline {
         let mut lanes = Lanes::new(self.order(moment));
         (lanes.sets_others_aside, lanes.messages) = (true, LaneMessages::Described);
         lanes.has_wide_cards = roles.shared;
-        // A ballot has the colour of the value that its proposer was asked for, unless the colours
-        // tell the phases apart.
         let requests = latest(moment.past.requests());
         let wish = |node: NodeId, time: Time| {
             let request = requests.iter().rfind(|it| it.node == node && it.asked <= time);
-            request.filter(|_| self != Self::Phases).map_or(Value::Nothing, |it| it.args[0])
+            request.map_or(Value::Nothing, |it| it.args[0])
         };
         let learns_alone = |node| roles.proposes(node) && !roles.shared;
         let is_shown = |deed: &Deed| {
@@ -63,11 +58,11 @@ impl Timeline {
             is_news && lanes.nodes.contains(&deed.node)
         };
         let shown: Vec<Deed> = deeds.0.iter().copied().filter(is_shown).collect();
-        lanes.arrows = Arrows { moment, timeline: self, deeds, wish: &wish }.of(&shown);
+        lanes.arrows = Arrows { moment, timeline: self, deeds }.of(&shown);
         let style = match self {
-            Self::Phases | Self::Requests => Style::Votes,
+            Self::Phases => Style::Phases,
+            Self::Requests | Self::Numbers => Style::Votes,
             Self::Duel => Style::Brief,
-            Self::Numbers => Style::Promises,
         };
         let drawn = BallotLanes::new(lanes, style, &acceptors, &wish);
         let mut lanes = drawn.with(&shown, &moment.past.crashes());
@@ -87,8 +82,7 @@ impl Timeline {
         }
         let all = roles.acceptors();
         let acceptors = if self == Self::Duel { all.start..all.start + 1 } else { all };
-        let rivals = if self == Self::Phases { 0..0 } else { 1..roles.proposers };
-        [0..1, acceptors, rivals].into_iter().flat_map(nodes).collect()
+        [0..1, acceptors, 1..roles.proposers].into_iter().flat_map(nodes).collect()
     }
 }
 
@@ -100,7 +94,7 @@ fn add_phases(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], choice: Op
     };
     for deed in deeds {
         if deed.act == Act::Starts {
-            beginnings.push((deed.time, Phrase::new("phase-1"), Tint::Quiet));
+            beginnings.push((deed.time, Phrase::new("phase-1"), Tint::Good));
         } else if let Act::Proposes(value) = deed.act {
             beginnings.push((deed.time, Phrase::new("phase-2"), Tint::Of(value)));
             let words = count("enough-promises", config.phase1_quorum.enough);
@@ -117,61 +111,50 @@ fn add_phases(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], choice: Op
     lanes.events.sort_by_key(|event| event.time);
     let end = deeds.iter().find(|deed| matches!(deed.act, Act::Learns(_)));
     lanes.bands = stages(beginnings, end.map(|deed| deed.time));
+    let requests = latest(moment.past.requests());
+    // The round trips are drawn to scale. Once the run has gone on, the bars stand for them.
+    lanes.is_to_scale = end.is_none_or(|end| moment.now.since(end.time) <= AFTERMATH);
+    if !lanes.is_to_scale {
+        lanes.arrows.clear();
+    }
+    lanes.since = deeds.first().map(|deed| Time(deed.time.0.saturating_sub(WAIT_MIN.0)));
+    for request in requests.iter().filter(|it| end.is_some_and(|end| it.asked > end.time)) {
+        if let Some((time, _, value)) = request.answer {
+            let words = Phrase::new("answers").with("wish", request.args[0]).with("value", value);
+            lanes.events.push(LaneEvent::new(request.node, time, Some(words), Tint::Of(value)));
+        }
+    }
 }
 
 /// Equal times have equal widths, since a duel is a matter of rhythm.
 fn add_duel(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &Deeds, choices: &[Choice]) {
     let config = moment.config;
-    let starts = deeds.0.iter().filter(|deed| deed.act == Act::Starts);
-    let first = starts.clone().next().map_or(moment.now, |deed| deed.time);
-    let longest = config.retry.0 * if config.backoff > Span::ZERO { 7 } else { 8 } / 4;
-    lanes.window = Some(Span(moment.now.since(first).0.clamp(config.retry.0, longest)));
-    add_heartbeats(moment, lanes, &deeds.0, choices.first().map(|choice| choice.time));
-    lanes.bands.extend(chosen_bands(choices));
-    if config.backoff > Span::ZERO {
+    let first = deeds.0.first().map_or(moment.now, |deed| deed.time);
+    let has_waits = config.backoff > Span::ZERO;
+    let longest = config.retry.0 * if has_waits { 9 } else { 16 } / 8;
+    let window = moment.now.since(first).0.clamp(config.retry.0, longest);
+    lanes.window = Some(Span(window));
+    // A refusal whose proposal has left the picture would have no cause.
+    let is_in_sight = |refusal: Time| {
+        let is_it = |it: &&Deed| it.time == refusal && matches!(it.act, Act::Refuses(_));
+        let ballot = deeds.0.iter().rfind(is_it).map(|it| it.ballot);
+        let mut own = deeds.0.iter().rev().filter(|it| Some(it.ballot) == ballot);
+        own.any(|it| matches!(it.act, Act::Proposes(_)) && it.time.0 + window >= moment.now.0)
+    };
+    let is_recent = |time: Time| time.0 + window >= moment.now.0;
+    lanes.events.retain(|it| is_recent(it.time) && (!it.is_refusal || is_in_sight(it.time)));
+    lanes.bands = chosen_bands(choices);
+    if has_waits {
         add_waits(moment, lanes);
-    } else if config.leader_timeout.is_none() {
-        let title = Phrase::new("score").with("ballots", starts.count() as u64);
-        lanes.title = Some(title.with("chosen", choices.len() as u64));
+    } else {
+        lanes.title = Some(score(deeds, choices));
     }
 }
 
-/// Bands that say whether a proposer hears the leader. Of the heartbeats only those have arrows
-/// that are sent before the first ballot, are on their way to a rival, or make one give way.
-fn add_heartbeats(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], chosen: Option<Time>) {
-    let Some(timeout) = moment.config.leader_timeout else { return };
-    let (leader, words) = (NodeId(0), Some(Phrase::new("heartbeat")));
-    let first = deeds.first().map_or(moment.now, |deed| deed.time);
-    let period = heartbeat_period(timeout).0;
-    let early = (0..=first.0.saturating_sub(1) / period).rev().take(EARLY_HEARTBEATS_MAX);
-    let sent = |count| LaneArrow::sent(leader, Time(count * period), words.clone(), Tint::Plain);
-    lanes.arrows.extend(early.map(|count| sent(count).stressed()));
-    let (mut beginnings, mut rival) = (Vec::new(), None);
-    for deed in deeds.iter().filter(|deed| deed.node != leader) {
-        if deed.act == Act::Starts && rival.is_none() {
-            rival = Some(deed.node);
-            beginnings.push((deed.time, Phrase::new("hears-no-leader"), Tint::Quiet));
-        } else if deed.act == Act::Defers && rival == Some(deed.node) {
-            rival = None;
-            beginnings.push((deed.time, Phrase::new("hears-leader"), Tint::Good));
-            let heard = LaneArrow::received(deed.node, deed.time, words.clone(), Tint::Plain);
-            lanes.arrows.push(heard.with_peer(leader).stressed());
-        }
-    }
-    // Until its first ballot, a proposer that has heard nothing at all counts the silence.
-    for node in nodes(1..moment.config.roles.proposers) {
-        let until = deeds.iter().find(|deed| deed.node == node).map(|deed| deed.time);
-        let mut heard = moment.past.arrivals(node).into_iter().filter(|it| it.from == leader);
-        if heard.next().is_none_or(|it| until.is_some_and(|until| until < it.time)) {
-            let cell = Cell::new(Phrase::new("silence"), Tint::Warning, false);
-            let mut bar = Bar::new(node, Time::ZERO, cell);
-            bar.until = until;
-            lanes.bars.insert(0, bar);
-        }
-    }
-    let on_its_way = |rival| LaneArrow::in_flight(leader, rival, words, Tint::Plain);
-    lanes.arrows.extend(rival.map(on_its_way));
-    lanes.bands.extend(stages(beginnings, chosen));
+/// How many ballots have begun, and how many values are chosen.
+pub(super) fn score(deeds: &Deeds, choices: &[Choice]) -> Phrase {
+    let ballots = deeds.0.iter().filter(|deed| deed.act == Act::Starts).count();
+    Phrase::new("score").with("ballots", ballots as u64).with("chosen", choices.len() as u64)
 }
 
 /// The random part of the time after which a proposer gave a ballot up, as the end of its bar.
@@ -186,7 +169,7 @@ fn add_waits(moment: &Moment<'_>, lanes: &mut Lanes) {
         let Some(last) = last.filter(|bar| bar.from < from && extra >= WAIT_MIN) else { continue };
         last.until = Some(from);
         let words = Phrase::new("waited").with("time", Span::millis((extra.0 + 500) / 1_000));
-        let mut bar = Bar::new(node, from, Cell::new(words, Tint::Plain, false));
+        let mut bar = Bar::new(node, from, Cell::new(words, Tint::Good, true));
         bar.until = Some(time);
         lanes.bars.push(bar);
     }

@@ -26,8 +26,6 @@ use faultline_kernel::{NodeId, NodeSpec, Span};
 
 /// How many executed requests a card lists; none has space for more.
 const EXECUTED_MAX: u64 = 6;
-/// A client that has waited for so long stands out.
-const LONG_WAIT_MS: u64 = 500;
 
 type Moment<'a> = Illustrated<'a, Pbft>;
 
@@ -115,7 +113,7 @@ fn shorten_cards(moment: &Moment<'_>, picture: &mut Illustration) {
             let waited = asked.map_or(0, |it| moment.now.since(it.asked).0 / 1_000);
             let status = Phrase::new("waits").with("time", Span::millis(waited));
             card.status = Some(status.with_phrase("command", cell.text));
-            (card.tint, card.is_filled) = (Some(cell.tint), waited >= LONG_WAIT_MS);
+            card.tint = Some(cell.tint);
         }
     }
 }

@@ -2,12 +2,14 @@
 
 use super::{Moment, correct, replica, saying, shorten_cards, stories, story};
 use crate::pbft::Config;
+use crate::pbft::message::ViewChange;
 use crate::pbft::node_state::{Replica, Slot};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Structure, Tint, Trace,
+    Cell, Column, Content, Figure, FigurePlace, Grid, Illustration, Phrase, Region, Row, Structure,
+    Tint, Trace,
 };
 
 /// Two clients above four replicas, of which the first primary stands on top.
@@ -23,11 +25,74 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
         true => Structure::Places(PLACES[..count].into()),
         false => Structure::Ring,
     };
-    picture.traces = Some([stories(moment), differences(moment), reports(moment)].concat());
-    picture.figure = Some(Figure::Grid(table(moment)));
+    add_rows(moment, picture);
+    let change = last_change(moment);
+    let news = change.iter().flat_map(|it| new_view(moment, it)).collect();
+    picture.traces = Some([stories(moment), differences(moment), reports(moment), news].concat());
+    if let Some(Change { primary, heard }) = &change {
+        let name = Phrase::new("heard").with("node", *primary).with("count", heard.len() as u64);
+        let nodes = heard.iter().map(|it| it.from).collect();
+        picture.regions.push(Region::new(name, nodes, Tint::Good).tight());
+    }
+    picture.figure = Some(Figure::Grid(table(moment, change.as_ref())));
     picture.figure_place = FigurePlace::Right(42);
     picture.has_much_traffic = true;
-    picture.stage_needed = Some([820, 460]);
+    picture.stage_needed = Some([860, 500]);
+}
+
+/// What each backup was told by a traitor, and its timer.
+fn add_rows(moment: &Moment<'_>, picture: &mut Illustration) {
+    for (me, replica) in correct(moment) {
+        let card = &mut picture.cards[me.index()];
+        if let Some((number, command)) = story(moment, replica) {
+            let cell = kv_picture::command(command, false);
+            let status = Phrase::new("believes-number").with("number", number);
+            (card.status, card.tint) =
+                (Some(status.with_phrase("command", cell.text)), Some(cell.tint));
+        }
+        let word = |id| Content::Words(Phrase::new(id), Tint::Warning);
+        let mut requests = moment.past.requests().into_iter().filter(|it| it.answer.is_none());
+        let patience = moment.config.patience(0);
+        let is_overdue = !replica.waiting.is_empty()
+            && requests.any(|it| moment.now.since(it.asked).0 > 2 * patience.0);
+        let timer = match replica.changing {
+            _ if moment.storages[me.index()].node.is_none() => Content::Blank,
+            true => word("expired"),
+            false if moment.config.sabotage.keep_primary && is_overdue => word("unheeded"),
+            false if replica.loses_patience => Content::Timer,
+            false => Content::Nothing,
+        };
+        card.rows.push(Row::memory("timeout", timer));
+    }
+}
+
+/// A new primary, and the votes for it that it has counted.
+struct Change<'a> {
+    primary: NodeId,
+    heard: Vec<&'a ViewChange>,
+}
+
+/// The last change of the view, until its primary has gone on to other requests.
+fn last_change<'a>(moment: &Moment<'a>) -> Option<Change<'a>> {
+    let is_primary = |it: &(NodeId, &Replica)| moment.config.primary(it.1.view) == it.0;
+    let (primary, replica) =
+        correct(moment).into_iter().filter(is_primary).max_by_key(|it| it.1.view)?;
+    let proof = replica.new_view.iter().flat_map(|changes| changes.iter());
+    let heard: Vec<&ViewChange> = proof.filter(|it| it.view == replica.view).collect();
+    let last = heard.iter().filter_map(|it| it.prepared.last()).map(|it| it.number).max()?;
+    (replica.executed <= last + 1).then_some(Change { primary, heard })
+}
+
+/// The first number of a new view, as each replica has heard it.
+fn new_view(moment: &Moment<'_>, change: &Change<'_>) -> Vec<Trace> {
+    let number = change.heard.iter().map(|it| it.stable.number).max().unwrap_or(0) + 1;
+    let has_begun = replica(moment, change.primary).is_some_and(|it| it.changes == 0);
+    let arrow = |(me, replica): (NodeId, &Replica)| {
+        let is_in_view = !replica.changing && replica.view == change.heard.first()?.view;
+        let command = replica.log.get(&number)?.proposal.filter(|_| is_in_view && has_begun)?;
+        Some(saying("new-order", [change.primary, me], number, command))
+    };
+    correct(moment).into_iter().filter_map(arrow).collect()
 }
 
 /// A line between two backups next to each other, once one has heard that the other was told
@@ -63,7 +128,7 @@ fn reports(moment: &Moment<'_>) -> Vec<Trace> {
 }
 
 /// What a traitor believes says nothing about what it does, so it has no row.
-fn table(moment: &Moment<'_>) -> Grid {
+fn table(moment: &Moment<'_>, change: Option<&Change<'_>>) -> Grid {
     let config = moment.config;
     let ids = moment.members.iter().map(|member| member.id);
     let ids: Vec<NodeId> =
@@ -81,7 +146,21 @@ fn table(moment: &Moment<'_>) -> Grid {
             cell(config, replica, replica.log.get(&number)?)
         };
         let heading = Phrase::new("number").with("number", number);
-        grid.columns.push(Column::new(heading, ids.iter().map(cell).collect()));
+        let mut column = Column::new(heading, ids.iter().map(cell).collect());
+        if let Some(Change { heard, .. }) = change {
+            let reports = |it: &&&ViewChange| it.prepared.iter().any(|it| it.number == number);
+            let is_old = heard.iter().any(|it| it.prepared.iter().any(|it| it.number >= number));
+            let words =
+                Phrase::new("reported").with("count", heard.iter().filter(reports).count() as u64);
+            column.quorum = is_old.then(|| (Vec::new(), words));
+        }
+        grid.columns.push(column);
+    }
+    if config.sabotage.keep_primary {
+        let count = |id: &NodeId| replica(moment, *id).map_or(0, |it| it.executed);
+        let result = |id| Vec::from([Phrase::new("how-many").with("count", count(id))]);
+        grid.results = Some((Phrase::new("is-executed"), ids.iter().map(result).collect()));
+        grid.slots = 0;
     }
     grid
 }
@@ -91,9 +170,8 @@ fn cell(config: &Config, replica: &Replica, slot: &Slot) -> Option<Cell> {
     let prepared = slot.prepared.map(|prepared| prepared.command);
     let command = slot.executed.or(slot.proposal).or(prepared)?;
     let mut cell = kv_picture::command(command, slot.executed.is_some());
-    cell.is_above_struck = slot.executed.is_some() && slot.committed.is_none();
     cell.above = Some(match slot.executed {
-        Some(_) if cell.is_above_struck => Phrase::new("committed"),
+        Some(_) if slot.committed.is_none() => Phrase::new("executed-early"),
         Some(_) => Phrase::new("is-executed"),
         None if prepared == Some(command) => Phrase::new("prepared"),
         None if replica.changing => Phrase::new("only-told"),

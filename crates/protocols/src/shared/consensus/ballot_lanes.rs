@@ -1,4 +1,4 @@
-//! Ballots along the time. A bar is hollow in phase 1, and filled with its value in phase 2; a band
+//! Ballots along the time. A bar is grey in phase 1, and filled with its value in phase 2; a band
 //! begins at the moment at which a value is chosen.
 
 use crate::shared::consensus::ballot::Ballot;
@@ -15,22 +15,20 @@ const DEEDS_MAX: usize = 200;
 /// What the bars say.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Style {
-    /// The bar of an acceptor is its vote, or else its promise.
+    /// The bar of an acceptor is its vote with the ballot, or else its promise.
     Votes,
+    /// The same for a single ballot, which a vote need not name.
+    Phases,
     /// The same, and the bars of proposers name their requests, so that arrows need no words.
     Brief,
-    /// The bar of an acceptor is the promise that it keeps, and a vote is a stamp on it.
-    Promises,
 }
 
 /// What is known while the deeds are gone through.
 pub(crate) struct BallotLanes<'a> {
     lanes: Lanes,
     style: Style,
-    /// The value that a node wants at a time, which gives its ballots their colour.
+    /// The value that a node wants at a time.
     wish: &'a dyn Fn(NodeId, Time) -> Value,
-    /// The colour of each ballot; none if two proposers share it.
-    tints: BTreeMap<Ballot, Option<Tint>>,
     promised: BTreeMap<NodeId, Ballot>,
     /// The bars of acceptors. They tell of the disk, so a crash does not end them.
     saved: Vec<Bar>,
@@ -45,8 +43,7 @@ impl<'a> BallotLanes<'a> {
         acceptors: &'a [NodeId],
         wish: &'a dyn Fn(NodeId, Time) -> Value,
     ) -> Self {
-        let (tints, promised) = (BTreeMap::new(), BTreeMap::new());
-        Self { lanes, style, wish, tints, promised, saved: Vec::new(), acceptors }
+        Self { lanes, style, wish, promised: BTreeMap::new(), saved: Vec::new(), acceptors }
     }
 
     /// The lanes with these deeds and crashes.
@@ -66,17 +63,15 @@ impl<'a> BallotLanes<'a> {
         let words = |id| Phrase::new(id).with("ballot", deed.ballot);
         let filled = |id, value| Cell::new(words(id).with("value", value), Tint::Of(value), true);
         let quiet = |id| Some(Cell::new(Phrase::new(id), Tint::Quiet, false));
-        let [starts, proposes] = match self.style {
-            Style::Votes => ["attempt", "proposal"],
-            Style::Brief => ["prepare", "request"],
-            Style::Promises => ["ballot", "numbered"],
+        let [starts, proposes, accepts] = match self.style {
+            Style::Votes => ["attempt", "proposal", "has-accepted"],
+            Style::Phases => ["ballot", "proposal", "has-voted"],
+            Style::Brief => ["prepare", "request", "holds"],
         };
         match deed.act {
             Act::Starts => {
-                let wish = (self.wish)(deed.node, deed.time);
-                let tint = Tint::Of(wish);
-                self.tints.entry(deed.ballot).and_modify(|it| *it = None).or_insert(Some(tint));
-                self.switch(deed, Some(Cell::new(words(starts).with("value", wish), tint, false)));
+                let words = words(starts).with("value", (self.wish)(deed.node, deed.time));
+                self.switch(deed, Some(Cell::new(words, Tint::Plain, false)));
             }
             Act::Proposes(Value::Nothing) => {
                 self.switch(deed, Some(Cell::new(words("has-opened"), Tint::Plain, false)));
@@ -87,16 +82,14 @@ impl<'a> BallotLanes<'a> {
             Act::Defers => self.switch(deed, quiet("gives-way")),
             Act::Sends(_) => {}
             Act::Promises(report) => self.promise(deed, report.is_some()),
-            Act::Accepts(value) if self.style == Style::Promises => {
-                let mut event = LaneEvent::new(deed.node, deed.time, None, Tint::Of(value));
-                event.stamp.push(filled("accepts", value));
-                self.lanes.events.push(event);
-            }
-            Act::Accepts(value) => self.save(deed, filled("has-accepted", value)),
-            Act::Refuses(_) => {
+            Act::Accepts(value) => self.save(deed, filled(accepts, value)),
+            Act::Refuses(value) => {
                 let promised = self.promised.get(&deed.node).filter(|it| **it > deed.ballot);
+                // Without a vote, the bar below the cross has the promise.
+                let promised = promised.filter(|_| self.style != Style::Brief);
                 let words = words("too-low").with("promised", promised.copied());
-                let event = LaneEvent::new(deed.node, deed.time, Some(words), Tint::Warning);
+                let words = Some(words.with("value", value));
+                let event = LaneEvent::new(deed.node, deed.time, words, Tint::Of(value));
                 self.lanes.events.push(event.refusal());
             }
             Act::Forgets => {
@@ -114,21 +107,12 @@ impl<'a> BallotLanes<'a> {
 
     fn promise(&mut self, deed: &Deed, has_voted: bool) {
         let words = |id| Phrase::new(id).with("ballot", deed.ballot);
-        let is_repeated = self.promised.insert(deed.node, deed.ballot) == Some(deed.ballot);
-        let tint = self.tints.get(&deed.ballot).copied();
-        match self.style {
-            // The bar of its vote goes on.
-            Style::Brief if has_voted => self.event(deed, words("comes-late"), Tint::Plain),
-            Style::Votes if has_voted => {}
-            _ if is_repeated && tint == Some(None) => {
-                if let Some(bar) = self.saved.iter_mut().rfind(|bar| bar.node == deed.node) {
-                    bar.cell = Cell::new(words("promised-twice"), Tint::Plain, false);
-                }
-            }
-            Style::Votes | Style::Brief | Style::Promises => {
-                let tint = tint.flatten().unwrap_or_default();
-                self.save(deed, Cell::new(words("has-promised"), tint, false));
-            }
+        self.promised.insert(deed.node, deed.ballot);
+        // The bar of a vote goes on.
+        if !has_voted {
+            self.save(deed, Cell::new(words("has-promised"), Tint::Plain, false));
+        } else if self.style == Style::Brief {
+            self.event(deed, words("comes-late"), Tint::Plain);
         }
     }
 
