@@ -121,7 +121,7 @@ clocks-picture-sent-ask-time = time?
 clocks-picture-sent-time = the time
 clocks-picture-beside = { $one }, { $next }
 clocks-picture-all-show = All chats: { $posts }
-clocks-picture-has-set = { $node } has set its clock from { $before } to { $after }
+clocks-picture-has-set = { $node } has set its clock to { $told } + { $trip } / 2 = { $after }
 clocks-picture-no-posts = { $node } has not set its clock yet
 clocks-picture-carries = { $stamp }
 clocks-picture-post-at = { $post }, wall clock { $wall }

@@ -134,6 +134,7 @@ pub(super) fn answers(moment: &Moment<'_>) -> Chart {
     let is_whole = moment.past.requests().len() < PAST_REQUESTS_MAX;
     let title = if is_whole { Phrase::new("requests") } else { counted("latest", requests.len()) };
     let mut chart = Chart::new(title, Vec::from([asked, answered]));
+    chart.window = Some(Span(moment.now.0.max(Span::seconds(1).0)));
     let mark =
         |it: (Time, NodeId)| (it.0, Phrase::new("crashes").with("node", it.1), Tint::Warning);
     chart.marks = moment.past.crashes().into_iter().map(mark).collect();

@@ -77,6 +77,8 @@ pub(super) fn over_time(moment: &Moment<'_>) -> Lanes {
         lanes.title = None;
         return lanes;
     }
+    // A stale copy is allowed, so it is hollow, and the readers who get it stand out.
+    lanes.bars.iter_mut().for_each(|it| it.cell.filled &= it.cell.text.id != Some("was"));
     let most = Span(moment.config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
     to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, most]);
     lanes

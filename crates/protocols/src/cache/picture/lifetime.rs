@@ -9,6 +9,8 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many times to live the chart shows.
 const WINDOW_LIFETIMES: u64 = 6;
+/// How many hits are marked: the latest.
+const HITS_MAX: usize = 12;
 const MICROS_PER_MILLI: u64 = 1_000;
 
 /// The curves of the copy that was asked for last: as it is, and as the rule would have it.
@@ -27,10 +29,19 @@ pub(super) fn chart(moment: &Illustrated<'_, Caching>) -> Chart {
     let ttl = moment.config.ttl.0;
     // The name of the mark stands above the curve.
     chart.whole = Some((ttl + ttl / 5) / MICROS_PER_MILLI);
-    chart.window = Some(Span(WINDOW_LIFETIMES * ttl));
+    chart.window = Some(Span(moment.now.0.clamp(2 * ttl, WINDOW_LIFETIMES * ttl)));
     let expiry = expiries(moment, (edge, page), false).into_values().next_back();
     let expiry = expiry.filter(|it| *it <= moment.now);
-    chart.marks.extend(expiry.map(|it| (it, Phrase::new("should-expire"), Tint::Good)));
+    let hits =
+        asked.iter().filter(|it| (it.1, it.2.kind, it.2.args[0]) == (edge, note::RENEWS, page));
+    chart
+        .marks
+        .extend(hits.rev().take(HITS_MAX).map(|it| (it.0, Phrase::new("hit"), Tint::Hue(1))));
+    chart.marks.reverse();
+    if let Some(time) = expiry {
+        let place = chart.marks.partition_point(|it| it.0 <= time);
+        chart.marks.insert(place, (time, Phrase::new("should-expire"), Tint::Good));
+    }
     chart
 }
 

@@ -41,7 +41,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "copies" => (Figure::Lanes(copies::over_time(moment)), FigurePlace::Alone, 0),
         "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
         _ if config.sabotage.renew_on_use => {
-            (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(58), 1)
+            (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(68), 1)
         }
         _ => (Figure::Grid(requests::grid(moment)), FigurePlace::Below(28), usize::MAX),
     };

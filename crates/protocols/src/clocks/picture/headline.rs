@@ -4,6 +4,7 @@ use super::super::protocol_info::note;
 use super::super::{Clocks, Order, Post, post_order};
 use super::shown;
 use faultline_kernel::illustration::{Illustrated, Phrase, Tint};
+use faultline_kernel::{NodeId, Span, Value};
 
 /// How many posts it has: the latest.
 const POSTS_MAX: usize = 4;
@@ -61,14 +62,24 @@ pub(super) fn of(moment: &Illustrated<'_, Clocks>) -> (Phrase, Tint) {
             .iter()
             .rfind(|it| it.1.index() < shown(moment))
         {
-            Some(&(_, node, told)) => Phrase::new("has-set")
-                .with("node", node)
-                .with("before", told.args[0])
-                .with("after", told.args[1]),
+            Some(&(_, node, told)) => setting(node, told.args),
             None if moment.focus == "pair" => Phrase::new("no-posts").with("node", member.id),
             None => Phrase::new(clock),
         },
     };
     let is_wrong = post_order::misplaced(&disk.posts).next().is_some() || latest.len() > 1;
     (words, if is_wrong { Tint::Warning } else { Tint::Plain })
+}
+
+/// How a server has come to its time: what it was told, and half the round trip.
+fn setting(node: NodeId, [_, after, round_trip, half]: [Value; 4]) -> Phrase {
+    let told = match (after, half) {
+        (Value::Span(after), Value::Span(half)) => Some(Span(after.0.saturating_sub(half.0))),
+        _ => None,
+    };
+    Phrase::new("has-set")
+        .with("node", node)
+        .with("told", told)
+        .with("trip", round_trip)
+        .with("after", after)
 }

@@ -45,6 +45,14 @@ fn is_sending(deed: &&Deed) -> bool {
     matches!(deed.1, note::STARTS | note::PASSES_ON | note::PASSES_ALL)
 }
 
+/// The number of the leader that both ends of a link know, once their election is over.
+fn announced(moment: &Illustrated<'_, Election>, ends: [NodeId; 2]) -> Option<u64> {
+    let known =
+        |id: NodeId| moment.storages[id.index()].node.as_ref().filter(|it| !it.takes_part)?.leader;
+    let leader = known(ends[0]).filter(|it| Some(*it) == known(ends[1]))?;
+    Some(moment.config.number(leader).into())
+}
+
 pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>) {
     let (config, deeds) = (moment.config, deeds(moment));
     let mut traces = Vec::new();
@@ -57,7 +65,12 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
         let is_in_use = waits
             || on_way
                 .any(|it| matches!(it.2, Message::Ring { content: RingMessage::Candidate(_), .. }));
+        let leader = announced(moment, [member.id, next]).unwrap_or(0);
         traces.push(match own().find(is_sending).filter(|_| !is_in_use) {
+            Some(_) if leader > 0 => {
+                let words = Phrase::new("announced").with("number", leader);
+                Trace::arrow(member.id, next, hue(config, leader)).saying(words)
+            }
             Some(&(.., number)) => {
                 // Where no number is stopped, several go the same way.
                 let all = own().filter(is_sending).take(if config.sabotage.pass_all {

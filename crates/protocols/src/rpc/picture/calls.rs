@@ -151,7 +151,7 @@ fn add_silences(lanes: &mut Lanes, moment: &Moment<'_>, calls: &[PastNote], note
         }));
         let mut band = band(first.0, Some(again.0), Phrase::new(id));
         band.tint = Tint::Quiet;
-        Some(band)
+        late.is_none().then_some(band)
     };
     lanes.bands = calls.windows(2).filter_map(silence).collect();
     lanes.events.sort_by_key(|event| event.time);

@@ -72,6 +72,10 @@ impl Order {
         let (are_many, slice) = (moment.config.callers > 1, from..until);
         let place = self.calls.iter().rposition(|it| it.0 < until)?;
         let call = self.calls[place];
+        // A pause that is shorter than a slice still gets one: that before its call.
+        let next = self.calls.get(place + 1).map(|it| it.0);
+        let is_last = next.is_some_and(|it| it < until + until.since(from));
+        let has_begun = |pause: Time| is_last || pause < until.min(moment.now);
         let end = match self.end {
             Some((_, true)) if are_many => self.calls.last().map(|it| (it.0, true)),
             end => end,
@@ -83,9 +87,7 @@ impl Order {
             _ if slice.contains(&call.0) => {
                 Some(if place == 0 { State::Calls } else { State::CallsAgain })
             }
-            _ if Self::pause(moment, call).is_some_and(|it| it < until.min(moment.now)) => {
-                Some(State::Pauses)
-            }
+            _ if Self::pause(moment, call).is_some_and(has_begun) => Some(State::Pauses),
             _ => Some(State::Waits),
         }
     }
