@@ -172,22 +172,21 @@ fn draw_lines(
         labels.place(canvas, (text, font, colour(tint)), centres.as_flattened());
     }
     let marks = chart.marks.iter().rev().filter(|mark| mark.0 >= plot.begin);
-    let marks = marks.take(MARKS_MAX);
+    let texts: Vec<String> = marks.clone().take(MARKS_MAX).map(|it| run.say(&it.1)).collect();
     let curve = chart.series.first().filter(|_| chart.marks.len() > 1);
     let curve = curve.map(|it| plot.curve(it, run.scene.moment.time));
-    for (place, (time, meaning, tint)) in marks.clone().enumerate() {
-        let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), run.say(meaning));
+    for (place, ((time, _, tint), text)) in marks.zip(&texts).enumerate() {
+        let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), text.clone());
         // What happens again and again is a dot on the first curve, and the latest has the words.
-        let is_same = |it: &&(Time, Phrase, Tint)| it.1 == *meaning;
         let pieces = curve.iter().flat_map(|it| it.windows(2));
         let shares = pieces.filter_map(|it| crossing(line, [it[0], it[1]]));
-        if marks.clone().filter(is_same).count() > 1
+        if texts.iter().filter(|it| **it == text).count() > 1
             && let Some(share) = shares.reduce(f32::max)
         {
             let dot = line[0].towards(line[1], share);
             canvas.path([dot, dot], Paint::line(Colour::Paper, 15.0));
             canvas.path([dot, dot], Paint::line(colour(*tint), 11.0));
-            if marks.clone().position(|it| is_same(&it)) == Some(place) {
+            if !texts[..place].contains(&text) {
                 let aside = font.width(&text) / 2.0;
                 let offs =
                     [(0.0, -20.0), (-aside, -20.0), (0.0, -38.0), (aside, -20.0), (0.0, 20.0)];

@@ -3,7 +3,7 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Subject};
+use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
 
 /// A moment of a story in the usual picture of its protocol.
 fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
@@ -182,7 +182,18 @@ fn a_timeout_runs_out_after_the_last_heartbeat() {
 
 #[test]
 fn a_learned_timeout_has_fewer_false_alarms_than_a_fixed_one() {
-    let alarms = |story| Some(count(&picture_at("detector", story, 4_100_000)?, "false alarm"));
+    // Each is a dot on a pale ground, and the latest has the words.
+    let is_ground = |shape: &&Shape| match shape {
+        Shape::Path(points, paint) => {
+            points.first() == points.last() && paint.stroke.is_some_and(|it| it.0 == Colour::Paper)
+        }
+        _ => false,
+    };
+    let alarms = |story| {
+        let picture = picture_at("detector", story, 4_100_000)?;
+        assert_eq!(count(&picture, "false alarm"), 1);
+        Some(picture.marks.iter().flat_map(|it| &it.shapes).filter(is_ground).count())
+    };
     let Some(fixed) = alarms("slow-network") else { return };
     assert_eq!((fixed, alarms("phi-adapts")), (4, Some(2)));
 }
