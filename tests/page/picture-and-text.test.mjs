@@ -55,7 +55,8 @@ test("a screen reader gets the figure as a table, and the words of the cards", a
   const user = await open(t, { viewport: { width: 320, height: 568 } });
   const table = user.page.getByRole("table", { name: "Figure" });
   assert.deepEqual(await table.getByRole("rowheader").allTextContents(),
-    ["n1", "n2", "n3", "n4", "n5", "copies"]);
+    ["n1", "n2", "n3", "n4", "n5"]);
+  assert.match(await table.textContent(), /2 of 5: too few/);
   const row = (name) => table.getByRole("row", { name: new RegExp(`^${name} `) }).textContent();
   assert.match(await row("n1"), /y=2/);
   assert.doesNotMatch(await row("n4"), /y=2/);

@@ -103,7 +103,7 @@ fn add_round_trips(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, writes: &
         let asked = replies.iter().rfind(|it| it.time == time).and_then(|it| it.asked);
         if count == 0 || asked >= Some(first_commit) {
             (first_commit, count) = (time, count + 1);
-            let tint = if count % 2 == 0 { Tint::Good } else { Tint::Quiet };
+            let tint = if count.is_multiple_of(2) { Tint::Good } else { Tint::Quiet };
             lanes.bands.push(Band::new(end, saying("round-trip", count), tint));
         } else {
             lanes.events.pop();

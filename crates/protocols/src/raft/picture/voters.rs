@@ -71,9 +71,9 @@ fn refused(moment: &Moment<'_>) -> Option<Region> {
     let Value::Node(server) = request.args[0] else { return None };
     let voters = node.configuration().voters;
     let all = moment.members.iter().map(|it| it.id);
-    let list: Vec<_> = all.filter(|it| voters.contains(*it) != (*it == server)).collect();
-    let name = saying("refused-list", majority(list.len() as u32)).with("whole", list.len() as u64);
-    Some(Region::new(name, list, Tint::Warning).tight())
+    let list: ServerSet = all.filter(|it| voters.contains(*it) != (*it == server)).collect();
+    let name = saying("refused-list", majority(list.count())).with("whole", list.count());
+    Some(Region::new(name, list.iter().collect(), Tint::Warning).tight())
 }
 
 /// The servers by whose copies one has committed its own removal, if they are no majority.
@@ -213,11 +213,10 @@ pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
     for (.., it) in latest_notes(moment, &kinds) {
         let (count, [_, second, third, _]) = (rounds.len() as u64, it.args);
         if let Some((_, words)) = rounds.last_mut() {
-            *words = match second {
-                Value::Span(took) => {
-                    saying("round-took", count).with("took", Span::millis((took.0 + 500) / 1000))
-                }
-                _ => saying("silent", second),
+            *words = if let Value::Span(took) = second {
+                saying("round-took", count).with("took", Span::millis((took.0 + 500) / 1000))
+            } else {
+                saying("silent", second)
             };
         }
         if it.kind == note::STARTS_CATCH_UP {
