@@ -164,3 +164,7 @@ antientropy-picture-comparing = comparing
 antientropy-picture-values = values
 antientropy-picture-awakens = awakens
 antientropy-picture-clock = clock
+antientropy-picture-focus-first-three = What the first three sites held
+antientropy-picture-focus-first-and-last = What the first and the last two held
+antientropy-picture-forgotten = forgotten
+antientropy-picture-stamped = { $value }, { $time }

@@ -199,3 +199,5 @@ chain-picture-is-reading-head = head: also reads
 chain-picture-is-reading = answers reads too
 chain-picture-is-pending = { $update } pending
 chain-picture-tail-has = I have { $update }
+chain-picture-pending = pending
+chain-picture-has-both = has { $old }, and { $new }

@@ -12,13 +12,15 @@ use crate::shared::replication::group_picture::{
 };
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Card, Cell, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneMessages,
-    Lanes, Phrase, Row, Sign, Structure, Tint, Trace,
+    Bar, Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, LaneArrow,
+    LaneMessages, Lanes, Phrase, Row, Sign, Structure, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Protocol, Value};
+use faultline_kernel::{NodeId, NodeSpec, Protocol, Span, Time, Value};
 
 /// Among how many acknowledgements after an update its own is looked for.
 const ACKS_MAX: usize = 3;
+/// How long before the last write a timeline of reads begins.
+const LEAD: Span = Span(4_000);
 
 pub(super) fn illustrate(moment: &Illustrated<'_, Chain>) -> Illustration {
     let (mut picture, mut traces) = (Illustration::default(), Vec::new());
@@ -60,8 +62,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Chain>) -> Illustration {
     let told = || group_lanes::told(&moment.past.notes(&[note::IS_SILENT]));
     let (lanes, place, stage) = match (is_history, group.servers) {
         (true, _) => (history(moment), FigurePlace::Alone, [800, 470]),
-        (false, ..=3) => (told(), FigurePlace::Below(30), [760, 440]),
-        (false, _) => (told(), FigurePlace::Below(34), [860, 470]),
+        (false, ..=3) => (told(), FigurePlace::Below(28), [760, 440]),
+        (false, _) => (told(), FigurePlace::Below(31), [860, 470]),
     };
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), place);
     picture.stage_needed = (group.servers <= 4).then_some(stage);
@@ -85,6 +87,12 @@ fn card(
         _ => (Sign::SERVER, None),
     };
     let mut card = server_card(sign, server.map(|server| &server.replica), disk);
+    let mut pending = Content::Nothing;
+    if let Some(Row { content: Content::Cells(cells, earlier), .. }) = card.rows.first_mut() {
+        let updates = cells.split_off(cells.partition_point(|it| it.filled));
+        pending = Content::Cells(updates, core::mem::take(earlier));
+    }
+    card.rows.push(if server.is_some() { Row::memory("pending", pending) } else { Row::blank() });
     card.status = status.map(Phrase::new);
     card.is_filled = [role::TAIL, role::ALONE].contains(&role);
     card
@@ -113,7 +121,13 @@ fn history(moment: &Illustrated<'_, Chain>) -> Lanes {
         lanes.since = group_lanes::after_first(&moment.past.requests());
     }
     if moment.config.read_anywhere {
-        lanes.times_operations = true;
+        // The last write is what reads have to mind, from its beginning to its acknowledgement.
+        lanes.since = moment
+            .past
+            .requests()
+            .iter()
+            .rfind(|it| Chain::INFO.requests[usize::from(it.kind)].id != "read")
+            .map(|it| Time(it.asked.0.saturating_sub(LEAD.0)));
         lanes.bars = lanes.bars.into_iter().flat_map(|it| pending(moment, &stored, it)).collect();
         lanes.arrows = stored.iter().flat_map(|it| versions(moment, &stored, it.node)).collect();
     }
@@ -135,7 +149,12 @@ fn pending(moment: &Illustrated<'_, Chain>, stored: &[Stored], mut whole: Bar) -
         matches!(upto, Value::Number(upto) if upto >= number)
     });
     let acknowledged = acknowledged.filter(|time| whole.until.is_none_or(|until| *time < until));
-    let cell = Cell::new(Phrase::new("is-pending").with("update", update), Tint::Warning, false);
+    let words = Phrase::new("is-pending").with("update", update);
+    let words = match stored.iter().rfind(|it| it.node == node && it.time < from) {
+        Some(old) => Phrase::new("has-both").with("old", old.update).with_phrase("new", words),
+        None => words,
+    };
+    let cell = Cell::new(words, Tint::Warning, false);
     let pending = bar(node, from, acknowledged.or(whole.until), cell);
     let Some(time) = acknowledged else { return Vec::from([pending]) };
     whole.from = time;

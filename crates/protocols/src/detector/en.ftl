@@ -110,7 +110,7 @@ detector-picture-silence-of = How long { $observer } has not heard from { $node 
 detector-picture-counts-old = old, but counted
 detector-picture-ignores-old = old: ignored
 detector-picture-new-generation = { $new } > { $old }: newer
-detector-picture-unusual = 1 in 10, φ = 1
+detector-picture-unusual = 1 in 10 (φ = 1)
 detector-picture-false-alarm = false alarm
 detector-picture-focus-observer = What n1 hears of the others
 detector-picture-listens = listens
@@ -126,7 +126,7 @@ detector-picture-latest = latest
 detector-picture-earlier = earlier
 detector-picture-verdict = verdict
 detector-picture-ran-out = timeout: { $timeout } ms
-detector-picture-timeout-at = timeout, φ = { $phi }
+detector-picture-timeout-at = timeout (φ = { $phi })
 detector-picture-suspected-after = suspected after { $silence } ms
 detector-picture-back-after = back after { $silence } ms
 detector-picture-number = ♥ { $number }
@@ -137,3 +137,9 @@ detector-picture-empty = empty
 detector-picture-trusts-again = trusts { $node } again
 detector-picture-beat-of = ♥ { $number } of generation { $started }
 detector-picture-generation-of = generation { $started }
+detector-picture-focus-waits-n2 = The waits for n2
+detector-picture-waiting = waiting
+detector-picture-in-time = in time
+detector-picture-waits-for = Each wait of { $observer } for the next heartbeat of { $node }
+detector-picture-millis = { $count } ms
+detector-picture-timeout-before = at first: { $timeout }

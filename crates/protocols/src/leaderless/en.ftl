@@ -126,7 +126,7 @@ leaderless-answer-found = { $value ->
    *[other] the value is { $value }
     }
 leaderless-answer-siblings = there are several values, { $value }
-    .short = the siblings { $value }
+    .short = several values: { $value }
 leaderless-answer-no-quorum = too few replicas have answered
     .short = no quorum
 leaderless-answer-busy = busy, too many clients are waiting
@@ -164,7 +164,7 @@ leaderless-knob-read_context = with vector clocks: a write replaces only what th
 leaderless-picture-unpromised = “{ $property }” does not hold for this answer of { $node }, and was not promised: its client has asked for too few copies.
 leaderless-picture-focus = Quorums
 leaderless-picture-focus-history = Timeline of two clients
-leaderless-picture-focus-choices = Timeline of three clients
+leaderless-picture-focus-choices = Fast or fresh
 leaderless-picture-focus-waits = The waits of the last requests
 leaderless-picture-focus-copies = The wait for each further copy
 leaderless-picture-stand-in = Stand-in
@@ -187,10 +187,8 @@ leaderless-picture-told = What the clients asked, and what they were told
 leaderless-picture-weak = not promised to be fresh
 leaderless-picture-stamps = { $copy }, stamp { $time }
 leaderless-picture-ignores = ignores { $copy }
-leaderless-picture-versions = The versions, and who keeps them
-leaderless-picture-clock = clock { $entries }
-leaderless-picture-clock-entry = { $node }:{ $counter }
-leaderless-picture-replaced = write { $node }:{ $counter }, replaced
+leaderless-picture-versions = The vector clock of each version
+leaderless-picture-replaced = replaced
 leaderless-picture-millis = { $count } ms
 leaderless-picture-copy-waits = How long requests have waited for their copies
 leaderless-picture-copies = { $count ->
@@ -202,7 +200,7 @@ leaderless-picture-copies-may-be-old = { $count ->
    *[other] { $count } copies
     }: may be old
 leaderless-picture-copies-are-fresh = { $count } copies: up to date
-leaderless-picture-copies-need-all = { $count } copies: none may fail
+leaderless-picture-copies-need-all = { $count } copies: a crash stops it
 leaderless-picture-round-trip = { $count } ms there and back
 leaderless-picture-is-awaited = has not replied yet
 leaderless-picture-is-slow = is late
@@ -222,7 +220,7 @@ leaderless-picture-answer = { $kind ->
     [busy] busy
    *[other] { $value ->
         [none] no value
-       *[other] got { $value }
+       *[other] value { $value }
     }
     }
 leaderless-picture-no-answer = waiting
@@ -237,3 +235,12 @@ leaderless-picture-has-replied = has replied
 leaderless-picture-behind-for = { $node } out of date for { $time }
 leaderless-picture-trace = link
 leaderless-picture-weak-trace = no reply yet
+leaderless-picture-kept-at = kept at
+leaderless-picture-compares = compares
+leaderless-picture-lacks = no { $copy } yet
+leaderless-picture-is-old = { $read }, old
+leaderless-picture-is-fresh = { $read }, fresh
+leaderless-picture-client-waits = How long each client has waited
+leaderless-picture-mean-waits = Average wait for 1, 2 or 3 copies (here { $count } are needed)
+leaderless-picture-asks = Read { $key }
+leaderless-picture-is-replica = replica

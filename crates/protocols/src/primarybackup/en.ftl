@@ -26,10 +26,7 @@ primarybackup-message-ping = ping
 primarybackup-message-new-view = new view
     .article = a
     .meaning = The view service says who is the primary from now on, and who the backups are.
-    .short = View { $view }: { $primary }{ $backups ->
-        [none] {" "}alone
-       *[other] {" "}with { $backups }
-    }
+    .short = View { $view }: { $primary } is primary
 primarybackup-message-copy = copy of the data
     .article = a
     .meaning = At the beginning of a view, the primary sends its backups all updates that it has.
@@ -198,7 +195,7 @@ primarybackup-picture-has = has { $update }
 primarybackup-picture-silence = no ping from { $server } for { $time }
 primarybackup-picture-old-view = old view { $view }
 primarybackup-picture-backups = backups
-primarybackup-picture-is-repeat = knows { $update }: a repeat
+primarybackup-picture-is-repeat = { $update } is a repeat
 primarybackup-picture-waits = waits for { $backups }
 primarybackup-picture-no-primary = no primary for { $time }
 primarybackup-picture-drops-one = deletes { $update }
@@ -208,3 +205,9 @@ primarybackup-picture-primaries = { $count ->
     [one] One server acts as the primary
    *[other] { $count } servers act as the primary
     }
+primarybackup-picture-leads = leads
+primarybackup-picture-logs = The updates on each disk
+primarybackup-picture-update = update { $number }
+primarybackup-picture-is-dropped = { $server } is dropped
+primarybackup-picture-is-no-primary = only a backup
+primarybackup-picture-all-data = All data

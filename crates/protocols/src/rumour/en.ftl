@@ -155,23 +155,13 @@ rumour-picture-pushed = by push
 rumour-picture-pulled = by pull
 rumour-picture-ways = How the sites have heard it
 rumour-picture-focus-ways = Push or pull
-rumour-picture-trace-in-ways = pushed: sent unasked
-rumour-picture-weak-trace-in-ways = pulled: asked for
+rumour-picture-trace-in-ways = who told whom
 rumour-picture-focus-questions = The questions of a round
-rumour-picture-trace-in-questions = answered with news
-rumour-picture-weak-trace-in-questions = asked, no news
-rumour-picture-focus-answers = Lost answers
-rumour-picture-weak-trace-in-answers = its answer was lost
+rumour-picture-trace-in-questions = asked for news
+rumour-picture-focus-answers = How often each site is told
 rumour-picture-lost-answers = Answers lost: { $lost } of { $all }
 rumour-picture-focus-coins = When each site stops
-rumour-picture-tosses = The coin after each message ({ $count } so far)
-rumour-picture-decisions = The decision after each message ({ $count } so far)
-rumour-picture-attempt = { $number ->
-    [1] 1st
-    [2] 2nd
-    [3] 3rd
-   *[other] { $number }th
-}
+rumour-picture-attempt = try { $numbers }
 rumour-picture-stops = stop
 rumour-picture-goes-on = go on
 rumour-picture-unknown = No site knows the rumour
@@ -185,3 +175,38 @@ rumour-picture-has-forgotten = has forgotten it
 rumour-picture-in-memory = only in memory
 rumour-picture-saved-spreads = on disk, spreads it
 rumour-picture-saved-stopped = on disk, stopped
+rumour-picture-trace-in-cost = sent in the last round
+rumour-picture-trace-in-quarters = sent in the last round
+rumour-picture-trace-in-coins = brought news
+rumour-picture-focus-quarters = What the last sites cost
+rumour-picture-coin-stops = coin: stop
+rumour-picture-told-by-client = told by a client
+rumour-picture-got-push = push: got it unasked
+rumour-picture-got-pull = pull: asked for it
+rumour-picture-epidemic-after = The epidemic, after { $count } messages: how many sites …
+rumour-picture-all-know = all know it
+rumour-picture-round-in-vain = { $all ->
+    [0] No message in the last round
+   *[other] In the last round: { $vain } of { $all } messages in vain
+}
+rumour-picture-questions-so-far = { $count ->
+    [0] No question has arrived yet
+   *[other] Questions so far: { $count }
+}
+rumour-picture-never-told = never
+rumour-picture-told-once = once
+rumour-picture-told-often = twice or more
+rumour-picture-times-told = How often the sites have been told
+rumour-picture-site-count = { $count ->
+    [one] 1 site
+   *[other] { $count } sites
+}
+rumour-picture-by-quarter = Messages spent on reaching …
+rumour-picture-at-first = at first
+rumour-picture-left-by-round = Sites that have not heard it
+rumour-picture-quarter = { $quarter ->
+    [0] the first { $count }
+    [1] the second { $count }
+    [2] the third { $count }
+   *[other] the last { $count }
+} sites

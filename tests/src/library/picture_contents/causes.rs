@@ -38,7 +38,7 @@ fn the_cause_stands_beside_its_effect() {
         ("queue", "burst", 1_660_000, "recorded: 40", 1),
         ("shop", "slow-payment", 3_150_000, "look", 2),
         ("shop", "slow-payment", 3_150_000, "4 wait", 2),
-        ("leaderless", "fast-or-fresh", 399_000, "still x=1", 1),
+        ("leaderless", "fast-or-fresh", 399_000, "read x, 1 copy: value 1, old", 1),
         ("leaderless", "two-of-three", 185_000, "was out of date", 1),
         ("mapreduce", "eight-machines", 90_000, "a woodchuck chuck", 1),
         ("mapreduce", "straggler", 564_000, "idle for 245 ms", 1),

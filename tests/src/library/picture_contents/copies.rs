@@ -1,5 +1,6 @@
 //! The pictures of atomic commit, and of copies that are kept with and without a leader.
 
+use super::other_runs::changed;
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
@@ -110,7 +111,7 @@ fn a_primary_says_for_which_backup_it_waits() {
 #[test]
 fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
     let Some(picture) = picture_at("chain", "down-the-chain", 71_000) else { return };
-    let is_pending = |number| card(&picture, number).ends_with(&["data", "x=1"]);
+    let is_pending = |number| card(&picture, number).ends_with(&["pending", "x=1"]);
     assert_eq!([1, 2, 3, 4].map(is_pending), [true, true, false, false]);
     // Lanes without nodes do not say whom a client asks, so it stands there as well.
     assert_has(&clients(&picture), &["write x=1 …"]);
@@ -138,7 +139,11 @@ fn the_areas_of_a_write_and_a_read_overlap_only_if_the_quorums_do() {
 
 #[test]
 fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
-    let Some(picture) = picture_at("leaderless", "fast-or-fresh", 260_000) else { return };
+    let Some(picture) =
+        changed("leaderless", "fast-or-fresh", &json!({ "focus": "history" }), 260_000)
+    else {
+        return;
+    };
     assert_has(&lane(&picture, 2), &["not promised to be fresh"]);
     assert!(!has_red(&picture));
     // The same read is one where the system's own quorums are too small.
@@ -148,8 +153,8 @@ fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
 #[test]
 fn a_version_stands_below_the_siblings_that_it_replaces() {
     let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
-    let texts = ["write n1:1, replaced", "write n3:1, replaced", "clock n1:1, n2:2, n3:1"];
-    assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
+    let texts = ["replaced", "n1, n2, n3", "0", "1", "2"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [2, 1, 4, 4, 1]);
 }
 
 #[test]
@@ -162,8 +167,7 @@ fn only_the_last_of_nine_copies_is_still_missing() {
 #[test]
 fn a_lost_removal_is_not_shown_as_agreement() {
     let lanes = json!({ "focus": "history" });
-    let Some(picture) = super::other_runs::changed("crdt", "forgotten-removal", &lanes, 435_000)
-    else {
+    let Some(picture) = changed("crdt", "forgotten-removal", &lanes, 435_000) else {
         return;
     };
     assert_has(&lane(&picture, 1), &["empty", "removes milk"]);
@@ -181,9 +185,27 @@ fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
     assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
     assert_eq!(count(&counter, "0"), 5);
     assert_has(&card(&counter, 3), &["counter", "2"]);
-    let Some(set) = picture_at("crdt", "remembered-removal", 324_500) else { return };
+    let Some(set) = changed("crdt", "remembered-removal", &json!({ "focus": "merge" }), 324_500)
+    else {
+        return;
+    };
     assert_eq!(["milk", "bread"].map(|text| count(&set, text)), [3, 2]);
     assert_has(&card(&set, 1), &["set", "bread"]);
+}
+
+#[test]
+fn the_tables_of_copies_show_what_is_thrown_away_and_what_is_on_its_way() {
+    for (story, focus, time_us, text, times) in [
+        ("lost-counts", "", 56_000, "heard of, but thrown away", 0),
+        ("lost-counts", "", 68_000, "heard of, but thrown away", 1),
+        ("forgotten-removal", "merge", 319_000, "A copy is on its way to Cem", 1),
+    ] {
+        let Some(picture) = changed("crdt", story, &json!({ "focus": focus }), time_us) else {
+            return;
+        };
+        let found = texts(&picture, |_| true).iter().filter(|it| **it == text).count();
+        assert_eq!(found, times, "{story}: {text}");
+    }
 }
 
 #[test]
@@ -204,7 +226,7 @@ fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
 #[test]
 fn each_size_of_quorum_has_its_promise_and_a_link_its_round_trip() {
     let Some(picture) = picture_at("leaderless", "one-workload", 1_050_000) else { return };
-    let texts = ["1 copy: may be old", "2 copies: up to date", "3 copies: none may fail"];
+    let texts = ["1 copy: may be old", "2 copies: up to date", "3 copies: a crash stops it"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
     let Some(picture) = picture_at("leaderless", "how-long-to-wait", 221_000) else { return };
     assert_eq!(count(&picture, "25 ms there and back"), 1);

@@ -121,9 +121,29 @@ fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
 }
 
 #[test]
-fn a_node_that_is_a_neighbour_and_a_spare_stands_twice_in_its_row() {
-    let Some(picture) = picture_at("broadcast", "overlap", 484_400) else { return };
-    assert_eq!(row(&picture, 1).iter().filter(|it| **it == "n3").count(), 2);
+fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
+    let is_both = |time_us| {
+        let picture = picture_at("broadcast", "overlap", time_us)?;
+        assert_in_figure(&picture, "the spares of n1");
+        Some(texts(&picture, |it| it == Subject::Legend).contains(&"both at once"))
+    };
+    let Some(before) = is_both(477_000) else { return };
+    assert_eq!((before, is_both(484_400)), (false, Some(true)));
+}
+
+#[test]
+fn the_last_sites_cost_most_with_push_and_find_the_rumour_themselves_with_pull() {
+    let Some(push) = picture_at("rumour", "push-near-end", 1_420_000) else { return };
+    assert_eq!(["4", "7", "9", "25"].map(|text| count(&push, text)), [1; 4]);
+    let Some(pull) = picture_at("rumour", "pull-near-end", 670_000) else { return };
+    assert_eq!(link(&pull, 7, 1), ["try 5"]);
+    assert!(!has_link(&pull, 8, 10), "n8 has heard it");
+}
+
+#[test]
+fn lifeguard_shortens_the_limit_with_a_second_accuser() {
+    let Some(picture) = picture_at("swim", "slow-member-lifeguard", 980_000) else { return };
+    assert_eq!(["366 ms", "3600 ms", "2100 ms"].map(|text| count(&picture, text)), [1; 3]);
 }
 
 #[test]

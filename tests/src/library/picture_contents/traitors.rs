@@ -117,7 +117,7 @@ fn two_payments_of_one_coin_stand_in_two_blocks_that_are_being_mined() {
 fn a_deleted_value_stands_on_both_sides_of_its_death_certificate() {
     let Some(picture) = picture_at("antientropy", "too-late", 5_400_000) else { return };
     let count = |site, text| row(&picture, site).iter().filter(|it| **it == text).count();
-    assert_eq!([count(2, "a = red"), count(2, "death certificate")], [2, 1]);
+    assert_eq!([count(7, "a = red"), count(7, "death certificate")], [2, 1]);
     assert_eq!([count(8, "a = red"), count(8, "death certificate")], [1, 0]);
 }
 

@@ -112,12 +112,23 @@ pub(super) fn show(
         && moment.past.notes(&[note::WRITES]).len() > 1
     {
         lanes.window = None;
+        returns::add_timestamps(moment, &mut lanes);
     }
     returns::mark_gaps(moment, &mut lanes);
     lanes.events.sort_by_key(|event| event.time);
     picture.tally = Some((tally(stores, keys), Tint::Plain));
-    picture.stage_needed = (stores.len() <= CLOCKS_MAX).then_some([790, 440]);
+    hide_bygones(moment, &mut lanes);
+    returns::keep_three(moment, &mut lanes);
+    picture.stage_needed = (lanes.nodes.len() <= CLOCKS_MAX).then_some([790, 440]);
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+}
+
+/// Once a certificate has been discarded, the way in which it spread only distracts.
+fn hide_bygones(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let ended = moment.past.notes(&[note::DISCARDS_CERTIFICATE]).first().map(|it| it.0);
+    for arrow in lanes.arrows.iter_mut().filter(|_| lanes.messages != LaneMessages::All) {
+        arrow.is_hidden |= Some(arrow.time) < ended;
+    }
 }
 
 /// A version that brought nothing new is left out, unless it was another value than the site's.
@@ -128,13 +139,13 @@ fn refusals(moment: &Moment<'_>, histories: &[Vec<(Time, Holdings)>], lanes: &mu
         let held = |site: NodeId| histories[site.index()].iter().rfind(|it| it.0 <= time);
         let mut arrow = LaneArrow::received(site, time, None, Tint::Quiet);
         arrow.is_hidden = lanes.messages != LaneMessages::All;
-        if let [Some(Held::Value(own, _)), Some(Held::Value(other, tint))] =
+        if let [Some(Held::Value(own, kept)), Some(Held::Value(other, tint))] =
             [site, from].map(|it| held(it).map(|it| it.1[0]))
             && own != other
         {
             (arrow.tint, arrow.is_hidden) = (tint, false);
             let words = Phrase::new("keeps").with("value", own);
-            lanes.events.push(LaneEvent::new(site, time, Some(words), tint).refusal());
+            lanes.events.push(LaneEvent::new(site, time, Some(words), kept).refusal());
         }
         lanes.arrows.push(arrow);
     }

@@ -47,7 +47,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         }
         picture.cards.push(card);
     }
-    if ["history", "exchanges"].contains(&moment.focus) {
+    if ["history", "exchanges", "first-three", "first-and-last"].contains(&moment.focus) {
         history::show(moment, &stores, &keys, &mut picture);
         return picture;
     }

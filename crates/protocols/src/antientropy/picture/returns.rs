@@ -1,8 +1,10 @@
-//! What the lanes add when a deleted value comes back.
+//! What the lanes add when values compete, or a deleted one comes back.
 
 use crate::antientropy::AntiEntropy;
 use crate::antientropy::protocol_info::note;
-use faultline_kernel::illustration::{Bar, Cell, Illustrated, LaneArrow, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Illustrated, LaneArrow, Lanes, Phrase, Tint,
+};
 use faultline_kernel::{Span, Time, Value};
 
 /// How much time is shown before a deletion without a trace, and before a value's return.
@@ -10,6 +12,8 @@ const BEFORE_DELETION: Span = Span::millis(60);
 const BEFORE_RETURN: Span = Span::millis(300);
 /// For so long the lanes keep to either.
 const CLOSE_FOR: Span = Span::millis(2_000);
+/// How many of the latest writes have their timestamps on their bars.
+const STAMPED_MAX: usize = 4;
 
 type Moment<'a> = Illustrated<'a, AntiEntropy>;
 
@@ -65,5 +69,49 @@ pub(super) fn mark_gaps(moment: &Moment<'_>, lanes: &mut Lanes) {
     gap.until = lanes.bars.iter().find(|it| it.node == site && it.from >= time).map(|it| it.from);
     if gap.until != Some(time) {
         lanes.bars.push(gap);
+    }
+}
+
+/// In two focuses only three sites have lanes, with space to say how long a certificate lived and
+/// since when none is left.
+pub(super) fn keep_three(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let count = lanes.nodes.len();
+    match moment.focus {
+        "first-three" => lanes.nodes.truncate(3),
+        "first-and-last" => lanes.nodes.retain(|it| it.0 == 0 || it.index() + 2 >= count),
+        _ => return,
+    }
+    lanes.sets_others_aside = true;
+    lanes.bars.retain(|it| lanes.nodes.contains(&it.node));
+    lanes.events.retain(|it| lanes.nodes.contains(&it.node));
+    let discards = moment.past.notes(&[note::DISCARDS_CERTIFICATE]);
+    // The lifetime counts from the deletion, so only the site of that has it for all of it.
+    let deleter = moment.past.notes(&[note::DELETES]).pop().map(|it| it.1);
+    for bar in lanes.bars.iter_mut().filter(|it| Some(it.node) == deleter) {
+        bar.is_timed = discards.iter().any(|it| (Some(it.0), it.1) == (bar.until, bar.node));
+    }
+    let is_remembered = moment.nodes().any(|(_, node, disk)| {
+        disk.items.values().any(|it| it.value.is_none())
+            || node.is_some_and(|it| !it.dormant.is_empty())
+    });
+    let last = discards.last().filter(|_| !is_remembered);
+    lanes.bands.extend(last.map(|it| Band::new(it.0, Phrase::new("forgotten"), Tint::Warning)));
+}
+
+/// Bars and arrows say when their value was written, if that was once and by a true clock.
+pub(super) fn add_timestamps(moment: &Moment<'_>, lanes: &mut Lanes) {
+    let writes = moment.past.notes(&[note::WRITES]);
+    for &(time, site, told) in writes.iter().rev().take(STAMPED_MAX) {
+        let [key, value, raised, _] = told.args;
+        let is_true = moment.clocks[site.index()] == moment.now && raised == Value::Nothing;
+        if !is_true || writes.iter().filter(|it| it.2.args[1] == value).count() > 1 {
+            continue;
+        }
+        let plain = Phrase::new("holds").with("value", value).with("key", key);
+        let stamped =
+            Phrase::new("stamped").with("value", value).with("time", Span::millis(time.0 / 1_000));
+        let arrows = lanes.arrows.iter_mut().filter_map(|it| it.words.as_mut());
+        let bars = lanes.bars.iter_mut().map(|it| &mut it.cell.text);
+        arrows.chain(bars).filter(|it| **it == plain).for_each(|it| *it = stamped.clone());
     }
 }

@@ -38,7 +38,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Broadcast>) -> Illustration {
         (picture.figure, picture.figure_place) = (Some(Figure::Bars(bars)), place);
     }
     picture.cards = moment.nodes().map(|(_, node, _)| disc(node, latest.first())).collect();
-    (picture.discs, picture.traces) = (true, Some(links(moment, latest)));
+    let mut links = links(moment, latest);
+    if moment.focus == "deliveries" {
+        // Which links are eager plays no part.
+        links.iter_mut().for_each(|link| *link = Trace::line(link.from, link.to));
+    }
+    (picture.discs, picture.traces) = (true, Some(links));
     (picture.stage_needed, picture.has_quiet_clients) = (Some([760, 450]), true);
     picture.has_much_traffic = moment.focus != "copies";
     picture

@@ -5,7 +5,8 @@ use super::super::{Broadcast, Config, Node};
 use super::links;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Tint, Trace,
+    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Region, Tint,
+    Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -24,33 +25,48 @@ pub(super) fn illustrate(
     picture.cards = moment.nodes().map(|(_, node, _)| disc(moment.config, node)).collect();
     let mut links = links(moment, &[]);
     links.retain(|it| !has_dropped(moment, it.from, it.to) && !has_dropped(moment, it.to, it.from));
-    let has_row = |id: NodeId| other.is_none_or(|other| id == NodeId(0) || id == other);
-    // Where the lists are the subject, only the links that they name are drawn.
-    links.retain(|it| !moment.config.sabotage.overlap || has_row(it.from) || has_row(it.to));
-    for (card, member) in picture.cards.iter_mut().zip(moment.members) {
-        if moment.config.sabotage.overlap && !has_row(member.id) {
-            let status = Some(Phrase::new("other-node"));
-            (card.status, card.tint, card.is_filled) = (status, Some(Tint::Quiet), false);
-        }
-    }
     for link in &mut links {
         link.is_weak = is_down(moment, link.from) || is_down(moment, link.to);
-        link.tint = match has_row(link.from) || has_row(link.to) {
-            _ if link.is_weak => Tint::Warning,
-            true => Tint::Good,
-            false => Tint::Quiet,
-        };
+        link.tint = if link.is_weak { Tint::Warning } else { Tint::Good };
     }
     mark_repairs(moment, &mut links);
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.discs, picture.traces) = (true, Some(links));
     picture.figure = Some(Figure::Grid(grid(moment, other)));
     (picture.figure_place, picture.stage_needed) = match other {
-        Some(_) if moment.config.sabotage.overlap => (FigurePlace::Below(45), Some([780, 470])),
         Some(_) => (FigurePlace::Below(28), Some([780, 470])),
         None => (FigurePlace::Right(48), Some([840, 490])),
     };
+    if other.is_some() && moment.config.sabotage.overlap {
+        show_as_sets(moment, &mut picture);
+    }
     picture
+}
+
+/// The two views of the first node as areas, which should not overlap.
+fn show_as_sets(moment: &Illustrated<'_, Broadcast>, picture: &mut Illustration) {
+    let (first, all) = (moment.members[0].id, || moment.members.iter().map(|it| it.id));
+    let node = moment.storages[first.index()].node.as_ref();
+    let is_neighbour = |id: &NodeId| node.is_some_and(|it| it.has_neighbour(*id));
+    let is_spare = |id: &NodeId| node.is_some_and(|it| it.passive_view.contains(id));
+    for (card, id) in picture.cards.iter_mut().zip(all()) {
+        let (status, tint, is_filled) = match (is_neighbour(&id), is_spare(&id)) {
+            (true, true) => ("both", Tint::Warning, true),
+            (true, false) => ("neighbour", Tint::Good, true),
+            (false, true) => ("passive", Tint::Quiet, true),
+            (false, false) => ("node", Tint::Plain, false),
+        };
+        (card.status, card.tint, card.is_filled) =
+            (Some(Phrase::new(status)), Some(tint), is_filled);
+    }
+    let area =
+        |id, nodes, tint| Region::new(Phrase::new(id).with("node", first), nodes, tint).tight();
+    picture.regions = Vec::from([
+        area("neighbours-of", all().filter(is_neighbour).collect(), Tint::Good),
+        area("spares-of", all().filter(is_spare).collect(), Tint::Quiet),
+    ]);
+    (picture.traces, picture.figure, picture.stage_needed) =
+        (Some(Vec::new()), None, Some([700, 420]));
 }
 
 /// The links that were made since the last crash stand out.
@@ -68,10 +84,11 @@ fn mark_repairs(moment: &Illustrated<'_, Broadcast>, links: &mut [Trace]) {
     links.sort_by_key(|link| link.words.is_some());
 }
 
-/// Whether a node that runs has the other one only as a spare.
-fn has_dropped(moment: &Illustrated<'_, Broadcast>, node: NodeId, other: NodeId) -> bool {
-    let node = moment.storages[node.index()].node.as_ref();
+/// Whether a node that runs has the other one only as a spare, and is not about to hear from it.
+fn has_dropped(moment: &Illustrated<'_, Broadcast>, id: NodeId, other: NodeId) -> bool {
+    let node = moment.storages[id.index()].node.as_ref();
     node.is_some_and(|it| !it.has_neighbour(other) && it.passive_view.contains(&other))
+        && moment.in_flight.iter().all(|it| (it.0, it.1) != (other, id))
 }
 
 fn is_down(moment: &Illustrated<'_, Broadcast>, node: NodeId) -> bool {

@@ -31,6 +31,9 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
     {
         let mut event = event(time, node, cause);
         event.stamp = cells(&after.data);
+        if matches!(cause, Cause::Note(told) if told.kind == note::KEEPS_OWN) {
+            (event.words, event.is_refusal) = (None, true);
+        }
         // Of several changes at one moment, the last one has the state.
         if changes.get(place + 1).is_none_or(|next| (next.time, next.node) != (time, node)) {
             lanes.events.push(event);
@@ -93,14 +96,24 @@ fn add_counters(lanes: &mut Lanes, changes: &[Change]) {
         let is_again =
             matches!(change.cause, Cause::Note(told) if told.kind == note::APPLIES_AGAIN);
         let tint = if is_again { Tint::Warning } else { Tint::Hue(1) };
-        switch(
-            &mut lanes.bars,
-            change.node,
-            change.time,
-            value(&change.after.data, tint, is_again),
-        );
+        let cell =
+            lost_counts(change, changes).or_else(|| value(&change.after.data, tint, is_again));
+        switch(&mut lanes.bars, change.node, change.time, cell);
     }
     lanes.events.iter_mut().for_each(|event| event.stamp.clear());
+}
+
+/// The value of a counter that lacks counts of which its replica has heard.
+fn lost_counts(change: &Change, changes: &[Change]) -> Option<Cell> {
+    let amount = |it: &Change| it.after.data.counter.value() - it.before.data.counter.value();
+    let is_heard = |it: &&Change| {
+        matches!(it.cause, Cause::Request(_))
+            && change.after.seen.of(it.node) >= it.after.seen.of(it.node)
+    };
+    let heard: i128 = changes.iter().filter(is_heard).map(amount).sum();
+    let right = u64::try_from(heard).ok().filter(|_| heard > change.after.data.counter.value())?;
+    let words = Phrase::new("too-low").with_phrase("sum", sum(&change.after.data));
+    Some(Cell::new(words.with("right", right), Tint::Warning, true))
 }
 
 fn cells(data: &Data) -> Vec<Cell> {

@@ -2,7 +2,7 @@
 
 use super::changes::{Cause, Change};
 use super::history::{listed, words};
-use super::{Moment, merges, parts, tint};
+use super::{LISTED_MAX, Moment, merges, parts, tint};
 use crate::crdt::protocol_info::INFO;
 use crate::crdt::{Message, Replica};
 use crate::shared::declare::past_messages::{arrived, number};
@@ -41,7 +41,15 @@ pub(super) fn table(
         if again.is_some() {
             grid.rows[1].0 = Phrase::new("sent-again").with("replica", *from);
         }
-        let words = Phrase::new("carries").with_phrase("data", listed(&copy.data));
+        // Of a counter, the counts travel and not their sum.
+        let counts = parts::counts(&nodes, &[&copy.data]);
+        let data = match counts.len() {
+            1..=LISTED_MAX => {
+                Phrase::list(counts.into_iter().flat_map(|it| it.cells).flatten().map(|it| it.text))
+            }
+            _ => listed(&copy.data),
+        };
+        let words = Phrase::new("carries").with_phrase("data", data);
         Some(Trace::arrow(*from, change.node, tint(*from)).saying(words))
     });
     (grid, sent)

@@ -3,6 +3,7 @@
 
 mod changes;
 mod history;
+mod item;
 mod merge;
 mod parts;
 
@@ -59,6 +60,20 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
                 FigurePlace::Alone,
                 if is_pair { [640, 390] } else { [780, 460] },
             )
+        }
+        "item" | "item-pair" => {
+            let mut shown = nodes;
+            match moment.focus {
+                "item-pair" => shown.truncate(2),
+                // The first replica stands between the next two.
+                _ if shown.len() > 2 => shown.swap(0, 1),
+                _ => {}
+            }
+            picture.tally = None;
+            picture.cards.fill(Card::new(Sign::new("Copy"), None));
+            picture.cards.iter_mut().for_each(|card| card.tint = Some(Tint::Plain));
+            let lanes = item::lanes(moment, shown, &changes().unwrap_or_default());
+            (Figure::Lanes(lanes), FigurePlace::Alone, [740, 420])
         }
         "merge" => {
             // A run that cannot be retraced has the parts of all copies instead.

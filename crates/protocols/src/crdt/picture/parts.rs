@@ -50,7 +50,8 @@ pub(super) fn counts(nodes: &[NodeId], data: &[&Data]) -> Vec<Column> {
     columns
 }
 
-fn tag(stamp: Stamp) -> Phrase {
+/// The name of an entry: its author, and that one's clock.
+pub(super) fn tag(stamp: Stamp) -> Phrase {
     Phrase::new("tag").with("author", node_of(stamp.by)).with("clock", stamp.clock)
 }
 

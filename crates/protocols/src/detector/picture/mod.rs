@@ -37,6 +37,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
         "numbers-n3" => watch::with_lanes(moment, watched(2), true),
         "silences-n2" => watch::with_chart(moment, watched(1), false),
         "silences-n3" => watch::with_chart(moment, watched(2), true),
+        "waits-n2" => watch::with_bars(moment, watched(1)),
         "observer" => observer::illustrate(moment),
         _ => overview(moment),
     }

@@ -5,14 +5,16 @@ use super::super::{Config, Detector, Peer};
 use super::{OBSERVER, beats, millis, numbers, replay};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration, LaneEvent,
-    LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
+    Bar, Bars, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration,
+    LaneEvent, LaneMessages, Lanes, Phrase, Row, Series, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many heartbeat intervals the lanes show, and how many the chart.
 const LANE_INTERVALS: u64 = 7;
 const CHART_INTERVALS: u64 = 36;
+/// How many silences stand side by side.
+const BARS: usize = 9;
 /// Up to so many nodes stand in a row above the chart.
 const ROW_MAX: usize = 4;
 /// A silence is long if it lasts so many timeouts.
@@ -191,7 +193,10 @@ pub(super) fn with_chart(
         curve(Some(Phrase::new("silent")), Tint::Hue(1), &tooth),
         level(timeout, Tint::Warning, |it| it.timeout),
     ]);
-    series.extend(has_phi.then(|| level(Phrase::new("unusual"), Tint::Quiet, |it| it.unusual)));
+    // A learned timeout is the subject, and φ = 1 explains it only until the first suspicion.
+    series[1].is_comparison = !has_phi;
+    let is_calm = has_phi && silences.iter().all(|it| it.suspected.is_none());
+    series.extend(is_calm.then(|| level(Phrase::new("unusual"), Tint::Quiet, |it| it.unusual)));
     let title = Phrase::new("silence-of").with("observer", OBSERVER).with("node", about);
     let mut chart = Chart::new(title, series);
     chart.marks = marks(moment, about, &silences);
@@ -200,6 +205,43 @@ pub(super) fn with_chart(
         let longest = silences.iter().map(|it| millis(it.to.since(it.from))).max();
         chart.whole = longest.max(Some(millis(moment.config.timeout) * 3 / 2));
     }
+    // What a learned timeout was when it first proved too short.
+    let first = silences.iter().find(|it| it.was_wrong && has_phi).map(|it| millis(it.timeout));
+    let before =
+        |timeout| (timeout, Phrase::new("timeout-before").with("timeout", timeout), Tint::Quiet);
+    chart.levels.extend(
+        first
+            .filter(|it| silences.last().is_some_and(|now| millis(now.timeout) > 2 * it))
+            .map(before),
+    );
+    above(moment, about, Figure::Chart(chart))
+}
+
+/// The latest silences of a node side by side, against the timeout.
+pub(super) fn with_bars(moment: &Illustrated<'_, Detector>, about: NodeId) -> Illustration {
+    let silences = silences(moment, about, CHART_INTERVALS);
+    let bar = |silence: &Silence| {
+        let (id, tint) = match silence.suspected {
+            Some(_) if silence.was_wrong => ("false-alarm", Tint::Warning),
+            Some(_) => ("suspected", Tint::Warning),
+            None if silence.to == moment.now => ("waiting", Tint::Quiet),
+            None => ("in-time", Tint::Good),
+        };
+        (Phrase::new(id), millis(silence.to.since(silence.from)), tint)
+    };
+    let mut all: Vec<_> = silences[silences.len().saturating_sub(BARS)..].iter().map(bar).collect();
+    all.resize(BARS, Default::default());
+    let mut bars =
+        Bars::new(Phrase::new("waits-for").with("observer", OBSERVER).with("node", about), all);
+    let level = |it: &Silence| {
+        (millis(it.timeout), Phrase::new("ran-out").with("timeout", millis(it.timeout)))
+    };
+    (bars.unit, bars.level) = (Some("millis"), silences.last().map(level));
+    above(moment, about, Figure::Bars(bars))
+}
+
+/// The node and the observer above a figure.
+fn above(moment: &Illustrated<'_, Detector>, about: NodeId, figure: Figure) -> Illustration {
     let mut picture = cards(moment, about);
     let share = if moment.members.len() <= ROW_MAX { 76 } else { 64 };
     if moment.members.len() <= ROW_MAX {
@@ -213,8 +255,7 @@ pub(super) fn with_chart(
         picture.cards.iter_mut().zip(&columns).for_each(|(card, it)| card.is_idle = *it > 3);
         picture.structure = Structure::Places(columns.into_iter().map(|it| [it, 0]).collect());
     }
-    (picture.figure, picture.figure_place) =
-        (Some(Figure::Chart(chart)), FigurePlace::Below(share));
+    (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(share));
     picture.stage_needed = Some([780, 460]);
     picture
 }

@@ -2,13 +2,18 @@
 //! size of quorum, and the round trips that cause it.
 
 use super::Moment;
+use super::quorums::is_read;
 use crate::leaderless::protocol_info::INFO;
+use crate::shared::kv::kv_picture;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Arrival, Bars, Illustration, PastRequest, Phrase, Tint, Trace,
 };
+use faultline_kernel::{Span, Value};
 
+/// Requests with a longer time between them do not belong together.
+const PAUSE: Span = Span::millis(200);
 /// Of how many of the latest requests the mean is taken.
 const REQUESTS_MAX: usize = 24;
 /// A replica is slow if its best round trip takes so many times as long as the best of all.
@@ -52,7 +57,7 @@ pub(super) fn mark_round_trips(
         let trip = Some(trips[place]).filter(|it| *it < u64::MAX);
         let is_slow = trip.map_or(awaited[place] && is_late, |trip| trip > limit);
         let mut spoke = Trace::line(hub, member.id);
-        spoke.is_weak = awaited[place];
+        spoke.is_weak = awaited[place] && (picture.discs || moment.focus == "waits");
         if picture.discs {
             let (status, tint) = match (is_slow, awaited[place]) {
                 (true, _) => (Some("is-slow"), Tint::Warning),
@@ -63,9 +68,11 @@ pub(super) fn mark_round_trips(
             card.tint = Some(if card.status.is_some() { tint } else { Tint::Plain });
             card.is_filled = is_slow;
         } else {
-            spoke.words =
-                trip.map(|it| Phrase::new("round-trip").with("count", (it + 500) / 1_000));
-            card.rows.retain(|_| moment.focus == "copies");
+            // Without words, a link gives way to a wall.
+            spoke.words = trip
+                .filter(|_| moment.focus != "choices")
+                .map(|it| Phrase::new("round-trip").with("count", (it + 500) / 1_000));
+            card.rows.retain(|_| moment.focus != "waits");
         }
         spokes.extend((member.id != hub).then_some(spoke));
     }
@@ -119,10 +126,42 @@ pub(super) fn waits(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
             if mean.is_some() && means.len() == 3 { promise(moment, count) } else { (id, tint) };
         (Phrase::new(id).with("count", count), (micros + 500) / 1_000, tint)
     };
-    let mut bars = Bars::new(Phrase::new("copy-waits"), (1..).zip(&means).map(bar).collect());
+    let title = Phrase::new(if means.len() == 3 { "mean-waits" } else { "copy-waits" });
+    let title = title.with("count", moment.config.read_quorum.enough);
+    let mut bars = Bars::new(title, (1..).zip(&means).map(bar).collect());
     bars.unit = Some("millis");
     if means.len() > 3 {
         bars.axis_min = moment.config.timeout.0 / 1_000;
     }
+    bars
+}
+
+/// The waits of the requests since the last pause. A read says whether it got the newest value.
+pub(super) fn choices(moment: &Moment<'_>, requests: &[PastRequest]) -> Bars {
+    let pause = requests.windows(2).rposition(|it| it[1].asked.since(it[0].asked) > PAUSE);
+    let latest = &requests[pause.map_or(0, |it| it + 1)..];
+    let mut bars = kv_picture::waits(moment, latest);
+    let shown = &latest[latest.len().saturating_sub(bars.bars.len())..];
+    for ((name, _, tint), request) in bars.bars.iter_mut().zip(shown) {
+        let Some((_, _, value @ Value::Number(_))) = request.answer.filter(|_| is_read(request))
+        else {
+            *tint = if *tint == Tint::Good { Tint::Quiet } else { *tint };
+            continue;
+        };
+        let writes = || requests.iter().filter(|it| !is_read(it) && it.args[0] == request.args[0]);
+        let is_done = |it: &&PastRequest| {
+            it.answer.is_some_and(|(time, kind, _)| {
+                time <= request.asked && INFO.answers[usize::from(kind)].done
+            })
+        };
+        // Only a value that no write has brought since the last confirmed one began is old.
+        let is_old = writes().rfind(is_done).is_some_and(|last| {
+            writes().all(|it| it.args[1] != value || it.answer.is_some_and(|it| it.0 < last.asked))
+        });
+        *name = Phrase::new(if is_old { "is-old" } else { "is-fresh" })
+            .with_phrase("read", name.clone());
+        *tint = if is_old { Tint::Warning } else { Tint::Good };
+    }
+    (bars.title, bars.axis_min) = (Phrase::new("client-waits"), moment.config.timeout.0 / 1_000);
     bars
 }

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, ShortText, Span, Time, Value};
+use faultline_kernel::{NodeId, ShortText, Time, Value};
 
 /// Of how many of the latest requests the arrows are told apart.
 const REQUESTS_MAX: usize = 12;
@@ -20,52 +20,32 @@ const ARRIVALS_KNOWN: usize = 512;
 /// The messages that bring a copy to be stored, and how many of the latest are looked at.
 const WRITES: [&str; 3] = ["store", "repair", "handoff"];
 const WRITES_MAX: usize = 6;
-/// The timeline of three clients begins after the last such pause between requests, and so long
-/// before the next request.
-const PAUSE: Span = Span(200_000);
-const LEAD: Span = Span(20_000);
 
 pub(super) fn lanes(
     moment: &Moment<'_>,
     requests: &[PastRequest],
     weak_reads: &[(Time, NodeId)],
 ) -> Lanes {
-    let (is_choices, by_clock) =
-        (moment.focus == "choices", moment.config.relaxations.clock_versions);
-    let mut nodes: Vec<_> = moment.members.iter().map(|member| member.id).collect();
-    if is_choices && nodes.len() == 3 {
-        // The second replica stands next to the two clients below, who read there.
-        nodes.swap(1, 2);
-    }
-    let messages: &[&str] = match (by_clock, is_choices) {
-        (true, _) => &["store", "repair", "handoff"],
-        (false, true) => &["read", "found", "store", "repair", "handoff"],
-        (false, false) => &["read", "found", "store", "stored", "repair", "handoff"],
-    };
+    let by_clock = moment.config.relaxations.clock_versions;
+    let nodes = moment.members.iter().map(|member| member.id).collect();
+    let messages: &[&str] =
+        if by_clock { &WRITES } else { &["store", "stored", "repair", "handoff"] };
     let mut lanes = kv_picture::history(nodes, messages);
     let latest = &requests[requests.len().saturating_sub(REQUESTS_MAX)..];
-    let hidden = |node, time| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
-    for request in latest {
-        lanes.arrows.extend(unused_copies(moment, request));
-        // The question for versions before a write would look like a read, and a read that was
-        // answered at once has not waited for its questions.
-        let is_idle = !is_read(request) || request.answer.is_some_and(|it| it.0 == request.asked);
-        lanes.arrows.extend(is_idle.then(|| hidden(request.node, request.asked)));
-    }
     // What a read writes back would look like a write of its own.
     let back = moment.past.notes(&[note::WRITES_BACK]);
-    lanes.arrows.extend(back.iter().map(|it| hidden(it.1, it.0)));
-    if is_choices {
-        let after_pause = latest.windows(2).rfind(|it| it[1].asked.since(it[0].asked) > PAUSE);
-        lanes.since = after_pause.map(|it| Time(it[1].asked.0.saturating_sub(LEAD.0)));
-        (lanes.clients_below, lanes.times_operations) = (2, true);
-    }
+    lanes
+        .arrows
+        .extend(back.iter().map(|it| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden()));
     let behind = out_of_date(moment, requests);
     lanes.bars = moment.config.replicas().flat_map(|it| holdings(moment, it, &behind)).collect();
     if by_clock {
         add_stamps(moment, &mut lanes);
-    } else if !is_choices {
+    } else {
         kv_picture::add_events(&mut lanes, quorums_reached(moment, latest));
+        for read in latest.iter().filter(|it| is_read(it)) {
+            add_read(moment, read, &mut lanes);
+        }
     }
     let is_old = |(time, node): &&(Time, NodeId)| {
         behind.iter().any(|it| it.0 == *node && it.1 <= *time && it.2.is_none_or(|end| *time < end))
@@ -127,6 +107,12 @@ fn holdings(
 ) -> Vec<Bar> {
     let (copies, mut bars) = (copies_of(moment, node), Vec::new());
     let since = behind.iter().find(|it| it.0 == node).map(|it| it.1);
+    if let Some((_, copy)) =
+        copies.first().filter(|it| it.0 > Time::ZERO && copies.len() < WRITES_MAX)
+    {
+        let cell = Cell::new(Phrase::new("lacks").with("copy", *copy), Tint::Quiet, false);
+        switch(&mut bars, node, Time::ZERO, Some(cell));
+    }
     for (place, &(time, copy)) in copies.iter().enumerate() {
         let cell = |id, tint| Some(Cell::new(Phrase::new(id).with("copy", copy), tint, false));
         switch(&mut bars, node, time, cell("has", hue_of(copy)));
@@ -139,16 +125,16 @@ fn holdings(
     bars
 }
 
-/// The moments at which writes had their quorums, and reads theirs.
+/// The moments at which writes had their quorums.
 fn quorums_reached(
     moment: &Moment<'_>,
     requests: &[PastRequest],
 ) -> impl Iterator<Item = LaneEvent> {
-    let mut notes = moment.past.notes(&[note::FINDS, note::IS_STORED]);
-    notes.retain(|(time, node, told)| {
+    let mut notes = moment.past.notes(&[note::IS_STORED]);
+    notes.retain(|(time, node, _)| {
         let answers =
             |it: &PastRequest| it.node == *node && it.answer.is_some_and(|it| it.0 == *time);
-        requests.iter().any(|it| answers(it) && is_read(it) == (told.kind == note::FINDS))
+        requests.iter().any(|it| answers(it) && !is_read(it))
     });
     let all = moment.config.replica_count();
     notes.into_iter().map(move |(time, node, told)| {
@@ -180,15 +166,46 @@ pub(super) fn out_of_date(
     all.filter(|it| moment.config.is_replica(*it)).filter_map(gap).collect()
 }
 
-/// The copies that did not go into the answer of a read are left out.
-fn unused_copies(moment: &Moment<'_>, request: &PastRequest) -> Vec<LaneArrow> {
-    let is_late = |time| request.answer.is_some_and(|(answered, ..)| answered < time);
-    let unused = moment.past.arrivals(request.node).into_iter().filter(|reply| {
-        let is_copy = INFO.messages[usize::from(reply.kind)].id == "found";
-        is_copy && reply.asked == Some(request.asked) && (!is_read(request) || is_late(reply.time))
-    });
-    let hidden = |time| LaneArrow::received(request.node, time, None, Tint::Quiet).hidden();
-    unused.map(|reply| hidden(reply.time).with_peer(reply.from)).collect()
+/// The questions and the copies that went into the answer of a read, and what it has compared.
+/// While it is open, or if it has failed, all its questions are drawn.
+fn add_read(moment: &Moment<'_>, read: &PastRequest, lanes: &mut Lanes) {
+    let question = LaneArrow::sent(
+        read.node,
+        read.asked,
+        Some(Phrase::new("asks").with("key", read.args[0])),
+        Tint::Plain,
+    )
+    .stressed();
+    let Some((end, ..)) = read.answer.filter(|it| INFO.answers[usize::from(it.1)].done) else {
+        return lanes.arrows.push(question);
+    };
+    let mut used = arrivals(moment.past, &INFO, read.node, &["found"]);
+    used.retain(|it| it.asked == Some(read.asked) && it.time <= end);
+    let mut compared = Vec::new();
+    for reply in &used {
+        let questions = arrivals(moment.past, &INFO, reply.from, &["read"]);
+        let asked = questions.iter().find(|it| it.from == read.node && it.time >= read.asked);
+        let copies = copies_of(moment, reply.from);
+        let copy =
+            asked.and_then(|asked| copies.iter().rfind(|it| it.0 <= asked.time)).map(|it| it.1);
+        compared.push(copy.map(|it| Cell::new(Phrase::of(it), hue_of(it), true)));
+        if reply.from != read.node {
+            lanes.arrows.push(question.clone().with_peer(reply.from));
+            let answer = LaneArrow::received(
+                read.node,
+                reply.time,
+                copy.map(Phrase::of),
+                copy.map_or(Tint::Plain, hue_of),
+            );
+            lanes.arrows.push(answer.with_peer(reply.from).stressed());
+        }
+    }
+    if let Some(stamp) = compared.into_iter().collect::<Option<Vec<_>>>().filter(|it| it.len() > 1)
+    {
+        let mut event = LaneEvent::new(read.node, end, Some(Phrase::new("compares")), Tint::Plain);
+        event.stamp = stamp;
+        kv_picture::add_events(lanes, core::iter::once(event));
+    }
 }
 
 /// The stamp of each write, on its arrows too, and why a replica has ignored it.

@@ -7,7 +7,7 @@ mod quorums;
 mod siblings;
 
 use super::node_state::{CoordinatedRequest, Disk, Node, RequestPhase};
-use super::versions::{Version, Versions};
+use super::versions::Version;
 use super::{Config, Leaderless};
 use crate::shared::declare::service_lanes::band;
 use crate::shared::kv::kv_picture;
@@ -29,7 +29,7 @@ const CARDS_MAX: usize = 7;
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     let requests = moment.past.requests();
-    let has_lanes = ["history", "choices"].contains(&moment.focus);
+    let has_lanes = moment.focus == "history";
     for (member, node, disk) in moment.nodes() {
         picture.cards.push(card(config, member.id, node, disk));
     }
@@ -43,22 +43,29 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.unpromised = quorums::weak_reads(config, &requests);
     picture.has_much_traffic = !has_lanes;
     picture.traces = Some(Vec::new());
-    if ["waits", "copies"].contains(&moment.focus) {
+    if ["waits", "copies", "choices"].contains(&moment.focus) {
         // There are no areas, and on a phone a column has no space for the rows.
         (picture.structure, picture.has_quiet_clients) = (Structure::Ring, true);
         copies::mark_round_trips(moment, &requests, &mut picture);
-        if moment.focus == "copies" && !picture.discs {
+        if moment.focus != "waits" && !picture.discs {
+            let count = config.replica_count() as usize;
+            picture.cards.iter_mut().take(count).for_each(|it| it.status = None);
             mark_behind(&mut picture, moment, &requests);
+            for card in &mut picture.cards {
+                card.status.get_or_insert_with(|| Phrase::new("is-replica"));
+            }
         }
     }
     let (figure, place, stage) = match moment.focus {
-        "history" | "choices" => {
+        "history" => {
             let lanes = history::lanes(moment, &requests, &picture.unpromised);
             if !config.relaxations.clock_versions {
                 picture.cards.iter_mut().for_each(|card| card.rows.clear());
             }
-            let stage = if moment.focus == "history" { [780, 480] } else { [860, 500] };
-            (Figure::Lanes(lanes), FigurePlace::Alone, stage)
+            (Figure::Lanes(lanes), FigurePlace::Alone, [780, 480])
+        }
+        "choices" => {
+            (Figure::Bars(copies::choices(moment, &requests)), FigurePlace::Below(38), [790, 450])
         }
         "waits" => {
             let mut bars = kv_picture::waits(moment, &requests);
@@ -70,7 +77,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             (Figure::Bars(copies::waits(moment, &requests)), place, [790, 450])
         }
         _ if config.siblings => {
-            (Figure::Tree(siblings::tree(moment)), FigurePlace::Below(48), [750, 440])
+            (Figure::Grid(siblings::table(moment)), FigurePlace::Below(46), [750, 440])
         }
         _ => {
             picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));
@@ -155,18 +162,6 @@ fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
 
 fn stamp(Version { stamp, value, .. }: &Version) -> Cell {
     Cell::new(Phrase::of(Span(stamp.counter)), Tint::Hue((*value).into()), false)
-}
-
-/// A vector clock, with an entry for each replica if there are three.
-fn clock(config: &Config, version: &Version) -> Phrase {
-    let mut clock = Versions::of(version.clone()).joined_clock();
-    for replica in config.replicas().filter(|_| config.replica_count() <= 3) {
-        clock.entry(replica).or_default();
-    }
-    let entry = |(node, counter): (&NodeId, &u64)| {
-        Phrase::new("clock-entry").with("node", *node).with("counter", *counter)
-    };
-    Phrase::list(clock.iter().map(entry))
 }
 
 /// The replica for which the stand-in keeps a copy.

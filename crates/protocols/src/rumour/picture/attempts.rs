@@ -1,54 +1,114 @@
-//! The attempts that the tree of successes leaves out: questions, lost answers, and the decision
-//! after each message.
+//! The attempts that the tree of successes leaves out: pushes in vain, questions, lost answers, and
+//! the decision after each message.
 
 use super::super::protocol_info::{INFO, note};
 use super::super::{Message, Node, Rumour, State};
-use super::{TRACED_MAX, curves, front};
+use super::states::knows;
+use super::{TRACED_MAX, costs, curves, rounds};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Sign, Tint, Trace,
+    Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
-/// How many of the first sites that know the rumour have a column, and of their messages a row.
-const SENDERS_MAX: usize = 16;
-const SLOTS: usize = 10;
-const MESSAGES_MAX: usize = 4;
+/// How many of the first messages have an arrow with the decision after them.
+const DECISIONS_MAX: usize = 48;
 /// How many of the latest answers are looked at.
 const ANSWERS_MAX: usize = 200;
+/// How many questions of the last site that has not heard the rumour are drawn.
+const TRIES_MAX: usize = 6;
 
 type Moment<'a> = Illustrated<'a, Rumour>;
 
-/// The questions of the last round that brought no news, beside those that did.
-pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
-    let mut traces = front(moment);
-    traces.retain(|it| it.tint == Tint::Good);
-    for site in moment.members.iter().take(TRACED_MAX as usize).map(|it| it.id) {
-        let arrivals = moment.past.arrivals(site);
-        let recent = arrivals.iter().rev();
-        let recent = recent.take_while(|it| moment.now.since(it.time) <= moment.config.round);
-        for asked in recent.filter(|it| it.kind == Message::Pull as u8) {
-            if traces.iter().all(|it| (it.from, it.to) != (site, asked.from)) {
-                traces.push(Trace::arrow(asked.from, site, Tint::Hue(2)).weak());
-            }
-        }
-    }
-    let mut chart = curves::messages(moment);
-    chart.series.retain(|it| it.tint != Tint::Warning);
-    chart.window = None;
-    (picture.traces, picture.figure) = (Some(traces), Some(Figure::Chart(chart)));
-    picture.figure_place = FigurePlace::Right(38);
+fn is_of_last_round(moment: &Moment<'_>, time: Time) -> bool {
+    moment.now.since(time) <= moment.config.round + moment.config.jitter
+}
+
+/// These arrows in a ring, beside a figure.
+fn beside(mut picture: Illustration, traces: Vec<Trace>, figure: Figure) -> Illustration {
+    (picture.traces, picture.figure) = (Some(traces), Some(figure));
+    picture.figure_place = FigurePlace::Right(42);
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     picture
 }
 
-/// An arrow for each way on which an answer was lost, and how many were.
-pub(super) fn lost_answers(moment: &Moment<'_>) -> (Vec<Trace>, Phrase) {
+/// The message that each site has sent in the last round, and whether it has brought news.
+pub(super) fn pushes(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
+    let notes = moment.past.notes(&[note::LEARNS, note::KNEW]);
+    let mut traces: Vec<Trace> = Vec::new();
+    let latest = notes.iter().rev().take(2 * TRACED_MAX as usize);
+    for (_, site, heard) in latest.take_while(|it| is_of_last_round(moment, it.0)) {
+        let Value::Node(from) = heard.args[0] else { continue };
+        if traces.iter().filter(|it| it.from == from).count() < moment.config.fanout as usize {
+            let tint = if heard.kind == note::LEARNS { Tint::Good } else { Tint::Warning };
+            traces.push(Trace::arrow(from, *site, tint));
+        }
+    }
+    let vain = traces.iter().filter(|it| it.tint == Tint::Warning).count() as u64;
+    let all = traces.len() as u64;
+    let tint = if 2 * vain > all { Tint::Warning } else { Tint::Plain };
+    let words = Phrase::new("round-in-vain").with("vain", vain).with("all", all);
+    picture.tally = Some((words, tint));
+    let figure = match moment.focus {
+        "quarters" => Figure::Bars(costs::by_quarter(moment, &notes)),
+        _ => Figure::Chart(curves::messages(moment)),
+    };
+    beside(picture, traces, figure)
+}
+
+/// The questions of the last round, of the sites that have not heard the rumour: of a single one
+/// all its tries, and of all sites once all have known it for a round.
+pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
+    let mut asked: Vec<(Time, NodeId, NodeId)> = Vec::new();
+    for site in moment.members.iter().take(TRACED_MAX as usize).map(|it| it.id) {
+        let arrivals = moment.past.arrivals(site).into_iter();
+        let pulls = arrivals.filter(|it| it.kind == Message::Pull as u8);
+        asked.extend(pulls.map(|it| (it.time, it.from, site)));
+    }
+    let missing = moment.nodes().filter(|(_, node, disk)| !knows(*node, disk));
+    let missing: Vec<NodeId> = missing.map(|it| it.0.id).collect();
+    let learned = moment.past.notes(&[note::BEGINS, note::LEARNS]);
+    let is_over =
+        missing.is_empty() && learned.last().is_none_or(|it| !is_of_last_round(moment, it.0));
+    let mut traces = Vec::new();
+    for site in moment.members.iter().take(TRACED_MAX as usize).map(|it| it.id) {
+        let own = || asked.iter().filter(|it| it.1 == site);
+        if missing == [site] {
+            let count = own().count();
+            for &(time, _, partner) in own() {
+                let number = own().filter(|it| it.0 <= time).count();
+                if number + TRIES_MAX <= count {
+                    continue;
+                }
+                let ordinal = |it: &(Time, _, _)| {
+                    Phrase::of(own().filter(|own| own.0 <= it.0).count() as u64)
+                };
+                let alike = own().rev().filter(|it| it.2 == partner).take(2).collect::<Vec<_>>();
+                let numbers = Phrase::list(alike.into_iter().rev().map(ordinal));
+                let words = Phrase::new("attempt").with_phrase("numbers", numbers);
+                let arrow = Trace::arrow(site, partner, Tint::Plain).saying(words);
+                let is_last = own().all(|it| it.2 != partner || it.0 <= time);
+                traces.extend(is_last.then_some(arrow));
+            }
+        } else if is_over || missing.contains(&site) {
+            let last = own().max_by_key(|it| it.0).filter(|it| is_of_last_round(moment, it.0));
+            traces.extend(last.map(|it| Trace::arrow(site, it.2, Tint::Plain)));
+        }
+    }
+    if moment.config.nodes <= TRACED_MAX && costs::is_complete(moment) {
+        let words = Phrase::new("questions-so-far").with("count", asked.len() as u64);
+        picture.tally = Some((words, Tint::Plain));
+    }
+    beside(picture, traces, Figure::Bars(costs::left_by_round(moment, &learned)))
+}
+
+/// How many answers were lost.
+pub(super) fn lost_answers(moment: &Moment<'_>) -> Phrase {
     let is_answer = |kind: u8| ["new", "knew"].contains(&INFO.messages[usize::from(kind)].id);
     let mut notes = moment.past.notes_made_known(&[note::LEARNS, note::KNEW]);
     notes.retain(|_| !moment.config.blind);
     let notes = &notes[notes.len().saturating_sub(ANSWERS_MAX)..];
-    let (mut traces, mut lost) = (Vec::new(), 0);
+    let mut lost = 0;
     for asker in moment.members.iter().map(|it| it.id) {
         let mut senders = moment.past.arrivals(asker);
         senders.retain(|it| is_answer(it.kind) && notes.first().is_some_and(|n| it.time >= n.0));
@@ -61,39 +121,39 @@ pub(super) fn lost_answers(moment: &Moment<'_>) -> (Vec<Trace>, Phrase) {
             if let Some(place) = senders.iter().position(|it| it == site) {
                 senders.swap_remove(place);
             } else {
-                let arrow = Trace::arrow(*site, asker, Tint::Warning).weak();
-                traces.extend((!traces.contains(&arrow)).then_some(arrow));
                 lost += 1_u64;
             }
         }
     }
-    (traces, Phrase::new("lost-answers").with("lost", lost).with("all", notes.len() as u64))
+    Phrase::new("lost-answers").with("lost", lost).with("all", notes.len() as u64)
 }
 
-/// A column for each site that has heard the rumour: whether it went on after each of its messages.
-pub(super) fn decisions(moment: &Moment<'_>) -> Grid {
-    let notes = moment.past.notes(&[note::BEGINS, note::LEARNS, note::KNEW]);
-    let pushes = || moment.in_flight.iter().filter(|it| matches!(it.2, Message::Push));
-    let count = notes.iter().filter(|it| it.2.kind != note::BEGINS).count() + pushes().count();
-    let title = Phrase::new(if moment.config.coin { "tosses" } else { "decisions" });
-    let row = |number: u64| (Phrase::new("attempt").with("number", number), None);
-    let rows = (1..=MESSAGES_MAX as u64).map(row).collect();
-    let mut grid = Grid::with_rows(title.with("count", count as u64), rows);
-    grid.slots = SLOTS;
-    for (_, site, _) in notes.iter().filter(|it| it.2.kind != note::KNEW).take(SENDERS_MAX) {
-        let sent = notes.iter().filter(|it| it.2.args[0] == Value::Node(*site)).count()
-            + pushes().filter(|it| it.0 == *site).count();
+/// An arrow for each message, which says whether its sender went on after it.
+pub(super) fn decisions(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
+    let notes = moment.past.notes(&[note::LEARNS, note::KNEW]);
+    let arrow = |(place, (_, site, heard)): (usize, &PastNote)| {
+        let Value::Node(from) = heard.args[0] else { return None };
+        let is_last = notes[place + 1..].iter().all(|it| it.2.args[0] != heard.args[0])
+            && moment.in_flight.iter().all(|it| it.0 != from || !matches!(it.2, Message::Push));
         let has_stopped =
-            moment.storages[site.index()].node.map(Node::state) == Some(State::Removed);
-        let cell = |number: usize| {
-            let mut cell = match has_stopped && number == sent {
-                true => Cell::new(Phrase::new("stops"), Tint::Plain, true),
-                false => Cell::new(Phrase::new("goes-on"), Tint::Good, false),
-            };
-            cell.sign = moment.config.coin.then_some(Sign::new("Coins"));
-            (number <= sent).then_some(cell)
+            moment.storages[from.index()].node.map(Node::state) == Some(State::Removed);
+        let words = Phrase::new(match (is_last && has_stopped, moment.config.coin) {
+            (true, true) => "coin-stops",
+            (true, false) => "stops",
+            (false, _) => "goes-on",
+        });
+        let arrow = match heard.kind {
+            note::LEARNS => Trace::arrow(from, *site, Tint::Good),
+            _ => Trace::arrow(from, *site, Tint::Warning).weak(),
         };
-        grid.columns.push(Column::new(Phrase::of(*site), (1..=MESSAGES_MAX).map(cell).collect()));
+        Some(arrow.saying(words))
+    };
+    let first = notes.iter().enumerate().take(DECISIONS_MAX);
+    picture.traces = Some(first.filter_map(arrow).collect());
+    if moment.config.nodes <= TRACED_MAX {
+        picture.regions.extend(rounds::missed(moment, &rounds::heard(moment)));
     }
-    grid
+    picture.tally = Some((super::tally(&notes), Tint::Plain));
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
+    picture
 }

@@ -4,7 +4,7 @@ use super::super::protocol_info::note;
 use super::super::{Message, Rumour, State};
 use super::TRACED_MAX;
 use super::rounds::was_pushed;
-use super::states::changes;
+use super::states::{changes, knows};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Chart, Illustrated, Phrase, Series, Tint};
@@ -12,11 +12,13 @@ use faultline_kernel::{Span, Time};
 
 /// The axis shows at least so many rounds, so that short epidemics can be compared.
 const ROUNDS_SHOWN_MIN: u64 = 16;
+/// With push and pull together, half as many.
+const WAYS_ROUNDS_MIN: u64 = ROUNDS_SHOWN_MIN / 2;
 /// After so many rounds it stops growing, and moves on.
 const ROUNDS_SHOWN_MAX: u64 = 400;
 /// The past has no more notes than these, and no more arrivals at a site.
-const NOTES_MAX: usize = 4_096;
-const ARRIVALS_MAX: usize = 512;
+pub(super) const NOTES_MAX: usize = 4_096;
+pub(super) const ARRIVALS_MAX: usize = 512;
 /// Of so many of the first sites that hear it, the way is looked up.
 const LEARNERS_MAX: usize = 128;
 
@@ -43,7 +45,14 @@ pub(super) fn epidemic(moment: &Illustrated<'_, Rumour>) -> Chart {
         curve("knowing", Tint::Plain, |state| state != State::Susceptible),
         curve("spreading", Tint::Good, |state| state == State::Infective),
     ];
-    let mut chart = Chart::new(Phrase::new("epidemic"), series);
+    let arrived = moment.past.notes(&[note::LEARNS, note::KNEW]).len();
+    let title = match arrived {
+        2..NOTES_MAX if moment.focus == "rounds" => {
+            Phrase::new("epidemic-after").with("count", arrived as u64)
+        }
+        _ => Phrase::new("epidemic"),
+    };
+    let mut chart = Chart::new(title, series);
     chart.whole = Some(moment.members.len() as u64);
     chart.window = Some(window(moment));
     chart
@@ -58,7 +67,10 @@ pub(super) fn by_way(moment: &Illustrated<'_, Rumour>) -> Chart {
         Series::steps(Some(Phrase::new(name)), tint, own.map(|it| it.0).zip(1..).collect())
     };
     let series = vec![curve("pushed", Tint::Good, true), curve("pulled", Tint::Hue(2), false)];
-    Chart::new(Phrase::new("ways"), series)
+    let mut chart = Chart::new(Phrase::new("ways"), series);
+    chart.whole = Some(moment.members.len() as u64);
+    chart.window = Some(Span(moment.now.0.max(WAYS_ROUNDS_MIN * moment.config.round.0)));
+    chart
 }
 
 /// How many messages have brought news, how many were in vain, and how often sites have asked. Once
@@ -89,6 +101,10 @@ pub(super) fn messages(moment: &Illustrated<'_, Rumour>) -> Chart {
         None => Phrase::new("messages"),
     };
     let mut chart = Chart::new(title, counted.into_iter().map(count).collect());
+    let mut learners = notes.iter().filter(|it| it.2.kind == note::LEARNS);
+    let all_know = moment.nodes().all(|(_, node, disk)| knows(node, disk));
+    let last = learners.next_back().filter(|_| all_know);
+    chart.marks.extend(last.map(|it| (it.0, Phrase::new("all-know"), Tint::Good)));
     chart.window = Some(window(moment));
     chart
 }

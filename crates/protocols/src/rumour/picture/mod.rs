@@ -1,6 +1,7 @@
 //! The pictures: who told whom and in which round, what that cost, and the curves of the epidemic.
 
 mod attempts;
+mod costs;
 mod curves;
 mod rounds;
 mod states;
@@ -28,11 +29,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     picture.discs = true;
     let (figure, percent) = match moment.focus {
         "rounds" | "reach" => (Figure::Chart(curves::epidemic(moment)), 32),
-        "answers" => (Figure::Chart(curves::epidemic(moment)), 28),
-        "coins" => (Figure::Grid(attempts::decisions(moment)), 48),
+        "answers" => (Figure::Bars(costs::times_told(moment)), 27),
+        "coins" => return attempts::decisions(moment, picture),
         "ways" => (Figure::Chart(curves::by_way(moment)), 34),
         "questions" => return attempts::questions(moment, picture),
-        "cost" => (Figure::Chart(curves::messages(moment)), 32),
+        "cost" | "quarters" => return attempts::pushes(moment, picture),
         "first-two" => (Figure::Lanes(states::of_first_two(moment)), 48),
         _ => return latest_round(moment, picture),
     };
@@ -43,18 +44,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
         return picture;
     }
     let heard = rounds::heard(moment);
-    let mut traces = rounds::arrows(moment, &heard);
-    if moment.focus == "answers" {
-        let (lost, tally) = attempts::lost_answers(moment);
-        traces.extend(lost);
-        picture.tally = Some((tally, Tint::Plain));
-    } else if moment.focus == "cost" {
-        traces.extend(in_vain(moment, &moment.past.notes(&[note::LEARNS, note::KNEW])));
-    } else if moment.focus == "coins" {
-        picture.regions.extend(rounds::missed(moment, &heard));
+    picture.traces = Some(rounds::arrows(moment, &heard));
+    match moment.focus {
+        "answers" => picture.tally = Some((attempts::lost_answers(moment), Tint::Plain)),
+        "reach" => picture.regions.extend(rounds::missed(moment, &heard)),
+        "ways" => picture.cards = rounds::discs_by_way(moment, &heard),
+        _ => {}
     }
-    picture.traces = Some(traces);
-    if matches!(moment.focus, "rounds" | "cost" | "ways") {
+    if matches!(moment.focus, "rounds" | "ways") {
         picture.regions = rounds::regions(moment, &heard);
         picture.tally = Some((rounds::tally(&heard), Tint::Plain));
     }

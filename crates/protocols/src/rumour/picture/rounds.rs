@@ -4,7 +4,7 @@ use super::super::protocol_info::note;
 use super::super::{Message, Node, Rumour};
 use super::states::knows;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Illustrated, Phrase, Region, Tint, Trace};
+use faultline_kernel::illustration::{Card, Illustrated, Phrase, Region, Tint, Trace};
 use faultline_kernel::{NodeId, Time, Value};
 
 /// So many rounds have a name and a count.
@@ -50,7 +50,7 @@ pub(super) fn was_pushed(moment: &Illustrated<'_, Rumour>, site: NodeId, time: T
     moment.past.arrivals(site).iter().any(|it| it.time == time && it.kind == Message::Push as u8)
 }
 
-/// An arrow to each site from the one that told it. In the focus `ways`, a pull is dashed.
+/// An arrow to each site from the one that told it. In the focus `ways`, a pull has its own colour.
 pub(super) fn arrows(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Vec<Trace> {
     let arrow = |heard: &Heard| {
         let arrow = Trace::arrow(heard.teller?, heard.site, Tint::Good);
@@ -59,10 +59,25 @@ pub(super) fn arrows(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Vec<T
         }
         Some(match was_pushed(moment, heard.site, heard.time) {
             true => arrow,
-            false => Trace::arrow(arrow.from, arrow.to, Tint::Hue(2)).weak(),
+            false => Trace::arrow(arrow.from, arrow.to, Tint::Hue(2)),
         })
     };
     heard.iter().filter_map(arrow).collect()
+}
+
+/// Each site in the colour of the way in which it has heard the rumour.
+pub(super) fn discs_by_way(moment: &Illustrated<'_, Rumour>, heard: &[Heard]) -> Vec<Card> {
+    let mut cards = alloc::vec![Card::default(); moment.members.len()];
+    for heard in heard {
+        let (status, tint) = match heard.teller {
+            None => ("told-by-client", Tint::Quiet),
+            Some(_) if was_pushed(moment, heard.site, heard.time) => ("got-push", Tint::Good),
+            Some(_) => ("got-pull", Tint::Hue(2)),
+        };
+        let card = &mut cards[heard.site.index()];
+        (card.status, card.tint, card.is_filled) = (Some(Phrase::new(status)), Some(tint), true);
+    }
+    cards
 }
 
 /// The sites that have heard it in each round, and those that it has missed once nobody spreads it.

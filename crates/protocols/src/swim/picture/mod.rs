@@ -1,5 +1,6 @@
 //! The pictures: who waits in vain for whom, and what each member believes of the others.
 
+mod belief;
 mod news;
 mod probes;
 mod timeline;
@@ -37,12 +38,13 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
     });
     picture.traces = Some(unanswered.collect());
     match moment.focus {
-        "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, &[4, 0, 3, 1, 2]),
-        "n1-n2" => with_lanes(moment, &mut picture, &[0, 1]),
-        "n1-n3" => with_lanes(moment, &mut picture, &[0, 3, 2]),
-        "first-four" => with_lanes(moment, &mut picture, &[1, 0, 3, 2]),
-        "n3-n4" => with_lanes(moment, &mut picture, &[2, 3]),
-        "n3-n5" => with_lanes(moment, &mut picture, &[4, 3, 2]),
+        "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, &[4, 0, 3, 1, 2], None),
+        "n1-n2" => belief::show(moment, [NodeId(0), NodeId(1)], &mut picture),
+        "n1-n3" => with_lanes(moment, &mut picture, &[0, 2, 3], Some([0, 2])),
+        "first-four" => with_lanes(moment, &mut picture, &[1, 0, 2, 3], Some([0, 2])),
+        "n3-n4" => with_lanes(moment, &mut picture, &[4, 1, 0, 2, 3], Some([2, 3])),
+        "limit" if size > 3 => belief::show(moment, [NodeId(2), NodeId(3)], &mut picture),
+        "n3-n5" => with_lanes(moment, &mut picture, &[4, 3, 2], Some([3, 2])),
         "probes" => {
             (picture.discs, picture.stage_needed) = (true, Some([620, 370]));
             (picture.cards, picture.traces) = (probes::discs(moment), Some(Vec::new()));
@@ -69,22 +71,28 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
             });
         }
     }
-    picture.has_much_traffic = matches!(moment.focus, "probes" | "news" | "lists");
+    picture.has_much_traffic |= matches!(moment.focus, "probes" | "news" | "lists");
     picture
 }
 
 /// Lanes as the whole stage: for those of these members that there are, and in the general timeline
-/// for all further ones. Any other is about the doubts of the member with the last lane.
-fn with_lanes(moment: &Illustrated<'_, Swim>, picture: &mut Illustration, order: &[usize]) {
+/// for all further ones. Any other is about a `pair`: an accuser and its suspect.
+fn with_lanes(
+    moment: &Illustrated<'_, Swim>,
+    picture: &mut Illustration,
+    order: &[usize],
+    pair: Option<[u32; 2]>,
+) {
     let is_general = moment.focus == "timeline";
     let further = (order.len()..moment.members.len()).filter(|_| is_general);
     let all = further.chain(order.iter().copied());
     let members: Vec<NodeId> = all.filter_map(|it| Some(moment.members.get(it)?.id)).collect();
-    let subject = members.last().copied().filter(|_| !is_general);
+    let pair = pair.map(|it| it.map(NodeId)).filter(|it| it.iter().all(|it| members.contains(it)));
+    let subject = pair.map(|it| it[1]);
     for ((member, node, _), card) in moment.nodes().zip(&mut picture.cards) {
         let own = node.map(|node| Content::plain(incarnation(node.opinion(member.id))));
         card.rows.clear();
-        if subject == Some(member.id) && !moment.config.sabotage.others_raise {
+        if subject == Some(member.id) && moment.focus == "n3-n4" {
             card.rows.push(Row::memory("incarnation", own.unwrap_or_default()));
         } else {
             card.chip = None;
@@ -101,7 +109,7 @@ fn with_lanes(moment: &Illustrated<'_, Swim>, picture: &mut Illustration, order:
         (card.is_filled, card.tint) = (false, Some(Tint::Plain));
     }
     let needed = if members.len() > 3 { [860, 490] } else { [780, 440] };
-    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members, subject)));
+    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, &members, pair)));
     (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(needed));
 }
 

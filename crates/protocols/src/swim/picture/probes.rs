@@ -32,11 +32,11 @@ pub(super) fn draw(
     moment: &Illustrated<'_, Swim>,
     notes: &[PastNote],
     arrivals: &[Vec<Arrival>],
-    subject: Option<NodeId>,
+    pair: Option<[NodeId; 2]>,
     lanes: &mut Lanes,
 ) {
     let mut failed = failed(moment, notes);
-    failed.retain(|probe| subject.is_none_or(|it| it == probe.target));
+    failed.retain(|probe| pair.is_none_or(|it| it == [probe.prober, probe.target]));
     let example = lanes.nodes.iter().filter(|_| failed.is_empty()).find_map(|member| {
         let is_it = |it: &&Arrival| ACKS.contains(&it.kind) && lanes.nodes.contains(&it.from);
         let ack = arrivals[member.index()].iter().find(is_it)?;
@@ -48,7 +48,7 @@ pub(super) fn draw(
         lanes.arrows.push(LaneArrow::received(member, ack.time, words, Tint::Good));
     }
     let mut was_missed = alloc::vec![false; arrivals.len()];
-    failed.retain(|probe| match lanes.sets_others_aside {
+    failed.retain(|probe| match pair.is_some() {
         true => {
             [probe.prober, probe.target].iter().all(|it| lanes.nodes.contains(it))
                 && !is_doubted(notes, probe)
@@ -56,8 +56,8 @@ pub(super) fn draw(
         false => !core::mem::replace(&mut was_missed[probe.target.index()], true),
     });
     for probe in &failed[failed.len().saturating_sub(FAILED_MAX)..] {
-        // Where some members have no lane, the help of others could be shown only in part.
-        let asked = probe.asked.filter(|_| !lanes.sets_others_aside);
+        // In the picture of a pair, the help of others would hide what passes between the two.
+        let asked = probe.asked.filter(|_| pair.is_none());
         draw_messages(&Failed { asked, ..*probe }, arrivals, &mut lanes.arrows);
         lanes.bars.push(waiting(moment, notes, probe).timed());
     }

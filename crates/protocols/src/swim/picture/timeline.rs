@@ -4,6 +4,7 @@ use super::super::lifeguard::suspicion_time;
 use super::super::protocol_info::note;
 use super::super::{Swim, group_size_scaling};
 use super::probes::{self, ACKS, PINGS};
+use crate::shared::declare::lane_bars::{end_at, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Arrival, Band, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote,
@@ -38,12 +39,13 @@ const KINDS: [u8; 18] = [
     note::DOES_NOT_REFUTE,
 ];
 
-/// The lanes of these members, with the doubts about the `subject`, or else about all of them.
+/// The lanes of these members, with the doubts about the second of a `pair`, or else about all.
 pub(super) fn lanes(
     moment: &Illustrated<'_, Swim>,
     members: &[NodeId],
-    subject: Option<NodeId>,
+    pair: Option<[NodeId; 2]>,
 ) -> Lanes {
+    let subject = pair.map(|it| it[1]);
     let notes = moment.past.notes(&KINDS);
     let notes = &notes[notes.len().saturating_sub(NOTES_MAX)..];
     let mut lanes = Lanes::new(members.into());
@@ -56,20 +58,33 @@ pub(super) fn lanes(
         members.contains(&bar.node) && is_shown(*about) && bar.until != Some(bar.from)
     });
     // Where several describe a message, the last one counts.
-    lanes.arrows = signs_of_life(&doubts, &arrivals);
+    signs_of_life(moment, &doubts, &arrivals, pair, &mut lanes);
     let is_forged = moment.config.sabotage.others_raise;
     if !is_forged {
-        probes::draw(moment, notes, &arrivals, subject, &mut lanes);
+        probes::draw(moment, notes, &arrivals, pair, &mut lanes);
     }
     let about = |&(_, member, told): &PastNote| match told.kind {
         note::REFUTES | note::DOES_NOT_REFUTE | note::LEARNS_OWN_CONFIRM => member.into(),
         _ => told.args[0],
     };
     let shown = || notes.iter().filter(|it| is_shown(about(it)) && members.contains(&it.1));
-    lanes.arrows.extend(shown().filter_map(|it| news(it, &arrivals, is_forged)));
-    lanes.events = shown().filter_map(|it| event(it, members)).collect();
-    if subject.is_some() && !is_forged {
-        show_last_suspicion(moment, &mut doubts, &mut lanes);
+    // To scale, there is space only for how a suspicion spreads, and for what clears the accuser.
+    let is_to_scale = moment.focus == "n3-n4";
+    let is_told = |it: &LaneArrow| match it.tint {
+        _ if !is_to_scale => true,
+        Tint::Warning => Some(it.node) != subject,
+        tint => tint == Tint::Good && pair.is_some_and(|pair| pair[0] == it.node),
+    };
+    lanes.arrows.extend(shown().filter_map(|it| news(it, &arrivals, is_forged)).filter(is_told));
+    let tellers = if is_to_scale { &[] } else { members };
+    let has_bar =
+        |it: &&PastNote| pair.is_some() && !is_to_scale && it.2.kind == note::LEARNS_OWN_CONFIRM;
+    add_events(&mut lanes, shown().filter(|it| !has_bar(it)).filter_map(|it| event(it, tellers)));
+    if let Some([accuser, suspect]) = pair.filter(|_| !is_forged) {
+        show_last_suspicion(moment, accuser, &mut doubts, &mut lanes);
+        if !is_to_scale {
+            lanes.bars.extend(incarnations(moment, notes, suspect));
+        }
     }
     if let Some((_, last)) = doubts.iter().rfind(|it| is_forged && it.1.cell.tint == Tint::Warning)
     {
@@ -85,14 +100,16 @@ pub(super) fn lanes(
 }
 
 /// How long a suspicion lasts is the subject: one that lasts says how long it may, and one that has
-/// run out after how long. Two lanes show the time since the probe before the last one.
+/// run out after how long. Five lanes show the time since the probe before it, to scale.
 fn show_last_suspicion(
     moment: &Illustrated<'_, Swim>,
+    accuser: NodeId,
     doubts: &mut [(Value, Bar)],
     lanes: &mut Lanes,
 ) {
     let is_suspicion = |bar: &Bar| bar.cell.tint == Tint::Warning;
-    for (about, bar) in doubts.iter_mut().filter(|it| is_suspicion(&it.1) && it.1.until.is_none()) {
+    let is_open = |bar: &Bar| is_suspicion(bar) && bar.until.is_none() && bar.node == accuser;
+    for (about, bar) in doubts.iter_mut().filter(|it| is_open(&it.1)) {
         let Some(node) = &moment.storages[bar.node.index()].node else { continue };
         let Some(suspicion) = node.suspicions.iter().find(|it| *about == it.about.into()) else {
             continue;
@@ -100,19 +117,21 @@ fn show_last_suspicion(
         let allowed = Span::millis(suspicion_time(suspicion, node, moment.config).0 / 1_000);
         bar.cell.text = Phrase::new("allows").with("member", *about).with("time", allowed);
         bar.is_timed = false;
+        // To scale, the rest up to the deadline is drawn.
+        let deadline = Some(bar.from + allowed).filter(|it| *it > moment.now);
+        bar.until = deadline.filter(|_| moment.focus == "n3-n4");
     }
     let bars = || doubts.iter().map(|it| &it.1);
     let period = moment.config.period.0;
-    let Some(last) =
-        bars().rfind(|bar| is_suspicion(bar) && lanes.nodes.first() == Some(&bar.node))
-    else {
+    let Some(last) = bars().rfind(|bar| is_suspicion(bar) && bar.node == accuser) else {
         return;
     };
-    if lanes.nodes.len() == 2 {
-        let before = last.from.0.saturating_sub(period * 3 / 2);
+    if moment.focus == "n3-n4" {
+        lanes.is_to_scale = true;
+        let before = last.from.0.saturating_sub(period * 5 / 4);
         lanes.since = Some(Time(before.max(moment.now.0.saturating_sub(PERIODS_MAX * period))));
     }
-    let lasted = last.until.unwrap_or(moment.now).since(last.from);
+    let lasted = last.until.unwrap_or(moment.now).min(moment.now).since(last.from);
     let is_verdict = |bar: &Bar| {
         bar.cell.tint == Tint::Quiet && (last.node, last.until) == (bar.node, Some(bar.from))
     };
@@ -128,25 +147,59 @@ fn show_last_suspicion(
     lanes.bands.push(band);
 }
 
-/// The last ping or ack that a member has received from another while it doubted that one.
-fn signs_of_life(doubts: &[(Value, Bar)], arrivals: &[Vec<Arrival>]) -> Vec<LaneArrow> {
-    let sign = |(about, bar): &(Value, Bar)| {
+fn add_events(lanes: &mut Lanes, events: impl Iterator<Item = LaneEvent>) {
+    for event in events {
+        let place = lanes.events.partition_point(|it| it.time <= event.time);
+        lanes.events.insert(place, event);
+    }
+}
+
+/// The incarnation numbers that a member has given itself.
+fn incarnations(moment: &Illustrated<'_, Swim>, notes: &[PastNote], member: NodeId) -> Vec<Bar> {
+    let own = |number: Value| Phrase::new("own-incarnation").with("number", number);
+    let mut bars = Vec::new();
+    let first = (notes.len() < NOTES_MAX).then(|| Cell::new(own(0_u64.into()), Tint::Plain, false));
+    switch(&mut bars, member, Time::ZERO, first);
+    for &(time, _, told) in notes.iter().filter(|it| it.1 == member) {
+        let (words, tint) = match told.kind {
+            note::REFUTES => (own(told.args[2]), Tint::Good),
+            note::LEARNS_OWN_CONFIRM => (Phrase::new("is-new-process"), Tint::Hue(2)),
+            _ => continue,
+        };
+        switch(&mut bars, member, time, Some(Cell::new(words, tint, true)));
+    }
+    end_at(&mut bars, &moment.past.crashes());
+    bars
+}
+
+/// A ping or an ack that a member has received from another while it doubted that one: the last, or
+/// in a picture of single messages the first. Of a pair, only the accuser has it, and ignores it.
+fn signs_of_life(
+    moment: &Illustrated<'_, Swim>,
+    doubts: &[(Value, Bar)],
+    arrivals: &[Vec<Arrival>],
+    pair: Option<[NodeId; 2]>,
+    lanes: &mut Lanes,
+) {
+    let is_shown =
+        |bar: &Bar| bar.cell.tint == Tint::Warning && pair.is_none_or(|it| it[0] == bar.node);
+    for (about, bar) in doubts.iter().rev().filter(|it| is_shown(&it.1)).take(DOUBTS_MAX) {
         let is_within = |time| bar.from < time && bar.until.is_none_or(|until| time < until);
-        let is_it = |it: &&Arrival| {
+        let mut signs = arrivals[bar.node.index()].iter().filter(|it| {
             let is_probe = PINGS.contains(&it.kind) || ACKS.contains(&it.kind);
             is_probe && *about == it.from.into() && is_within(it.time)
+        });
+        let is_first = pair.is_some() && moment.focus != "n3-n4";
+        let Some(sign) = (if is_first { signs.next() } else { signs.next_back() }) else {
+            continue;
         };
-        let last = arrivals[bar.node.index()].iter().rfind(is_it)?;
-        let words = Phrase::new(if ACKS.contains(&last.kind) { "ack" } else { "ping" });
-        Some(LaneArrow::received(bar.node, last.time, Some(words), Tint::Good).with_peer(last.from))
-    };
-    doubts
-        .iter()
-        .rev()
-        .filter(|it| it.1.cell.tint == Tint::Warning)
-        .take(DOUBTS_MAX)
-        .filter_map(sign)
-        .collect()
+        let words = Phrase::new(if ACKS.contains(&sign.kind) { "ack" } else { "ping" });
+        let arrow = LaneArrow::received(bar.node, sign.time, Some(words), Tint::Good);
+        lanes.arrows.push(arrow.with_peer(sign.from));
+        let words = Some(Phrase::new("changes-nothing"));
+        let event = LaneEvent::new(bar.node, sign.time, words, Tint::Warning).refusal();
+        add_events(lanes, is_first.then_some(event).into_iter());
+    }
 }
 
 /// The ping or ack that has brought a member news.
@@ -202,6 +255,8 @@ fn event(&(time, member, told): &PastNote, members: &[NodeId]) -> Option<LaneEve
     };
     let words = match members.iter().any(|it| second == (*it).into()) {
         true => words,
+        // It has kept silent before.
+        false if told.kind == note::DOES_NOT_REFUTE => return None,
         false => Phrase::new("told-by").with("member", second).with_phrase("deed", words),
     };
     Some(LaneEvent::new(member, time, Some(words), tint))
