@@ -316,6 +316,11 @@ fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Opti
 
 fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
     let Diagram { run, lanes, .. } = diagram;
+    if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end
+        && diagram.axis.x(time) <= diagram.rows.area.left
+    {
+        return None;
+    }
     let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
     let end = match arrow.end {
         ArrowEnd::UnderWay(_) => return None,
@@ -327,9 +332,6 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
         }
         ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
     };
-    if end.x <= diagram.rows.area.left {
-        return None;
-    }
     let own = described(run, lanes, arrow);
     let is_told = own.is_some_and(|it| colour_of(it.tint).is_some());
     let (said, colour) = if is_told { None } else { of_sending(run, arrow.event) }.unzip();

@@ -163,7 +163,7 @@ impl Axis {
             for gap in &mut gaps {
                 let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * latency);
                 let wished = &mut gap.wished[Need::Balance as usize];
-                *wished = wished.max(long * (4.0 * lack).min(1.0));
+                *wished = wished.max(long * (4.0 * lack).min(if has_waits { 0.4 } else { 1.0 }));
             }
             let most = if has_waits { 1.0 } else { (1.0 + 4.0 * lack).min(2.4) };
             generosity = greatest(most, &|it| {

@@ -156,7 +156,12 @@ pub(super) fn write_within<'a, 'b>(
             [(text, &*time, large), (text, &time, small), (text, "", large), (text, "", small)];
         let number = || place((number_of(diagram, bar, bars)?, "", large));
         let mut is_timed = time.is_empty();
-        match forms.into_iter().find_map(place).or_else(number) {
+        let whole = forms.into_iter().find_map(place);
+        let folded = whole.is_none().then(|| in_two_lines(canvas, diagram, bar)).flatten();
+        match whole.or_else(number) {
+            _ if folded.is_some() => {
+                canvas.picture.marks[mark].shapes.extend(folded.into_iter().flatten())
+            }
             _ if text.is_empty() && time.is_empty() => {}
             Some((place, text, time, font)) => {
                 if !is_plain(&place) {
@@ -184,6 +189,31 @@ pub(super) fn write_within<'a, 'b>(
         canvas.taken.push(rect);
     }
     too_short
+}
+
+/// The words of a bar in two lines, if it is high enough. A step finds only words in one line.
+fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> Option<[Shape; 2]> {
+    let (font, text, inner) = (Font::SMALL_BOLD, bar.look.text.as_str(), bar.inner());
+    let is_hatched = outages::on_lane(diagram, bar.subject).any(|it| it.gap_to(inner) < 0.0);
+    if inner.size().y < 2.0 * font.line_height() - 1.0
+        || is_hatched
+        || step::names(diagram.run, text)
+    {
+        return None;
+    }
+    let width = |lines: &[&str; 2]| font.width(lines[0]).max(font.width(lines[1]));
+    let splits = text.match_indices(' ').map(|(place, _)| [&text[..place], &text[place + 1..]]);
+    let lines =
+        splits.reduce(|best, next| if width(&next) < width(&best) { next } else { best })?;
+    let size = Point::new(width(&lines), font.line_height());
+    let centres = centres_within(inner.grown(-2.0), size.x, inner.centre().y);
+    let is_free =
+        |it: &Point| size.x + 4.0 <= inner.size().x && canvas.is_free(Rect::around(*it, size));
+    let centre = centres.into_iter().find(is_free)?;
+    Some([(lines[0], -0.485), (lines[1], 0.485)].map(|(line, off)| {
+        let rect = Rect::around(centre + Point::new(0.0, off * size.y), font.measure(line));
+        Shape::Text(rect, line.to_owned(), font, bar.look.ink())
+    }))
 }
 
 /// The number in which the words of a bar end, if a wider one on its lane has the same words before

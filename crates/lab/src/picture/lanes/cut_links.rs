@@ -5,7 +5,7 @@ use super::{Diagram, EVENTS_MAX, latest, periods};
 use crate::catalogue::words::{plain, say};
 use crate::picture::canvas::{Align, Canvas};
 use crate::picture::font::Font;
-use crate::picture::geometry::Point;
+use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Paint, Subject};
 use crate::picture::view_of_run::ViewOfRun;
 use faultline_kernel::{NodeId, Time};
@@ -141,9 +141,20 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
                 [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (*start + inset).towards(*end - inset, it));
             let along = along.into_iter().filter(|_| end.x - start.x > 2.0 * inset.x);
             let off = Point::new(size.x / 2.0 + 3.0, 0.0);
-            Some((diagram.place(canvas, size, along.chain([*start - off, *end + off]))?, links))
+            let is_within = |it: &Point| diagram.rows.area.encloses(Rect::around(*it, size));
+            let beside = [*end + off, *start - off].into_iter().filter(is_within);
+            Some((diagram.place(canvas, size, along.chain(beside))?, links))
         };
-        if let Some((rect, links)) = [links.as_str(), ""].into_iter().find_map(placed) {
+        // Between narrow lanes, the words stand above them all.
+        let above = || {
+            let size =
+                Font::SMALL_BOLD.measure(&word) + Point::new(Font::SMALL.width(&links) + 13.0, 0.0);
+            let centres = [0.5, 1.0, 0.0].map(|it| Point::new(start.towards(*end, it).x, 0.0));
+            Some((diagram.place(canvas, size, centres)?, links.as_str()))
+        };
+        if let Some((rect, links)) =
+            [links.as_str(), ""].into_iter().find_map(placed).or_else(above)
+        {
             let (at, ink) = (|x| Point::new(x, rect.centre().y), Colour::Warning);
             canvas.begin(Subject::Link(cut.ends[0], cut.ends[1]));
             canvas.boxed(rect.grown(1.0), 4.0, Paint::area(Colour::Paper));

@@ -70,8 +70,8 @@ impl Event {
     }
 }
 
-/// The latest events of the protocol, and the crashes, the earliest first.
-pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Event> {
+/// The latest events of the protocol since a time, and the crashes, the earliest first.
+pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime, since: Time) -> Vec<Event> {
     let own = |event: &LaneEvent| Event {
         node: event.node,
         time: event.time,
@@ -93,8 +93,8 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes, past: &SpaceTime) -> Vec<Ev
         is_refusal: false,
     };
     let crashes = past.marks.iter().rev().filter(|mark| mark.is_crash).take(EVENTS_MAX).map(crash);
-    let all: Vec<Event> =
-        latest(&lanes.events, EVENTS_MAX).iter().map(own).chain(crashes).collect();
+    let own_events = latest(&lanes.events, EVENTS_MAX).iter().filter(|it| it.time >= since);
+    let all: Vec<Event> = own_events.map(own).chain(crashes).collect();
     sorted_by_key(&all, |event| [event.time.0, 0, 0])
 }
 

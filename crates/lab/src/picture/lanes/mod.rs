@@ -196,12 +196,19 @@ impl<'a> Diagram<'a> {
     fn new(run: &'a ViewOfRun<'a>, lanes: &'a Lanes, rows: Rows, is_alone: bool) -> Self {
         let now = run.scene.moment.time;
         let (past, from) = recent_past(run, lanes, &rows.nodes);
-        let events = events::of(run, lanes, &past);
+        // What has left a window, with a margin, is not put into words.
+        let since =
+            lanes.window.map_or(0, |it| now.0.saturating_sub(it.0.saturating_add(it.0 / 8)));
+        let since = Time(since);
+        let events = events::of(run, lanes, &past, since);
         let operations = clients::operations(run, lanes);
-        let (bars, bands) = (periods::bars(run, lanes), periods::bands(run, lanes));
+        let (bars, bands) = (periods::bars(run, lanes, since), periods::bands(run, lanes));
         // The times at which something happened, each with the width that its words want.
         let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
         knots.extend(bars.iter().chain(&bands).flat_map(|it| it.knots(lanes.filled_width)));
+        let begins =
+            lanes.events.iter().map(|it| it.time).chain(lanes.bars.iter().map(|it| it.from));
+        knots.extend(begins.filter(|it| *it < since).take(1).map(|time| (time, 0.0)));
         knots.extend(operations.iter().flat_map(Operation::knots));
         knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
         knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));

@@ -48,7 +48,8 @@ impl Period {
     }
 }
 
-pub(super) fn bars(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
+/// The latest bars, without those that had ended before a time.
+pub(super) fn bars(run: &ViewOfRun<'_>, lanes: &Lanes, since: Time) -> Vec<Period> {
     let period = |bar: &Bar| Period {
         node: Some(bar.node),
         from: bar.from,
@@ -59,7 +60,7 @@ pub(super) fn bars(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
     // An old bar that still lasts is in sight, too.
     let (earlier, last) = lanes.bars.split_at(lanes.bars.len().saturating_sub(2 * EVENTS_MAX));
     let lasting = earlier.iter().filter(|bar| bar.until.is_none()).take(EVENTS_MAX);
-    lasting.chain(last).map(period).collect()
+    lasting.chain(last).filter(|bar| bar.until.is_none_or(|it| it >= since)).map(period).collect()
 }
 
 pub(super) fn bands(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
@@ -72,7 +73,7 @@ pub(super) fn bands(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Period> {
 }
 
 pub(super) fn half_height(diagram: &Diagram<'_>) -> f32 {
-    (diagram.rows.pitch * 0.18).clamp(8.0, 15.0)
+    (diagram.rows.pitch * 0.2).clamp(8.0, 15.0)
 }
 
 /// How far a bar or an outage reaches above and below a lane at a time; 0 if there is none.

@@ -18,9 +18,11 @@ pub(super) fn of(run: &ViewOfRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
         say("picture-until", &[("what", what.into()), ("time", time.into())])
     };
     let mut rows: Vec<(Time, String, String)> = Vec::new();
-    let events = events::of(run, lanes, &past);
+    let events = events::of(run, lanes, &past, Time::ZERO);
     rows.extend(events.iter().map(|event| (event.time, run.name(event.node), event_words(event))));
-    for period in periods::bars(run, lanes).into_iter().chain(periods::bands(run, lanes)) {
+    for period in
+        periods::bars(run, lanes, Time::ZERO).into_iter().chain(periods::bands(run, lanes))
+    {
         let place = period.node.map(|node| run.name(node)).unwrap_or_default();
         rows.push((period.from, place, lasting(period.look.text, period.until)));
     }

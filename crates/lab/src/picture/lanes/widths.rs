@@ -13,6 +13,8 @@ use faultline_kernel::illustration::Lanes;
 /// The shares of the axis for the news of a step, and for words at most.
 const NEWS_SHARE: f32 = 0.34;
 const WORDS_SHARE: f32 = 0.3;
+/// The same for words that are new at a step, or that it points at.
+const MEANT_SHARE: f32 = 0.5;
 /// The widths for one latency: of a routine message, any other, a new one, and of news at most.
 const ROUTINE_WIDTH: f32 = 12.0;
 const ARROW_WIDTH: f32 = 28.0;
@@ -141,6 +143,7 @@ impl Wishes<'_> {
         let Diagram { rows, events, now, lanes, .. } = self.diagram;
         period.node.map_or(Some(0.0), |node| rows.y(node))?;
         let until = period.until.unwrap_or(*now);
+        self.diagram.axis.times().next().filter(|first| *first < until)?;
         // Its words stand before the stripes of an outage.
         let outages = self.diagram.outages.iter().filter(|it| Some(it.node) == period.node);
         let ends = outages.map(|it| it.from).filter(|it| *it > period.from);
@@ -216,12 +219,19 @@ impl Wishes<'_> {
             self.ask([first, last], self.space * share, least, Need::Balance);
         }
         let is_meant = |it: &&Period| is_new(it.from) || texts.contains(&&*it.look.text);
-        for period in diagram.bands.iter().chain(&diagram.bars).filter(is_meant) {
-            if let Some((times, width)) = self.of_period(period) {
-                // Its words have their whole width when the step is reached.
-                let come = (micros([times[0], diagram.now]) / micros([times[0], at])).min(1.0);
-                self.ask(times, width.min(self.space * WORDS_SHARE) * come, 0.0, Need::Step);
-            }
+        let periods = diagram.bands.iter().chain(&diagram.bars).filter(is_meant);
+        let mut meant: Vec<_> = periods.filter_map(|it| self.of_period(it)).collect();
+        for it in
+            diagram.operations.iter().filter(|it| it.ended.is_none_or(is_new) || is_new(it.called))
+        {
+            let width = diagram.rows.font().width(&it.look.text) + 16.0;
+            meant.push(([it.called, it.ended.unwrap_or(diagram.now)], width));
+        }
+        for (times, width) in meant {
+            // The words have their whole width when the step is reached.
+            let come = (micros([times[0], diagram.now]) / micros([times[0], at]).max(1.0)).min(1.0);
+            let width = width.min(self.space * MEANT_SHARE);
+            self.ask(times, if times[0] <= at { width * come } else { 0.0 }, 0.0, Need::Step);
         }
     }
 }
