@@ -203,8 +203,12 @@ fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> O
     }
     let width = |lines: &[&str; 2]| font.width(lines[0]).max(font.width(lines[1]));
     let splits = text.match_indices(' ').map(|(place, _)| [&text[..place], &text[place + 1..]]);
-    let lines =
-        splits.reduce(|best, next| if width(&next) < width(&best) { next } else { best })?;
+    // A break at a colon or an arrow is the best, if it fits.
+    let cost = |lines: &[&str; 2]| {
+        let is_at_sign = lines[0].ends_with(':') || lines[1].starts_with('→');
+        if is_at_sign && width(lines) + 4.0 <= inner.size().x { 0.0 } else { width(lines) }
+    };
+    let lines = splits.reduce(|best, next| if cost(&next) < cost(&best) { next } else { best })?;
     let size = Point::new(width(&lines), font.line_height());
     let centres = centres_within(inner.grown(-2.0), size.x, inner.centre().y);
     let is_free =

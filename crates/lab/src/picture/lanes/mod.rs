@@ -369,9 +369,10 @@ impl<'a> Diagram<'a> {
 
 /// Whether a line enters a rectangle. Most are at another time, which is quick to see.
 fn is_crossed(rect: Rect, [from, to]: [Point; 2]) -> bool {
-    let is_apart =
-        (from.x < rect.left && to.x < rect.left) || (from.x > rect.right && to.x > rect.right);
-    !is_apart && rect.is_crossed(from, to)
+    if from.x.max(to.x) <= rect.left || from.x.min(to.x) >= rect.right {
+        return false;
+    }
+    from.y.max(to.y) > rect.top && from.y.min(to.y) < rect.bottom && rect.is_crossed(from, to)
 }
 
 fn note_size(text: &str, font: Font) -> Point {

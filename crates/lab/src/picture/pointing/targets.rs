@@ -1,6 +1,6 @@
 //! Finds what a step points at among the marks of a picture.
 
-use super::kinds::{Boxed, as_box, bounds, is_head, is_rule, is_slot};
+use super::kinds::{Boxed, as_box, bounds, is_head, is_red_ring, is_rule, is_slot};
 use crate::base::scene::Scene;
 use crate::picture::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::picture::geometry::{Point, Rect};
@@ -311,6 +311,11 @@ impl Finder<'_> {
             return find(&|drawn| drawn.contains(&text.replace('\u{a0}', " ")));
         }
         let mut spots = find(&|drawn| drawn == text);
+        // Of operations that say the same, the one that broke a property is meant.
+        let is_wrong = |it: &Spot| self.picture.marks[it.mark].shapes.iter().any(is_red_ring);
+        if self.has_lanes && spots.iter().any(is_wrong) {
+            spots.retain(is_wrong);
+        }
         if let Part::Node(_) = part {
             if spots.is_empty() {
                 spots = find(&|drawn| drawn.contains(text));
