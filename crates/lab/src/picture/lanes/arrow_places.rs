@@ -11,6 +11,8 @@ use crate::picture::shapes::{Paint, Shape, Subject};
 const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 /// How many places on an arrow are tried while the picture moves.
 const SHARES_MOVING: usize = 6;
+/// A shorter arrow is hardly more than its two ends.
+const STUB: f32 = 44.0;
 /// What it costs to stand beside the arrow, and to hide all of it.
 const BESIDE: f32 = 4.0;
 const HIDING: f32 = 22.0;
@@ -135,6 +137,18 @@ impl<'a> Places<'a> {
                     if cost < limit {
                         (limit, best) = (cost, Some((cost, rect)));
                     }
+                }
+            }
+        }
+        // Beside a stub, words have to clear both of its ends.
+        let y = start.y + (size.y / 2.0 + 2.5).copysign(end.y - start.y);
+        let sides = [end.x + size.x / 2.0 + 12.0, start.x - size.x / 2.0 - 12.0];
+        for x in sides.into_iter().filter(|_| way.length() < STUB) {
+            let rect = Rect::around(Point::new(x, y), size);
+            if rows.area.encloses(rect) && canvas.is_free(rect) {
+                let cost = 3.0 * BESIDE + self.covering(way, rect, true);
+                if cost < limit {
+                    (limit, best) = (cost, Some((cost, rect)));
                 }
             }
         }

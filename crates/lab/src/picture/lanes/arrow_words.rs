@@ -108,6 +108,7 @@ fn urgency(diagram: &Diagram<'_>, way: &Way<'_>) -> (u8, f32) {
         _ if way.is_pointed && !way.is_old => (0, 3.2 * ON_STRANGER),
         State::Flying { .. } if diagram.is_alone => (1, 3.2 * ON_STRANGER),
         State::Arrived { has_own_words: true } if !way.is_old => (1, 2.2 * ON_STRANGER),
+        State::Lost if !way.is_old && !way.is_routine() => (1, 2.2 * ON_STRANGER),
         _ if !way.is_old => (2, 1.7 * ON_STRANGER),
         _ => (3, 0.9 * ON_STRANGER),
     }

@@ -157,7 +157,9 @@ pub(super) fn write_within<'a, 'b>(
         let number = || place((number_of(diagram, bar, bars)?, "", large));
         let mut is_timed = time.is_empty();
         let whole = forms.into_iter().find_map(place);
-        let folded = whole.is_none().then(|| in_two_lines(canvas, diagram, bar)).flatten();
+        let is_told = diagram.run.direction.is_some_and(|it| it.has_story());
+        let folded =
+            (is_told && whole.is_none()).then(|| in_two_lines(canvas, diagram, bar)).flatten();
         match whole.or_else(number) {
             _ if folded.is_some() => {
                 canvas.picture.marks[mark].shapes.extend(folded.into_iter().flatten())
@@ -183,10 +185,10 @@ pub(super) fn write_within<'a, 'b>(
             None if !text.is_empty() && !is_stub(diagram, look, rect) => too_short.push(bar),
             None => {}
         }
+        canvas.taken.push(rect);
         if !is_timed {
             write_duration(canvas, diagram, bar, &time);
         }
-        canvas.taken.push(rect);
     }
     too_short
 }
@@ -258,10 +260,7 @@ fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>
         let calls = calls.iter().map(|it| it.1);
         on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
     };
-    // Left of a bar at the edge, the words would be moved back onto it.
-    let is_within =
-        |centre: &Point| centre.x >= rect.left || centre.x - size.x / 2.0 >= diagram.rows.area.left;
-    let centres = centres.into_iter().filter(is_within).filter(is_free);
+    let centres = centres.into_iter().filter(is_free);
     if let Some(place) = diagram.place(canvas, size, centres) {
         canvas.begin(Subject::Figure);
         draw_note(canvas, place, time, font, bar.look.colour);
