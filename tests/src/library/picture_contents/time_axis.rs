@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::Scenario;
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
 use serde_json::{Value, json};
 
 /// A run of `clocks` with these inputs and steps at a time; `None` in a build without it.
@@ -110,4 +110,18 @@ fn a_cut_link_is_a_bracket_over_its_own_time_and_parts_no_lanes() {
     let lane = picture.marks.iter().find(|it| it.subject == Subject::InFigure(NodeId(0)));
     let Some(Shape::Path(lane, _)) = lane.map(|it| &it.shapes[0]) else { panic!("{lane:?}") };
     assert!((10.0..30.0).contains(&(lane[0].y - ends[0].y)), "it is just above n1");
+}
+
+#[test]
+fn the_rest_of_a_lease_is_dashed_beyond_the_present() {
+    let Some(picture) = picture_at("multipaxos", "lease", 180_000) else { return };
+    let marks = picture.marks.iter().filter(|it| it.subject == Subject::Figure);
+    let end = |shape: &Shape| match shape {
+        Shape::Path(points, Paint { is_dashed: true, .. }) if points.len() == 4 => {
+            Some(points[1].x)
+        }
+        _ => None,
+    };
+    let end = marks.flat_map(|it| &it.shapes).find_map(end).expect("a lease has a known end");
+    assert!(end > find(&picture, "now").0 + 50.0, "{end}");
 }
