@@ -30,7 +30,7 @@ pub struct KeyRing {
     /// Positions that stand at equal distances. The ring then keeps only the order of things, and
     /// what lies between two of these stands near the middle.
     pub landmarks: Vec<u64>,
-    /// Whether the nodes stand within the ring, with spokes to their further seats.
+    /// Whether the nodes stand within the ring, and only marks at their seats.
     pub has_nodes_within: bool,
     /// Bold arrows along the ring, such as that from a key to its owner.
     pub sweeps: Vec<RingArc>,
@@ -38,6 +38,8 @@ pub struct KeyRing {
     pub lists: Vec<(Phrase, Vec<Cell>)>,
     /// Bars beside the ring, where there is space.
     pub bars: Option<Bars>,
+    /// Further rings beside this one, if it is the whole stage. Each node has a seat on one ring.
+    pub beside: Vec<KeyRing>,
 }
 
 /// A part of a key ring that its legend explains.

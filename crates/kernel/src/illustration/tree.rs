@@ -24,6 +24,9 @@ pub struct Tree {
     pub is_flow: bool,
     /// A word that is marked wherever it stands.
     pub stressed: Option<Phrase>,
+    /// On a board: arrows from one thing to another, each with the words and the colour of a cell.
+    /// That of a hollow cell is dashed, and that of a struck one ends in a cross.
+    pub arrows: Vec<(usize, usize, Cell)>,
 }
 
 impl Tree {
@@ -41,6 +44,7 @@ impl Tree {
             key,
             is_flow,
             stressed,
+            arrows: Vec::new(),
         }
     }
 }
@@ -62,6 +66,14 @@ pub struct Branch {
     /// In a flow: the parents from which nothing has come yet. Their arrows are dashed, or left out
     /// if they are many. That of a hollow parent with a warning ends in a cross.
     pub awaited: Vec<usize>,
+    /// On a board: the things in it, as large as they have space; a hollow one without a text is an
+    /// empty slot. Elsewhere each colours its text where that stands in the lines.
+    pub chips: Vec<Cell>,
+    /// Its left and upper edge, its width and its height, in percent of the figure. If the first
+    /// thing has an area, the tree is a board: it has no levels, and only [`Tree::arrows`].
+    pub area: Option<[u8; 4]>,
+    /// On a board: it is no box, but a column that fills so many percent of its area.
+    pub column: Option<u8>,
 }
 
 impl Branch {
@@ -76,6 +88,9 @@ impl Branch {
             nodes: Vec::new(),
             remark: None,
             awaited: Vec::new(),
+            chips: Vec::new(),
+            area: None,
+            column: None,
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::picture::spread::spread;
 /// The share of the circle that nodes may claim in order not to touch.
 const CLAIMED_MAX: f32 = 0.85;
 /// So many landmarks are few.
-const FEW: usize = 8;
+pub(super) const FEW: usize = 8;
 
 /// A circle that is stretched where nodes would touch, and shrunk between the others. Keys and arcs
 /// go with the nodes, so each key is seen between the same two nodes as on the true circle.

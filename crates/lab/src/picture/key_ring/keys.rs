@@ -2,6 +2,7 @@
 
 use super::Stage;
 use super::arcs::BAND;
+use super::circle::FEW;
 use super::nodes::{beside, write};
 use crate::picture::canvas::Canvas;
 use crate::picture::cells::SmallBox;
@@ -59,7 +60,7 @@ impl Stage<'_> {
         }
     }
 
-    /// A key stands inside the ring where names take the space around it, and outside otherwise.
+    /// A key stands inside the ring where names or long arrows take the space around it.
     fn place_key(&self, canvas: &mut Canvas, key: &RingKey, font: Font) -> Option<Rect> {
         let (cell, turn) = (SmallBox::of(self.run, &key.cell), self.circle.turn(key.position));
         let height = font.line_height() + 5.0;
@@ -72,7 +73,9 @@ impl Stage<'_> {
             let near = self.circle.at(turn, side * (BAND + depth)) + direction.turned() * shift;
             beside(near, direction * side, size).moved_into(self.area)
         };
-        let sides = if self.has_names { [-1.0, 1.0] } else { [1.0, -1.0] };
+        let mut rim = self.ring.rim.iter().filter(|_| self.ring.seats.len() <= FEW);
+        let has_long_arrows = rim.any(|it| it.words.is_some() || self.ring.chords.is_empty());
+        let sides = if self.has_names || has_long_arrows { [-1.0, 1.0] } else { [1.0, -1.0] };
         let tracks = sides.into_iter().flat_map(|side| DEPTHS.map(|depth| (side, depth)));
         let mut places = tracks.flat_map(|(side, depth)| SHIFTS.map(|it| place(side, depth, it)));
         let found = places.find(|rect| self.has_space(canvas, *rect));

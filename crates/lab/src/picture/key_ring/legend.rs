@@ -37,7 +37,7 @@ impl Stage<'_> {
         let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {
             let (font, colour) = match place {
                 0 => (Font { size, is_bold: true }, Colour::Ink),
-                _ => (Font { size: (size - 4.0).max(12.0), is_bold: false }, Colour::Soft),
+                _ => (Font { size: (size - 4.0).max(12.0), is_bold: false }, Colour::Ink),
             };
             font.wrap(&self.run.say(phrase), width).into_iter().map(move |it| (it, font, colour))
         });

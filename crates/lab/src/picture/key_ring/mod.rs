@@ -75,6 +75,9 @@ impl Drawn for KeyRing {
         run: &ViewOfRun<'_>,
         area: Rect,
     ) -> Option<FigureStage> {
+        if !self.beside.is_empty() {
+            return draw_several(canvas, run, self, area);
+        }
         let stage = Stage::new(run, self, area, true);
         if stage.circle.radius < RADIUS_MIN {
             return None;
@@ -110,8 +113,35 @@ impl Drawn for KeyRing {
         }
         let bars = self.bars.iter().flat_map(|bars| bars.table(run));
         table.extend(bars.map(|row| vec![row[0].clone(), String::new(), row[1].clone()]));
+        table.extend(self.beside.iter().flat_map(|ring| ring.table(run).split_off(1)));
         table
     }
+}
+
+/// Rings side by side, or on a tall stage one below the other.
+fn draw_several(
+    canvas: &mut Canvas,
+    run: &ViewOfRun<'_>,
+    first: &KeyRing,
+    area: Rect,
+) -> Option<FigureStage> {
+    let (size, count) = (area.size(), float(first.beside.len() + 1));
+    let step = if size.x > size.y { Point::new(size.x, 0.0) } else { Point::new(0.0, size.y) };
+    let own = size - step * (1.0 - 1.0 / count);
+    let stage = |(place, ring)| {
+        let corner = area.corners()[0] + step * (float(place) / count);
+        Stage::new(run, ring, Rect::at(corner, own), false)
+    };
+    let stages: Vec<Stage<'_>> =
+        std::iter::once(first).chain(&first.beside).enumerate().map(stage).collect();
+    let outline = |node: usize| stages.iter().find_map(|it| Some(it.outline(it.places[node]?)));
+    let outlines = (0..run.scene.nodes.len()).map(outline).collect::<Option<_>>()?;
+    if stages[0].circle.radius < RADIUS_MIN {
+        return None;
+    }
+    stages.iter().for_each(|it| it.draw(canvas, |node| Subject::Node(node.id)));
+    let nodes = Arrangement { detail: Detail::Disc(stages[0].radius), outlines, area };
+    Some(FigureStage { nodes, is_complete: false })
 }
 
 /// For each node its first position, if it has one.
@@ -271,10 +301,6 @@ impl<'a> Stage<'a> {
                 let ends =
                     [-arcs::BAND, arcs::BAND + 4.0].map(|outside| self.circle.at(turn, outside));
                 canvas.path(ends, Paint::line(colour, 2.0));
-                let place = self.places.get(node.index()).copied().flatten();
-                if let Some(place) = place.filter(|_| self.ring.has_nodes_within) {
-                    canvas.path([place, ends[0]], Paint::line(colour, 0.25));
-                }
             }
         }
     }

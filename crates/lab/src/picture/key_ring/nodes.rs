@@ -105,6 +105,8 @@ impl Stage<'_> {
         let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
         let is_explained = node.condition == Condition::Down
             && self.ring.legend.iter().any(|it| it.0 == RingPart::Down);
+        let said = card.and_then(|it| it.status.as_ref()).filter(|_| is_explained);
+        lines.extend(said.map(|it| (self.run.say(it), Font::HEADING, Colour::Warning)));
         if !is_explained && (!is_usual || card.is_some_and(|card| card.status.is_some())) {
             let (font, colour) = match card.is_some_and(|card| card.is_filled) {
                 true => (Font::HEADING, contents.colour),

@@ -10,7 +10,7 @@ use crate::picture::shapes::{Colour, Paint, Subject};
 use faultline_kernel::illustration::{Cell, Phrase};
 
 /// The space of a cell of a list, and the height of the name above them.
-const PITCH: Point = Point::new(39.0, 26.0);
+const PITCH: Point = Point::new(43.0, 30.0);
 const NAME_HEIGHT: f32 = 18.0;
 const GAP: f32 = 6.0;
 
@@ -58,7 +58,7 @@ impl Stage<'_> {
             let (rect, look) =
                 (Rect::at(corner, PITCH - Point::new(4.0, 4.0)), SmallBox::of(self.run, cell));
             canvas.boxed(rect, 5.0, look.paint());
-            canvas.text(rect.centre(), Align::Middle, &look.text, Font::SMALL_BOLD, look.ink());
+            canvas.text(rect.centre(), Align::Middle, &look.text, Font::NAME, look.ink());
             if !look.is_filled && look.colour == Colour::Quiet {
                 let [_, one, _, other] = rect.grown(-2.0).corners();
                 canvas.path([one, other], Paint::line(Colour::Warning, 1.8));

@@ -350,7 +350,12 @@ impl Finder<'_> {
         }
         // The ground of a label is no larger than its text.
         let is_around = |it: &Boxed| {
-            let most = if it.2.stroke.is_some() { ROW_HEIGHT_MAX } else { CELL_HEIGHT_MAX };
+            let is_frame = shapes.first().and_then(as_box).is_some_and(|first| first.0 == it.0);
+            let most = match (it.2.stroke, it.2.fill) {
+                (Some(_), None) if is_frame => f32::MAX,
+                (Some(_), _) => ROW_HEIGHT_MAX,
+                (None, _) => CELL_HEIGHT_MAX,
+            };
             it.0.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&it.0.size().y)
         };
         match shapes.iter().rev().filter_map(as_box).find(is_around) {

@@ -120,6 +120,9 @@ impl Layout<'_> {
                 let smaller = match level.form {
                     Form::Stacked if self.is_chain() && is_plain && level.depth < last => dot,
                     Form::Stacked if self.tree.grows_down => Form::Heading,
+                    Form::Stacked if self.tree.is_flow && need(level) > space.x * 0.7 => {
+                        Form::Heading
+                    }
                     Form::Row => Form::ShortRow,
                     form => form,
                 };

@@ -1,11 +1,12 @@
 //! The tree: things with parents, such as blocks, digests or tasks, and the nodes that are at them.
 
 pub(super) mod alone;
+mod board;
 mod levels;
 mod things;
 
 use super::canvas::{Align, Canvas};
-use super::cells::{draw_key, key_behind, key_width};
+use super::cells::{SmallBox, draw_key, key_behind, key_width};
 use super::figure::{Drawn, FigureStage};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
@@ -39,6 +40,10 @@ impl Drawn for Tree {
         let below = Rect { top: area.bottom - 7.0, bottom: area.bottom - 7.0, ..area };
         let key_height = if behind.is_some() || self.key.is_empty() { 0.0 } else { 18.0 };
         let body = Rect { top: area.top + TITLE_HEIGHT, bottom: area.bottom - key_height, ..area };
+        if self.branches.first().is_some_and(|it| it.area.is_some()) {
+            board::draw(canvas, run, self, body);
+            return draw_key(canvas, run, &self.key, behind.unwrap_or(below));
+        }
         let headings: Vec<String> = self.levels.iter().map(|level| run.say(level)).collect();
         let branches = self.branches.iter().take(THINGS_MAX);
         let things: Vec<Thing> = branches.map(|branch| Thing::of(run, branch)).collect();
@@ -61,7 +66,7 @@ impl Drawn for Tree {
         canvas.begin(Subject::Figure);
         draw_headings(canvas, self, &headings, &strips, reduced(body, factor));
         match self.is_flow {
-            true => draw_flows(canvas, self, &things, &places),
+            true => draw_flows(canvas, self, &things, &places, stressed.as_deref()),
             false => draw_lines(canvas, self, &things, &places),
         }
         for (thing, place) in things.iter().zip(&places) {
@@ -86,19 +91,28 @@ impl Drawn for Tree {
         let name = |branch: &Branch| {
             Phrase::list(std::iter::once(&branch.cell.text).chain(&branch.cell.above).cloned())
         };
-        let row = |branch: &Branch| {
+        let row = |(place, branch): (usize, &Branch)| {
             let parents = branch.parents.iter().filter_map(|parent| self.branches.get(*parent));
+            let arrows = self.arrows.iter().filter(|it| it.1 == place);
+            let sources = arrows.filter_map(|(from, _, look)| {
+                let words = Some(look.text.clone()).filter(|it| *it != Phrase::default());
+                Some(Phrase::list(std::iter::once(name(self.branches.get(*from)?)).chain(words)))
+            });
+            let chips = branch.chips.iter().filter(|it| branch.area.is_some() && !it.is_struck);
+            let chips = chips.flat_map(|it| it.above.iter().chain([&it.text]));
+            let chips = chips.filter(|it| **it != Phrase::default());
             let columns = [
                 name(branch),
-                Phrase::list(parents.map(name)),
-                Phrase::list(branch.lines.iter().chain(&branch.remark).cloned()),
+                Phrase::list(parents.map(name).chain(sources)),
+                Phrase::list(chips.chain(&branch.lines).chain(&branch.remark).cloned()),
                 Phrase::list(branch.nodes.iter().map(|node| Phrase::of(*node))),
             ];
             columns.iter().map(|column| run.say(column)).collect()
         };
         let headings = ["picture-follows", "picture-holds", "picture-who"].map(plain);
         let headings = std::iter::once(run.say(&self.title)).chain(headings).collect();
-        std::iter::once(headings).chain(self.branches.iter().take(THINGS_MAX).map(row)).collect()
+        let rows = self.branches.iter().enumerate().take(THINGS_MAX).map(row);
+        std::iter::once(headings).chain(rows).collect()
     }
 }
 
@@ -135,8 +149,15 @@ fn curve(start: Point, end: Point, onwards: Point) -> Vec<Point> {
 }
 
 /// Arrows in the colour of where they lead, or in that of a warning from which they come. Their
-/// heads stand side by side.
-fn draw_flows(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
+/// heads stand side by side. Of those from things with chips, only the ones are bold that carry the
+/// marked word.
+fn draw_flows(
+    canvas: &mut Canvas,
+    tree: &Tree,
+    things: &[Thing],
+    places: &[Option<Placed>],
+    stressed: Option<&str>,
+) {
     let onwards = Point::new(1.0, 0.0);
     for ((branch, thing), place) in tree.branches.iter().zip(things).zip(places) {
         let Some(Placed { ends: [end, _], rect, .. }) = *place else { continue };
@@ -160,7 +181,14 @@ fn draw_flows(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
                 canvas.disc(cross, 9.0, Paint::area(colour));
                 canvas.sign(cross, 14.0, icondata_lu::LuX.data, Colour::Paper);
             } else if !is_awaited || branch.parents.len() <= AWAITED_MAX {
-                canvas.arrow(&way, Paint::line(colour, 1.8).dashed_if(is_awaited));
+                let carries =
+                    |it: &SmallBox| it.colour == colour && it.text.split(' ').next() == stressed;
+                let width = match from.chips.iter().any(carries) {
+                    _ if from.chips.is_empty() => 1.8,
+                    true => 3.2,
+                    false => 0.7,
+                };
+                canvas.arrow(&way, Paint::line(colour, width).dashed_if(is_awaited));
             }
         }
     }

@@ -44,6 +44,10 @@ pub(super) struct Thing {
     /// What its colour stands for.
     above: Option<String>,
     lines: Vec<String>,
+    /// The parts of the lines that have a colour.
+    pub(super) chips: Vec<SmallBox>,
+    /// Whether it is still to come.
+    is_open: bool,
     remark: Option<String>,
     tags: Vec<(NodeId, String, Paint)>,
 }
@@ -78,6 +82,8 @@ impl Thing {
             look: SmallBox::of(run, &branch.cell),
             above: branch.cell.above.as_ref().map(|above| run.say(above)),
             lines: branch.lines.iter().map(|line| run.say(line)).collect(),
+            chips: branch.chips.iter().map(|chip| SmallBox::of(run, chip)).collect(),
+            is_open: !branch.awaited.is_empty(),
             remark: branch.remark.as_ref().map(|remark| run.say(remark)),
             tags: branch.nodes.iter().filter_map(tag).collect(),
         }
@@ -155,6 +161,26 @@ impl Thing {
         Point::new(width.max(below.x), self.size(form).y + below.y)
     }
 
+    /// Tints the chips in a line that will be written from this point on; more strongly those that
+    /// begin with the marked word. Without any, that word alone is marked.
+    fn draw_chips(&self, canvas: &mut Canvas, start: Point, line: &str, stressed: Option<&str>) {
+        if self.chips.is_empty() {
+            return stress(canvas, start, line, Font::SMALL, stressed);
+        }
+        let mut left = 0.0;
+        for part in line.split(", ") {
+            let width = Font::SMALL.width(part);
+            if let Some(chip) = self.chips.iter().find(|it| it.text == part) {
+                let middle = start + Point::new(left + width / 2.0, 0.0);
+                let corners = Rect::around(middle, Point::new(width + 4.0, LINE_HEIGHT)).corners();
+                let is_marked = part.split(' ').next() == stressed;
+                let layers = if is_marked || chip.is_filled { 5 } else { 2 };
+                (0..layers).for_each(|_| canvas.path(corners, Paint::faint(chip.colour)));
+            }
+            left += width + Font::SMALL.width(", ");
+        }
+    }
+
     pub(super) fn draw(&self, canvas: &mut Canvas, form: Form, rect: Rect, stressed: Option<&str>) {
         canvas.begin(Subject::Figure);
         let is_row = matches!(form, Form::Row | Form::ShortRow);
@@ -167,7 +193,7 @@ impl Thing {
         canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
         canvas.boxed(heading, 5.0, Paint { stroke: None, ..self.look.paint() });
         // The outline comes last, so a step that points at the heading points at all of it.
-        canvas.boxed(rect, 5.0, Paint::line(self.look.colour, 1.5));
+        canvas.boxed(rect, 5.0, Paint::line(self.look.colour, 1.5).dashed_if(self.is_open));
         if !is_dot {
             let (text, ink) = (&self.look.text, self.look.ink());
             let start = heading.centre() - Point::new(Font::SMALL_BOLD.width(text) / 2.0, 0.0);
@@ -190,7 +216,7 @@ impl Thing {
                 false => (Point::new(rect.centre().x, middle), Align::Middle),
             };
             let before = if is_row { 0.0 } else { Font::SMALL.width(line) / 2.0 };
-            stress(canvas, at - Point::new(before, 0.0), line, Font::SMALL, stressed);
+            self.draw_chips(canvas, at - Point::new(before, 0.0), line, stressed);
             canvas.text(at, align, line, Font::SMALL, *colour);
         }
         let foot = Point::new(rect.centre().x, rect.bottom);
