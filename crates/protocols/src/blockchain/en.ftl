@@ -161,7 +161,7 @@ blockchain-picture-ignores = ignores block { $height }
 blockchain-picture-focus = The chain and the miners
 blockchain-picture-focus-chain = The chain, large
 blockchain-picture-focus-coins = The payments with one coin
-blockchain-picture-focus-copies = Each miner’s copy
+blockchain-picture-focus-copies = Two copies of the chain
 blockchain-picture-height = { $height }
 blockchain-picture-undone = undone: shop not paid
 blockchain-picture-spent-twice = the same coin, twice
@@ -169,13 +169,24 @@ blockchain-picture-dropped = Dropped
 blockchain-picture-is-spent = the coin is already spent
 blockchain-picture-heard-first = 1st
 blockchain-picture-heard-second = 2nd
-blockchain-picture-copies = The blocks in each miner’s copy of the chain
-blockchain-picture-cross = ×
-blockchain-picture-counts = longest chain
-blockchain-picture-is-rival = another chain
+blockchain-picture-counts = The longest chain
+blockchain-picture-is-rival = its own
 blockchain-picture-is-ignored = ignored
 blockchain-picture-receiver = to { $receiver ->
     [shop] shop
    *[other] self
     }
 blockchain-picture-has-heard = has heard:
+blockchain-picture-copy-of = { $miner }’s copy
+blockchain-picture-is-missing = missing
+blockchain-picture-and-so-on = …
+blockchain-picture-way-of-coin = The way of one coin
+blockchain-picture-coin = coin { $coin }
+blockchain-picture-payer = Customer
+blockchain-picture-owner = { $receiver ->
+    [shop] The shop has
+   *[other] The customer has
+    }
+blockchain-picture-focus-coin = The way of one coin
+blockchain-picture-nth-confirmation = { $place } confirmation
+blockchain-picture-heard-it-first = Heard of it first

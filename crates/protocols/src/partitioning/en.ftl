@@ -190,21 +190,16 @@ partitioning-picture-doubled = { $count ->
     } on two servers
 partitioning-picture-hot = { $hot } of { $all } requests were for key 1
 partitioning-picture-virtual-nodes = Marked: the { $count } positions of { $server }
-partitioning-picture-remainders = The remainder and the server of each key
-partitioning-picture-before = Their server before
-partitioning-picture-has-moved = moved
-partitioning-picture-has-stayed = stayed
-partitioning-picture-bids = Bid = hash(key, server)
-partitioning-picture-highest = highest bid: it owns the key
-partitioning-picture-lower = lower bid
-partitioning-picture-after = Their server now
+partitioning-picture-before = before
+partitioning-picture-bids = bids for key { $key }
+partitioning-picture-after = now
 partitioning-picture-has-keys = has keys { $keys }
 partitioning-picture-has-hot-key = has the hot key 1
 partitioning-picture-deletes = deletes them
 partitioning-picture-focus = The keys and their servers
 partitioning-picture-focus-list = The list of servers
 partitioning-picture-focus-handover = A new server, along the time
-partitioning-picture-modulo = mod { $servers }
+partitioning-picture-modulo = key mod { $servers } = { $remainder }
 partitioning-picture-moving = keys
 partitioning-picture-new-owner = new owner
 partitioning-picture-old-owner = old owner
@@ -215,37 +210,31 @@ partitioning-picture-nowhere = no server has keys { $keys }
 partitioning-picture-reader-waits = a client waits for key { $key }
 partitioning-picture-tells-none = to the client: no key { $key }
 partitioning-picture-new-list = new list
-partitioning-picture-waits-for = has waited { $time } for { $server }
-partitioning-picture-queues = The requests that wait at each server
+partitioning-picture-waits-for = waits for { $server }, and does not ask again
 partitioning-picture-more = +{ $count }
-partitioning-picture-for-hot-key = for key 1
-partitioning-picture-for-other-key = for another key
 partitioning-picture-removed = removed
-partitioning-picture-outbid = { $bid }: outbid
-partitioning-picture-unknown = ?
-partitioning-picture-picks = { $key } mod { $servers } = { $remainder }, so key { $key } belongs on { $server }
 partitioning-picture-gains = { $count ->
     [0] { $letter }
    *[other] { $letter } +{ $count }
     }
 partitioning-picture-loads = Keys of each server
 partitioning-picture-focus-queues = The queues of the servers
-partitioning-picture-former-arcs = Marked: arcs that were { $server }’s
-partitioning-picture-at-place = place { $number }: { $server }
-partitioning-picture-some-keys = Keys
-partitioning-picture-stay = { $count ->
-    [one] 1 key stays
-   *[other] { $count } keys stay
+partitioning-picture-former-arcs = Marked: where { $server } was
+partitioning-picture-at-place = place { $number } in the list
+partitioning-picture-some-keys = keys
+partitioning-picture-moved-needlessly = { $count } for nothing
+partitioning-picture-had-to-move = { $count } had to move
+partitioning-picture-waiting = { $count ->
+    [0] empty queue
+   *[other] { $count } in the queue
     }
-partitioning-picture-will-move = { $count ->
-    [one] 1 key is on the move
-   *[other] { $count } keys are on the move
-    }
-partitioning-picture-moved-needlessly = { $count ->
-    [one] 1 key moved needlessly
-   *[other] { $count } keys moved needlessly
-    }
-partitioning-picture-had-to-move = { $count ->
-    [one] 1 key had to move
-   *[other] { $count } keys had to move
-    }
+partitioning-picture-stretch = Ten arcs in a row, and their owners
+partitioning-picture-leaves = leaving
+partitioning-picture-list-with = list with { $letter }
+partitioning-picture-list-without = list without { $letter }
+partitioning-picture-omits = should delete them here
+partitioning-picture-two-copies = each of these keys is on two servers
+partitioning-picture-uses-new-list = already uses the new list
+partitioning-picture-is-unaware = still takes keys { $keys } for its own
+partitioning-picture-is-added = { $server } is being added
+partitioning-picture-is-removed = { $server } is being removed

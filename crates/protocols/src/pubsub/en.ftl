@@ -192,8 +192,8 @@ pubsub-picture-paid-order = { $event }: paid
 pubsub-picture-price = { $event }: price
 pubsub-picture-keeps = keeps event { $event }
 pubsub-picture-retains = keeps the latest price
-pubsub-picture-knows = number { $event } on disk
-pubsub-picture-knows-in-memory = number { $event } in memory
+pubsub-picture-knows = on disk: { $event } is done
+pubsub-picture-knows-in-memory = memory: { $event } is done
 pubsub-picture-sends-email = email sent
 pubsub-picture-sends-another = second email
 pubsub-picture-processes = processed
@@ -203,10 +203,22 @@ pubsub-picture-schedule = When each event comes, and is processed
 pubsub-picture-wants-new = only new orders
 pubsub-picture-wants-orders = all about orders
 pubsub-picture-wants-all = everything
-pubsub-picture-sent-anew = { $event } again
+pubsub-picture-sent-anew = event { $event } again
 pubsub-picture-the-event = event { $event }
 pubsub-picture-the-price = price
 pubsub-picture-an-order = order
 pubsub-picture-keeps-nothing = keeps no copy
 pubsub-picture-has-missed = no event, no email
 pubsub-picture-subscribes = subscribe
+pubsub-picture-focus-queues = The queue of each subscriber
+pubsub-picture-queues = The broker keeps a queue for each subscriber
+pubsub-picture-queue-for = Queue for { $subscriber }
+pubsub-picture-has-done = Done by { $subscriber }, { $work } each
+pubsub-picture-is-at-it = at work
+pubsub-picture-more = and { $count } more
+pubsub-picture-events = { $count ->
+    [one] 1 event
+   *[other] { $count } events
+    }
+pubsub-picture-knows-nothing = memory: empty
+pubsub-picture-not-retained = not kept for newcomers

@@ -221,3 +221,22 @@ queue-picture-waiting = in the queue
 queue-picture-accepted = accepted
 queue-picture-done = recorded
 queue-picture-refused = refused
+queue-picture-focus-places = The places of the queue
+queue-picture-places = The way of the payments
+queue-picture-the-queue = The broker’s queue
+queue-picture-full-queue = The queue is full
+queue-picture-of-places = { $count } of { $places } places taken
+queue-picture-behind = waits for { $payment }
+queue-picture-tries = try { $count } of { $limit }
+queue-picture-failures = { $count ->
+    [one] failed once
+   *[other] failed { $count } times
+    }
+queue-picture-were-refused = Refused: { $count }
+queue-picture-try-later = full: try later
+queue-picture-the-dead-letters = Dead letters
+queue-picture-after-tries = after { $count } tries
+queue-picture-records = record { $payment }
+queue-picture-records-again = record { $payment } again
+queue-picture-only-copy = { $payment } dies with it
+queue-picture-sends = sends payments

@@ -108,7 +108,7 @@ supervision-property-restarted-in-time-says = Once all machines are up and no me
 supervision-knob-workers = workers
 supervision-knob-strategy = which actors are restarted when one has failed (0: only that one, 1: all, 2: that one and those started after it)
     .premise = { $value ->
-        [0] one for one: each worker is restarted by itself
+        [0] one for one: each worker is restarted alone
         [1] one for all: the workers depend on one another
        *[other] rest for one: each worker needs those before it
     }
@@ -161,7 +161,7 @@ supervision-picture-address = address
 supervision-picture-sends-to = sends to
 supervision-picture-at = { $letter }{ $life }
 supervision-picture-is-gone = gone
-supervision-picture-counter = { $worker } takes one order at a time
+supervision-picture-counter = Counter: { $count }
 supervision-picture-counts = { $before } → { $after }
 supervision-picture-runs = runs
 supervision-picture-restarts = restart { $count }
@@ -182,15 +182,28 @@ supervision-picture-start = Start
 supervision-picture-stop = Stop
 supervision-picture-nth = { $number }. { $command }
 supervision-picture-reports = I have failed
-supervision-picture-nth-order = order { $order }
-supervision-picture-is-on = its turn
 supervision-picture-waits = waits
 supervision-picture-turn = turn { $number }
-supervision-picture-in-mailbox = in the mailbox
-supervision-picture-counted = the counter, before and after
+supervision-picture-in-mailbox = { $count ->
+    [0] empty
+    [one] 1 order waits
+   *[other] { $count } orders wait
+    }
 supervision-picture-runs-at = at address { $own }
 supervision-picture-runs-and-sends = at { $own }, sends to { $next }
 supervision-picture-order-for = Order for { $old }
-supervision-picture-order-lost = { $old } is gone: order lost
+supervision-picture-order-lost = order for { $old } lost
 supervision-picture-fails = fails
 supervision-picture-is-not-told = is not told
+supervision-picture-one-at-a-time = { $worker } takes one order at a time
+supervision-picture-clients = Clients
+supervision-picture-answered = answered
+supervision-picture-the-mailbox = Mailbox
+supervision-picture-updates = reads { $before }, adds 1, writes { $after }
+supervision-picture-has-no-order = has no order
+supervision-picture-is-private = only { $worker } can touch it
+supervision-picture-chain = Each life of a worker has an address of its own
+supervision-picture-focus-chain = The addresses, before and after a failure
+supervision-picture-sends-to-address = sends to { $old }
+supervision-picture-old-lives = old lives
+supervision-picture-new-lives = new lives

@@ -43,10 +43,28 @@ fn a_ring_has_every_key_and_shows_the_few_that_moved() {
 #[test]
 fn the_hops_of_a_lookup_are_numbered_and_those_without_an_answer_lead_nowhere() {
     let Some(picture) = picture_at("dht", "half-crash", 402_000) else { return };
-    let hops = [(1, 9), (1, 6), (6, 14), (6, 10), (6, 8), (8, 12), (8, 11), (11, 15)];
+    let hops = [(1, 6), (6, 8), (8, 11), (11, 15)];
     let numbers = hops.map(|(from, to)| on_link(&picture, from, to).concat());
-    assert_eq!(numbers, ["1", "2", "3", "4", "5", "6", "7", "8"]);
+    assert_eq!(numbers, ["2", "5", "7", "8"]);
+    let said =
+        |node: u32| texts(&picture, |it| it == Subject::Node(NodeId(node - 1)))[1..].concat();
+    assert_eq!(
+        [9, 14, 10, 12, 13].map(said),
+        ["1: silent", "3: silent", "4: silent", "6: silent", ""]
+    );
     assert!(in_figure(&picture).contains(&"Answer: n16 owns “puzzle”"));
+}
+
+#[test]
+fn a_key_that_has_moved_is_in_the_bin_of_its_old_server_and_below_that_in_the_new_one() {
+    let Some(picture) = picture_at("partitioning", "modulo", 200_000) else { return };
+    let server = |key: Point| {
+        let is_above = |name: &&str| (places(&picture, name)[0].x - key.x).abs() < 60.0;
+        ["Server A", "Server B", "Server C", "Server D", "Server E"].into_iter().find(is_above)
+    };
+    let [now, before] = places(&picture, "17")[..] else { panic!("it is there twice") };
+    assert!(before.y < now.y);
+    assert_eq!([before, now].map(server), [Some("Server B"), Some("Server C")]);
 }
 
 #[test]
@@ -86,7 +104,8 @@ fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
 fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
     let Some(turns) = picture_at("supervision", "mailbox", 225_000) else { return };
     let count = |text| places(&turns, text).len();
-    assert_eq!(["0 → 1", "1 → 2", "its turn", "waits"].map(count), [1, 1, 1, 4 + 3 + 2]);
+    assert_eq!(["0 → 1", "1 → 2", "2 → 3", "3 → 4"].map(count), [1, 1, 1, 0]);
+    assert_eq!(["Counter: 2", "2 orders wait", "answered", "waits"].map(count), [1, 1, 2, 3]);
     let keys = serde_json::json!({ "focus": "" });
     let picture = changed("supervision", "mailbox", &keys, 225_000).expect("it has the protocol");
     let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
@@ -97,6 +116,7 @@ fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
 fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which() {
     let rows = [
         ("partitioning", "ring", "17|", "|Server E"),
+        ("partitioning", "modulo", "Server E||4, 9, 14, 19, ", "4 had to move|"),
         ("blockchain", "two-at-once", "Block 3, by Cem|Block 2, by Eli|", "|Bo, Cem, Dee"),
     ];
     for (protocol, story, start, end) in rows {

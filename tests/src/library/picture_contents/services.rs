@@ -107,7 +107,10 @@ fn a_queue_shows_a_payment_until_it_is_acknowledged() {
 
 #[test]
 fn a_poison_message_is_seen_to_fail_three_times() {
-    let Some(picture) = picture_at("queue", "poison-message", 760_000) else { return };
+    assert_shows(("queue", "poison-message", 330_000), &["try 2 of 3", "waits for A1"]);
+    assert_shows(("queue", "poison-message", 760_000), &["Dead letters", "after 3 tries"]);
+    let keys = json!({ "focus": "partitions" });
+    let Some(picture) = changed("queue", "poison-message", &keys, 760_000) else { return };
     for words in ["try 1 fails", "try 2 fails", "try 3 fails", "A2 waits for A1", "dead letter: A1"]
     {
         assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
@@ -141,7 +144,9 @@ fn each_strategy_of_a_supervisor_restarts_other_workers() {
         ("one-for-all", [true; 3]),
     ];
     for (story, restarted) in rows {
-        let Some(picture) = picture_at("supervision", story, 350_000) else { return };
+        let Some(picture) = changed("supervision", story, &json!({ "focus": "" }), 350_000) else {
+            return;
+        };
         assert_eq!([3, 4, 5].map(|it| card(&picture, it).contains("restarted")), restarted);
     }
 }

@@ -1,5 +1,6 @@
 //! Who got which request, task and key: balancer, MapReduce, partitioning, Chord and BitTorrent.
 
+use super::other_runs::changed;
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
@@ -66,7 +67,14 @@ fn a_wrong_answer_of_a_lookup_is_not_drawn_as_a_right_one() {
 
 #[test]
 fn bittorrent_shows_a_discarded_piece_and_who_is_shunned_for_it() {
-    let Some(picture) = picture_at("bittorrent", "damaged", 330_000) else { return };
+    let Some(check) = picture_at("bittorrent", "damaged", 330_000) else { return };
+    let said = texts(&check, |it| it == Subject::Figure);
+    assert!(
+        ["another hash", "by n9", "n9 shuns n4"].iter().all(|it| said.contains(it)),
+        "{said:?}"
+    );
+    let keys = serde_json::json!({ "focus": "" });
+    let picture = changed("bittorrent", "damaged", &keys, 330_000).expect("it has the protocol");
     assert_eq!(row(&picture, 9), ["8"]);
     assert_eq!(link(&picture, 9, 4), ["n9 shuns n4"]);
 }
@@ -120,8 +128,8 @@ fn only_the_server_that_missed_its_checks_is_out_of_use() {
 fn the_list_shows_whose_keys_a_server_gets_with_its_new_place() {
     let Some(picture) = picture_at("partitioning", "places-not-names", 200_000) else { return };
     let mut moves = texts(&picture, |it| it == Subject::Figure);
-    moves.retain(|it| it.contains(" keys ") && it.contains("move") && !it.contains(" of "));
-    assert_eq!(moves, ["4 keys had to move", "4 keys moved needlessly", "3 keys moved needlessly"]);
+    moves.retain(|it| it.ends_with("to move") || it.ends_with("for nothing"));
+    assert_eq!(moves, ["4 had to move", "4 for nothing", "3 for nothing"]);
 }
 
 #[test]
@@ -137,12 +145,16 @@ fn a_lost_report_is_an_arrow_and_its_counts_stay_unused() {
     let Some(picture) = picture_at("mapreduce", "cut-off", 125_000) else { return };
     assert!(on_link(&picture, 4, 1).contains(&"“done”") && on_link(&picture, 2, 1).is_empty());
     let Some(later) = picture_at("mapreduce", "cut-off", 407_000) else { return };
-    assert!(of_node(&later, 4).contains(&"never read"));
+    assert!(of_node(&later, 4).contains(&"its counts are never read"));
 }
 
 #[test]
 fn a_piece_that_does_not_come_is_an_arrow_to_the_peer_that_was_asked() {
-    let Some(picture) = picture_at("bittorrent", "last-piece", 1_600_000) else { return };
+    let Some(wait) = picture_at("bittorrent", "last-piece", 1_600_000) else { return };
+    assert!(texts(&wait, |_| true).contains(&"piece 2, still on its way"));
+    let keys = serde_json::json!({ "focus": "late" });
+    let picture =
+        changed("bittorrent", "last-piece", &keys, 1_600_000).expect("it has the protocol");
     assert_eq!(on_link(&picture, 7, 9), ["waits for piece 2"]);
 }
 

@@ -1,45 +1,101 @@
-//! How long a peer has waited for one piece, from each peer that it has asked for it.
+//! A peer that waits for one piece, those that it has asked for it, and how long each has taken.
 
+use super::super::Message;
 use super::super::protocol_info::note;
-use super::{FROM_OTHERS, Moment, overdue};
+use super::{FROM_OTHERS, Moment, files, overdue};
+use crate::shared::declare::board::{add_box, slot};
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bars, PastNote, Phrase, Tint};
-use faultline_kernel::{Span, Value};
+use faultline_kernel::illustration::{Cell, PastNote, Phrase, Tint, Tree};
+use faultline_kernel::{NodeId, Span, Value};
 
-/// How many of the latest requests for the piece have a bar.
-const REQUESTS: usize = 2;
+/// How many pieces the peer shows, around the one that it waits for.
+const PIECES_MAX: u32 = 12;
+/// The least width of the bar of a time, in percent.
+const BAR_MIN: u64 = 9;
 
-fn millis(span: Span) -> u64 {
-    span.0 / Span::millis(1).0
+/// The peer with its pieces.
+fn add_peer(board: &mut Tree, moment: &Moment<'_>, peer: NodeId, wanted: u32) -> usize {
+    let has = |piece| files(moment).any(|it| it.0 == peer && it.1.pieces.contains(&piece));
+    let first = wanted.saturating_sub(1) / PIECES_MAX * PIECES_MAX + 1;
+    let chip = |piece: u32| match (has(piece), piece == wanted) {
+        (true, is_wanted) => Cell::new(Phrase::of(piece), FROM_OTHERS, is_wanted),
+        (false, true) => Cell::new(Phrase::new("is-missing"), Tint::Warning, true),
+        (false, false) => slot(),
+    };
+    let chips = (first..=moment.config.pieces).take(PIECES_MAX as usize).map(chip).collect();
+    let name = Phrase::new("pieces-of").with("peer", peer);
+    add_box(board, [35, 4, 30, 44], Cell::new(name, Tint::Plain, true), chips, None)
+}
+
+/// The peers that have a piece, and have not been asked for it.
+fn add_others(board: &mut Tree, moment: &Moment<'_>, asked: Value, piece: u32) {
+    let others = files(moment).filter(|it| asked != it.0.into() && it.1.pieces.contains(&piece));
+    let chip = |peer| Cell::new(Phrase::of(peer), FROM_OTHERS, false);
+    let chips = others.take(PIECES_MAX as usize).map(|it| chip(it.0)).collect();
+    let name = Cell::new(Phrase::new("have-it").with("piece", piece), FROM_OTHERS, false);
+    add_box(board, [78, 4, 22, 44], name, chips, Some(Phrase::new("not-asked")));
 }
 
 /// The piece is one that is overdue, or else the one that arrived last.
-pub(super) fn bars(moment: &Moment<'_>) -> Bars {
+pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let arrivals = latest(moment.past.notes(&[note::HAS_PIECE]));
     let late = overdue(moment).first().map(|it| (it.1, Value::from(it.2)));
     let subject = late.or_else(|| arrivals.last().map(|it| (it.1, it.2.args[0])));
+    let Some((peer, Value::Number(piece))) = subject else {
+        return Tree::new(Phrase::new("no-wait"));
+    };
+    let mut board = Tree::new(Phrase::new("waited").with("peer", peer).with("piece", piece));
+    let piece = u32::try_from(piece).unwrap_or(0);
+    let waiter = add_peer(&mut board, moment, peer, piece);
     let is_it = |it: &PastNote| Some((it.1, it.2.args[0])) == subject;
     let got = arrivals.iter().rfind(|it| is_it(it)).map(|it| it.0).filter(|_| late.is_none());
+    let came = moment.past.arrivals(peer).iter().rfind(|it| Some(it.time) == got).map(|it| it.from);
     let mut asks = moment.past.notes(&[note::ASKS, note::ASKS_ANOTHER]);
     asks.retain(is_it);
-    let came = subject.zip(got).and_then(|((peer, _), time)| {
-        moment.past.arrivals(peer).iter().rfind(|it| it.time == time).map(|it| Value::from(it.from))
-    });
-    let bar = |(asked, _, told): &PastNote| {
-        let has_come = came == Some(told.args[1]);
-        let (id, tint) = if has_come { ("came", FROM_OTHERS) } else { ("not-come", Tint::Warning) };
-        let waited = got.unwrap_or(moment.now).since(*asked);
-        (Phrase::new(id).with("peer", told.args[1]), millis(waited), tint)
+    let asks = &asks[asks.len().saturating_sub(2)..];
+    let Some(&(begin, _, first)) = asks.first() else { return board };
+    let (end, patience) = (got.unwrap_or(moment.now), moment.config.patience());
+    let whole = end.since(begin).0.max(patience.0 * 5 / 4).max(1);
+    let area = |from: Span, length: Span, top: usize| {
+        let width = (length.0 * 100 / whole).max(BAR_MIN);
+        let left = (from.0 * 100 / whole).min(100_u64.saturating_sub(width));
+        [left as usize, top, width as usize, 14]
     };
-    let mut all: Vec<_> = asks[asks.len().saturating_sub(REQUESTS)..].iter().map(bar).collect();
-    all.resize_with(REQUESTS, Default::default);
-    let title = subject.map_or(Phrase::new("no-wait"), |(peer, piece)| {
-        Phrase::new("waited").with("peer", peer).with("piece", piece)
-    });
-    let mut bars = Bars::new(title, all);
-    bars.unit = Some("millis");
-    let patience = (millis(moment.config.patience()), Phrase::new("may-ask"));
-    bars.level = (!moment.config.ask_once).then_some(patience);
-    bars
+    for (place, (asked, _, told)) in asks.iter().enumerate() {
+        let (sender, waited) = (told.args[1], end.since(*asked));
+        let has_come = came.is_some_and(|it| sender == it.into());
+        let is_flying = moment.in_flight.iter().any(|(from, to, message)| {
+            sender == (*from).into() && *to == peer && matches!(message, Message::Piece { .. })
+        });
+        let (id, tint) = match got {
+            _ if has_come => ("piece", FROM_OTHERS),
+            Some(_) => ("cancelled", Tint::Quiet),
+            None => (if is_flying { "still-coming" } else { "is-asked" }, Tint::Warning),
+        };
+        let name = Cell::new(Phrase::of(sender), tint, tint != Tint::Quiet);
+        let from = add_box(&mut board, [place * 88, 15, 12, 22], name, Vec::new(), None);
+        let mut look = Cell::new(Phrase::new(id).with("piece", piece), tint, has_come);
+        look.is_struck = got.is_some() && !has_come;
+        board.arrows.push((from, waiter, look));
+        let (id, tint) = if has_come { ("came", FROM_OTHERS) } else { ("not-come", Tint::Warning) };
+        let bar =
+            Cell::new(Phrase::new(id).with("peer", sender).with("time", waited), tint, has_come);
+        add_box(
+            &mut board,
+            area(asked.since(begin), waited, 62 + 18 * place),
+            bar,
+            Vec::new(),
+            None,
+        );
+    }
+    if asks.len() == 1 {
+        add_others(&mut board, moment, first.args[1], piece);
+    }
+    // A second request after a crash may be earlier, and has this place then.
+    if !moment.config.ask_once && asks.get(1).is_none_or(|it| it.0.since(begin) >= patience) {
+        let words = Cell::new(Phrase::new("may-ask").with("time", patience), Tint::Quiet, false);
+        add_box(&mut board, area(Span::ZERO, patience, 80), words, Vec::new(), None);
+    }
+    board
 }

@@ -1,5 +1,6 @@
 //! The picture: who is sending to whom, and who has which pieces.
 
+mod check;
 mod endgame;
 mod pieces;
 mod ways;
@@ -7,6 +8,7 @@ mod ways;
 use super::config::FIRST_SEED;
 use super::protocol_info::note;
 use super::{BitTorrent, Disk};
+use crate::shared::declare::board::BOARD_STAGE;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Chart, Figure, FigurePlace, Illustrated, Illustration, Phrase, Region, Series, Structure,
@@ -38,7 +40,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "server" => ways::from_server(moment, &mut picture),
         "trades" => ways::of_trades(moment, &mut picture),
         "copies" => ways::of_last_piece(moment, &mut picture),
-        "late" | "endgame" => ways::of_late_piece(moment, &mut picture),
+        "spread" => ways::of_first_piece(moment, &mut picture),
+        "late" => ways::of_late_piece(moment, &mut picture),
         _ if config.damages.is_some() => ways::of_damage(moment, &mut picture),
         _ => picture.cards = ways::plain_discs(moment),
     }
@@ -46,11 +49,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.has_much_traffic = true;
     picture.stage_needed = (peers <= BARS_MAX).then_some([830, 490]);
     picture.figure_place = FigurePlace::Right(46);
-    if moment.focus == "endgame" {
-        picture.figure = Some(Figure::Bars(endgame::bars(moment)));
+    if matches!(moment.focus, "endgame" | "check") {
+        let board = if moment.focus == "check" { check::board } else { endgame::board };
+        (picture.figure, picture.figure_place) =
+            (Some(Figure::Tree(board(moment))), FigurePlace::Alone);
+        picture.stage_needed = Some(BOARD_STAGE);
         return picture;
     }
+    if moment.focus == "spread" {
+        picture.figure_place = FigurePlace::Right(38);
+    }
     if peers.max(config.pieces) <= GRID_MAX {
+        picture.tally =
+            picture.tally.or((moment.focus == "server").then(|| (finished(moment), Tint::Plain)));
         // The count is the title, because on a phone there is no space for both.
         picture.figure = Some(Figure::Grid(pieces::grid(moment)));
         return picture;
@@ -63,6 +74,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     // The chart of a large swarm has these numbers itself.
     let tally =
         config.free_rider.map(by_rider).or_else(|| (peers <= BARS_MAX).then(|| sent(moment)));
+    let tally = picture.tally.take().map(|it| it.0).or(tally);
     picture.tally = tally.map(|it| (it, Tint::Plain));
     picture.figure = Some(match (peers, config.free_rider) {
         (_, Some(rider)) => Figure::Chart(race(moment, rider)),
@@ -79,6 +91,16 @@ fn sent(moment: &Moment<'_>) -> Phrase {
     let noted = moment.past.notes(&[note::SEED_SENDS]).len() as u64;
     let phrase = Phrase::new("sent").with("count", noted.max(sent.next().unwrap_or(0)));
     phrase.with("seed", FIRST_SEED).with("others", sent.sum::<u64>())
+}
+
+/// How many leechers have the file, and how long that has taken.
+fn finished(moment: &Moment<'_>) -> Phrase {
+    let whole = moment.config.pieces as usize;
+    let count = files(moment).skip(1).filter(|it| it.1.pieces.len() >= whole).count() as u64;
+    let last = moment.past.notes(&[note::HAS_FILE]).pop().map(|it| it.0);
+    let time = last.filter(|_| count == u64::from(moment.config.leechers)).unwrap_or(moment.now);
+    let words = Phrase::new("finished").with("count", count).with("all", moment.config.leechers);
+    words.with("time", time.since(Time::ZERO))
 }
 
 /// Whether the subject is how much the first seed sends.
@@ -206,6 +228,9 @@ fn race(moment: &Moment<'_>, rider: NodeId) -> Chart {
     let done = moment.past.notes(&[note::HAS_FILE]);
     let first = done.iter().find(|it| it.1 != FIRST_SEED && it.1 != rider);
     chart.marks.extend(first.map(|it| (it.0, Phrase::new("first-done"), FROM_OTHERS)));
+    let own = done.iter().find(|it| it.1 == rider);
+    chart.marks.extend(own.map(|it| (it.0, Phrase::new("rider-done"), Tint::Warning)));
+    chart.marks.sort_by_key(|it| it.0);
     chart
 }
 
@@ -223,6 +248,10 @@ fn progress(moment: &Moment<'_>) -> Chart {
     ]);
     let mut chart = Chart::new(Phrase::new("progress"), series);
     chart.whole = Some(u64::from(moment.config.leechers * moment.config.pieces));
+    let done = moment.past.notes(&[note::HAS_FILE]).pop().map(|it| it.0);
+    let is_over = files(moment).all(|it| it.1.pieces.len() >= moment.config.pieces as usize);
+    let mark = |time: Time| (time, Phrase::of(time.since(Time::ZERO)), FROM_OTHERS);
+    chart.marks.extend(done.filter(|_| is_over).map(mark));
     chart.levels.extend(chart.whole.map(|whole| (whole, Phrase::new("all-done"), Tint::Quiet)));
     chart
 }

@@ -109,7 +109,8 @@ fn key(moment: &Moment<'_>) -> Vec<Cell> {
     let look = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
     let mut key = Vec::new();
     if marks_seed(moment) {
-        key.extend([look("from-seed", FROM_SEED, true), look("from-others", FROM_OTHERS, true)]);
+        key.push(look("from-seed", FROM_SEED, true));
+        key.extend(moment.config.swarm.then(|| look("from-others", FROM_OTHERS, true)));
     }
     key.extend(match moment.focus {
         "copies" => None,

@@ -102,7 +102,28 @@ pub(super) fn through_swarm(moment: &Moment<'_>, picture: &mut Illustration) {
 /// From whom each peer has got the piece that arrived last.
 fn last_piece(moment: &Moment<'_>) -> Vec<Trace> {
     let notes = moment.past.notes(&[note::HAS_PIECE]);
-    let Some(piece) = notes.last().map(|it| it.2.args[0]) else { return Vec::new() };
+    notes.last().map(|it| of_piece(moment, &notes, it.2.args[0])).unwrap_or_default()
+}
+
+/// Who has the piece that arrived first, and from whom.
+pub(super) fn of_first_piece(moment: &Moment<'_>, picture: &mut Illustration) {
+    let notes = moment.past.notes(&[note::HAS_PIECE]);
+    let piece = notes.first().map_or(Value::from(1_u32), |it| it.2.args[0]);
+    let has_it = |file: &Disk| file.pieces.iter().any(|it| piece == (*it).into());
+    let look = |(peer, file): (NodeId, &Disk)| match has_it(file) {
+        _ if peer == FIRST_SEED => disc("first-seed", FROM_SEED, true),
+        true => disc("has-it", FROM_OTHERS, true),
+        false => disc("lacks-it", Tint::Quiet, false),
+    };
+    picture.cards = files(moment).map(look).collect();
+    picture.traces = Some(of_piece(moment, &notes, piece));
+    let count = files(moment).skip(1).filter(|it| has_it(it.1)).count() as u64;
+    let words = Phrase::new("has-spread").with("piece", piece).with("count", count);
+    picture.tally = Some((words.with("all", moment.config.leechers), Tint::Plain));
+}
+
+/// From whom each peer has got a piece, by the notes of all arrivals.
+fn of_piece(moment: &Moment<'_>, notes: &[PastNote], piece: Value) -> Vec<Trace> {
     let way = |&(time, to, _): &PastNote| {
         let pieces = arrived(moment.past, &INFO, to, "piece");
         let from = pieces.iter().find(|it| it.time == time)?.from;
@@ -172,7 +193,13 @@ pub(super) fn of_damage(moment: &Moment<'_>, picture: &mut Illustration) {
     };
     let ways: BTreeSet<_> =
         moment.past.notes(&[note::KEEPS_DAMAGED]).into_iter().filter_map(way).collect();
-    let arrow = |(from, to)| Trace::arrow(from, to, Tint::Warning);
+    let arrow = |(from, to)| {
+        Trace::arrow(
+            from,
+            to,
+            if moment.config.damages == Some(from) { FROM_SEED } else { Tint::Warning },
+        )
+    };
     picture.traces = Some(ways.into_iter().map(arrow).collect());
 }
 
@@ -217,17 +244,22 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
             }
         }
     }
+    let count = |is_it: &dyn Fn(&Trace) -> bool| ways.iter().filter(|it| is_it(it)).count() as u64;
+    let words = Phrase::new("trades").with("trader", trader).with("rider", rider);
+    let words = words.with("gives", count(&|it| Some(it.from) == trader));
+    let words = words.with("gets", count(&|it| Some(it.to) == trader));
+    let words = words.with("rides", count(&|it| Some(it.to) == rider));
+    picture.tally = (is_trading && rider.is_some()).then_some((words, Tint::Plain));
+    picture.regions.clear();
     picture.traces = Some(ways);
-    // On a phone discs and regions have no names, so the legend says which is the free rider.
     let look = |(peer, file): (NodeId, &Disk)| {
         let is_whole = file.pieces.len() >= moment.config.pieces as usize;
         match is_whole {
             _ if Some(peer) == rider => disc("free-rider", Tint::Warning, true),
-            true => disc("seed", FROM_OTHERS, true),
-            false => disc("leecher", FROM_OTHERS, false),
+            _ if Some(peer) == trader => disc("trader", FROM_OTHERS, true),
+            true => disc("seed", FROM_OTHERS, false),
+            false => disc("leecher", Tint::Quiet, false),
         }
     };
     picture.cards = files(moment).map(look).collect();
-    let region = |peer| Region::new(Phrase::new("trader"), Vec::from([peer]), FROM_OTHERS);
-    picture.regions.extend(trader.map(region));
 }

@@ -1,7 +1,7 @@
 //! The picture: the tree of all blocks, with each miner at the block on which it builds. A chain
 //! has the colour of the last payment in it, and of two branches each has its own. A miner with a
 //! payment for its next block stands at that block, which is hollow until it is found. The focuses
-//! show the chain large, the payments with one coin, or the copy of each miner.
+//! show the chain large, the payments with one coin, its way, or two copies.
 
 mod coins;
 mod copies;
@@ -27,6 +27,8 @@ const PAYMENTS_MAX: usize = 2;
 /// So many miners stand in one row, and so many blocks have space for all their words.
 const ROW_MAX: usize = 5;
 const WORDY_BLOCKS_MAX: usize = 10;
+/// Where a payment needs so few confirmations, their blocks have space for the word.
+const SPELT_OUT_MAX: u32 = 2;
 /// The colour of a branch that leaves the trunk.
 const RIVAL: Tint = Tint::Hue(2);
 
@@ -87,7 +89,8 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
     }
     // A zigzag leaves space for messages in a flat area.
     let (rows, share) = match moment.focus {
-        "chain" | "copies" if miners.len() <= ROW_MAX => (1, 76),
+        "chain" if miners.len() <= ROW_MAX => (1, 76),
+        "copies" if miners.len() <= ROW_MAX => (1, 70),
         "coins" if miners.len() <= ROW_MAX => (1, 68),
         _ => (2, 62),
     };
@@ -95,10 +98,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Blockchain>) -> Illustration {
     picture.structure = Structure::Places(places.collect());
     picture.traces = Some(Vec::new());
     picture.figure = Some(match moment.focus {
-        "copies" => Figure::Grid(copies::grid(moment, &miners)),
+        "copies" => Figure::Tree(copies::board(moment, &miners)),
+        "coin" => Figure::Tree(coins::board(moment)),
         _ => Figure::Tree(tree),
     });
-    picture.figure_place = FigurePlace::Below(share);
+    picture.figure_place =
+        if moment.focus == "coin" { FigurePlace::Alone } else { FigurePlace::Below(share) };
     (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
     picture.stage_needed = Some([780, 460]);
     picture
@@ -155,6 +160,8 @@ fn move_to_next_block(tree: &mut Tree, miner: &Miner<'_>, payment: &Payment) {
     cell.above = Some(Phrase::new(if miner.secret_tip.is_some() { "in-secret" } else { "mined" }));
     let mut next = Branch::new(cell, Some(base));
     next.lines.push(words(payment));
+    next.chips.push(Cell::new(words(payment), tint(payment), true));
+    next.awaited.push(base);
     let is_same = |it: &&mut Branch| {
         (&it.cell, &it.parents, &it.lines) == (&next.cell, &next.parents, &next.lines)
     };
@@ -207,8 +214,14 @@ fn tree(miners: &[Miner<'_>], confirmations: u32) -> Tree {
         branch.parents.extend(parent.map(|parent| parent.place));
         let count = own.paid_at.map_or(0, |height| block.id.height + 1 - height);
         if (2..=confirmations).contains(&count) && branch.cell.filled {
-            branch.cell.above = Some(Phrase::new("confirms").with("count", count));
-            tree.key = Vec::from([Cell::new(Phrase::new("confirming"), Tint::Good, true)]);
+            let place = Phrase::new("confirms").with("count", count);
+            if confirmations <= SPELT_OUT_MAX {
+                branch.cell.above =
+                    Some(Phrase::new("nth-confirmation").with_phrase("place", place));
+            } else {
+                branch.cell.above = Some(place);
+                tree.key = Vec::from([Cell::new(Phrase::new("confirming"), Tint::Good, true)]);
+            }
         }
         tree.branches.push(branch);
     }
@@ -249,6 +262,8 @@ fn branch(miners: &[Miner<'_>], block: &Block, tint: Tint, begins: bool) -> Bran
     let mut branch = Branch::new(Cell::new(heading, tint, top.is_some()), None);
     branch.cell.above = Some(Phrase::new("by").with("miner", miner));
     branch.lines = block.payments.iter().take(PAYMENTS_MAX).map(words).collect();
+    let chip = |it: &Payment| Cell::new(words(it), self::tint(it), true);
+    branch.chips = block.payments.iter().take(PAYMENTS_MAX).map(chip).collect();
     if let Some(more @ 1..) = block.payments.len().checked_sub(PAYMENTS_MAX) {
         branch.lines.push(Phrase::new("more").with("count", more as u64));
     }

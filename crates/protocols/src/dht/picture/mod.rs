@@ -42,6 +42,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let is_recent = |it: &&Search| it.found.is_none_or(|it| moment.now.since(it.1) <= ROUTE_STAYS);
     let recent = item.filter(is_recent);
     let newcomer = moment.past.notes(&[note::JOINED]).pop().map(|(_, node, _)| node);
+    let asked = recent.filter(|it| it.found.is_some()).map(|it| search::asked(moment, it));
+    let asked = asked.unwrap_or_default();
     for (member, node, _) in moment.nodes() {
         let (mut card, id) = (Card::default(), member.id);
         let arc = arc(moment, &nodes, id);
@@ -56,6 +58,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         };
         card.status = node.and_then(|node| status(moment, id, node, recent));
         card.status = card.status.or((newcomer == Some(id)).then(|| Phrase::new("newcomer")));
+        if node.is_none() {
+            let silent = asked.iter().find(|it| it.1 == id && it.2);
+            card.status = silent.map(|it| Phrase::new("is-silent").with("number", it.0));
+        }
         (card.tint, card.is_filled) = (Some(tint), tint != Tint::Quiet);
         picture.cards.push(card);
         ring.seats.push((id, position(moment, id)));
@@ -106,23 +112,27 @@ fn add_lines(
     let is_small = nodes.len() <= DETAILED_MAX;
     match search {
         Some(search) => search::add_route(moment, search, ring),
-        None if is_small => neighbours::add_predecessors(nodes, newcomer, ring),
+        None if is_small => {
+            neighbours::add_predecessors(nodes, newcomer, ring);
+            neighbours::add_reply(moment, nodes, ring);
+        }
         None => {}
     }
     if moment.focus == "lists" && (is_small || search.is_none()) {
         neighbours::add_lists(moment, nodes, ring);
     }
+    neighbours::add_successors(nodes, newcomer, ring);
     if moment.config.sabotage.trust_predecessor {
         neighbours::add_history(moment, nodes, ring);
     }
-    neighbours::add_successors(nodes, newcomer, ring);
     // The arc of a crashed node belongs to nobody while the next one still believes in it.
     let believed = nodes.iter().flatten().filter_map(|it| it.predecessor);
     for down in believed.filter(|it| is_small && nodes[it.index()].is_none()) {
         let Some(before) = moment.config.others(down).last() else { continue };
         let (first, last) = (position(moment, before), position(moment, down));
-        ring.arcs.push(RingArc::new(first, last, Tint::Warning));
-        if ring.keys.is_empty() {
+        if !ring.keys.is_empty() {
+            ring.arcs.push(RingArc::new(first, last, Tint::Warning));
+        } else if !moment.config.sabotage.trust_predecessor {
             let cell = Cell::new(Phrase::new("no-owner"), Tint::Warning, false);
             ring.keys.push(RingKey::new(first + 1, cell));
         }
@@ -168,7 +178,9 @@ fn status(moment: &Moment<'_>, id: NodeId, node: &Node, search: Option<&Search>)
             Some((owner, _)) => Phrase::new("was-told").with("owner", owner),
             None => Phrase::new("searches"),
         }),
-        (Stage::Member, Some(search)) if search.found.is_some() => {
+        (Stage::Member, Some(search))
+            if search.found.is_some() || moment.members.len() > DETAILED_MAX =>
+        {
             (search::true_owner(moment, search) == Some(id)).then(|| Phrase::new("owner"))
         }
         (Stage::Member, _) => None,

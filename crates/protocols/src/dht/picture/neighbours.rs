@@ -1,6 +1,6 @@
 //! What nodes take for their neighbours: successors, their lists, and predecessors that are news.
 
-use super::{DETAILED_MAX, Moment};
+use super::{DETAILED_MAX, Moment, ROUTE_STAYS};
 use crate::dht::node_state::Node;
 use crate::dht::protocol_info::note;
 use alloc::vec::Vec;
@@ -55,7 +55,7 @@ pub(super) fn add_successors(
         let mut arrow = Trace::arrow(from, to, tint);
         let (is_small, leaps) =
             (nodes.len() <= DETAILED_MAX, to.index() != (from.index() + 1) % nodes.len());
-        let is_named = tint != Tint::Quiet && is_small && leaps;
+        let is_named = is_small && (tint == Tint::Warning || tint != Tint::Quiet && leaps);
         arrow.words = is_named.then(|| Phrase::new("successor"));
         let is_drawn = ring.chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
         (!is_drawn || leaps && !is_small).then_some(arrow)
@@ -80,6 +80,20 @@ pub(super) fn add_predecessors(
             let tint = if nodes[before.index()].is_none() { Tint::Warning } else { Tint::Good };
             ring.chords.push(Trace::arrow(id, before, tint).saying(Phrase::new("predecessor")));
         }
+    }
+}
+
+/// What a node has just heard from its successor about a node between them. It takes the place of
+/// the arrow to that predecessor.
+pub(super) fn add_reply(moment: &Moment<'_>, nodes: &[Option<&Node>], ring: &mut KeyRing) {
+    let kinds = [note::NEW_SUCCESSOR, note::IGNORES_NEWCOMER, note::LOSES_SUCCESSOR];
+    let Some((time, node, told)) = moment.past.notes(&kinds).pop() else { return };
+    let [Value::Node(new), Value::Node(by), ..] = told.args else { return };
+    if told.kind != note::LOSES_SUCCESSOR && moment.now.since(time) <= ROUTE_STAYS {
+        let tint = if nodes[new.index()].is_none() { Tint::Warning } else { Tint::Good };
+        ring.chords.retain(|it| (it.from, it.to) != (by, new));
+        ring.chords
+            .push(Trace::arrow(by, node, tint).saying(Phrase::new("reply").with("new", new)));
     }
 }
 
@@ -121,6 +135,13 @@ pub(super) fn add_history(moment: &Moment<'_>, nodes: &[Option<&Node>], ring: &m
     let own = changes.iter().rev().filter(|it| it.1 == *node);
     let mut cells: Vec<Cell> = own.take(HISTORY_MAX).map(cell).collect();
     cells.reverse();
+    // The successor that it has had before is there too.
+    let former = changes.iter().rev().filter(|it| it.1 == *node).nth(1);
+    let former = former.map(|it| it.2.args[usize::from(it.2.kind == note::LOSES_SUCCESSOR)]);
+    if let Some(Value::Node(former)) = former {
+        ring.rim
+            .push(Trace::arrow(*node, former, Tint::Plain).weak().saying(Phrase::new("former")));
+    }
     if cells.len() > 1 {
         ring.lists.push((Phrase::new("history").with("node", *node), cells));
     }

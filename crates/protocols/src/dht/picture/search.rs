@@ -81,7 +81,8 @@ pub(super) fn headlines(moment: &Moment<'_>, search: &Search) -> Vec<Phrase> {
         phrase.with("origin", search.origin).with("owner", owner).with("time", time)
     };
     let Some(owner) = owner else {
-        let waits = (time > LONG_SEARCH).then(|| about("waits"));
+        let has_bar = moment.config.sabotage.ask_once && moment.members.len() > DETAILED_MAX;
+        let waits = (time > LONG_SEARCH && !has_bar).then(|| about("waits"));
         return [about("asks")].into_iter().chain(waits).collect();
     };
     let right = true_owner(moment, search).filter(|it| *it != owner);
@@ -92,7 +93,7 @@ pub(super) fn headlines(moment: &Moment<'_>, search: &Search) -> Vec<Phrase> {
 }
 
 /// The nodes that were asked, each with its number and whether it is silent.
-fn asked(moment: &Moment<'_>, search: &Search) -> Vec<(u32, NodeId, bool)> {
+pub(super) fn asked(moment: &Moment<'_>, search: &Search) -> Vec<(u32, NodeId, bool)> {
     let mut notes = moment.past.notes(&[note::ASKS, note::NO_ANSWER]);
     notes.retain(|(time, by, _)| {
         *by == search.origin && search.found.is_none_or(|it| *time <= it.1)
@@ -118,15 +119,21 @@ pub(super) fn add_route(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing
     let (asked, mut last) = (asked(moment, search), [search.origin; 2]);
     for &(number, next, is_silent) in &asked {
         let tint = if is_silent { Tint::Warning } else { Tint::Plain };
-        let hop = Trace::arrow(last[1], next, tint).saying(Phrase::of(number));
-        ring.chords.push(if is_silent { hop.weak() } else { hop });
+        let hop = Trace::arrow(last[1], next, tint);
+        // A silent node that the search has left behind only says so itself.
+        if !is_silent {
+            ring.chords.push(hop.saying(Phrase::of(number)));
+        } else if search.found.is_none() && number == search.hops {
+            ring.chords.push(hop.weak().saying(Phrase::new("question").with("text", search.text)));
+        }
         last = if is_silent { [last[1]; 2] } else { [last[1], next] };
     }
     if let Some((owner, _)) = search.found {
         let is_wrong = true_owner(moment, search).is_some_and(|it| it != owner);
         let answer =
             Trace::arrow(last[1], owner, if is_wrong { Tint::Warning } else { Tint::Good });
-        ring.chords.push(answer.saying(Phrase::new(if is_wrong { "is-wrong" } else { "answer" })));
+        let words = Phrase::new(if is_wrong { "is-wrong" } else { "answer" }).with("owner", owner);
+        ring.chords.push(answer.saying(words));
     }
     if moment.members.len() <= DETAILED_MAX {
         return;
@@ -145,9 +152,41 @@ pub(super) fn add_route(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing
     } else if moment.focus != "lists" {
         ring.bars = Some(distances(moment, search, &asked));
     }
+    if search.found.is_none() && moment.config.sabotage.ask_once {
+        ring.bars = Some(wait(moment, search));
+    } else if moment.focus == "lists" && search.found.is_some() {
+        ring.bars = times(moment, search);
+    }
     if search.found.is_none() && moment.focus != "lists" {
         add_choices(moment, search, last[0], ring);
     }
+}
+
+fn millis(span: Span) -> u64 {
+    (span.0 + Span::millis(1).0 / 2) / Span::millis(1).0
+}
+
+/// How long a search has waited, beside the time that an answer may take.
+fn wait(moment: &Moment<'_>, search: &Search) -> Bars {
+    let limit = (Phrase::new("timeout"), millis(moment.config.answer), Tint::Plain);
+    let waited = (Phrase::new("so-far"), millis(moment.now.since(search.since)), Tint::Warning);
+    let title = Phrase::new("wait").with("origin", search.origin);
+    let mut bars = Bars::new(title, Vec::from([limit, waited]));
+    bars.unit = Some("millis");
+    bars
+}
+
+/// How long a search has taken, beside the one before it from the same node.
+fn times(moment: &Moment<'_>, search: &Search) -> Option<Bars> {
+    let requests = moment.past.requests();
+    let earlier =
+        requests.iter().rfind(|it| it.node == search.origin && it.asked < search.since)?;
+    let before =
+        (Phrase::new("earlier"), millis(earlier.answer?.0.since(earlier.asked)), Tint::Warning);
+    let now = (Phrase::new("this-one"), millis(search.found?.1.since(search.since)), Tint::Good);
+    let mut bars = Bars::new(Phrase::new("times"), Vec::from([before, now]));
+    bars.unit = Some("millis");
+    Some(bars)
 }
 
 /// How many nodes the owner of the item is away from each node of the route.

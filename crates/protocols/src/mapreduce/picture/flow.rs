@@ -51,8 +51,8 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
     }));
     (tree.is_flow, tree.stressed) = (true, Some(Phrase::text(followed_word(config).into())));
     let has_answers = word.is_some() && config.sabotage.count_copies;
-    let levels =
-        [("input", true), ("map-phase", true), ("answers", has_answers), ("reduce-phase", true)];
+    let reduces = if word.is_some() { "reduce-phase" } else { "shuffle-phase" };
+    let levels = [("input", true), ("map-phase", true), ("answers", has_answers), (reduces, true)];
     let levels = levels.into_iter().chain([("result", word.is_some())]);
     tree.levels = levels.filter(|it| it.1).map(|it| Phrase::new(it.0)).collect();
     // What a reduce task reads from: the piece, its place in the tree, and whether it is under way.
@@ -117,7 +117,8 @@ impl Progress<'_> {
         tasks.filter(move |(_, own)| own.task == task)
     }
 
-    /// A map task is filled while a worker has its output.
+    /// A map task has its counts in the colours of their reduce tasks. With one word, it is filled
+    /// while a worker has its output.
     fn map(&self, piece: u32, input: usize) -> Branch {
         let task = Task::Map(piece);
         let known = self.job.and_then(|job| *job.map_output.get(piece as usize)?);
@@ -143,9 +144,16 @@ impl Progress<'_> {
             Some(_) => ("at", tint),
             None => ("alone", tint),
         };
+        let is_filled = output.is_some() && self.word.is_some();
         let name = Phrase::new(id).with_phrase("task", task_name(task)).with("worker", worker);
-        let mut branch = Branch::new(Cell::new(name, tint, output.is_some()), Some(input));
+        let mut branch = Branch::new(Cell::new(name, tint, is_filled), Some(input));
         branch.lines = lines;
+        let chip = |(word, count): (&&str, &u32)| {
+            let tint = Tint::Hue(u64::from(word_count::partition(word, piece, self.config)) + 1);
+            Cell::new(about_word("count", word, *count), tint, false)
+        };
+        let counts = output.filter(|_| self.word.is_none()).into_iter().flat_map(|it| it.1);
+        branch.chips = counts.map(chip).collect();
         branch
     }
 
@@ -227,6 +235,10 @@ impl Progress<'_> {
             let tint = if is_right { Tint::Good } else { Tint::Warning };
             branch.cell = Cell::new(Phrase::list(entries), tint, true);
             branch.lines.extend((!is_right).then(|| about_word("should-be", word, right)));
+            let entries = all.map(|it| it.len() as u64).sum::<u64>();
+            let words =
+                Phrase::new("entries").with("count", entries).with("words", alone.len() as u64);
+            branch.lines.extend((entries > alone.len() as u64).then_some(words));
         }
         branch.parents = reduces;
         branch

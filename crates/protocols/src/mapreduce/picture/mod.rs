@@ -33,7 +33,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, MapReduce>) -> Illustration {
             let mut card = worker_card(member.id, worker, is_slow);
             // A task is a worker's from its assignment on, as its bar says.
             let bars = lanes.iter().flat_map(|it| &it.bars).filter(|it| it.node == member.id);
-            if bars.filter(|it| it.until.is_none()).any(|it| it.cell.text.id != Some("idles")) {
+            if bars
+                .filter(|it| it.until.is_none())
+                .any(|it| !matches!(it.cell.text.id, Some("idles" | "is-unused")))
+            {
                 card.status = Some(Phrase::new("is-busy"));
             }
             picture.cards.push(card);

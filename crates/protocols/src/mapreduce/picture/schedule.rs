@@ -7,6 +7,7 @@ use crate::mapreduce::protocol_info::{INFO, note};
 use crate::mapreduce::{Content, MapReduce, Task};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_lanes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Arrival, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
@@ -43,9 +44,8 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
                 continue;
             }
             (note::TAKES_FOR_FAILED, ..) => {
-                let Value::Node(worker) = kind else { continue };
-                let words = Phrase::new("gives-up").with("waited", number);
-                lanes.events.push(LaneEvent::new(worker, *time, Some(words), Tint::Warning));
+                let words = Phrase::new("gives-up").with("worker", kind).with("waited", number);
+                lanes.events.push(LaneEvent::new(COORDINATOR, *time, Some(words), Tint::Warning));
                 continue;
             }
             _ => {
@@ -61,6 +61,9 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
             _ => (id, if is_map { MAP } else { REDUCE }),
         };
         given.push((kind, number));
+        if tint == REPEATED {
+            lanes.arrows.extend(order(moment, worker, *time));
+        }
         let mut words = Phrase::new(id).with("kind", kind).with("number", number);
         if let (("pieces", "task", true), Value::Number(number)) =
             ((moment.focus, id, is_map), number)
@@ -80,6 +83,12 @@ pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
     lanes
 }
 
+/// The message that has brought a worker a task which another has had before.
+fn order(moment: &Illustrated<'_, MapReduce>, worker: NodeId, sent: Time) -> Option<LaneArrow> {
+    let came = arrived(moment.past, &INFO, worker, "map").into_iter().find(|it| it.time >= sent)?;
+    Some(LaneArrow::received(worker, came.time, None, REPEATED).with_peer(COORDINATOR).stressed())
+}
+
 /// The counts that have reached the first worker from the others.
 fn shuffle(moment: &Illustrated<'_, MapReduce>) -> Vec<LaneArrow> {
     let first = NodeId(COORDINATOR.0 + 1);
@@ -89,7 +98,7 @@ fn shuffle(moment: &Illustrated<'_, MapReduce>) -> Vec<LaneArrow> {
 }
 
 /// A finished job says how long it took. Of the last job: a report that did not arrive is an arrow,
-/// and counts that the coordinator takes from another worker are grey.
+/// and in the end the counts that were taken from another worker are grey.
 fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
     let mut begin = Time::ZERO;
     for bar in lanes.bars.iter_mut().filter(|bar| bar.node == COORDINATOR) {
@@ -103,6 +112,8 @@ fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
     let known = known.first().filter(|_| known.len() >= ARRIVALS_KNOWN).map_or(begin, |it| it.time);
     let reports = arrived(moment.past, &INFO, COORDINATOR, "map-done");
     let holders = coordinator(moment).map_or(&[][..], |it| &it.job.map_output);
+    let is_over = coordinator(moment).is_some_and(|it| it.job.client.is_none());
+    let mut unused = Vec::new();
     for (time, worker, said) in moment.past.notes(&[note::FINISHES]) {
         let [kind, Value::Number(number @ 1..), ..] = said.args else { continue };
         let Ok(piece) = u32::try_from(number - 1) else { continue };
@@ -113,18 +124,25 @@ fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
             *from == worker && matches!(message.content, Content::Done { .. })
         });
         if !is_under_way && !reports.iter().any(|it| it.from == worker && it.time >= time) {
-            let words = lanes.arrows.is_empty().then(|| Phrase::new("report"));
+            let is_first = lanes.arrows.iter().all(|it| it.tint != Tint::Warning);
+            let words = (is_first && moment.now.since(time) <= moment.config.work)
+                .then(|| Phrase::new("report"));
             let arrow = LaneArrow::sent(worker, time, words, Tint::Warning);
             lanes.arrows.push(arrow.with_peer(COORDINATOR).stressed());
         }
         let holder = holders.get(piece as usize).copied().flatten();
         let has_it = moment.storages[worker.index()].node.is_some();
         let bar = lanes.bars.iter_mut().find(|it| (it.node, it.until) == (worker, Some(time)));
-        if let Some(bar) = bar.filter(|_| has_it && holder.is_some_and(|it| it != worker)) {
-            let words = Phrase::new("is-unused");
-            bar.cell = Cell::new(words, Tint::Quiet, false);
+        if let Some(bar) =
+            bar.filter(|_| is_over && has_it && holder.is_some_and(|it| it != worker))
+        {
+            bar.cell = Cell::new(bar.cell.text.clone(), Tint::Quiet, false);
+            let cell = Cell::new(Phrase::new("is-unused"), Tint::Quiet, false);
+            let next = lanes.bars.iter().find(|it| it.node == worker && it.from >= time);
+            unused.push(service_lanes::bar(worker, time, next.map(|it| it.from), cell));
         }
     }
+    lanes.bars.extend(unused);
 }
 
 fn mark_crashes(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {

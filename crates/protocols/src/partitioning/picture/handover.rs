@@ -1,6 +1,6 @@
 //! The first addition of a server along the time: who has the keys that move to it, and when.
 
-use super::{Cluster, KEYS_SHOWN_MAX, tint};
+use super::{Cluster, KEYS_SHOWN_MAX, letter, tint};
 use crate::partitioning::Partitioning;
 use crate::partitioning::config::ROUTER;
 use crate::partitioning::node_state::ServerList;
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Illustrated, LaneArrow, LaneEvent, Lanes, Phrase, Row, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Time};
 
 /// So many keys are listed in a bar.
 const LISTED_MAX: usize = 6;
@@ -72,13 +72,24 @@ impl<'a> Handover<'a> {
     /// The cards of the servers have only the keys that move.
     pub(super) fn trim(&self, server: NodeId, card: &mut Card) {
         let own = self.keys(server).filter(|key| self.has(server, *key));
-        let cells = own.map(|key| Cell::new(Phrase::of(key), tint(server), true)).collect();
+        let is_stale = self.newcomer != Some(server) && self.arrival(server, "stored").is_some();
+        let colour = if is_stale { Tint::Warning } else { tint(server) };
+        let cells = own.map(|key| Cell::new(Phrase::of(key), colour, true)).collect();
         card.rows = [Row::disk("moving", Content::Cells(cells, 0))].into();
-        card.status = Some(Phrase::new(if self.newcomer == Some(server) {
-            "new-owner"
-        } else {
-            "old-owner"
-        }));
+        card.status = Some(match self.moment.config.sabotage.send_once {
+            true => self.list_of(server),
+            false if self.newcomer == Some(server) => Phrase::new("new-owner"),
+            false => Phrase::new("old-owner"),
+        });
+    }
+
+    /// Whether the list that a node has includes the new server.
+    pub(super) fn list_of(&self, node: NodeId) -> Phrase {
+        let disk = self.cluster.disks[node.index()];
+        let list = disk.next.as_ref().unwrap_or(&disk.list);
+        let has_it = self.newcomer.is_some_and(|it| list.contains(it));
+        let id = if has_it { "list-with" } else { "list-without" };
+        Phrase::new(id).with("letter", self.newcomer.map(letter))
     }
 
     /// The router has a lane next to the server with which it has most to do, or none.
@@ -92,6 +103,8 @@ impl<'a> Handover<'a> {
         );
         if config.sabotage.send_once {
             lanes.nodes.insert(0, ROUTER);
+            lanes.times_operations = true;
+            lanes.clients_above = 2;
         } else if !config.sabotage.keep_copies || self.newcomer.is_none() {
             lanes.nodes.push(ROUTER);
         }
@@ -129,6 +142,11 @@ impl<'a> Handover<'a> {
         let keeps = early.is_none() && self.moment.config.sabotage.keep_copies;
         let stale = keeps.then(|| Cell::new(self.about("stale-keys", giver), Tint::Warning, true));
         switch(&mut lanes.bars, giver, end, stale);
+        if keeps {
+            let omits = LaneEvent::new(giver, end, Some(Phrase::new("omits")), Tint::Warning);
+            lanes.events.push(omits.refusal());
+            lanes.bands.push(band(end, None, Phrase::new("two-copies")));
+        }
         if let Some(time) = early {
             lanes.events.push(LaneEvent::new(
                 giver,
@@ -145,11 +163,16 @@ impl<'a> Handover<'a> {
     /// What the router tells readers, and for how long it has waited for a list that it sent once.
     fn add_router(&self, givers: &[NodeId], lanes: &mut Lanes) {
         let past = self.moment.past;
-        for (time, _, told) in latest(past.notes(&[note::HOLDS, note::MISSES])) {
+        let told = latest(past.notes(&[note::HOLDS, note::MISSES]));
+        for (time, _, told) in told.into_iter().filter(|_| lanes.clients_above == 0) {
             let (id, key) =
                 if told.kind == note::HOLDS { ("reader-waits", 0) } else { ("tells-none", 1) };
             let words = Phrase::new(id).with("key", told.args[key]);
             lanes.events.push(LaneEvent::new(ROUTER, time, Some(words), Tint::Warning));
+        }
+        if let Some(begin) = self.begin.filter(|_| self.moment.config.sabotage.switch_early) {
+            let uses = Cell::new(Phrase::new("uses-new-list"), Tint::Warning, false);
+            switch(&mut lanes.bars, ROUTER, begin, Some(uses));
         }
         let Some(begin) = self.begin.filter(|_| self.moment.config.sabotage.send_once) else {
             return;
@@ -160,8 +183,13 @@ impl<'a> Handover<'a> {
         }
         let untold = givers.iter().find(|it| arrivals(past, &INFO, **it, &["change"]).is_empty());
         if let Some(giver) = untold.filter(|_| self.cluster.is_changing()) {
-            let waited: Span = self.moment.now.since(begin);
-            let words = Phrase::new("waits-for").with("server", *giver).with("time", waited);
+            let words = Phrase::new("waits-for").with("server", *giver);
+            let unaware = Cell::new(self.about("is-unaware", *giver), tint(*giver), true);
+            lanes
+                .bars
+                .iter_mut()
+                .filter(|it| it.node == *giver)
+                .for_each(|it| it.cell = unaware.clone());
             switch(&mut lanes.bars, ROUTER, begin, Some(Cell::new(words, Tint::Warning, false)));
         }
     }

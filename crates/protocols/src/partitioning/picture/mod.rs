@@ -1,15 +1,15 @@
 //! The picture: which server has which key, and which keys the last change has moved. With
-//! consistent hashing that is the ring; with the other rules the servers are buckets above a table.
+//! consistent hashing that is the ring; with the other rules the servers are bins with keys.
 
+mod bins;
 mod handover;
-mod places;
 mod ring;
-mod tables;
 
 use super::Partitioning;
 use super::config::{Config, ROUTER, Rule};
 use super::node_state::{Disk, Node, Router, ServerList};
 use super::protocol_info::note;
+use crate::shared::declare::board::BOARD_STAGE;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -18,9 +18,9 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
-/// With more keys than these there is no table, and the ring has only those that are news.
+/// With more keys than these there are no bins, and the ring has only those that are news.
 const KEYS_SHOWN_MAX: u32 = 40;
-/// With more servers than these there is no figure with a row for each.
+/// With more servers than these there is no figure with a place for each.
 const ROWS_MAX: u32 = 6;
 /// How many bids are computed for a picture at most.
 const BIDS_MAX: u32 = 2_000;
@@ -66,19 +66,19 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     let mut picture = Illustration::default();
     picture.cards.push(cluster.router_card());
     for (member, node, _) in moment.nodes().skip(1) {
-        let mut card = cluster.server_card(member.id, node);
-        if moment.focus == "queues" {
-            card.rows.clear();
-            card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Plain });
-        }
-        picture.cards.push(card);
+        picture.cards.push(cluster.server_card(member.id, node));
     }
     let (summary, colour) = cluster.summary();
-    let is_list = moment.focus == "list" && config.servers <= ROWS_MAX;
+    let has_rows = config.servers <= ROWS_MAX;
+    let has_bins = has_rows && config.keys <= KEYS_SHOWN_MAX;
+    let is_list = moment.focus == "list" && has_bins;
     (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
     if moment.focus == "handover" {
         let handover = handover::Handover::of(moment, &cluster);
         config.all_servers().for_each(|it| handover.trim(it, &mut picture.cards[it.index()]));
+        if config.sabotage.send_once {
+            picture.cards[ROUTER.index()].status = Some(handover.list_of(ROUTER));
+        }
         picture.figure = Some(Figure::Lanes(handover.lanes()));
         (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([740, 400]));
         return picture;
@@ -91,33 +91,27 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     }
     let links = cluster.list.servers.iter().map(|server| Trace::line(ROUTER, *server).weak());
     picture.traces = Some(links.collect());
-    picture.tally = Some((cluster.division().unwrap_or(summary), colour));
-    if is_list {
-        let title = picture.tally.take().map(|it| it.0).unwrap_or_default();
-        picture.figure = Some(Figure::Tree(cluster.places(title)));
-        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([720, 400]));
-        return picture;
-    } else if config.hot > 0 {
+    picture.tally = Some((summary.clone(), colour));
+    if config.hot > 0 {
         add_traffic(moment, &mut picture);
     }
-    // On a low stage the queues need the height of the count.
-    picture.tally.take_if(|_| moment.focus == "queues");
-    let (is_small, has_rows) = (config.keys <= KEYS_SHOWN_MAX, config.servers <= ROWS_MAX);
-    let (figure, percent) = match config.rule {
-        _ if moment.focus == "queues" => {
-            (has_rows.then(|| Figure::Grid(tables::queues(moment))), 57)
+    let board = match moment.focus {
+        "queues" if has_rows => {
+            bins::queues(moment, picture.tally.take().map(|it| it.0).unwrap_or_default())
         }
-        _ if config.work.is_some() => (has_rows.then(|| Figure::Bars(load(moment))), 42),
-        Rule::Modulo => (is_small.then(|| Figure::Grid(cluster.remainders())), 50),
-        Rule::Rendezvous | Rule::Ring => {
-            ((is_small && has_rows).then(|| Figure::Grid(cluster.bids())), 60)
+        _ if is_list || has_bins && config.work.is_none() => {
+            picture.tally = None;
+            cluster.bins(moment, summary)
+        }
+        _ => {
+            picture.figure =
+                (has_rows && config.work.is_some()).then(|| Figure::Bars(load(moment)));
+            picture.figure_place = FigurePlace::Below(42);
+            return picture;
         }
     };
-    (picture.figure, picture.figure_place) = (figure, FigurePlace::Below(percent));
-    if config.rule == Rule::Rendezvous && config.work.is_none() && picture.figure.is_some() {
-        // The bids say all that the cards would.
-        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([740, 440]));
-    }
+    (picture.figure, picture.figure_place) = (Some(Figure::Tree(board)), FigurePlace::Alone);
+    picture.stage_needed = Some(BOARD_STAGE);
     picture
 }
 
@@ -226,25 +220,16 @@ impl<'a> Cluster<'a> {
         (Phrase::new(id).with("count", count).with("keys", self.config.keys), tint)
     }
 
-    /// The division for the key that was asked for last, while its client waits.
-    fn division(&self) -> Option<Phrase> {
-        let key = self.router?.open.values().next_back()?.key;
-        let servers = u32::try_from(self.list.servers.len()).ok()?;
-        let remainder = key.checked_rem(servers).filter(|_| self.config.rule == Rule::Modulo)?;
-        let sum = Phrase::new("picks").with("key", key).with("servers", servers);
-        Some(sum.with("remainder", remainder).with("server", self.config.owner(&self.list, key)))
-    }
-
     /// An arrow for the keys that have gone from one server to another. It warns if both servers
     /// were in the list before and after.
-    fn moves(&self, has_words: bool) -> Vec<Trace> {
+    fn moves(&self) -> Vec<Trace> {
         let mut moves: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
         self.keys.iter().filter_map(Key::moved).for_each(|it| *moves.entry(it).or_default() += 1);
         let arrow = |((from, to), count)| {
             let is_needless = self.list.contains(from) && self.before.contains(to);
             let mut arrow =
                 Trace::arrow(from, to, if is_needless { Tint::Warning } else { Tint::Plain });
-            arrow.words = has_words.then(|| Phrase::new("keys").with("count", count));
+            arrow.words = Some(Phrase::new("keys").with("count", count));
             arrow
         };
         moves.into_iter().map(arrow).collect()

@@ -10,6 +10,8 @@ use faultline_kernel::illustration::{Bars, Card, Cell, KeyRing, Phrase, RingArc,
 
 /// So many servers can have a bar each.
 const BARS_MAX: u32 = 12;
+/// How many arcs in a row are listed among virtual nodes.
+const STRETCH: usize = 10;
 
 impl Cluster<'_> {
     /// For each position that a server may have: the next server of this list from there on.
@@ -43,8 +45,8 @@ impl Cluster<'_> {
     /// nodes, and else one that has twice its share.
     fn colour(&self, server: NodeId) -> Tint {
         match self.has_virtual_nodes() {
-            _ if !self.list.contains(server) && self.load(server) == 0 => Tint::Quiet,
             true if self.subject() == Some(server) => Tint::Hue(2),
+            _ if !self.list.contains(server) && self.load(server) == 0 => Tint::Quiet,
             true => Tint::Hue(1),
             false if self.config.servers <= ROWS_MAX => tint(server),
             false if self.load(server) > 2 * self.share() => Tint::Warning,
@@ -53,19 +55,20 @@ impl Cluster<'_> {
     }
 
     fn share(&self) -> u64 {
-        u64::from(self.config.keys) / self.list.servers.len().max(1) as u64
+        let list = if self.is_changing() { &self.before } else { &self.list };
+        u64::from(self.config.keys) / list.servers.len().max(1) as u64
     }
 
-    /// The arcs of the owners. Among virtual nodes, those that the subject has or had stand out.
+    /// The arcs of the owners. Those of virtual nodes are too short, so they are one band.
     fn arcs(&self, list: &ServerList) -> Vec<RingArc> {
         let (ring, mut arcs) = (&self.config.ring, Vec::<RingArc>::new());
-        let (before, subject) = (self.owners(&self.before), self.subject());
+        if self.has_virtual_nodes() {
+            return Vec::from([RingArc::new(0, 0, Tint::Hue(1))]);
+        }
         let colours: Vec<Tint> = self.config.all_servers().map(|it| self.colour(it)).collect();
         let mut start = ring.last().map_or(0, |it| u64::from(it.0.0));
-        for (place, (owner, (position, _))) in self.owners(list).iter().zip(&**ring).enumerate() {
-            let is_aside = self.has_virtual_nodes() && ![*owner, before[place]].contains(&subject);
-            let tint =
-                owner.filter(|_| !is_aside).map_or(Tint::Quiet, |it| colours[it.index() - 1]);
+        for (owner, (position, _)) in self.owners(list).iter().zip(&**ring) {
+            let tint = owner.map_or(Tint::Quiet, |it| colours[it.index() - 1]);
             let last = u64::from(position.0);
             match arcs.last_mut() {
                 _ if last == start && ring.len() > 1 => {}
@@ -76,6 +79,25 @@ impl Cluster<'_> {
         }
         arcs.retain(|arc| arc.tint != Tint::Quiet);
         arcs
+    }
+
+    /// The owners of some arcs in a row. Those that the subject has or had are many, and filled.
+    fn stretch(&self, list: &ServerList) -> Vec<Cell> {
+        let (before, owners, subject) =
+            (self.owners(&self.before), self.owners(list), self.subject());
+        let seated = self.config.ring.iter().map(|it| self.config.server_named(&self.before, it.1));
+        let arcs =
+            seated.zip(before.iter().zip(&owners)).filter(|it| it.0.is_some() || it.1.0 != it.1.1);
+        let arcs: Vec<(bool, Option<NodeId>)> =
+            arcs.map(|(_, (old, new))| ([*old, *new].contains(&subject), *new)).collect();
+        let best = arcs
+            .windows(STRETCH)
+            .max_by_key(|it| it.windows(2).filter(|pair| pair[0].0 && !pair[1].0).count());
+        let cell = |&(is_its, owner): &(bool, Option<NodeId>)| {
+            let tint = if is_its { Tint::Hue(2) } else { Tint::Hue(1) };
+            Cell::new(Phrase::of(owner.map(letter)), tint, is_its)
+        };
+        best.unwrap_or(&arcs).iter().map(cell).collect()
     }
 
     /// The keys of each server, and how many of them have come with the last change.
@@ -113,7 +135,10 @@ impl Cluster<'_> {
         }
         ring.bars = (config.servers <= BARS_MAX).then(|| self.loads());
         if self.has_virtual_nodes() {
-            let own = config.ring.iter().filter(|it| config.server_named(list, it.1) == subject);
+            ring.lists.push((Phrase::new("stretch"), self.stretch(list)));
+            let marked =
+                if subject.is_some_and(|it| list.contains(it)) { list } else { &self.before };
+            let own = config.ring.iter().filter(|it| config.server_named(marked, it.1) == subject);
             ring.seats.extend(own.filter_map(|it| Some((subject?, u64::from(it.0.0)))));
             let each = config.ring.len() as u32 / config.servers;
             ring.centre.push(
@@ -130,10 +155,16 @@ impl Cluster<'_> {
             ring.landmarks = seats.chain(ring.keys.iter().map(|it| it.position)).collect();
             ring.sweeps.extend(self.sweep(&ring));
         }
-        ring.chords = self.moves(!self.has_virtual_nodes());
+        ring.chords = self.moves();
+        for chord in ring.chords.iter_mut().filter(|_| self.has_virtual_nodes()) {
+            chord.words.iter_mut().for_each(|it| it.id = Some("more"));
+        }
         for server in config.all_servers() {
             let card = &mut cards[server.index()];
             card.tint = Some(self.colour(server));
+            if self.is_changing() && !self.list.contains(server) && self.before.contains(server) {
+                card.status = Some(Phrase::new("leaves"));
+            }
             card.status.take_if(|_| ring.bars.is_some() && self.list.contains(server));
         }
         cards[ROUTER.index()].status = None;

@@ -1,6 +1,7 @@
 //! The picture: the subscriptions, the broker's queue for each subscriber, and the events that each
-//! has processed. The other focuses have only the topics, or are timelines.
+//! has processed. The other focuses have only the topics or the queues, or are timelines.
 
+mod queues;
 mod timeline;
 
 use super::config::{BROKER, PUBLISHER};
@@ -43,7 +44,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "deliveries" => Focus::Deliveries,
         "first" => Focus::First,
         "last" => Focus::Last,
-        "work" => Focus::Work,
+        "work" | "queues" => Focus::Work,
         _ => Focus::Usual,
     };
     let record = &moment.storages[BROKER.index()].disk.broker;
@@ -66,7 +67,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let subscriptions = config.subscriber_nodes().map(subscription);
     picture.traces = Some(subscriptions.chain([Trace::line(PUBLISHER, BROKER)]).collect());
     if !matches!(focus, Focus::Usual | Focus::Topics) {
-        picture.figure = Some(Figure::Lanes(timeline::lanes(moment, focus)));
+        picture.figure = Some(match moment.focus {
+            "queues" => Figure::Tree(queues::board(moment)),
+            _ => Figure::Lanes(timeline::lanes(moment, focus)),
+        });
         picture.figure_place = FigurePlace::Alone;
         picture.has_quiet_clients = true;
     }

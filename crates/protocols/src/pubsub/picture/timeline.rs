@@ -18,8 +18,6 @@ const PROCESSING: [u8; 2] = [note::PROCESSES, note::PROCESSES_AGAIN];
 /// For how many events the lane of the broker has bars.
 const KEPT_MAX: usize = 12;
 const PRICE: Tint = Tint::Hue(2);
-/// How many more pixels the bar of an event that was missed gets.
-const MISSED_WIDTH: u8 = 140;
 
 pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
     let mut subscribers: Vec<NodeId> = moment.config.subscriber_nodes().collect();
@@ -66,6 +64,11 @@ pub(super) fn lanes(moment: &Moment<'_>, focus: Focus) -> Lanes {
     };
     lanes.events = notes.iter().enumerate().map(event).collect();
     name_arrows(&mut lanes, moment, focus);
+    // The acknowledgement of what was done twice adds nothing.
+    let repeats = lanes.events.iter().filter(|it| it.tint == Tint::Warning);
+    lanes
+        .arrows
+        .extend(repeats.map(|it| LaneArrow::sent(it.node, it.time, None, Tint::Quiet).hidden()));
     for &node in &subscribers {
         match focus {
             Focus::Last => lanes.bars.extend(unsubscribed(moment, node)),
@@ -91,6 +94,12 @@ fn name_arrows(lanes: &mut Lanes, moment: &Moment<'_>, focus: Focus) {
         };
         let tint = if is_price { PRICE } else { Tint::Hue(1) };
         lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint));
+        if focus == Focus::Last && told.kind == note::PASSES_ON && !is_price {
+            let event = LaneEvent::new(node, time, Some(Phrase::new("not-retained")), tint);
+            lanes
+                .events
+                .insert(lanes.events.partition_point(|it| it.time <= time), event.refusal());
+        }
     }
     for it in arrivals(moment.past, &INFO, BROKER, &["subscribe"]) {
         let words = Some(Phrase::new("subscribes"));
@@ -120,9 +129,8 @@ fn add_missed(lanes: &mut Lanes, moment: &Moment<'_>, node: NodeId, processed: &
         && told.args[1] == Topic::NewOrder.into()
         && processed.iter().all(|it| it.2.args[0] != told.args[0]);
     if let Some(from) = back.filter(|it| *it > time && is_missed) {
-        let cell = Cell::new(event_phrase("has-missed", told.args[0]), Tint::Warning, true);
+        let cell = Cell::new(event_phrase("has-missed", told.args[0]), Tint::Warning, false);
         lanes.bars.push(bar(node, from, None, cell));
-        lanes.filled_width = MISSED_WIDTH;
     }
 }
 
@@ -164,10 +172,16 @@ fn known(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
     let forgets = moment.config.sabotage.forget_numbers;
     let changes = notes.iter().filter(|it| it.2.kind != note::RECOGNISES).map(|it| {
         let words = event_phrase(if forgets { "knows-in-memory" } else { "knows" }, it.2.args[0]);
-        (it.0, it.1, Some(Cell::new(words, Tint::Hue(2), !forgets)))
+        (it.0, it.1, Some(Cell::new(words, Tint::Hue(1), false)))
     });
     if forgets {
-        return state_bars(changes, moment.past);
+        let empty = Cell::new(Phrase::new("knows-nothing"), Tint::Quiet, false);
+        let first = notes.first().map(|it| (it.0, it.1));
+        let starts = latest(moment.past.notes(&[note::FORGETS_NUMBERS])).into_iter();
+        let starts =
+            starts.filter(|it| first.is_some_and(|first| first.0 < it.0 && first.1 == it.1));
+        let starts = starts.map(|it| (it.0, it.1, Some(empty.clone())));
+        return state_bars(changes.chain(starts), moment.past);
     }
     let mut bars = Vec::new();
     changes.for_each(|(time, node, cell)| switch(&mut bars, node, time, cell));

@@ -1,9 +1,10 @@
 //! The picture: where each payment is on its way from the producer to the ledger, and the length of
-//! the queue over time. The focus `contents` adds what has come and gone, and the others follow
-//! payments on lanes.
+//! the queue over time. The focus `contents` adds what has come and gone, `places` draws the queue
+//! large, and the others follow payments on lanes.
 
 mod payment_bars;
 mod payment_lanes;
+mod places;
 mod totals;
 
 use super::config::{BROKER, PRODUCER};
@@ -60,6 +61,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             // All deliveries of a payment should be in sight, or all partitions.
             picture.stage_needed = picture.stage_needed.map(|_| [800, 480]);
         }
+    } else if moment.focus == "places" {
+        picture.figure = Some(Figure::Tree(places::board(moment, record)));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(TIMELINE_STAGE));
     } else {
         let (chart, percent) = match moment.focus {
             "contents" => (totals::totals(moment, record), 62),
@@ -68,7 +72,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.figure = Some(Figure::Chart(chart));
         (picture.figure_place, picture.has_much_traffic) = (FigurePlace::Below(percent), true);
     }
-    picture.has_quiet_clients = is_timeline || moment.focus == "contents";
+    picture.has_quiet_clients = !moment.focus.is_empty();
     picture
 }
 

@@ -178,7 +178,9 @@ fn add_work(payments: &Payments<'_>, consumer: NodeId, lanes: &mut Lanes) {
         lanes.bars.push(bar(consumer, from, until, cell));
         let Some(crash) = crash.filter(|it| Some(*it) == until) else { continue };
         if is_gone(payments, payment) {
-            let cell = Cell::new(about("is-lost", payment), Tint::Warning, true);
+            let words = Some(about("only-copy", payment));
+            lanes.events.push(LaneEvent::new(consumer, crash, words, Tint::Warning));
+            let cell = Cell::new(about("is-lost", payment), Tint::Warning, false);
             let next = lanes.bars.iter().find(|it| it.node == config.ledger() && it.from > crash);
             lanes.bars.push(bar(config.ledger(), crash, next.map(|it| it.from), cell));
         } else if config.level.acknowledges() && !config.sabotage.acknowledge_early {

@@ -78,8 +78,8 @@ impl Payments<'_> {
             let ((time, node, told), payment) = (it, payment_of(it));
             let (id, tint) = match told.kind {
                 note::DELIVERS_AGAIN => (Some("again"), Tint::Warning),
-                note::RECORDS_AGAIN | note::RECOGNISES => (None, Tint::Warning),
-                note::RECORDS => (None, self.tint(payment)),
+                note::RECORDS_AGAIN | note::RECOGNISES => (Some("records-again"), Tint::Warning),
+                note::RECORDS => (Some("records"), self.tint(payment)),
                 note::DELETES if is_early => (Some("acknowledges"), Tint::Warning),
                 note::DELETES => (Some("acknowledges"), self.tint(payment)),
                 _ => (Some("payment"), self.tint(payment)),
@@ -96,8 +96,8 @@ impl Payments<'_> {
         let event = |it: &PastNote| {
             let is_it = |kind| kind == it.2.kind && (is_early || kind != note::DELETES);
             let (_, id) = EVENTS.iter().find(|event| is_it(event.0))?;
-            let event = LaneEvent::new(it.1, it.0, Some(about(id, payment_of(it))), Tint::Warning);
-            Some(if it.2.kind == note::RECOGNISES { event.refusal() } else { event })
+            let tint = if it.2.kind == note::RECOGNISES { Tint::Good } else { Tint::Warning };
+            Some(LaneEvent::new(it.1, it.0, Some(about(id, payment_of(it))), tint))
         };
         self.notes(&EVENTS.map(|it| it.0)).iter().filter_map(event).collect()
     }

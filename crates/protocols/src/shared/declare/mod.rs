@@ -2,6 +2,7 @@
 //! It never knows the data that nodes keep or the rules that they follow.
 
 pub(crate) mod progress_deadlines;
+pub(crate) mod board;
 pub(crate) mod lane_bars;
 pub(crate) mod clock_picture;
 pub(crate) mod past_messages;

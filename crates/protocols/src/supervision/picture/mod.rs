@@ -1,9 +1,10 @@
 //! The picture: the supervision tree, with an area around the actors that the last failure made
-//! start again. The focus chooses what the cards hold, or a timeline.
+//! start again. The focus chooses what the cards hold, a timeline or a board.
 
+mod chain;
 mod edges;
+mod mailbox;
 mod timeline;
-mod turns;
 
 use super::config::{SUPERVISOR, Strategy, TOP};
 use super::node_state::Node;
@@ -47,7 +48,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "tree" => (Focus::Tree, None),
         "addresses" => (Focus::Addresses, None),
         "failures" => (Focus::Failures, None),
-        "mailbox" => (Focus::Mailbox, Some(Figure::Grid(turns::grid(moment)))),
+        "mailbox" => (Focus::Mailbox, Some(Figure::Tree(mailbox::board(moment)))),
+        "chain" => (Focus::Tree, Some(Figure::Tree(chain::board(moment)))),
         "restarts" => (Focus::Tree, Some(Figure::Lanes(timeline::restarts(moment)))),
         "lives" => (Focus::Lives, Some(Figure::Lanes(timeline::lives(moment)))),
         _ => (Focus::Usual, None),
