@@ -22,8 +22,8 @@ pub struct Log {
     pub(crate) details: CowVec<(u32, Rc<dyn Detail>)>,
 }
 
-/// The number of events between two stored checksums.
-const DIGEST_STRIDE: u32 = 4_096;
+/// The number of events between two stored checksums. A picture asks for several in each frame.
+const DIGEST_STRIDE: u32 = 128;
 
 impl Log {
     /// The number of events.

@@ -126,10 +126,13 @@ pub fn word(parts: &[&str]) -> String {
 /// The message whose id is made of these parts, with these arguments.
 #[must_use]
 pub fn say_parts(parts: &[&str], arguments: &[(&str, TextArgument)]) -> String {
-    match find_anywhere(&joined(parts)) {
-        Some((_, pattern)) => written(pattern, arguments),
-        None => parts.last().copied().unwrap_or_default().to_owned(),
-    }
+    say_if_known(parts, arguments)
+        .unwrap_or_else(|| parts.last().copied().unwrap_or_default().to_owned())
+}
+
+/// The same, if the catalogue has the message.
+pub(crate) fn say_if_known(parts: &[&str], arguments: &[(&str, TextArgument)]) -> Option<String> {
+    find_anywhere(&joined(parts)).map(|(_, pattern)| written(pattern, arguments))
 }
 
 /// The id made of these parts, if the catalogue has it.

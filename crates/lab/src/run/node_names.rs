@@ -67,7 +67,7 @@ impl NodeNames {
             return parts.join(", ");
         };
         let parts = [protocol, "picture", id];
-        words::id(&parts).map_or_else(|| parts.join("-"), |id| words::say(id, &arguments))
+        words::say_if_known(&parts, &arguments).unwrap_or_else(|| parts.join("-"))
     }
 }
 
