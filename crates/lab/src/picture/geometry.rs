@@ -193,8 +193,10 @@ impl Rect {
         let along = to - from;
         let box_of_line =
             Self::around(from + along * 0.5, Point::new(along.x.abs(), along.y.abs()));
-        let sides = self.corners().map(|corner| (corner - from).dot(along.turned()) > 0.0);
-        self.gap_to(box_of_line) < 0.0 && sides.contains(&true) && sides.contains(&false)
+        self.gap_to(box_of_line) < 0.0 && {
+            let sides = self.corners().map(|corner| (corner - from).dot(along.turned()) > 0.0);
+            sides.contains(&true) && sides.contains(&false)
+        }
     }
 }
 
