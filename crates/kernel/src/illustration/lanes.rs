@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 /// A space-time diagram up to the present moment. Messages, crashes and pauses come from the run.
 ///
-/// The axis gives each event space and shortens idle times. It is linear with `is_to_scale`, with
-/// a `window`, or with neither messages nor clients.
+/// The axis is to scale where all fits, and else widens the times that are too narrow. It is always
+/// linear with `is_to_scale`, with a `window`, or with neither messages nor clients.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Lanes {
@@ -31,7 +31,8 @@ pub struct Lanes {
     pub events: Vec<LaneEvent>,
     /// States that last.
     pub bars: Vec<Bar>,
-    /// How much more of an axis that is not linear each filled bar gets, in pixels.
+    /// How much more than the width of its words each filled bar gets of an axis that is not
+    /// linear, in pixels.
     pub filled_width: u8,
     /// Whether the cards before the lanes are wide on a stage of middle size, too.
     pub has_wide_cards: bool,
@@ -190,7 +191,7 @@ pub struct Bar {
     pub node: NodeId,
     /// When it began.
     pub from: Time,
-    /// When it ended; `None` if it still lasts.
+    /// When it ended, or is planned to end; `None` if it lasts with no end in sight.
     pub until: Option<Time>,
     /// Its words and its look.
     pub cell: Cell,
