@@ -62,10 +62,7 @@ pub(super) fn reduce(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[PastNote])
             };
             let is_kept = match order {
                 Order::WallClock => event.words.is_some(),
-                Order::Hybrid => {
-                    leads_on && next.is_some_and(|it| it.0.since(time) < RECENT)
-                        || next.is_none() && leads_on
-                }
+                Order::Hybrid => leads_on && next.is_none_or(|it| it.0.since(time) < RECENT),
                 Order::Vector => leads_on || place + SUMS_MAX / 2 >= notes.len(),
                 Order::Lamport => true,
             };

@@ -33,11 +33,7 @@ fn look(moment: &Moment<'_>, data: &Data, item: Value) -> Option<Cell> {
     };
     let words = Phrase::new(id).with("item", item).with_phrase("tags", Phrase::list(tags.map(tag)));
     let colour = |clock, by| if moment.config.unite_sets { tint(by) } else { Tint::Hue(clock) };
-    Some(Cell::new(
-        words,
-        last.map_or(Tint::Quiet, |it| colour(it.clock.into(), it.by)),
-        last.is_some(),
-    ))
+    Some(Cell::new(words, last.map_or(Tint::Quiet, |it| colour(it.clock, it.by)), last.is_some()))
 }
 
 /// A bar for each state of the item, and an arrow for each copy that disagreed with its receiver.

@@ -70,10 +70,10 @@ pub(super) fn lanes(
     let shown = || notes.iter().filter(|it| is_shown(about(it)) && members.contains(&it.1));
     // To scale, there is space only for how a suspicion spreads, and for what clears the accuser.
     let is_to_scale = moment.focus == "n3-n4";
-    let is_told = |it: &LaneArrow| match it.tint {
-        _ if !is_to_scale => true,
-        Tint::Warning => Some(it.node) != subject,
-        tint => tint == Tint::Good && pair.is_some_and(|pair| pair[0] == it.node),
+    let is_told = |it: &LaneArrow| {
+        let spreads = it.tint == Tint::Warning && Some(it.node) != subject;
+        let clears = it.tint == Tint::Good && pair.is_some_and(|pair| pair[0] == it.node);
+        !is_to_scale || spreads || clears
     };
     lanes.arrows.extend(shown().filter_map(|it| news(it, &arrivals, is_forged)).filter(is_told));
     let tellers = if is_to_scale { &[] } else { members };
