@@ -4,7 +4,7 @@ use super::arrangement::{Arrangement, Detail};
 use super::geometry::{Point, Rect, crossing};
 use std::cell::RefCell;
 
-/// With more nodes than this, all ways are straight.
+/// With more nodes than this, all ways are straight, and both directions share one.
 const BENT_NODES_MAX: usize = 64;
 /// With more nodes than this, no way has corners.
 const SQUEEZED_NODES_MAX: usize = 24;
@@ -138,7 +138,7 @@ impl Route {
     /// Moves it to its right, so that the two directions can be told apart. A straight one still
     /// leads from edge to edge.
     pub(super) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
-        if distance == 0.0 {
+        if distance == 0.0 || nodes.outlines.len() > BENT_NODES_MAX {
             return;
         }
         let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;

@@ -7,6 +7,9 @@ use crate::diagram::svg_element::{
 };
 use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject};
 
+/// A browser paints tiles of about this size, and for each goes through every path that touches it.
+const TILE_SIZE: f32 = 256.0;
+
 /// The group of a mark. Its class and its nodes say what it stands for.
 pub(super) fn group(mark: &Mark, offset: Point) -> Description {
     let (class, nodes) = match mark.subject {
@@ -78,12 +81,14 @@ pub(super) fn as_dot(mark: &Mark) -> Option<(Rect, Colour)> {
     }
 }
 
-/// One path for all dots that look alike: lines without length, whose round ends are the dots.
+/// One path for all dots of a tile that look alike: lines without length, whose round ends are the
+/// dots.
 pub(super) fn join_dots(marks: &[Mark]) -> Vec<Description> {
     let (mut looks, mut paths) = (Vec::new(), Vec::<Description>::new());
     for mark in marks {
         let Some((rect, colour)) = as_dot(mark) else { continue };
-        let look = (colour, mark.is_dimmed);
+        let tile = [rect.left, rect.top].map(|it| (it / TILE_SIZE) as i32);
+        let look = (tile, colour, mark.is_dimmed);
         let place = looks.iter().position(|it| *it == look).unwrap_or_else(|| {
             let attributes = vec![
                 ("d", String::new()),
