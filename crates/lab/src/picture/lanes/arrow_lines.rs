@@ -1,11 +1,11 @@
-//! The lines of arrows. They are straight, and pass under bars and labels.
+//! The lines of arrows. They are straight, and pass over the bars of others but under all words.
 //!
 //! A line is solid as far as its message has come. It begins with a knob, and ends with a head or
 //! a cross.
 
 use super::arrows::{State, Way};
 use crate::picture::canvas::Canvas;
-use crate::picture::geometry::Point;
+use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Paint};
 
 /// The widths of arrows, each with the most arrows that are drawn so wide.
@@ -16,6 +16,53 @@ const POINTED: f32 = 0.9;
 pub(super) const CROSS: f32 = 5.5;
 /// The length of the dashes with which an arrow begins that was sent before the left edge.
 const LEAD_IN: f32 = 24.0;
+
+/// How much wider the casing of a line on a bar is than the line.
+const CASING: f32 = 2.2;
+/// The width on a bar of an arrow that recedes.
+const OLD_ON_BAR: f32 = 0.7;
+
+/// An arrow that passes a lane on its way.
+pub(super) struct Passer {
+    ends: [Point; 2],
+    colour: Colour,
+    width: f32,
+    /// Where its line turns into dashes.
+    now: f32,
+}
+
+impl Passer {
+    /// Its part within a bar, if it comes from one side of that lane and goes on to the other.
+    pub(super) fn within(&self, bar: Rect) -> Option<[Point; 2]> {
+        let [from, to] = self.ends;
+        let passes = from.y.min(to.y) < bar.top - 2.0 && from.y.max(to.y) > bar.bottom + 2.0;
+        if !passes || from.x.max(to.x) < bar.left || from.x.min(to.x) > bar.right {
+            return None;
+        }
+        let shares = |start: f32, whole: f32, edges: [f32; 2]| {
+            let whole = whole.abs().max(0.001).copysign(whole);
+            let [one, other] = edges.map(|edge| (edge - start) / whole);
+            [one.min(other), one.max(other)]
+        };
+        let across = shares(from.x, to.x - from.x, [bar.left, bar.right]);
+        let down = shares(from.y, to.y - from.y, [bar.top, bar.bottom]);
+        let [first, last] = [across[0].max(down[0]), across[1].min(down[1])];
+        (first < last).then(|| [from.towards(to, first), from.towards(to, last)])
+    }
+}
+
+/// Draws once more what a bar has hidden of the arrows that only pass it, or they would seem to
+/// end there.
+pub(super) fn draw_over(canvas: &mut Canvas, passers: &[Passer], bar: Rect) {
+    for passer in passers {
+        let Some([from, to]) = passer.within(bar) else { continue };
+        // The line reaches beyond the round ends of its casing.
+        let more = (to - from).unit() * (CASING / 2.0 + 0.5);
+        canvas.path([from, to], Paint::line(Colour::Paper, passer.width + CASING));
+        let paint = Paint::line(passer.colour, passer.width);
+        canvas.path([from - more, to + more], paint.dashed_if(from.x > passer.now));
+    }
+}
 
 /// A head that grows with the width of its line.
 fn draw_head(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
@@ -63,7 +110,9 @@ fn draw_way(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
 }
 
 /// Draws the arrows, the latest first: a step that points at a link means the first of its marks.
-pub(super) fn draw(canvas: &mut Canvas, ways: &[Way<'_>]) {
+/// Returns those that are higher than `pitch`, the least distance between two lanes.
+pub(super) fn draw(canvas: &mut Canvas, ways: &[Way<'_>], pitch: f32) -> Vec<Passer> {
+    let mut passers = Vec::new();
     let news = ways.iter().filter(|way| !way.is_routine() && !way.is_old).count();
     let wide = WIDTHS.iter().find(|it| news <= it.0).map_or(1.0, |it| it.1);
     let thin = if ways.len() <= WIDTHS[1].0 { 1.5 } else { 1.2 };
@@ -76,8 +125,15 @@ pub(super) fn draw(canvas: &mut Canvas, ways: &[Way<'_>]) {
         let is_aside = way.kind.is_none() || way.is_routine() || way.colour == Colour::Quiet;
         let width = if way.is_old || is_aside { thin } else { wide };
         way.begin(canvas, if way.has_dot() { way.link } else { way.subject() });
-        draw_way(canvas, way, if way.is_pointed { wide + POINTED } else { width });
+        let width = if way.is_pointed { wide + POINTED } else { width };
+        draw_way(canvas, way, width);
+        if (way.ends[1].y - way.ends[0].y).abs() > pitch {
+            let now = if let State::Flying { now, .. } = way.state { now - 1.0 } else { f32::MAX };
+            let width = if way.is_old { OLD_ON_BAR } else { width };
+            passers.push(Passer { ends: way.ends, colour: way.colour, width, now });
+        }
     }
+    passers
 }
 
 /// The messages in flight, where they are now.

@@ -1,5 +1,6 @@
 //! Bars on lanes, with their words and durations.
 
+use super::arrow_lines::draw_over;
 use super::periods::{Period, centres_within};
 use super::widths::micros;
 use super::{Diagram, clients, draw_note, note_size, outages, step};
@@ -81,6 +82,7 @@ pub(super) fn draw<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<Dra
         draw_rest(canvas, diagram, bar, rect);
         let drawn = DrawnBar::new(canvas, subject, &bar.look, rect, until.is_none());
         outages::draw_on_bar(canvas, diagram, bar, drawn.inner());
+        draw_over(canvas, &diagram.passers, rect);
         Some(DrawnBar { duration, ..drawn })
     };
     diagram.bars.iter().filter_map(draw).collect()
@@ -109,6 +111,7 @@ fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rec
     } else {
         corners.chunks(2).for_each(|edge| canvas.path(edge, line));
     }
+    draw_over(canvas, &diagram.passers, rest);
 }
 
 /// Whether enough of a bar is in the picture to be drawn.
@@ -136,6 +139,9 @@ pub(super) fn write_within<'a, 'b>(
         let inner = bar.inner();
         let hatched = outages::on_lane(diagram, bar.subject);
         let is_plain = |place: &Rect| hatched.clone().all(|it| it.gap_to(*place) >= 0.0);
+        let passing: Vec<_> = diagram.passers.iter().filter_map(|it| it.within(rect)).collect();
+        let is_clear =
+            |place: &Rect| !passing.iter().any(|it| place.grown(2.0).is_crossed(it[0], it[1]));
         let time = bar.duration.map(duration_words).unwrap_or_default();
         let place = |(text, time, font): (&'_ str, &'_ str, Font)| {
             let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
@@ -148,7 +154,8 @@ pub(super) fn write_within<'a, 'b>(
                 .into_iter()
                 .map(|it| Rect::around(it, size))
                 .filter(|it| canvas.is_free(*it));
-            let place = free.clone().find(is_plain).or_else(|| free.next())?;
+            let mut plain = free.clone().filter(is_plain);
+            let place = plain.clone().find(is_clear).or_else(|| plain.next()).or(free.next())?;
             Some((place, text.to_owned(), time.to_owned(), font))
         };
         let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, look.text.as_str());
@@ -162,7 +169,7 @@ pub(super) fn write_within<'a, 'b>(
             (is_told && whole.is_none()).then(|| in_two_lines(canvas, diagram, bar)).flatten();
         match whole.or_else(number) {
             _ if folded.is_some() => {
-                canvas.picture.marks[mark].shapes.extend(folded.into_iter().flatten())
+                add_lines(canvas, bar, folded.as_slice().as_flattened(), &is_clear)
             }
             _ if text.is_empty() && time.is_empty() => {}
             Some((place, text, time, font)) => {
@@ -171,6 +178,9 @@ pub(super) fn write_within<'a, 'b>(
                         if look.is_filled { look.paint() } else { Paint::area(Colour::Paper) };
                     let corners = place.grown(2.5).corners().into();
                     canvas.picture.marks[mark].shapes.push(Shape::Path(corners, ground));
+                } else if !is_clear(&place) {
+                    let ground = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
+                    add_ground(&mut canvas.picture.marks[mark].shapes, look, ground);
                 }
                 let thin = Font { is_bold: false, ..font };
                 let words = Rect { right: place.left + font.width(&text), ..place };
@@ -191,6 +201,31 @@ pub(super) fn write_within<'a, 'b>(
         }
     }
     too_short
+}
+
+/// Adds lines of words to a bar, with a ground below those that are not clear of arrows.
+fn add_lines(
+    canvas: &mut Canvas,
+    bar: &DrawnBar<'_>,
+    lines: &[Shape],
+    is_clear: &dyn Fn(&Rect) -> bool,
+) {
+    let shapes = &mut canvas.picture.marks[bar.mark].shapes;
+    for line in lines {
+        if let Shape::Text(place, ..) = line
+            && !is_clear(place)
+        {
+            add_ground(shapes, bar.look, place.within(bar.rect.grown(-1.0)));
+        }
+    }
+    shapes.extend_from_slice(lines);
+}
+
+/// Restores the look of a bar behind its words, where an arrow passes.
+fn add_ground(shapes: &mut Vec<Shape>, look: &SmallBox, place: Rect) {
+    let paper = (!look.is_filled).then_some(Paint::area(Colour::Paper));
+    let paints = paper.into_iter().chain([Paint { stroke: None, ..look.paint() }]);
+    shapes.extend(paints.map(|paint| Shape::Path(place.corners().into(), paint)));
 }
 
 /// The words of a bar in two lines, if it is high enough. A step finds only words in one line.

@@ -240,6 +240,7 @@ impl Operation {
     ) -> DrawnBar<'_> {
         let subject = Subject::Client(self.client);
         let mut bar = DrawnBar::new(canvas, subject, &self.look, rect, self.ended.is_none());
+        super::arrow_lines::draw_over(canvas, &diagram.passers, rect);
         let duration = self.ended.unwrap_or(diagram.now).since(self.called);
         bar.duration = diagram.times_operations().then_some(duration);
         let answer = self.legs.last().filter(|leg| leg.is_answer);

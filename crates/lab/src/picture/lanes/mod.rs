@@ -186,6 +186,7 @@ struct Diagram<'a> {
     operations: Vec<Operation>,
     /// The lines of the arrows, once these have their places.
     lines: Vec<[Point; 2]>,
+    passers: Vec<arrow_lines::Passer>,
     outages: Vec<outages::Outage>,
     cuts: Vec<cut_links::Cut>,
     /// Whether it is the whole stage.
@@ -247,6 +248,7 @@ impl<'a> Diagram<'a> {
             bands,
             operations,
             lines: Vec::new(),
+            passers: Vec::new(),
             outages,
             cuts,
             is_alone,
@@ -283,7 +285,9 @@ impl<'a> Diagram<'a> {
         faults::draw_partitions(canvas, self, &arrows);
         scale::draw(canvas, self);
         faults::draw_lines(canvas, self);
-        arrow_lines::draw(canvas, &arrows);
+        let has_clients = clients::count(self.lanes) > 0;
+        let pitch = if has_clients { self.rows.client_pitch } else { f32::MAX };
+        self.passers = arrow_lines::draw(canvas, &arrows, pitch.min(self.rows.pitch));
         cut_links::draw(canvas, self);
         outages::draw(canvas, self);
         let mut bars = bars::draw(canvas, self);

@@ -119,6 +119,7 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.boxed(rect, radius, Paint::outline(Colour::Warning, 1.1));
             draw_hatching(canvas, rect.grown(-1.0), 1.3, Colour::Quiet);
         }
+        super::arrow_lines::draw_over(canvas, &diagram.passers, rect);
     }
 }
 
