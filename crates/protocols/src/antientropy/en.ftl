@@ -150,6 +150,8 @@ antientropy-picture-equal = the same at both sites
 antientropy-picture-focus = The sites
 antientropy-picture-focus-history = What each site held
 antientropy-picture-focus-exchanges = Every message
+antientropy-picture-focus-bytes = What comparing costs
+antientropy-picture-total-costs = What the sites have sent so far
 antientropy-picture-holds = { $key } = { $value }
 antientropy-picture-certificate = death certificate
 antientropy-picture-dormant-certificate = dormant certificate

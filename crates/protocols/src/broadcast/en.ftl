@@ -173,7 +173,7 @@ broadcast-picture-has-it = has the message
 broadcast-picture-lacks-it = lacks it
 broadcast-picture-announced = knows that it lacks it
 broadcast-picture-repeated = delivered it again
-broadcast-picture-cost = What each broadcast has cost
+broadcast-picture-cost = Copies that have arrived
 broadcast-picture-message = message { $number } of { $origin }
 broadcast-picture-copy-count = { $count ->
     [one] 1 copy
@@ -203,6 +203,5 @@ broadcast-picture-weak-trace-in-views-n6 = dead link
 broadcast-picture-weak-trace-in-views-n9 = dead link
 broadcast-picture-known = Whom they know
 broadcast-picture-new-link = new
-broadcast-picture-neighbours-of = the neighbours of { $node }
-broadcast-picture-spares-of = the spares of { $node }
+broadcast-picture-owner = whose links are drawn
 broadcast-picture-trace-in-deliveries = link

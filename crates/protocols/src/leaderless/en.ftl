@@ -23,7 +23,7 @@ leaderless-message-found = copy
     .meaning = The copy of the node, with its version.
     .short = { $value ->
         [none] nothing
-       *[other] I have { $value }
+       *[other] Value { $value }
     }
 leaderless-message-store = Write
     .meaning = The node is to store this copy, unless it has a newer one. A client waits for it.
@@ -236,8 +236,8 @@ leaderless-picture-behind-for = { $node } out of date for { $time }
 leaderless-picture-trace = link
 leaderless-picture-weak-trace = no reply yet
 leaderless-picture-kept-at = kept at
-leaderless-picture-compares = compares
-leaderless-picture-lacks = no { $copy } yet
+leaderless-picture-compares = quorum { $quorum }
+leaderless-picture-clock-says = its clock: { $time }
 leaderless-picture-is-old = { $read }, old
 leaderless-picture-is-fresh = { $read }, fresh
 leaderless-picture-client-waits = How long each client has waited

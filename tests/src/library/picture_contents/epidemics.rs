@@ -6,7 +6,7 @@ use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
 
 /// A moment of a story in the usual picture of its protocol.
-fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
+pub(super) fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
     picture_at(protocol, story, 0)?;
     let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     scenario.steps.clear();
@@ -88,6 +88,8 @@ fn a_crash_takes_the_rumour_only_from_a_site_that_has_not_written_it() {
     let Some(picture) = picture_at("rumour", "crash", 1_303_000) else { return };
     assert!(row(&picture, 12).contains(&"only in memory"));
     assert!(row(&picture, 1).contains(&"on disk, stopped"));
+    let Some(forgets) = picture_at("rumour", "forgets", 520_000) else { return };
+    assert!(row(&forgets, 12).contains(&"on disk"), "while it is down");
 }
 
 #[test]
@@ -124,7 +126,7 @@ fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
 fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
     let is_both = |time_us| {
         let picture = picture_at("broadcast", "overlap", time_us)?;
-        assert_in_figure(&picture, "the spares of n1");
+        assert!(has_link(&picture, 1, 9) && !has_link(&picture, 6, 7), "only the links of n1");
         Some(texts(&picture, |it| it == Subject::Legend).contains(&"both at once"))
     };
     let Some(before) = is_both(477_000) else { return };

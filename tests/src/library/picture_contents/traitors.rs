@@ -157,7 +157,11 @@ fn a_lieutenant_outvotes_a_traitor_who_does_not_tell_all_the_same() {
 
 #[test]
 fn the_bytes_for_values_are_told_from_those_for_comparing() {
-    let Some(picture) = picture_at("antientropy", "by-list", 1_970_000) else { return };
+    let Some(sums) = picture_at("antientropy", "by-list", 1_970_000) else { return };
+    assert_has(&figure(&sums), &["values", "28 bytes"]);
+    let Some(picture) = super::epidemics::overview_at("antientropy", "by-list", 1_970_000) else {
+        return;
+    };
     assert_has(&card(&picture, 1), &["values", "22 bytes"]);
     assert_has(&card(&picture, 2), &["values", "6 bytes"]);
 }

@@ -5,7 +5,7 @@ use crate::antientropy::protocol_info::{INFO, note};
 use crate::antientropy::{AntiEntropy, Message, merkle_tree};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Branch, Cell, Column, Content, Grid, Illustrated, Phrase, Row, Tint, Tree,
+    Bars, Branch, Cell, Column, Content, Grid, Illustrated, Phrase, Row, Tint, Tree,
 };
 use faultline_kernel::{NodeId, ShortText, Value};
 
@@ -26,11 +26,37 @@ fn pair(moment: &Illustrated<'_, AntiEntropy>) -> [NodeId; 2] {
 
 /// The bytes that a site has sent for comparing, and for values; after many values, only the sum.
 pub(super) fn costs(moment: &Illustrated<'_, AntiEntropy>, site: NodeId) -> Vec<Row> {
-    let all = moment.storages[site.index()].node.as_ref().map_or(0, |node| node.bytes_sent);
+    let (all, values) = bytes_sent(moment, site);
     let row = |label, count: u64| {
         let words = Content::plain(Phrase::new("bytes").with("count", count));
         Row::memory(label, words).with_bar(count, all.max(BYTES_MIN))
     };
+    match values {
+        Some(values) => Vec::from([row("comparing", all - values), row("values", values)]),
+        None => Vec::from([row("sent", all), Row::blank()]),
+    }
+}
+
+/// The same for all sites together.
+pub(super) fn total_costs(moment: &Illustrated<'_, AntiEntropy>) -> Bars {
+    let sent: Vec<_> = moment.members.iter().map(|it| bytes_sent(moment, it.id)).collect();
+    let all = sent.iter().map(|it| it.0).sum();
+    let bar = |id, count, tint| (Phrase::new(id), count, tint);
+    let bars = match sent.iter().map(|it| it.1).sum::<Option<u64>>() {
+        Some(values) => Vec::from([
+            bar("comparing", all - values, Tint::Warning),
+            bar("values", values, Tint::Good),
+        ]),
+        None => Vec::from([bar("sent", all, Tint::Warning)]),
+    };
+    let mut bars = Bars::new(Phrase::new("total-costs"), bars);
+    (bars.unit, bars.axis_min) = (Some("bytes"), 2 * BYTES_MIN);
+    bars
+}
+
+/// All bytes that a site has sent, and those for values if they can be told.
+fn bytes_sent(moment: &Illustrated<'_, AntiEntropy>, site: NodeId) -> (u64, Option<u64>) {
+    let all = moment.storages[site.index()].node.as_ref().map_or(0, |node| node.bytes_sent);
     let mut arrived = Vec::new();
     for to in moment.members.iter().map(|it| it.id) {
         let own = moment.past.arrivals(to).into_iter().filter(|it| it.from == site);
@@ -38,7 +64,7 @@ pub(super) fn costs(moment: &Illustrated<'_, AntiEntropy>, site: NodeId) -> Vec<
         arrived.extend(values.map(|it| (to, it.time)));
     }
     if arrived.len() > LOOKUPS_MAX || moment.past.crashes().iter().any(|it| it.1 == site) {
-        return Vec::from([row("sent", all), Row::blank()]);
+        return (all, None);
     }
     let fields = arrived.into_iter().flat_map(|(to, time)| moment.past.carried(to, time));
     let bytes = fields.filter_map(|field| match field {
@@ -48,7 +74,7 @@ pub(super) fn costs(moment: &Illustrated<'_, AntiEntropy>, site: NodeId) -> Vec<
     let coming =
         moment.in_flight.iter().filter(|it| it.0 == site && matches!(it.2, Message::Items { .. }));
     let values = bytes.chain(coming.map(|it| it.2.bytes())).sum::<u64>().min(all);
-    Vec::from([row("comparing", all - values), row("values", values)])
+    (all, Some(values))
 }
 
 fn legend() -> Vec<Cell> {

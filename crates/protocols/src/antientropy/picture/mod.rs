@@ -39,9 +39,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
         card.status = Some(status(node, store, &keys, is_compared));
         card.is_filled = !is_compared && keys.iter().any(|key| store.contains_key(key));
         card.rows.push(versions(moment, member.id, store, &keys));
-        if is_compared && !moment.config.digests {
+        if is_compared && !moment.config.digests && moment.focus != "bytes" {
             card.rows = comparison::costs(moment, member.id);
-        } else if is_compared {
+        } else if is_compared && moment.focus != "bytes" {
             let sent = Phrase::new("bytes").with("count", node.map_or(0, |node| node.bytes_sent));
             card.rows.insert(0, Row::memory("sent", Content::plain(sent)));
         }
@@ -58,7 +58,11 @@ pub(super) fn illustrate(moment: &Illustrated<'_, AntiEntropy>) -> Illustration 
     traces.extend(keys.iter().flat_map(|key| sources(moment, &stores, *key)));
     (picture.traces, picture.has_much_traffic) = (Some(traces), true);
     picture.structure = structure(stores.len());
-    if is_compared {
+    if moment.focus == "bytes" {
+        picture.figure = Some(Figure::Bars(comparison::total_costs(moment)));
+        picture.figure_place = FigurePlace::Below(42);
+        picture.stage_needed = (stores.len() <= 4).then_some([640, 390]);
+    } else if is_compared {
         let key = keys.last().copied().unwrap_or(Key(0));
         let (figure, percent) = match moment.config.digests {
             true => (Figure::Tree(comparison::trees(moment, &stores, key)), 68),

@@ -5,8 +5,7 @@ use super::super::{Broadcast, Config, Node};
 use super::links;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Region, Tint,
-    Trace,
+    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -38,13 +37,13 @@ pub(super) fn illustrate(
         None => (FigurePlace::Right(48), Some([840, 490])),
     };
     if other.is_some() && moment.config.sabotage.overlap {
-        show_as_sets(moment, &mut picture);
+        show_from_first(moment, &mut picture);
     }
     picture
 }
 
-/// The two views of the first node as areas, which should not overlap.
-fn show_as_sets(moment: &Illustrated<'_, Broadcast>, picture: &mut Illustration) {
+/// Only the links of the first node, and what each other node is to it.
+fn show_from_first(moment: &Illustrated<'_, Broadcast>, picture: &mut Illustration) {
     let (first, all) = (moment.members[0].id, || moment.members.iter().map(|it| it.id));
     let node = moment.storages[first.index()].node.as_ref();
     let is_neighbour = |id: &NodeId| node.is_some_and(|it| it.has_neighbour(*id));
@@ -59,14 +58,11 @@ fn show_as_sets(moment: &Illustrated<'_, Broadcast>, picture: &mut Illustration)
         (card.status, card.tint, card.is_filled) =
             (Some(Phrase::new(status)), Some(tint), is_filled);
     }
-    let area =
-        |id, nodes, tint| Region::new(Phrase::new(id).with("node", first), nodes, tint).tight();
-    picture.regions = Vec::from([
-        area("neighbours-of", all().filter(is_neighbour).collect(), Tint::Good),
-        area("spares-of", all().filter(is_spare).collect(), Tint::Quiet),
-    ]);
-    (picture.traces, picture.figure, picture.stage_needed) =
-        (Some(Vec::new()), None, Some([700, 420]));
+    let card = &mut picture.cards[first.index()];
+    (card.status, card.tint, card.is_filled) =
+        (Some(Phrase::new("owner")), Some(Tint::Hue(1)), true);
+    picture.traces.get_or_insert_default().retain(|it| it.from == first && is_neighbour(&it.to));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(36), Some([720, 440]));
 }
 
 /// The links that were made since the last crash stand out.
@@ -144,7 +140,8 @@ fn grid(moment: &Illustrated<'_, Broadcast>, other: Option<NodeId>) -> Grid {
     let look = |id, tint, is_filled| Cell::new(Phrase::new(id), tint, is_filled);
     grid.key =
         Vec::from([look("neighbour", Tint::Good, true), look("passive", Tint::Plain, false)]);
-    grid.key.extend(moment.config.sabotage.overlap.then(|| look("both", Tint::Warning, true)));
+    let is_any_both = rows.iter().flatten().any(|[_, spares]| spares.iter().any(|it| it.filled));
+    grid.key.extend(is_any_both.then(|| look("both", Tint::Warning, true)));
     let is_any_down = moment.nodes().any(|(_, node, _)| node.is_none());
     grid.key.extend(is_any_down.then(|| look("has-crashed", Tint::Warning, false)));
     grid

@@ -7,7 +7,7 @@ use crate::crdt::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::switch;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -23,6 +23,9 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         let (words, tint) = words(cause);
         LaneEvent::new(node, time, Some(words), tint)
     };
+    // Lists cover the arrows, and are needed there only to see how a removal is lost.
+    let is_lossy = notes.iter().any(|it| it.2.kind == note::FORGETS_REMOVAL);
+    let is_listed = |data: &Data| is_lossy || cells(data).len() < 2;
     if changes.is_empty() {
         lanes.events = notes.iter().map(|it| event(it.0, it.1, Cause::Note(it.2))).collect();
     }
@@ -32,7 +35,14 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         let mut event = event(time, node, cause);
         event.stamp = cells(&after.data);
         if matches!(cause, Cause::Note(told) if told.kind == note::KEEPS_OWN) {
-            (event.words, event.is_refusal) = (None, true);
+            let sender = received.as_ref().map(|it| it.0).filter(|_| node == NodeId(0));
+            event.words = sender.map(|it| Phrase::new("drops-copy").with("replica", it));
+        }
+        let is_routine = matches!(cause, Cause::Note(told) if told.kind == note::APPLIES)
+            && moment.focus == "trio"
+            && node != NodeId(2);
+        if is_routine {
+            (event.words, event.stamp) = (None, Vec::new());
         }
         // Of several changes at one moment, the last one has the state.
         if changes.get(place + 1).is_none_or(|next| (next.time, next.node) != (time, node)) {
@@ -43,6 +53,7 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
                 let words = match moment.config.by_operation {
                     true if after.data.counter.up.is_empty() => Phrase::of(request.args[0]),
                     true => continue,
+                    false if !is_listed(&after.data) => Phrase::new("whole-copy"),
                     false => Phrase::new("carries").with_phrase("data", listed(&after.data)),
                 };
                 lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint(node)).stressed());
@@ -54,13 +65,30 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
             Cause::Note(_) => {}
         }
         if let Some((from, copy)) = received {
-            let words = Some(Phrase::new("carries").with_phrase("data", listed(&copy.data)));
+            let words = Phrase::new("carries").with_phrase("data", listed(&copy.data));
+            let words = is_listed(&copy.data).then_some(words);
             lanes.arrows.push(LaneArrow::received(node, time, words, tint(*from)).with_peer(*from));
         }
     }
+    lanes.bars = held_back(moment, &notes);
+    lanes.filled_width = 70;
+    if moment.config.overwrite {
+        // Each replica fares as the first one does.
+        lanes.messages = LaneMessages::To(NodeId(0));
+    }
+    add_counters(&mut lanes, changes);
+    let nodes = lanes.nodes.clone();
+    lanes.events.retain(|event| nodes.contains(&event.node));
+    lanes.bars.retain(|bar| nodes.contains(&bar.node));
+    lanes.sets_others_aside = true;
+    lanes
+}
+
+/// A bar for each update that came early, until one of these notes applies it.
+fn held_back(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
     let early = moment.past.notes(&[note::COMES_EARLY]);
     let held = |(time, node, early): &PastNote| {
-        let words = Phrase::new("is-held").with("what", early.args[0]);
+        let words = Phrase::new("is-held");
         let mut bar = Bar::new(*node, *time, Cell::new(words, Tint::Warning, true));
         let is_applied = |it: &&PastNote| it.0 >= *time && it.1 == *node && it.2.args == early.args;
         let crash = moment.past.crashes().into_iter().find(|it| it.0 >= *time && it.1 == *node);
@@ -68,14 +96,7 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         bar.until = ends.into_iter().flatten().min();
         bar
     };
-    lanes.bars = early[early.len().saturating_sub(EARLY_MAX)..].iter().map(held).collect();
-    lanes.filled_width = 70;
-    add_counters(&mut lanes, changes);
-    let nodes = lanes.nodes.clone();
-    lanes.events.retain(|event| nodes.contains(&event.node));
-    lanes.bars.retain(|bar| nodes.contains(&bar.node));
-    lanes.sets_others_aside = true;
-    lanes
+    early[early.len().saturating_sub(EARLY_MAX)..].iter().map(held).collect()
 }
 
 /// If there is nothing but a counter, its values are bars. One that is too high is a warning.

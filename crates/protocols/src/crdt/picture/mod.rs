@@ -51,9 +51,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
     let changes = || changes::retrace(moment, &replicas);
     let (figure, place, stage) = match moment.focus {
-        "history" | "pair" => {
+        "history" | "pair" | "trio" => {
             let is_pair = moment.focus == "pair";
-            let shown = nodes.into_iter().take(if is_pair { 2 } else { usize::MAX }).collect();
+            let count = if moment.focus == "trio" { 3 } else { usize::MAX };
+            let shown = nodes.into_iter().take(if is_pair { 2 } else { count }).collect();
             let lanes = history::lanes(moment, shown, &changes().unwrap_or_default());
             (
                 Figure::Lanes(lanes),
@@ -131,6 +132,10 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
     let lacks = updates.saturating_sub(replica.seen.total());
     card.status = Some(Phrase::new("updates").with("lacks", lacks));
     card.tint = (lacks > 0).then_some(Tint::Warning);
+    if moment.config.overwrite {
+        // To have heard of an update is not to have it.
+        (card.status, card.tint) = (Some(Phrase::new("replica")), Some(Tint::Plain));
+    }
     let (mut label, cells, more) = visible(&replica.data);
     let is_counting = |it: &PastRequest| INFO.requests[usize::from(it.kind)].id == "increment";
     let content = match label {
@@ -149,14 +154,15 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, replica: &Replica, updates: u3
         "set" if cells.is_empty() => Content::plain(Phrase::new("empty")),
         // Beside a table that has the authors, more of a text fits without their colours.
         "text"
-            if moment.focus != "history" && replica.data.text.visible().nth(TEXT_MAX).is_none() =>
+            if !["history", "trio"].contains(&moment.focus)
+                && replica.data.text.visible().nth(TEXT_MAX).is_none() =>
         {
             Content::plain(spelled(&replica.data.text.visible().collect::<Vec<_>>()))
         }
         _ => Content::Cells(cells, more),
     };
     card.rows.push(Row::disk(label, content));
-    if moment.config.by_operation && !["history", "pair"].contains(&moment.focus) {
+    if moment.config.by_operation && !["history", "pair", "trio"].contains(&moment.focus) {
         let early = node.iter().flat_map(|node| node.early.values()).take(PARTS_MAX);
         let early = early.map(|it| Cell::new(Phrase::of(it.change.label()), Tint::Warning, true));
         card.rows.push(Row::memory("held-back", Content::Cells(early.collect(), 0)));

@@ -31,6 +31,7 @@ pub(super) fn lanes(
     let messages: &[&str] =
         if by_clock { &WRITES } else { &["store", "stored", "repair", "handoff"] };
     let mut lanes = kv_picture::history(nodes, messages);
+    lanes.since = requests.first().map(|it| Time(it.asked.0 - it.asked.0 / 16));
     let latest = &requests[requests.len().saturating_sub(REQUESTS_MAX)..];
     // What a read writes back would look like a write of its own.
     let back = moment.past.notes(&[note::WRITES_BACK]);
@@ -107,12 +108,6 @@ fn holdings(
 ) -> Vec<Bar> {
     let (copies, mut bars) = (copies_of(moment, node), Vec::new());
     let since = behind.iter().find(|it| it.0 == node).map(|it| it.1);
-    if let Some((_, copy)) =
-        copies.first().filter(|it| it.0 > Time::ZERO && copies.len() < WRITES_MAX)
-    {
-        let cell = Cell::new(Phrase::new("lacks").with("copy", *copy), Tint::Quiet, false);
-        switch(&mut bars, node, Time::ZERO, Some(cell));
-    }
     for (place, &(time, copy)) in copies.iter().enumerate() {
         let cell = |id, tint| Some(Cell::new(Phrase::new(id).with("copy", copy), tint, false));
         switch(&mut bars, node, time, cell("has", hue_of(copy)));
@@ -202,7 +197,9 @@ fn add_read(moment: &Moment<'_>, read: &PastRequest, lanes: &mut Lanes) {
     }
     if let Some(stamp) = compared.into_iter().collect::<Option<Vec<_>>>().filter(|it| it.len() > 1)
     {
-        let mut event = LaneEvent::new(read.node, end, Some(Phrase::new("compares")), Tint::Plain);
+        let quorum = Phrase::list(used.iter().map(|it| Phrase::of(it.from)));
+        let words = Phrase::new("compares").with_phrase("quorum", quorum);
+        let mut event = LaneEvent::new(read.node, end, Some(words), Tint::Plain);
         event.stamp = stamp;
         kv_picture::add_events(lanes, core::iter::once(event));
     }
@@ -221,6 +218,8 @@ fn add_stamps(moment: &Moment<'_>, lanes: &mut Lanes) {
         if told.kind == note::WRITES_BY_CLOCK {
             let words = Phrase::new("stamps").with("copy", copy).with("time", second);
             lanes.arrows.push(LaneArrow::sent(node, time, Some(words), hue_of(copy)).stressed());
+            let clock = Phrase::new("clock-says").with("time", second);
+            lanes.events.push(LaneEvent::new(node, time, Some(clock), hue_of(copy)));
             continue;
         }
         let words = match stamp(copy).zip(stamp(second)) {
@@ -229,7 +228,7 @@ fn add_stamps(moment: &Moment<'_>, lanes: &mut Lanes) {
         };
         // Where a replica ignores its own write, the others' reasons say it all.
         let is_own = notes[..place].last().is_some_and(|it| (it.0, it.1) == (time, node));
-        let words = (!is_own).then_some(words);
-        lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning).refusal());
+        let event = LaneEvent::new(node, time, Some(words), Tint::Warning).refusal();
+        lanes.events.extend((!is_own).then_some(event));
     }
 }

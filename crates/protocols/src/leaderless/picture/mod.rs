@@ -59,9 +59,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (figure, place, stage) = match moment.focus {
         "history" => {
             let lanes = history::lanes(moment, &requests, &picture.unpromised);
-            if !config.relaxations.clock_versions {
-                picture.cards.iter_mut().for_each(|card| card.rows.clear());
-            }
+            picture.cards.iter_mut().for_each(|card| card.rows.clear());
             (Figure::Lanes(lanes), FigurePlace::Alone, [780, 480])
         }
         "choices" => {

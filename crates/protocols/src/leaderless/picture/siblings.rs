@@ -43,7 +43,7 @@ pub(super) fn table(moment: &Moment<'_>) -> Grid {
             let counter = line?.clock.get(&by).copied().or(line?.is_whole.then_some(0))?;
             let write = writes.iter().find(|it| it.0 == Stamp { counter, by });
             let tint = write.map_or(Tint::Quiet, |it| hue_of(it.1));
-            Some(Cell::new(Phrase::of(counter), tint, counter > 0))
+            Some(Cell::new(Phrase::of(counter), tint, counter > 0 && !line?.holders.is_empty()))
         };
         grid.columns.push(Column::new(Phrase::of(by), rows().map(cell).collect()));
     }

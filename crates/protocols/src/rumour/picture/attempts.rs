@@ -13,6 +13,8 @@ use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the first messages have an arrow with the decision after them.
 const DECISIONS_MAX: usize = 48;
+/// How many of the latest messages say what their sender decided.
+const DECISIONS_NAMED: usize = 3;
 /// How many of the latest answers are looked at.
 const ANSWERS_MAX: usize = 200;
 /// How many questions of the last site that has not heard the rumour are drawn.
@@ -70,6 +72,7 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
     let learned = moment.past.notes(&[note::BEGINS, note::LEARNS]);
     let is_over =
         missing.is_empty() && learned.last().is_none_or(|it| !is_of_last_round(moment, it.0));
+    let is_early = |time, partner| learned.iter().any(|it| it.1 == partner && it.0 > time);
     let mut traces = Vec::new();
     for site in moment.members.iter().take(TRACED_MAX as usize).map(|it| it.id) {
         let own = || asked.iter().filter(|it| it.1 == site);
@@ -85,13 +88,16 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
                 };
                 let alike = own().rev().filter(|it| it.2 == partner).take(2).collect::<Vec<_>>();
                 let numbers = Phrase::list(alike.into_iter().rev().map(ordinal));
-                let words = Phrase::new("attempt").with_phrase("numbers", numbers);
+                let id = if is_early(time, partner) { "early-attempt" } else { "attempt" };
+                let words = Phrase::new(id).with_phrase("numbers", numbers);
                 let arrow = Trace::arrow(site, partner, Tint::Plain).saying(words);
                 let is_last = own().all(|it| it.2 != partner || it.0 <= time);
                 traces.extend(is_last.then_some(arrow));
             }
         } else if is_over || missing.contains(&site) {
             let last = own().max_by_key(|it| it.0).filter(|it| is_of_last_round(moment, it.0));
+            // A partner that has heard it since would seem to have kept it back.
+            let last = last.filter(|it| !is_early(it.0, it.2));
             traces.extend(last.map(|it| Trace::arrow(site, it.2, Tint::Plain)));
         }
     }
@@ -102,8 +108,23 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
     beside(picture, traces, Figure::Bars(costs::left_by_round(moment, &learned)))
 }
 
-/// How many answers were lost.
-pub(super) fn lost_answers(moment: &Moment<'_>) -> Phrase {
+/// For each site that has been told again, an arrow from the first other site that did so.
+pub(super) fn repeats(moment: &Moment<'_>) -> Vec<Trace> {
+    let mut tellers = alloc::vec![None; moment.members.len()];
+    let mut traces: Vec<Trace> = Vec::new();
+    for (_, site, heard) in moment.past.notes(&[note::LEARNS, note::KNEW]) {
+        let Value::Node(from) = heard.args[0] else { continue };
+        if heard.kind == note::LEARNS {
+            tellers[site.index()] = Some(from);
+        } else if tellers[site.index()].take_if(|first| *first != from).is_some() {
+            traces.push(Trace::arrow(from, site, Tint::Hue(1)).weak());
+        }
+    }
+    traces
+}
+
+/// How many answers were lost, if any.
+pub(super) fn lost_answers(moment: &Moment<'_>) -> Option<Phrase> {
     let is_answer = |kind: u8| ["new", "knew"].contains(&INFO.messages[usize::from(kind)].id);
     let mut notes = moment.past.notes_made_known(&[note::LEARNS, note::KNEW]);
     notes.retain(|_| !moment.config.blind);
@@ -125,10 +146,11 @@ pub(super) fn lost_answers(moment: &Moment<'_>) -> Phrase {
             }
         }
     }
-    Phrase::new("lost-answers").with("lost", lost).with("all", notes.len() as u64)
+    (lost > 0)
+        .then(|| Phrase::new("lost-answers").with("lost", lost).with("all", notes.len() as u64))
 }
 
-/// An arrow for each message, which says whether its sender went on after it.
+/// An arrow for each message, which says, if it is recent, whether its sender went on after it.
 pub(super) fn decisions(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
     let notes = moment.past.notes(&[note::LEARNS, note::KNEW]);
     let arrow = |(place, (_, site, heard)): (usize, &PastNote)| {
@@ -140,13 +162,15 @@ pub(super) fn decisions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
         let words = Phrase::new(match (is_last && has_stopped, moment.config.coin) {
             (true, true) => "coin-stops",
             (true, false) => "stops",
-            (false, _) => "goes-on",
+            (false, true) => "coin-goes-on",
+            (false, false) => "goes-on",
         });
         let arrow = match heard.kind {
             note::LEARNS => Trace::arrow(from, *site, Tint::Good),
             _ => Trace::arrow(from, *site, Tint::Warning).weak(),
         };
-        Some(arrow.saying(words))
+        let is_recent = place + DECISIONS_NAMED >= notes.len();
+        Some(if is_recent { arrow.saying(words.with("site", from)) } else { arrow })
     };
     let first = notes.iter().enumerate().take(DECISIONS_MAX);
     picture.traces = Some(first.filter_map(arrow).collect());

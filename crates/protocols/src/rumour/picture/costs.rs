@@ -24,7 +24,7 @@ pub(super) fn times_told(moment: &Moment<'_>) -> Bars {
         times[site.index()] += 1;
     }
     let looks =
-        [("never-told", Tint::Warning), ("told-once", Tint::Quiet), ("told-often", Tint::Good)];
+        [("never-told", Tint::Warning), ("told-once", Tint::Quiet), ("told-often", Tint::Hue(1))];
     let bar = |(count, (id, tint)): (u32, _)| {
         (Phrase::new(id), times.iter().filter(|it| 2.min(**it) == count).count() as u64, tint)
     };

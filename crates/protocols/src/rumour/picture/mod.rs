@@ -34,7 +34,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
         "ways" => (Figure::Chart(curves::by_way(moment)), 34),
         "questions" => return attempts::questions(moment, picture),
         "cost" | "quarters" => return attempts::pushes(moment, picture),
-        "first-two" => (Figure::Lanes(states::of_first_two(moment)), 48),
+        "first-two" => (Figure::Lanes(states::of_first_two(moment)), 56),
         _ => return latest_round(moment, picture),
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
@@ -46,7 +46,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let heard = rounds::heard(moment);
     picture.traces = Some(rounds::arrows(moment, &heard));
     match moment.focus {
-        "answers" => picture.tally = Some((attempts::lost_answers(moment), Tint::Plain)),
+        "answers" => {
+            let received = || tally(&moment.past.notes(&[note::LEARNS, note::KNEW]));
+            picture.tally =
+                Some((attempts::lost_answers(moment).unwrap_or_else(received), Tint::Plain));
+            picture.traces.get_or_insert_default().extend(attempts::repeats(moment));
+        }
         "reach" => picture.regions.extend(rounds::missed(moment, &heard)),
         "ways" => picture.cards = rounds::discs_by_way(moment, &heard),
         _ => {}

@@ -67,6 +67,8 @@ pub(super) fn of_first_two(moment: &Illustrated<'_, Rumour>) -> Lanes {
     }
     let mut lanes = Lanes::new(sites);
     lanes.messages = LaneMessages::Only(&["push", "tell", "new", "knew"]);
+    let heard = changes.iter().find(|it| it.1 == lanes.nodes[1] && it.2 == State::Infective);
+    lanes.since = heard.map(|it| Time(it.0.0.saturating_sub(moment.config.round.0 / 4)));
     for (place, &(time, site, state)) in changes.iter().enumerate() {
         if !lanes.nodes.contains(&site) {
             continue;
@@ -75,6 +77,7 @@ pub(super) fn of_first_two(moment: &Illustrated<'_, Rumour>) -> Lanes {
             last.until.get_or_insert(time);
         }
         let (words, tint, is_filled) = match state {
+            State::Removed if crashes.contains(&(time, site)) => ("saved", Tint::Good, false),
             _ if crashes.contains(&(time, site)) => continue,
             State::Infective if !reaches_disk(moment, site, &changes[place + 1..]) => {
                 ("in-memory", Tint::Good, false)

@@ -40,7 +40,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
     match moment.focus {
         "timeline" if size <= LANES_MAX => with_lanes(moment, &mut picture, &[4, 0, 3, 1, 2], None),
         "n1-n2" => belief::show(moment, [NodeId(0), NodeId(1)], &mut picture),
-        "n1-n3" => with_lanes(moment, &mut picture, &[0, 2, 3], Some([0, 2])),
+        "n1-n3" => with_lanes(moment, &mut picture, &[0, 3, 2], Some([0, 2])),
         "first-four" => with_lanes(moment, &mut picture, &[1, 0, 2, 3], Some([0, 2])),
         "n3-n4" => with_lanes(moment, &mut picture, &[4, 1, 0, 2, 3], Some([2, 3])),
         "limit" if size > 3 => belief::show(moment, [NodeId(2), NodeId(3)], &mut picture),

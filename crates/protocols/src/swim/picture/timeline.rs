@@ -63,15 +63,20 @@ pub(super) fn lanes(
     if !is_forged {
         probes::draw(moment, notes, &arrivals, pair, &mut lanes);
     }
+    if matches!(moment.focus, "n1-n3" | "first-four") {
+        // Nothing happens before the first wait for an ack.
+        let first = lanes.bars.iter().map(|it| it.from).min();
+        lanes.since = first.map(|it| Time(it.0.saturating_sub(moment.config.period.0 / 20)));
+    }
     let about = |&(_, member, told): &PastNote| match told.kind {
         note::REFUTES | note::DOES_NOT_REFUTE | note::LEARNS_OWN_CONFIRM => member.into(),
         _ => told.args[0],
     };
     let shown = || notes.iter().filter(|it| is_shown(about(it)) && members.contains(&it.1));
-    // To scale, there is space only for how a suspicion spreads, and for what clears the accuser.
+    // To scale, there is space only for a suspicion, its verdict and its refutation.
     let is_to_scale = moment.focus == "n3-n4";
     let is_told = |it: &LaneArrow| {
-        let spreads = it.tint == Tint::Warning && Some(it.node) != subject;
+        let spreads = (it.tint == Tint::Warning) != (Some(it.node) == subject);
         let clears = it.tint == Tint::Good && pair.is_some_and(|pair| pair[0] == it.node);
         !is_to_scale || spreads || clears
     };
