@@ -115,6 +115,18 @@ pub(super) fn go_to(session: &mut Session, time: Time) {
     apply(session, command(time));
 }
 
+/// Where a story waits for its reader: at each step, and where the run answers a question.
+fn stops(scenario: &Scenario) -> Vec<(Time, Option<usize>)> {
+    let mut stops = Vec::new();
+    for (number, step) in scenario.steps.iter().enumerate() {
+        stops.push((step.at_us, Some(number)));
+        let answered = step.question.as_ref().map(|it| it.decided_at());
+        let next = scenario.steps.get(number + 1).map(|it| it.at_us);
+        stops.extend(answered.filter(|it| Some(*it) != next).map(|it| (it, None)));
+    }
+    stops
+}
+
 fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     let prefix = format!("{}-picture-", scenario.protocol);
     let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
@@ -125,18 +137,18 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     assert!(session.focus().is_empty() || focuses.contains(&session.focus()), "{id}: {focuses:?}");
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
     let first_places = STAGES.map(|size| places(&session.picture(size)));
-    for (number, step) in scenario.steps.iter().enumerate() {
-        go_to(&mut session, step.at_us);
-        assert_eq!(session.moment().time, step.at_us, "{id}");
+    for (time, step) in stops(scenario) {
+        go_to(&mut session, time);
+        assert_eq!(session.moment().time, time, "{id}");
         for (size, first) in STAGES.iter().zip(&first_places) {
             let picture = session.picture(*size);
             let mut flaws = [text_flaws(&picture), shape_flaws(&picture)].concat();
             flaws.extend((places(&picture) != *first).then(|| "a node has moved".to_owned()));
-            flaws.extend(pointer_flaws(&picture, scenario.pointer(number)));
-            if has_own_picture && *size == LAPTOP {
+            flaws.extend(step.iter().flat_map(|it| pointer_flaws(&picture, scenario.pointer(*it))));
+            if has_own_picture && *size == LAPTOP && step.is_some() {
                 flaws.extend(picture.left_out.iter().map(|text| format!("“{text}” is left out")));
             }
-            let place = format!("{id} at {} on {}×{}", step.at_us, size.x, size.y);
+            let place = format!("{id} at {time} on {}×{}", size.x, size.y);
             all.extend(flaws.iter().map(|flaw| format!("{place}: {flaw}")));
         }
     }
@@ -212,6 +224,24 @@ mod contents {
             assert_eq!(outlines(&picture).len(), 16);
             assert!(texts(&picture, |it| it == Subject::Figure).contains(&count), "{count}");
         }
+    }
+
+    #[test]
+    fn the_answer_to_a_question_is_as_quiet_as_the_nearest_step_and_has_none_of_its_words() {
+        let scenario = faultline_lab::library_scenario("pbft", "prepared-survives");
+        let scenario = scenario.expect("it is there");
+        let (time, _) = stops(&scenario).into_iter().find(|it| it.1.is_none()).expect("it asks");
+        let mut session = open(&scenario);
+        session.tell_story();
+        go_to(&mut session, time);
+        let is_client = |it| matches!(it, Subject::Client(_));
+        assert!(!texts(&picture_at("pbft", "prepared-survives", time.0), is_client).is_empty());
+        let picture = session.picture(LAPTOP);
+        assert_eq!(texts(&picture, |it| is_client(it) || it == Subject::Pointer), [""; 0]);
+        let is_outline = |it: (Subject, &Shape)| {
+            matches!(it, (Subject::Pointer, Shape::Box(_, _, Paint { stroke: Some(_), .. })))
+        };
+        assert!(!shapes(&picture).any(is_outline));
     }
 
     #[test]

@@ -7,6 +7,7 @@ use super::geometry::{Point, Rect};
 use super::node_contents::NodeContents;
 use super::pointing::band_height;
 use crate::scenario::staging::PLACE_MAX;
+use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
 use faultline_kernel::{NodeId, Time};
 
@@ -24,16 +25,21 @@ pub(crate) struct Direction<'a> {
     /// Whether the run is that of its story, whose steps say where to look.
     pub(super) is_followed: bool,
     pub(super) pointer: Option<&'a Pointer>,
+    /// Whether the run answers a question between two steps. The pointer is then that of the nearer
+    /// one: it chooses what is shown, but its outlines and words are about another moment.
+    pub(super) is_at_answer: bool,
 }
 
 impl<'a> Direction<'a> {
     /// `is_told` says whether the story is told, and `time` where it is, unless it was left.
     pub(crate) fn new(scenario: &'a Scenario, is_told: bool, time: Option<Time>) -> Self {
         let step = scenario.steps.iter().rposition(|step| Some(step.at_us) == time);
-        let pointer = step.and_then(|step| scenario.pointer(step));
+        let near = time.filter(|_| is_told && step.is_none());
+        let near = near.and_then(|time| step_by_answer(&scenario.steps, time));
+        let pointer = step.or(near).and_then(|step| scenario.pointer(step));
         let is_ahead = |time| scenario.steps.last().is_some_and(|last| time <= last.at_us);
         let is_followed = pointer.is_some() || (is_told && time.is_some_and(is_ahead));
-        Self { scenario, is_told, is_followed, pointer }
+        Self { scenario, is_told, is_followed, pointer, is_at_answer: near.is_some() }
     }
 
     /// A small stage keeps a band at its lower edge free throughout a story that has words, so that
@@ -119,6 +125,15 @@ impl<'a> Direction<'a> {
         }
         whole.is_some()
     }
+}
+
+/// If a question is answered at this time, its step or the next one, whichever is nearer.
+fn step_by_answer(steps: &[Step], time: Time) -> Option<usize> {
+    let next = steps.partition_point(|step| step.at_us < time);
+    let asking = &steps[next.checked_sub(1)?];
+    let is_nearer = |step: &Step| step.at_us.since(time) <= time.since(asking.at_us);
+    (asking.question.as_ref()?.decided_at() == time)
+        .then(|| if steps.get(next).is_some_and(is_nearer) { next } else { next - 1 })
 }
 
 /// Where a part of a pattern stands if the whole must not reach beyond the right, the lower and the

@@ -46,7 +46,8 @@ impl<'a> Pointing<'a> {
         figure: Range<usize>,
     ) -> Self {
         let targets = direction.pointer.map_or_else(Vec::new, |it| it.targets().collect());
-        let words = direction.pointer.and_then(|pointer| pointer.words.as_deref());
+        let words = direction.pointer.filter(|_| !direction.is_at_answer);
+        let words = words.and_then(|pointer| pointer.words.as_deref());
         Self { run, targets, words, figure }
     }
 
@@ -112,6 +113,9 @@ impl<'a> Pointing<'a> {
     /// Stresses the targets and dims other messages, when all is drawn. A target that is not there
     /// counts as left out, with an arrow before it.
     pub(super) fn light(&self, canvas: &mut Canvas) {
+        if self.run.direction.is_some_and(|it| it.is_at_answer) {
+            return;
+        }
         let (mut spots, mut lit) = (Vec::new(), Vec::new());
         for target @ (part, text) in self.targets.iter().copied() {
             let (found, is_exact) = self.finder(canvas).nearest(target);
