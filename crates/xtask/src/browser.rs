@@ -45,15 +45,24 @@ pub(crate) fn find_or_install() -> Result<PathBuf> {
     if let Some(found) = find_or_check_installable()? {
         return Ok(found);
     }
-    install(run)?;
-    // Not every distribution has it, and the tests pass without.
-    if let Err(error) = run(&mut apt(&["install", "--yes", HEADLESS_SHELL]), "apt-get install") {
-        eprintln!("Going on without {HEADLESS_SHELL}: {error:#}");
+    eprintln!("Installing Chromium with apt-get");
+    // Not every distribution has the shell, and the tests pass without.
+    if install_shell().is_err() {
+        install(run)?;
+        if let Err(error) = install_shell() {
+            eprintln!("Going on without {HEADLESS_SHELL}: {error:#}");
+        }
     }
     match on_path() {
         Some(found) => Ok(found),
         None => bail!("apt-get installed Chromium, but it is not on the path: set CHROMIUM"),
     }
+}
+
+/// Of all that Debian recommends with it, the tests need only a font with the widths of Helvetica.
+fn install_shell() -> Result<()> {
+    let mut install = apt(&["install", "--yes", "--no-install-recommends"]);
+    run(install.args([HEADLESS_SHELL, "fonts-liberation"]), "apt-get install")
 }
 
 fn run(apt: &mut Command, name: &str) -> Result<()> {
@@ -63,7 +72,6 @@ fn run(apt: &mut Command, name: &str) -> Result<()> {
 /// Installs Debian's Chromium. The package lists may be old or missing, so they are updated if that
 /// fails; if the update fails as well, the network is the reason.
 fn install(run: fn(&mut Command, &str) -> Result<()>) -> Result<()> {
-    eprintln!("Installing Chromium with apt-get");
     if run(&mut apt(&["install", "--yes", "chromium"]), "apt-get install").is_ok() {
         return Ok(());
     }
