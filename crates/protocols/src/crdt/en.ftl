@@ -181,3 +181,11 @@ crdt-picture-is-back = { $item } is back
 crdt-picture-keeps-item = keeps { $item }
 crdt-picture-keeps-tombstone = stays removed
 crdt-picture-too-low = { $sum }, should be { $right }
+crdt-picture-focus-counts = The counts that each copy keeps
+crdt-picture-focus-texts = The words of each copy
+crdt-picture-counted-at = at { $author }
+crdt-picture-thrown-away = copy: { $data }, thrown away
+crdt-picture-text-of = { $replica }’s text
+crdt-picture-has-too-few = { $replica }: { $sum }, should be { $right }
+crdt-picture-has-counted = { $replica } counts { $sum }
+crdt-picture-united = { $item } + no { $item } = { $item }

@@ -115,7 +115,8 @@ globalsnapshot-picture-so-far = Counted so far: { $terms }
 globalsnapshot-picture-right = Counted: { $terms } = ${ $sum }
 globalsnapshot-picture-miscounted = Counted: { $terms } = ${ $sum }, not ${ $all }
 globalsnapshot-picture-unknown = ?
-globalsnapshot-picture-neither = neither balance holds
+globalsnapshot-picture-neither = no overlap
 globalsnapshot-picture-listens = { $node } records what comes from { $from }
 globalsnapshot-picture-again = again
 globalsnapshot-picture-sent-report = Report
+globalsnapshot-picture-focus-pair = Balances of the first two servers

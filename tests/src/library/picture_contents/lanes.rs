@@ -42,7 +42,11 @@ fn each_event_has_its_vector() {
 #[test]
 fn the_arrows_of_messages_in_flight_end_in_the_order_of_their_arrival() {
     // The message from n1 has come further on its way, but arrives 150 ms after that from n2.
-    let Some(picture) = picture_at("clocks", "half-a-vector", 341_000) else { return };
+    let lanes = json!({ "focus": "posts" });
+    let Some(picture) = super::other_runs::changed("clocks", "half-a-vector", &lanes, 341_000)
+    else {
+        return;
+    };
     let tip = |from| {
         let link = (NodeId(from), NodeId(2));
         let is_sent = |it| matches!(it, Subject::Message(name) if (name.from, name.to) == link);

@@ -3,6 +3,8 @@
 
 mod brief;
 mod headline;
+mod latest;
+mod table;
 
 use super::protocol_info::{INFO, note};
 use super::{Clocks, Config, Disk, Order, Post, post_order, wall_clock_sync};
@@ -29,11 +31,21 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Clocks>) -> Illustration {
         let disk = node.map_or(disk, |node| &node.durable);
         picture.cards.push(card(moment, member.id, disk, wall_clock_sync::shown(disk, *clock)));
     }
-    picture.tally = Some(headline::of(moment));
+    if moment.focus == "table" {
+        table::add(&mut picture, moment);
+        return picture;
+    }
+    let counting = latest::headline(moment).filter(|_| is_of_latest(moment));
+    picture.tally = Some(counting.unwrap_or_else(|| headline::of(moment)));
     picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
     picture.figure = Some(Figure::Lanes(lanes(moment)));
     picture.figure_place = FigurePlace::Alone;
     picture
+}
+
+/// Whether the lanes show which post counts.
+fn is_of_latest(moment: &Illustrated<'_, Clocks>) -> bool {
+    moment.focus == "latest" && moment.config.order == Order::WallClock
 }
 
 /// How many servers have a lane.
@@ -50,7 +62,7 @@ fn card(moment: &Illustrated<'_, Clocks>, node: NodeId, disk: &Disk, wall: Time)
     let clock = |label, words| Row::disk(label, Content::plain(words));
     let time = Phrase::of(wall.since(Time::ZERO));
     let mut card = Card::new(Sign::new("MessagesSquare"), None);
-    if moment.focus != "pair" {
+    if !matches!(moment.focus, "pair" | "table") && !is_of_latest(moment) {
         card.rows.push(Row::disk("chat", Content::Log(disk.posts.iter().map(post).collect(), 0)));
     }
     match order {
@@ -163,7 +175,9 @@ fn lanes(moment: &Illustrated<'_, Clocks>) -> Lanes {
     if order == Order::Lamport {
         add_sums(&mut lanes, moment, notes);
     }
-    if !moment.focus.is_empty() {
+    if is_of_latest(moment) {
+        latest::add(&mut lanes, moment, notes);
+    } else if !moment.focus.is_empty() {
         brief::reduce(&mut lanes, moment, notes);
     }
     lanes.events.retain(|event| event.node.index() < shown(moment));

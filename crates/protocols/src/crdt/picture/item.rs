@@ -67,12 +67,15 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, changes: &[Change])
         if let Some((from, cell)) = sent.filter(|it| nodes.contains(&it.0)) {
             let arrow = LaneArrow::received(node, time, Some(cell.text), cell.tint);
             lanes.arrows.push(arrow.with_peer(from).stressed());
-            let id =
-                if before.is_some_and(|it| it.filled) { "keeps-item" } else { "keeps-tombstone" };
+            let id = match before.is_some_and(|it| it.filled) {
+                true if moment.config.unite_sets => "united",
+                true => "keeps-item",
+                false => "keeps-tombstone",
+            };
             let words = Phrase::new(id).with("item", request.args[0]);
-            lanes.events.extend(
-                is_same.then(|| LaneEvent::new(node, time, Some(words), Tint::Plain).refusal()),
-            );
+            let mut event = LaneEvent::new(node, time, Some(words), Tint::Plain);
+            event.is_refusal = !moment.config.unite_sets;
+            lanes.events.extend(is_same.then_some(event));
         } else if !is_same && matches!(cause, Cause::Request(_)) {
             lanes.events.push(LaneEvent::new(node, time, Some(words(cause).0), Tint::Plain));
         }

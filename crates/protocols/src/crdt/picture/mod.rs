@@ -1,6 +1,7 @@
 //! The pictures: on each replica what its users see, beside the parts of all copies or those of the
 //! last change; and the states of the replicas along the time.
 
+mod boards;
 mod changes;
 mod history;
 mod item;
@@ -48,8 +49,18 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     let data: Vec<&Data> = replicas.iter().map(|replica| &replica.data).collect();
     picture.tally = Some(counted(moment, &data).unwrap_or_else(|| agreement(moment, &data)));
+    add_figure(&mut picture, moment, &replicas, &data);
+    picture
+}
+
+fn add_figure(
+    picture: &mut Illustration,
+    moment: &Moment<'_>,
+    replicas: &[&Replica],
+    data: &[&Data],
+) {
     let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
-    let changes = || changes::retrace(moment, &replicas);
+    let changes = || changes::retrace(moment, replicas);
     let (figure, place, stage) = match moment.focus {
         "history" | "pair" | "trio" => {
             let is_pair = moment.focus == "pair";
@@ -76,27 +87,33 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             let lanes = item::lanes(moment, shown, &changes().unwrap_or_default());
             (Figure::Lanes(lanes), FigurePlace::Alone, [740, 420])
         }
+        "counts" | "texts" if nodes.len() <= LISTED_MAX => {
+            let board = match moment.focus {
+                "counts" => boards::counts(moment, &nodes, replicas),
+                _ => boards::texts(&nodes, replicas),
+            };
+            (Figure::Tree(board), FigurePlace::Alone, [660, 390])
+        }
         "merge" => {
             // A run that cannot be retraced has the parts of all copies instead.
             let grid = match changes() {
                 Some(changes) => {
-                    let (grid, sent) = merge::table(moment, &replicas, changes);
+                    let (grid, sent) = merge::table(moment, replicas, changes);
                     picture.traces = Some(sent.into_iter().collect());
                     grid
                 }
-                None => parts::grid(moment.config, &nodes, &data),
+                None => parts::grid(moment.config, &nodes, data),
             };
             (Figure::Grid(grid), FigurePlace::Right(48), [820, 440])
         }
         _ => {
-            let mut grid = parts::grid(moment.config, &nodes, &data);
-            parts::strike_lost(&mut grid, &nodes, &replicas);
+            let mut grid = parts::grid(moment.config, &nodes, data);
+            parts::strike_lost(&mut grid, &nodes, replicas);
             (Figure::Grid(grid), FigurePlace::Right(50), [780, 440])
         }
     };
     (picture.figure, picture.figure_place) = (Some(figure), place);
     picture.stage_needed = (replicas.len() <= 4).then_some(stage);
-    picture
 }
 
 fn agreement(moment: &Moment<'_>, data: &[&Data]) -> (Phrase, Tint) {

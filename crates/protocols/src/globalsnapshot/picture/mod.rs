@@ -32,7 +32,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
         note::MISCOUNTS,
     ];
     let notes = latest(moment.past.notes(&kinds));
-    let (count, has_balances) = (Count::last(&notes, &disks), moment.focus == "balances");
+    let (count, has_balances) = (Count::last(&notes, &disks), has_balances(moment));
     let mut payments = latest(moment.past.requests());
     payments.retain(is_paid);
     let mut picture = Illustration::default();
@@ -66,9 +66,6 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
             let receiver = |it: &LaneArrow| if it.is_sent { it.peer } else { Some(it.node) };
             lanes.arrows.retain(|it| it.tint != MARKER || receiver(it).is_some_and(is_party));
         }
-        if is_over && has_balances {
-            lanes.cut = count.cut.iter().map(|it| (it.node, it.time)).collect();
-        }
     }
     if has_balances {
         lanes.messages = LaneMessages::Only(&["money"]);
@@ -83,12 +80,35 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
         add_repeats(&mut lanes, moment, &count, &notes);
         periods::add_recordings(&mut lanes, moment, &count);
     }
+    if moment.focus == "pair" {
+        keep_pair(&mut lanes);
+    }
     picture.cards.extend(moment.members.iter().map(|member| card(member.id, &count)));
     picture.tally = Some((sum, tint));
     picture.stage_needed = (moment.members.len() <= 3).then_some([660, 400]);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
+}
+
+fn has_balances(moment: &Illustrated<'_, GlobalSnapshot>) -> bool {
+    matches!(moment.focus, "balances" | "pair")
+}
+
+/// Only the first two lanes. The balances that were counted are filled and wide, so that what a
+/// server sends right after its record stands apart from its marker.
+fn keep_pair(lanes: &mut Lanes) {
+    lanes.nodes.truncate(2);
+    lanes.events.retain(|it| it.node.index() < 2);
+    lanes.bars.retain(|it| it.node.index() < 2);
+    (lanes.sets_others_aside, lanes.filled_width) = (true, 110);
+    let first = lanes.events.iter().map(|it| it.time).min().unwrap_or_default();
+    for bar in &mut lanes.bars {
+        bar.cell.filled = bar.cell.tint == Tint::Good;
+        if bar.until.is_none_or(|until| until > first) {
+            bar.from = bar.from.max(first);
+        }
+    }
 }
 
 fn dollars(amount: impl Into<Value>) -> Phrase {
@@ -135,7 +155,9 @@ fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, c
         let id = if moment.config.sabotage.no_markers { "sent-question" } else { "sent-marker" };
         for to in moment.members.iter().map(|member| member.id) {
             let is_counted = count.cut.iter().any(|it| it.node == to);
-            let is_news = if moment.focus == "balances" { !is_counted } else { is_first };
+            // Without markers, nothing else shows what has made a server record.
+            let is_asked = is_first && moment.config.sabotage.no_markers;
+            let is_news = if has_balances(moment) { !is_counted || is_asked } else { is_first };
             let arrow =
                 LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), MARKER).with_peer(to);
             let is_elsewhere = !is_first && moment.config.sabotage.ignore_order;

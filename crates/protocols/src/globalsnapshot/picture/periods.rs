@@ -83,7 +83,7 @@ pub(super) fn shortly_before(time: Time) -> Time {
 }
 
 /// Colours the balances that were counted. If those of two servers never held at the same time, a
-/// band fills the gap between them.
+/// band fills the gap between them, in place of the cut.
 pub(super) fn mark_counted(lanes: &mut Lanes, count: &Count<'_>, has_cut: bool) {
     let mut times = Vec::new();
     for counted in &count.cut {
@@ -101,6 +101,7 @@ pub(super) fn mark_counted(lanes: &mut Lanes, count: &Count<'_>, has_cut: bool) 
             let mut band = Band::new(from, Phrase::new("neither"), Tint::Warning);
             band.until = Some(begins);
             lanes.bands.push(band);
+            lanes.cut.clear();
         }
     }
 }

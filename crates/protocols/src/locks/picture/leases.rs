@@ -3,7 +3,7 @@
 use super::super::config::{LOCK_SERVICE, STORE, Sabotage};
 use super::super::protocol_info::{INFO, note};
 use super::super::{Config, Locks, Node};
-use super::{View, own_tint, rulers, store_lane, task, tint};
+use super::{View, own_tint, restarts, rulers, store_lane, task, tint};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -71,10 +71,12 @@ pub(super) fn lanes(moment: &Illustrated<'_, Locks>, view: View) -> Lanes {
     mark_vain_work(&mut lanes, config, &notes);
     // After an expiry, the space belongs to what follows from it.
     let has_expired = lanes.events.iter().any(|it| it.node == LOCK_SERVICE);
-    if matches!(view, View::Leases | View::Requests | View::Holders) && !has_expired {
+    if matches!(view, View::Leases | View::Holders) && !has_expired {
         plan_expiry(&mut lanes, moment);
     }
-    if view == View::Clocks {
+    if view == View::Requests {
+        restarts::add(&mut lanes, moment, &notes);
+    } else if view == View::Clocks {
         rulers::add(&mut lanes, moment, &notes);
     } else if view.is_of_holders() {
         mark_overdue(&mut lanes);

@@ -1,6 +1,7 @@
 //! The picture: lanes with the leases, and the number in the store.
 
 mod leases;
+mod restarts;
 mod rulers;
 mod store_lane;
 

@@ -43,6 +43,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
         }));
         let has_traces = moment.focus == "queues" && disks.len() <= 3;
         picture.traces = has_traces.then(|| proposals::traces(moment, &drawing));
+        picture.tally = has_traces.then(|| proposals::choice(moment, &drawing));
         picture.figure_place = FigurePlace::Right(45);
         picture.has_much_traffic = true;
         picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);

@@ -129,28 +129,55 @@ pub(super) fn add_own(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>
     }
 }
 
-/// The proposals on their ways to the senders. Once a timestamp is final, only the proposals for
-/// the last such message, and its final timestamp on its way to all.
+/// The proposals for the last message that has a final timestamp, and the highest of them.
+pub(super) fn choice(moment: &Illustrated<'_, Multicast>, drawing: &Drawing) -> (Phrase, Tint) {
+    let notes = latest(moment.past.notes(&[note::PROPOSES, note::AGREES]));
+    let Some(&(time, node, told)) = notes.iter().rfind(|it| it.2.kind == note::AGREES) else {
+        return (Phrase::new("none-final"), Tint::Plain);
+    };
+    let [text, clock, of, _] = told.args;
+    let proposals = moment.members.iter().filter_map(|member| {
+        let mut own = notes.iter().filter(|it| it.1 == member.id && it.0 <= time);
+        let proposal = own.rfind(|it| it.2.kind == note::PROPOSES && it.2.args[0] == text)?;
+        Some(stamp("stamp", proposal.2.args[1], member.id.into()))
+    });
+    let words = stamp("choice", clock, of).with("node", node).with("text", text);
+    (words.with_phrase("all", Phrase::list(proposals)), drawing.tint(text))
+}
+
+/// One round at a time: the proposals for the last message with a final timestamp, or else for the
+/// first one, and then that timestamp to each server that has it.
 pub(super) fn traces(moment: &Illustrated<'_, Multicast>, drawing: &Drawing) -> Vec<Trace> {
     let notes = latest(moment.past.notes(&[note::PROPOSES, note::AGREES]));
     let agreed = notes.iter().rfind(|it| it.2.kind == note::AGREES);
     let mut traces: Vec<Trace> = Vec::new();
-    let mut add = |from, to, tint, words| {
-        if from != to && traces.iter().all(|it| (it.from, it.to) != (from, to)) {
-            traces.push(Trace::arrow(from, to, tint).saying(words));
-        }
-    };
     if let Some(&(_, node, told)) = agreed {
         let [text, clock, of, _] = told.args;
-        for member in moment.members {
-            add(node, member.id, drawing.tint(text), stamp("is-final", clock, of));
+        for (member, _, disk) in moment.nodes().filter(|it| it.0.id != node) {
+            let mut known =
+                disk.messages.values().filter(|it| Value::from(it.content.label()) == text);
+            let is_open = |id| {
+                disk.held_back.contains(id) && disk.places.get(id).is_none_or(|it| !it.is_final)
+            };
+            if known.next_back().is_some_and(|it| !is_open(&it.id)) {
+                let words = stamp("final-for", clock, of).with("text", text);
+                traces.push(Trace::arrow(node, member.id, drawing.tint(text)).saying(words));
+            }
         }
     }
+    if !traces.is_empty() {
+        return traces;
+    }
+    let round = agreed.or(notes.first());
     for &(_, node, told) in notes.iter().rev().filter(|it| it.2.kind == note::PROPOSES) {
         let [text, clock, ..] = told.args;
         let sent = drawing.lanes.arrows.iter().rfind(|it| it.words == Some(Phrase::of(text)));
-        if let Some(sent) = sent.filter(|_| agreed.is_none_or(|it| it.2.args[0] == text)) {
-            add(node, sent.node, sent.tint, stamp("proposal", clock, node.into()));
+        if let Some(sent) = sent.filter(|_| round.is_some_and(|it| it.2.args[0] == text))
+            && sent.node != node
+            && traces.iter().all(|it| (it.from, it.to) != (node, sent.node))
+        {
+            let words = stamp("proposal-for", clock, node.into()).with("text", text);
+            traces.push(Trace::arrow(node, sent.node, sent.tint).saying(words));
         }
     }
     traces

@@ -79,6 +79,9 @@ pub(super) fn describe_idle(cards: &mut [Card], moment: &Illustrated<'_, Mutex>)
     };
     let has_crashes = !moment.past.crashes().is_empty();
     for ((member, node, _), card) in moment.nodes().zip(cards) {
+        if stuck.contains(&member.id) {
+            (card.tint, card.is_filled) = (Some(Tint::Warning), true);
+        }
         if card.name.is_some() || node.is_none_or(|it| it.own.is_some()) {
             continue;
         }

@@ -2,6 +2,7 @@
 //! of their permissions or their queues.
 
 mod cards;
+mod coin;
 mod tables;
 mod token;
 mod turns;
@@ -46,7 +47,7 @@ impl View {
     fn of(config: &Config, focus: &str) -> Self {
         match focus {
             "timeline" | "pair" | "neighbours" => Self::Timeline,
-            "copies" if config.algorithm == Algorithm::TokenRing => Self::Copies,
+            "copies" | "coin" if config.algorithm == Algorithm::TokenRing => Self::Copies,
             _ if config.algorithm == Algorithm::TokenRing => Self::Ring,
             "permissions" => Self::Permissions,
             "queues" => Self::Queues,
@@ -82,6 +83,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
             (Some(Figure::Grid(tables::permissions(moment))), place)
         }
         View::Queues => (Some(Figure::Grid(tables::queues(moment))), FigurePlace::Right(42)),
+        View::Copies if moment.focus == "coin" && moment.members.len() == coin::CORNERS.len() => {
+            (Some(Figure::Tree(coin::board(moment, &picture.cards))), FigurePlace::Alone)
+        }
         View::Waiting | View::Copies => (None, FigurePlace::Beside),
     };
     picture.stage_needed = match (view, config.nodes) {

@@ -99,7 +99,7 @@ pub(super) fn queues(moment: &Illustrated<'_, Mutex>) -> Grid {
     let cell = |&(at, is_granted): &(Timestamp, bool)| {
         let is_inside = super::requests(moment).any(|own| own.at == at && own.inside);
         let mut cell = Cell::new(Phrase::of(at.node), tint(at.node), is_granted || is_inside);
-        cell.above = config.has_clocks().then(|| Phrase::new("timestamp").with("of", at.clock));
+        cell.above = config.has_clocks().then(|| Phrase::new("at-time").with("of", at.clock));
         cell
     };
     for place in 0..queues.iter().map(Vec::len).max().unwrap_or(0).min(COLUMNS_MAX) {

@@ -75,6 +75,13 @@ pub(super) fn ring(moment: &Illustrated<'_, Mutex>, has_copies: bool) -> Vec<Tra
             let token = number(&moment.past.carried(to, came.time), "token")?;
             let is_old =
                 notes.iter().any(|it| (it.0, it.1, it.2.kind) == (came.time, to, kinds[1]));
+            let later =
+                arrived(moment.past, &INFO, to, "token").pop().filter(|it| it.time > came.time);
+            if let Some(later) = later.filter(|_| is_old) {
+                let token = number(&moment.past.carried(to, later.time), "token")?;
+                let words = Phrase::new("passed-on").with("number", token);
+                return Some(Trace::arrow(from, to, Tint::Good).saying(words));
+            }
             let (id, tint) =
                 if is_old { ("is-ignored", Tint::Plain) } else { ("is-accepted", Tint::Good) };
             Some(Trace::arrow(from, to, tint).saying(Phrase::new(id).with("number", token)))
@@ -95,7 +102,7 @@ pub(super) fn silence(moment: &Illustrated<'_, Mutex>, node: NodeId) -> Row {
     let (since, retry) = (moment.now.since(had.max(sent).unwrap_or_default()), moment.config.retry);
     let words =
         Phrase::new("of-retry").with("millis", since.0 / Span::millis(1).0).with("retry", retry);
-    Row::memory("silent", Content::plain(words)).with_bar(retry.0.saturating_sub(since.0), retry.0)
+    Row::memory("silent", Content::plain(words)).with_bar(since.0.min(retry.0), retry.0)
 }
 
 /// The ring has the words of the token, and so its past arrows have none unless they are copies.

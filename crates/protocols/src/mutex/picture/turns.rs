@@ -134,6 +134,7 @@ fn add_coordinator(
     crashes: &[(Time, NodeId)],
 ) {
     let (mut bars, mut queue, mut before) = (Vec::<Bar>::new(), Vec::new(), None);
+    let mut holder = None;
     let releases = latest(arrived(moment.past, &INFO, COORDINATOR, "release"));
     for &(time, _, told) in notes.iter().filter(|it| it.1 == COORDINATOR) {
         let Value::Node(of) = told.args[0] else { continue };
@@ -144,6 +145,7 @@ fn add_coordinator(
             queue.clear();
         }
         queue.retain(|it| *it != of);
+        holder = if told.kind == note::GRANTS { Some(of) } else { holder };
         match (told.kind, last) {
             (note::GRANTS, Some((_, last))) if last.kind == note::TAKES_BACK => {
                 let words = Phrase::new("takes-back").with("of", last.args[0]);
@@ -177,6 +179,10 @@ fn add_coordinator(
             let id = if queue.len() > NAMED_MAX { "long-queue" } else { "queue-of" };
             let named = names(queue.iter().copied().take(NAMED_MAX));
             bar.cell.text = Phrase::new(id).with_phrase("nodes", named);
+            if let Some(holder) = holder.filter(|_| moment.focus == "neighbours") {
+                let words = Phrase::new("granted-before").with("of", holder);
+                bar.cell.text = words.with_phrase("queue", bar.cell.text.clone());
+            }
         }
     }
     end_at(&mut bars, crashes);
