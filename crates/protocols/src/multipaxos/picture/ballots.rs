@@ -10,9 +10,13 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
-/// How many of the latest ballots that ended another have an arrow to their rival, if servers
-/// wait between them.
-const CHALLENGES_MAX: usize = 2;
+/// How many of the latest ballots of an endless duel are in sight.
+const DUEL_BALLOTS_MAX: usize = 4;
+
+/// Whether rivals try again at once. What the others make of their ballots then says it all.
+fn is_endless(moment: &Moment<'_>) -> bool {
+    moment.config.insist && moment.config.backoff == Span::ZERO && moment.config.servers > 2
+}
 
 /// A bar for each ballot, in the colour of its server: hollow while that collects promises and at
 /// those who give them, and filled while it leads.
@@ -33,6 +37,11 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let kind = if lanes.is_to_scale { note::IS_CHOSEN } else { note::PROPOSES };
         let first = moment.past.notes(&[kind]).first().map(|it| it.0);
         lanes.since = first.map(|it| Time(it.0.saturating_sub(moment.config.heartbeat.0 / 10)));
+    }
+    if is_endless(moment) {
+        let starts = notes(moment, &[note::PREPARES]);
+        let first = starts.len().checked_sub(DUEL_BALLOTS_MAX).filter(|it| *it > 0);
+        lanes.since = first.map(|it| Time(starts[it].0.0.saturating_sub(1)));
     }
     add_bars(moment, &mut lanes);
     add_phase_1(moment, &mut lanes);
@@ -111,19 +120,22 @@ fn add_bars(moment: &Moment<'_>, lanes: &mut Lanes) {
     lanes.bars.retain(|bar| bar.until.is_none_or(|until| until.since(bar.from).0 > 1));
 }
 
-/// Each Prepare that a server without a ballot of its own has promised, the latest that have ended
+/// Each Prepare that a server without a ballot of its own has promised, the latest that has ended
 /// another ballot, and the promise that made the latest leader.
 fn add_phase_1(moment: &Moment<'_>, lanes: &mut Lanes) {
     let (starts, ends) = (notes(moment, &[note::PREPARES]), notes(moment, &[note::IS_PREEMPTED]));
     let prepare = |ballot| Some(Phrase::new("prepare").with("ballot", ballot));
     let is_rival = |node, time| starts.iter().any(|it| it.1 == node && it.0 <= time);
-    let count = if moment.config.backoff > Span::ZERO { CHALLENGES_MAX } else { 1 };
-    let recent = &ends[ends.len().saturating_sub(count)..];
+    let recent = ends.last().filter(|_| !is_endless(moment));
     let is_shared = moment.config.sabotage.share_ballots;
     let has_votes = |time| notes(moment, &[note::PROPOSES]).last().is_some_and(|it| it.0 > time);
     for (time, node, told) in notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]) {
         let [Value::Node(owner), ballot, ..] = told.args else { continue };
-        if !is_rival(node, time) || recent.iter().any(|it| (it.0, it.1) == (time, node)) {
+        let start = starts.iter().rfind(|it| it.1 == owner && it.2.args[0] == ballot);
+        if is_endless(moment) && start.map(|it| it.0) < lanes.since {
+            continue;
+        }
+        if !is_rival(node, time) || recent.is_some_and(|it| (it.0, it.1) == (time, node)) {
             lanes.arrows.push(LaneArrow::received(node, time, prepare(ballot), Tint::node(owner)));
             let reply =
                 LaneArrow::sent(node, time, Some(Phrase::new("reply-promise")), Tint::Warning);
@@ -136,15 +148,22 @@ fn add_phase_1(moment: &Moment<'_>, lanes: &mut Lanes) {
             && !is_rival(*to, moment.now)
             && moment.storages[to.index()].node.is_some()
         {
-            lanes.arrows.push(LaneArrow::in_flight(
-                *from,
-                *to,
-                prepare((*ballot).into()),
-                Tint::node(*from),
-            ));
+            // A heartbeat may be on the same way.
+            let (ballot, tint) = (Value::from(*ballot), Tint::node(*from));
+            let start = starts.last().filter(|it| it.1 == *from && it.2.args[0] == ballot);
+            lanes.arrows.push(match start.filter(|_| is_endless(moment)) {
+                Some(it) => {
+                    LaneArrow::sent(*from, it.0, prepare(ballot), tint).with_peer(*to).stressed()
+                }
+                None => LaneArrow::in_flight(*from, *to, prepare(ballot), tint),
+            });
         }
     }
-    let leader = notes(moment, &[note::LEADS]).pop().filter(|it| !is_shared && !has_votes(it.0));
+    let leader = notes(moment, &[note::LEADS])
+        .pop()
+        .filter(|it| !(is_shared || moment.config.insist && has_votes(it.0)));
+    // It is history once that leader has lost its place.
+    let leader = leader.filter(|it| !is_endless(moment) && recent.is_none_or(|end| end.0 <= it.0));
     let words = Some(Phrase::new("reply-promise"));
     lanes.arrows.extend(leader.map(|it| LaneArrow::received(it.1, it.0, words, Tint::Quiet)));
 }
@@ -182,12 +201,8 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
                 continue;
             }
             note::ACCEPTS if !competes(&lanes.bars, node, time, third) => {
-                lanes.arrows.push(LaneArrow::received(
-                    node,
-                    time,
-                    proposal(first, third),
-                    tint_of(first),
-                ));
+                let words = proposal(first, third);
+                lanes.arrows.push(LaneArrow::received(node, time, words, tint_of(first)));
                 event.words = Some(Phrase::new("accepts").with("command", first));
                 event.tint = tint_of(first);
             }
@@ -197,12 +212,8 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
                     it.node == node && it.until.is_none() && it.cell.filled && it.from <= time
                 });
                 if open {
-                    switch(
-                        &mut lanes.bars,
-                        node,
-                        time,
-                        Some(Cell::new(words, tint_of(third), true)),
-                    );
+                    let cell = Cell::new(words, tint_of(third), true);
+                    switch(&mut lanes.bars, node, time, Some(cell));
                 }
                 event.tint = tint_of(third);
             }
@@ -234,8 +245,10 @@ fn add_commands(moment: &Moment<'_>, lanes: &mut Lanes) {
 }
 
 fn add_accepts_in_flight(moment: &Moment<'_>, lanes: &mut Lanes, last: Option<&PastNote>) {
+    let rivals = if is_endless(moment) { notes(moment, &[note::PREPARES]) } else { Vec::new() };
     for (from, to, message) in &moment.in_flight {
         if let Message::Accept { vote, .. } = message
+            && rivals.iter().all(|it| it.1 != *to)
             && !competes(&lanes.bars, *to, moment.now, vote.ballot.into())
             && moment.storages[to.index()].node.is_some()
         {

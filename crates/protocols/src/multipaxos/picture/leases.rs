@@ -50,23 +50,38 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&bars, "two-leases");
     lanes.bands.extend(vacancies(moment, &bars));
-    bars.extend(servers(moment).into_iter().flat_map(|node| granted(moment, node, length, since)));
-    end_at(&mut bars, &latest(moment.past.crashes()));
-    // What only reaches into the picture has no space for its words.
+    // What only reaches into the picture is left out, unless a lease in sight rests on it.
     let least = since + Span(moment.config.heartbeat.0 / 3);
-    bars.retain(|bar| bar.from >= since || bar.until.is_none_or(|it| it > least));
+    let is_stub = |bar: &Bar| bar.from < since && bar.until.is_some_and(|it| it <= least);
+    bars.retain(|bar| !is_stub(bar));
+    let is_held = bars.iter().any(|it| it.cell.filled && it.from < since);
+    let grants = |node| granted(moment, node, length, (!is_held).then_some(since));
+    bars.extend(servers(moment).into_iter().flat_map(grants));
+    end_at(&mut bars, &latest(moment.past.crashes()));
+    bars.retain(|bar| is_held || !is_stub(bar));
+    bars.iter_mut().filter(|it| is_stub(it)).for_each(|it| it.cell.text = Phrase::default());
+    // Once another server leads, the past matters more than how long the leases will run.
+    let looks_ahead = leaderships.len() < 2;
     if moment.config.sabotage.break_lease {
-        add_breaches(moment, &mut lanes, &bars, length);
+        add_breaches(moment, &mut lanes, &mut bars, length, looks_ahead);
     }
-    add_planned_ends(moment, &mut bars);
-    lanes.window = window_for_ends(&bars, since, moment.now);
+    if looks_ahead {
+        add_planned_ends(moment, &mut bars);
+        lanes.window = window_for_ends(&bars, since, moment.now);
+    }
     bars.sort_by_key(|bar| bar.from);
     lanes.bars = bars;
     lanes
 }
 
-/// A cross where a server breaks its grant.
-fn add_breaches(moment: &Moment<'_>, lanes: &mut Lanes, bars: &[Bar], length: Span) {
+/// A cross where a server breaks its grant, and a bar for the rest of that until it has another.
+fn add_breaches(
+    moment: &Moment<'_>,
+    lanes: &mut Lanes,
+    bars: &mut Vec<Bar>,
+    length: Span,
+    looks_ahead: bool,
+) {
     let kinds = [note::PREPARES, note::PROMISES, note::PROMISES_AND_REPORTS];
     for (time, node, _) in notes(moment, &kinds) {
         let is_ended = |it: &Bar| it.node == node && it.until == Some(time) && !it.cell.filled;
@@ -77,6 +92,10 @@ fn add_breaches(moment: &Moment<'_>, lanes: &mut Lanes, bars: &[Bar], length: Sp
         let words = Phrase::new("was-broken").with("early", early);
         lanes.events.retain(|it| (it.node, it.time) != (node, time));
         lanes.events.push(LaneEvent::new(node, time, Some(words), Tint::Warning).refusal());
+        let next = bars.iter().filter(|it| it.node == node && it.from >= time).map(|it| it.from);
+        let mut rest = Bar::new(node, time, Cell::new(Phrase::new("broken"), Tint::Warning, false));
+        rest.until = Some(next.fold(due, Time::min)).filter(|it| looks_ahead || *it <= moment.now);
+        bars.push(rest);
     }
     lanes.events.sort_by_key(|it| it.time);
 }
@@ -175,17 +194,17 @@ fn held(moment: &Moment<'_>, leadership: &Bar, length: Span) -> Vec<Bar> {
     bars
 }
 
-/// The times in which a server is bound by the heartbeats of another.
-fn granted(moment: &Moment<'_>, node: NodeId, length: Span, since: Time) -> Vec<Bar> {
+/// The times in which a server is bound by the heartbeats of another. A heartbeat soon after
+/// `since` stands for the earlier ones.
+fn granted(moment: &Moment<'_>, node: NodeId, length: Span, since: Option<Time>) -> Vec<Bar> {
     const KINDS: &[u8] =
         &[note::REFUSES, note::PREPARES, note::PROMISES, note::PROMISES_AND_REPORTS, note::LEADS];
     let mut own = notes(moment, KINDS);
     own.retain(|it| it.1 == node);
     let (mut bars, mut last_renewal) = (Vec::new(), Vec::new());
     let mut heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
-    // A heartbeat soon after the left edge stands for the earlier ones.
     let may_break = moment.config.sabotage.break_lease;
-    if !may_break
+    if let Some(since) = since.filter(|_| !may_break)
         && heartbeats
             .iter()
             .any(|it| it.0 > since && it.0.since(since).0 < moment.config.heartbeat.0 / 3)

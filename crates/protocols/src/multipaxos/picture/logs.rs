@@ -49,7 +49,6 @@ pub(super) fn grid(moment: &Moment<'_>, by_request: bool) -> Grid {
                     cell.above = vote.command.command_id.map(name);
                     let is_skipped = !moment.config.sabotage.apply_twice && slot <= log.chosen();
                     cell.is_struck = id == "retry" && cell.above.is_some() && is_skipped;
-                    cell.tint = if cell.is_struck { Tint::Quiet } else { cell.tint };
                 }
                 Some(vote) if has_ballots && moment.focus != "phases" => {
                     cell.above = Some(ballot_phrase(vote.ballot))
@@ -74,10 +73,15 @@ fn slots(moment: &Moment<'_>) -> RangeInclusive<u64> {
 pub(super) fn with_reports(moment: &Moment<'_>) -> Grid {
     let mut grid = grid(moment, false);
     grid.rows.push((Phrase::new("reported"), None));
+    let known = moment.nodes().map(|(_, node, disk)| of(node, disk).chosen()).min().unwrap_or(0);
     let since = notes(moment, &[note::LEADS]).pop().map(|it| it.0);
     let found = notes(moment, &[note::ADOPTS, note::FILLS, note::IGNORES]);
     for (slot, column) in slots(moment).zip(&mut grid.columns) {
         let told = found.iter().rfind(|it| Some(it.0) >= since && it.2.args[0] == slot.into());
+        // What it has proposed again keeps its frame until every server knows that it is chosen.
+        if told.is_some() && slot > known {
+            column.quorum = quorum(moment, slot);
+        }
         column.cells.push(told.map(|(.., told)| match told.kind {
             note::FILLS => Cell::new(Phrase::new("nothing"), Tint::Plain, false),
             _ => Cell::new(Phrase::of(told.args[1]), tint_of(told.args[1]), false),
@@ -132,7 +136,7 @@ pub(super) fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> 
         return Some(cell);
     }
     let Some(vote) = log.vote(slot) else {
-        return (slot < log.last()).then(|| Cell::new(Phrase::new("gap"), Tint::Quiet, false));
+        return (slot < log.last()).then(|| Cell::new(Phrase::new("gap"), Tint::Warning, false));
     };
     let is_chosen = slot <= log.chosen() || show::leader_knows_chosen(node, slot);
     Some(kv_picture::command(vote.command, is_chosen))

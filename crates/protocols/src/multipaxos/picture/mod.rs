@@ -43,7 +43,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         "quorums" => Focus::Quorums,
         "rounds" => Focus::Rounds,
         "ballots" => Focus::Ballots,
-        "leases" => Focus::Leases,
+        "leases" | "lease-clocks" => Focus::Leases,
         "clients" => Focus::Clients,
         _ => Focus::Logs,
     };

@@ -40,7 +40,8 @@ pub(super) fn places(moment: &Moment<'_>) -> Vec<[u8; 2]> {
     (0..servers).map(place).collect()
 }
 
-/// The running servers that a lease binds to each leader, and those that are free.
+/// The running servers that a lease binds to each leader, those whose lease has missed a renewal,
+/// and those that are free.
 fn camps(moment: &Moment<'_>) -> Vec<Region> {
     let mut camps: Vec<(Option<NodeId>, Vec<NodeId>)> = Vec::new();
     let bound_to = |place: usize| {
@@ -48,8 +49,15 @@ fn camps(moment: &Moment<'_>) -> Vec<Region> {
         lease.leader.filter(|_| lease.until > moment.clocks[place])
     };
     let leaders: Vec<_> = (0..moment.members.len()).map(bound_to).collect();
+    let (mut fading, period) = (Vec::new(), moment.config.heartbeat.0);
+    let fresh = moment.config.lease.map_or(0, |it| it.0.saturating_sub(period + period / 4));
     for ((member, node, _), bound) in moment.nodes().zip(&leaders) {
         let Some(node) = node else { continue };
+        let left = node.granted_lease.map(|it| it.until.since(moment.clocks[member.id.index()]).0);
+        if bound.is_some_and(|it| it != member.id) && left < Some(fresh) {
+            fading.push(member.id);
+            continue;
+        }
         // One that has stepped down stays with those that are still bound to it.
         let is_head = node.leading().is_some() || leaders.contains(&Some(member.id));
         let bound = bound.or(is_head.then_some(member.id));
@@ -60,14 +68,18 @@ fn camps(moment: &Moment<'_>) -> Vec<Region> {
     }
     let region = |(leader, servers): (Option<NodeId>, Vec<NodeId>)| {
         let quorum = leader.map_or(moment.config.phase1_quorum, |_| moment.config.phase2_quorum);
-        let name =
-            leader.map_or(Phrase::new("are-free"), |it| Phrase::new("is-bound").with("leader", it));
+        let bond = Phrase::new(if fading.is_empty() { "is-bound" } else { "is-reached" });
+        let name = leader.map_or(Phrase::new("are-free"), |it| bond.with("leader", it));
         let id = if servers.len() < quorum.enough as usize { "too-few" } else { "are-enough" };
         let name = Phrase::new(id).with_phrase("who", name).with("count", servers.len() as u64);
         let tint = leader.map_or(Tint::Warning, Tint::node);
         Region::new(name.with("servers", moment.config.servers), servers, tint).tight()
     };
-    camps.into_iter().take(CAMPS_MAX).map(region).collect()
+    let mut regions: Vec<Region> = camps.into_iter().take(CAMPS_MAX).map(region).collect();
+    if !fading.is_empty() {
+        regions.push(Region::new(Phrase::new("run-out"), fading, Tint::Quiet).tight());
+    }
+    regions
 }
 
 pub(super) fn regions(moment: &Moment<'_>) -> Vec<Region> {

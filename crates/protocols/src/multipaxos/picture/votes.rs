@@ -4,7 +4,7 @@ use super::super::protocol_info::note;
 use super::{Moment, notes, servers, tint_of};
 use crate::shared::consensus::ballot_deeds::ballot_of;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Column, Grid, PastNote, Phrase};
+use faultline_kernel::illustration::{Cell, Column, Grid, PastNote, Phrase, Sign, Tint};
 use faultline_kernel::{NodeId, Value};
 
 /// How many of the latest ballots it has.
@@ -19,7 +19,8 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     votes.retain(|it| it.2.args[1] == slot && it.2.args[3] != Value::Nothing);
     let (rows, starts) = (servers(moment), notes(moment, &[note::PREPARES]));
     let mut grid = Grid::new(Phrase::new("votes-for").with("slot", slot), &rows);
-    grid.slots = 3;
+    // Without a column of reports, two ballots are enough to break a promise.
+    grid.slots = if moment.config.sabotage.forget_promise { 2 } else { 3 };
     for start in &starts[starts.len().saturating_sub(BALLOTS_MAX)..] {
         let ballot = start.2.args[0];
         grid.columns.extend(reported(moment, start, &votes, slot));
@@ -31,6 +32,11 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
         let cells =
             commands.iter().map(|it| it.map(|it| Cell::new(Phrase::of(it), tint_of(it), true)));
         let mut column = Column::new(Phrase::new("ballot").with("ballot", ballot), cells.collect());
+        if moment.config.sabotage.forget_promise {
+            for (cell, node) in column.cells.iter_mut().zip(&rows) {
+                *cell = cell.take().or_else(|| lock(moment, *node, ballot));
+            }
+        }
         let voters: Vec<usize> =
             (0..rows.len()).filter(|it| commands[*it] == Some(command)).collect();
         if voters.len() >= moment.config.phase2_quorum.enough as usize {
@@ -40,6 +46,22 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
         grid.columns.push(column);
     }
     grid
+}
+
+/// A lock where a server has promised not to vote in this ballot, open if it has forgotten that.
+fn lock(moment: &Moment<'_>, node: NodeId, ballot: Value) -> Option<Cell> {
+    let all = notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS, note::FORGETS_PROMISE]);
+    let told = all.iter().rfind(|it| it.1 == node)?.2;
+    let is_forgotten = told.kind == note::FORGETS_PROMISE;
+    let promised = told.args[usize::from(!is_forgotten)];
+    let (id, tint, sign) = match is_forgotten {
+        true => ("is-forgotten", Tint::Warning, Sign::new("LockOpen")),
+        false => ("will-refuse", Tint::Plain, Sign::new("Lock")),
+    };
+    let mut cell = Cell::new(Phrase::new(id), tint, false);
+    cell.above = Some(Phrase::new("has-promised").with("ballot", promised));
+    (cell.sign, cell.is_above_struck) = (Some(sign), is_forgotten);
+    (ballot_of(promised) > ballot_of(ballot)).then_some(cell)
 }
 
 /// The earlier votes of a candidate, and of those who have reported to it.
@@ -60,9 +82,9 @@ fn reported(
         let is_earlier =
             |it: &&PastNote| it.1 == *node && ballot_of(it.2.args[2]) < ballot_of(ballot);
         let command = votes.iter().rfind(is_earlier).filter(|_| has_told)?.2.args[0];
-        let mut cell = Cell::new(Phrase::of(command), tint_of(command), false);
+        let tint = if is_ignored { Tint::Warning } else { tint_of(command) };
+        let mut cell = Cell::new(Phrase::of(command), tint, false);
         cell.above = is_ignored.then(|| Phrase::new("ignored"));
-        cell.is_struck = is_ignored;
         Some(cell)
     };
     let cells: Vec<_> = servers(moment).iter().map(cell).collect();
