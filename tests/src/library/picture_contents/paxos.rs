@@ -95,8 +95,12 @@ fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen(
 
 #[test]
 fn a_forgotten_promise_is_marked() {
-    if let Some(picture) = picture_at("multipaxos", "forgotten-promise", 330_000) {
-        assert_eq!(counts(&picture, ["no promise"]), [1]);
+    for (focus, word) in [("ballots", "no promise"), ("votes", "forgotten")] {
+        let Some(mut session) = focused("multipaxos", "forgotten-promise", focus, |_| {}) else {
+            break;
+        };
+        go_to(&mut session, Time(330_000));
+        assert_eq!(counts(&session.picture(LAPTOP), [word]), [1]);
     }
     let words = ["will not vote", "forgotten", "promised 4"];
     for (time_us, count) in [(391_000, [1, 0, 1]), (403_500, [0, 1, 1]), (493_300, [0, 0, 1])] {
@@ -189,6 +193,13 @@ fn a_read_from_memory_says_if_a_newer_value_is_chosen() {
         let Some(picture) = picture_at("multipaxos", story, time_us) else { return };
         assert_eq!(counts(&picture, words), count, "{story}");
     }
+}
+
+#[test]
+fn a_leader_counts_only_the_servers_that_it_still_reaches() {
+    let Some(picture) = picture_at("multipaxos", "lost-lease", 290_000) else { return };
+    let words = ["reached by n1: 2 of 5, too few", "still bound, but running out"];
+    assert_eq!(counts(&picture, words), [1, 1]);
 }
 
 #[test]
@@ -320,7 +331,7 @@ fn a_collision_doubles_the_message_delays() {
 
 #[test]
 fn a_coordinator_counts_the_unheard_acceptors_for_each_value() {
-    let words = ["not heard", "red: at most 4", "blue: at most 4", "maybe chosen", "not chosen"];
+    let words = ["not heard", "red: at most 4", "blue: at most 4", "maybe chosen", "ruled out"];
     for (story, count) in [("recovery", [4, 1, 0, 1, 1]), ("bare-majority", [4, 0, 1, 2, 0])] {
         let Some(picture) = picture_at("fastpaxos", story, 381_000) else { return };
         assert_eq!(counts(&picture, words), count, "{story}");

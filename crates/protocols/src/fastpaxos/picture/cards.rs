@@ -29,13 +29,14 @@ fn card(config: &Config, member: &NodeSpec, node: Option<&Node>, disk: &Disk) ->
     };
     let mut card = Card::new(sign, Some(name(id, member).with("count", count)));
     card.status = node.map(status);
+    card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
     if let Some(Role::Acceptor(acceptor)) = node.map(|node| &node.role)
         && acceptor.promised < disk.promised
         && disk.accepted.is_none()
     {
         card.status = Some(Phrase::new("forgets").with("ballot", disk.promised));
+        card.tint = Some(Tint::Warning);
     }
-    card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
     fill(&mut card, node.and_then(|node| node.chosen).or(disk.accepted));
     card
 }

@@ -24,7 +24,7 @@ pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds) -> Lanes {
     let (all, is_one) = (roles.proposers(), moment.focus == "fast-path");
     let (first, others) = (all.start..all.start + 1, all.start + 1..all.end);
     let order = match is_one {
-        true => [first, roles.acceptors(), roles.learners(), roles.coordinators(), 0..0],
+        true => [roles.coordinators(), first, roles.acceptors(), roles.learners(), 0..0],
         false => [first, roles.acceptors(), others, roles.coordinators(), roles.learners()],
     };
     let mut lanes = Lanes::new(order.into_iter().flat_map(nodes).collect());
@@ -48,22 +48,28 @@ fn add(moment: &Moment<'_>, lanes: &mut Lanes, deed: &Deed, later: &[Deed]) {
     let roles = moment.config.roles;
     let words = |id, value: Value| Phrase::new(id).with("ballot", deed.ballot).with("value", value);
     let next_round = later.iter().find(|it| matches!(it.act, Act::Proposes(_)));
+    let is_settled = later.iter().any(|it| matches!(it.act, Act::Learns(_)));
     let sent =
         |words, tint, peer| LaneArrow::sent(deed.node, deed.time, words, tint).with_peer(peer);
     if let Act::Sends(value) = deed.act {
+        let is_for = |it: &Deed| it.act == Act::Accepts(value) && is_fast(it.ballot);
+        // Once another round has begun, the way of its last vote stands for all.
+        let last = later.iter().rfind(|it| is_for(it)).filter(|_| next_round.is_some());
         for acceptor in nodes(roles.acceptors()) {
             let is_vote = |it: &&Deed| it.node == acceptor && matches!(it.act, Act::Accepts(_));
-            let vote = later.iter().find(is_vote);
-            if vote.is_none_or(|vote| vote.act == Act::Accepts(value) && is_fast(vote.ballot)) {
-                lanes.arrows.push(sent(None, Tint::Of(value), acceptor));
+            if later.iter().find(is_vote).is_none_or(is_for) {
+                let arrow = sent(Some(Phrase::of(value)), Tint::Of(value), acceptor).stressed();
+                lanes.arrows.extend(last.is_none_or(|it| it.node == acceptor).then_some(arrow));
                 continue;
             }
-            // It was turned away, which matters only until the next round.
+            // It was turned away. One example is enough, and only until the next round.
+            let is_first = lanes.events.iter().all(|it| !it.is_refusal);
             let mut arrivals = moment.past.arrivals(acceptor).into_iter();
             let late = arrivals.find(|it| it.from == deed.node && it.time > deed.time);
-            if let Some(late) = late.filter(|_| next_round.is_none()) {
+            if let Some(late) = late.filter(|_| is_first && next_round.is_none()) {
                 lanes.arrows.push(sent(None, Tint::Quiet, acceptor));
-                let event = LaneEvent::new(acceptor, late.time, None, Tint::Of(value));
+                let words = Some(words("too-late", value));
+                let event = LaneEvent::new(acceptor, late.time, words, Tint::Of(value));
                 lanes.events.push(event.refusal());
             }
         }
@@ -72,29 +78,30 @@ fn add(moment: &Moment<'_>, lanes: &mut Lanes, deed: &Deed, later: &[Deed]) {
             return;
         }
         let (id, event) =
-            if value == Value::Nothing { ("accept-any", "opens") } else { ("accept", "settles") };
-        let arrows =
-            nodes(roles.acceptors()).map(|it| sent(Some(words(id, value)), Tint::Of(value), it));
-        lanes.arrows.extend(arrows);
+            if value == Value::Nothing { ("take-any", "opens") } else { ("accept", "settles") };
+        // Once the value is known, the bars of the votes say it.
+        let label = (!is_settled).then(|| words(id, value));
+        let arrows = nodes(roles.acceptors()).map(|it| sent(label.clone(), Tint::Of(value), it));
+        lanes.arrows.extend(arrows.map(LaneArrow::stressed));
         let tint = if value == Value::Nothing { Tint::Plain } else { Tint::Warning };
         lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words(event, value)), tint));
     } else if let Act::Accepts(value) = deed.act {
         let is_void = next_round.is_some_and(|it| it.ballot > deed.ballot);
         let id = if is_fast(deed.ballot) { "has-voted" } else { "has-accepted" };
-        let cell = Cell::new(words(id, value), Tint::Of(value), !is_fast(deed.ballot) && !is_void);
+        let cell = Cell::new(words(id, value), Tint::Of(value), !is_void);
         // With one value there is nothing to compare, and bars would hide its way.
         match moment.focus == "fast-path" {
             true => lanes.events.push(LaneEvent::new(deed.node, deed.time, None, cell.tint)),
             false => switch(&mut lanes.bars, deed.node, deed.time, Some(cell)),
         }
         // The votes that told a coordinator of a collision.
-        let is_settled = later.iter().any(|it| matches!(it.act, Act::Learns(_)));
         if let Some(next) = next_round.filter(|it| it.ballot.0 == deed.ballot.0 + 1) {
             let mut heard = votes_heard(moment, next.node);
             let is_heard =
                 heard.any(|it| it.1 == deed.node && it.0 > deed.time && it.0 <= next.time);
-            let tint = if is_settled { Tint::Quiet } else { Tint::Of(value) };
-            lanes.arrows.extend(is_heard.then(|| sent(None, tint, next.node)));
+            let is_last = later.iter().all(|it| (it.act, it.ballot) != (deed.act, deed.ballot));
+            let is_shown = is_heard && (is_last || !is_settled);
+            lanes.arrows.extend(is_shown.then(|| sent(None, Tint::Of(value), next.node)));
         }
     }
 }
@@ -127,23 +134,22 @@ fn count_votes(
         return;
     }
     let heard: Vec<_> = votes_heard(moment, learner).collect();
-    let mut times = Vec::new();
     for vote in votes {
         let arrival = heard.iter().find(|it| it.1 == vote.node && it.0 > vote.time).map(|it| it.0);
         if learned.is_none_or(|end| arrival.is_some_and(|it| it <= end.time)) {
-            let arrow = LaneArrow::sent(vote.node, vote.time, None, Tint::Of(value));
+            let words = learned.is_none().then(|| Phrase::new("vote").with("value", value));
+            let arrow = LaneArrow::sent(vote.node, vote.time, words, Tint::Of(value)).stressed();
             lanes.arrows.extend(has_arrows.then(|| arrow.with_peer(learner)));
-            times.extend(arrival);
         }
     }
-    for time in times {
+    if let Some(learned) = learned.filter(|end| heard.iter().any(|it| it.0 == end.time)) {
         let words = Phrase::new("has-enough").with("count", moment.config.quorum(ballot).enough);
-        let words = learned.is_some_and(|it| it.time == time).then(|| words.with("value", value));
-        lanes.events.push(LaneEvent::new(learner, time, words, Tint::Of(value)));
+        let cell = Cell::new(words.with("value", value), Tint::Of(value), true);
+        switch(&mut lanes.bars, learner, learned.time, Some(cell));
     }
 }
 
-/// The votes of the latest round that has any, and how many it needed if another has followed.
+/// The votes of the latest round that has any, and how many it needed once it is over.
 fn score(moment: &Moment<'_>, deeds: &[Deed]) -> Phrase {
     let proposals = deeds.iter().filter(|it| matches!(it.act, Act::Proposes(_)));
     let Some(last) = proposals.map(|it| it.ballot).max() else { return Phrase::new("no-round") };
@@ -161,7 +167,8 @@ fn score(moment: &Moment<'_>, deeds: &[Deed]) -> Phrase {
         Phrase::new("votes-for").with("value", value).with("count", count)
     };
     let name = Phrase::new(if is_fast(round) { "fast" } else { "classic-round" });
-    let id = if round < last { "failed-score" } else { "score" };
+    let is_learned = deeds.iter().any(|it| matches!(it.act, Act::Learns(_)));
+    let id = if round < last || is_learned { "final-score" } else { "score" };
     let title = Phrase::new(if counts.is_empty() { "no-votes" } else { id });
     let title = title.with("enough", moment.config.quorum(round).enough);
     let title = title.with_phrase("round", name.with("ballot", round));

@@ -3,6 +3,7 @@
 
 use super::super::Message;
 use super::super::coordinator::is_fast;
+use super::super::node_state::Role;
 use super::Moment;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::Act;
@@ -45,16 +46,43 @@ pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
             grid.columns.push(votes);
         }
     }
+    if is_history {
+        add_wish(moment, table, &mut grid);
+    }
     grid
 }
 
-fn heading(round: Ballot) -> Phrase {
-    Phrase::new(if is_fast(round) { "fast" } else { "classic" }).with("ballot", round)
+/// A row with the value that a client has asked the latest coordinator for, above what that has
+/// heard. It is struck out once the coordinator has proposed another.
+fn add_wish(moment: &Moment<'_>, table: &BallotTable<'_>, grid: &mut Grid) {
+    grid.rows.insert(0, (Phrase::new("client-wants"), None));
+    for column in &mut grid.columns {
+        column.cells.insert(0, None);
+        column.quorum.iter_mut().flat_map(|it| &mut it.0).for_each(|row| *row += 1);
+    }
+    let Some(start) = table.deeds.0.iter().rfind(|it| it.act == Act::Starts) else { return };
+    let node = moment.storages[start.node.index()].node.as_ref();
+    let Some(Role::Coordinator(coordinator)) = node.map(|it| &it.role) else { return };
+    let Some(wish) = coordinator.client_value.map(Value::from) else { return };
+    let heading = Phrase::new("told").with("coordinator", start.node);
+    let column = grid.columns.iter_mut().rfind(|it| it.heading == heading);
+    if let Some(place) = column.and_then(|it| it.cells.first_mut()) {
+        let mut cell = Cell::new(Phrase::of(wish), Tint::Of(wish), false);
+        cell.is_struck = table.deeds.proposals(start.ballot).any(|it| it.1 != wish);
+        *place = Some(cell);
+    }
+}
+
+fn heading(moment: &Moment<'_>, round: Ballot) -> Phrase {
+    // Where the kind of a round is beside the point, the shorter name leaves space for others.
+    let is_short = moment.config.sabotage.share_ballots || moment.focus == "history";
+    let classic = if is_short { "classic" } else { "classic-round" };
+    Phrase::new(if is_fast(round) { "fast" } else { classic }).with("ballot", round)
 }
 
 /// The votes of a round, and below them how many the leading value has, unless it is chosen.
 fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column {
-    let mut votes = table.votes(round, heading(round));
+    let mut votes = table.votes(round, heading(moment, round));
     let cells = || votes.cells.iter().flatten();
     let most = cells().map(|cell| cells().filter(|it| it.text == cell.text).count()).max();
     if let Some(most) = most.filter(|_| votes.quorum.is_none()) {
@@ -76,8 +104,7 @@ fn add_race(
     for (cell, node) in votes.cells.iter_mut().zip(table.acceptors) {
         if let Some(cell) = cell {
             let late = proposals.iter().find(|it| Phrase::of(**it) != cell.text);
-            cell.above = late.map(|it| Phrase::of(*it));
-            cell.is_above_struck = late.is_some();
+            cell.above = late.map(|it| Phrase::new("too-late").with("value", *it));
             continue;
         }
         let is_coming = |value: &Value| {
@@ -155,6 +182,10 @@ fn heard(
     }
     let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
     let cell = |report: &Report| {
+        // Of a round that is decided, the history keeps only the votes that were reported.
+        if has_decided && moment.focus == "history" && report.flatten().is_none() {
+            return None;
+        }
         let Some(vote) = report else {
             return Some(Cell::new(Phrase::new("unheard"), Tint::Quiet, false));
         };
@@ -186,7 +217,7 @@ fn at_most(reports: &[Report], (round, value): (Ballot, Value), enough: usize) -
     let cell = |report: &Report| match report {
         None => {
             let words = Phrase::new("perhaps").with("value", value);
-            let mut cell = Cell::new(words, Tint::Of(value), false);
+            let mut cell = Cell::new(words, Tint::Quiet, false);
             cell.above = Some(Phrase::new("unheard"));
             Some(cell)
         }
