@@ -272,13 +272,14 @@ pbft-picture-differ = stories differ
 pbft-picture-executed-early = executed early
 pbft-picture-timeout = timeout
 pbft-picture-expired = expired
-pbft-picture-unheeded = ignored
+pbft-picture-unheeded = { $node } stays
+pbft-picture-unanswered = no answer: { $time }
 pbft-picture-heard = { $node } heard these { $count }
 pbft-picture-new-order = new view: #{ $number } is { $command }
 pbft-picture-reported = { $count ->
-    [0] none reports it
-    [one] 1 reports it
-   *[other] { $count } report it
+    [0] no report
+    [one] 1 report
+   *[other] { $count } reports
     }
 pbft-picture-how-many = { $count ->
     [0] nothing

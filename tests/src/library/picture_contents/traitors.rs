@@ -83,7 +83,7 @@ fn a_new_primary_is_told_what_was_prepared() {
     let Some(picture) = picture_at("pbft", "prepared-survives", 345_000) else { return };
     assert_has(&link(&picture, 3, 2), &["prepared #1: x=1"]);
     assert_eq!(row(&picture, 1), ["n1", "executed", "x=1"]);
-    assert_has(&figure(&picture), &["n2 heard these 3", "3 report it"]);
+    assert_has(&figure(&picture), &["n2 heard these 3", "3 reports"]);
 }
 
 #[test]

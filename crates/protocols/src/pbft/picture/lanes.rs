@@ -64,12 +64,10 @@ pub(super) fn show_phases(moment: &Moment<'_>, picture: &mut Illustration) {
         let words = (!is_from_all).then(|| Phrase::new(id));
         lanes.arrows.push(LaneArrow::sent(*node, *time, words, phase.tint()));
         if told.kind == note::EXECUTES {
-            lanes.events.push(LaneEvent::new(
-                *node,
-                *time,
-                Some(Phrase::new("executes")),
-                phase.tint(),
-            ));
+            // Below the first lane, the word would lie on the replies.
+            let is_first = notes.iter().all(|it| it.2.kind != note::EXECUTES || it.1 >= *node);
+            let words = is_first.then(|| Phrase::new("executes"));
+            lanes.events.push(LaneEvent::new(*node, *time, words, phase.tint()));
         }
     }
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);

@@ -3,14 +3,14 @@
 use super::{Moment, correct, replica, saying, shorten_cards, stories, story};
 use crate::pbft::Config;
 use crate::pbft::message::ViewChange;
-use crate::pbft::node_state::{Replica, Slot};
+use crate::pbft::node_state::{Node, Replica, Slot};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Cell, Column, Content, Figure, FigurePlace, Grid, Illustration, Phrase, Region, Row, Structure,
     Tint, Trace,
 };
+use faultline_kernel::{NodeId, NodeSpec, Span};
 
 /// Two clients above four replicas, of which the first primary stands on top.
 const PLACES: [[u8; 2]; 6] = [[2, 2], [0, 5], [2, 8], [4, 5], [0, 0], [4, 0]];
@@ -28,7 +28,8 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     add_rows(moment, picture);
     let change = last_change(moment);
     let news = change.iter().flat_map(|it| new_view(moment, it)).collect();
-    picture.traces = Some([stories(moment), differences(moment), reports(moment), news].concat());
+    let traces = [stories(moment), differences(moment), reports(moment), news, stalled(moment)];
+    picture.traces = Some(traces.concat());
     if let Some(Change { primary, heard }) = &change {
         let name = Phrase::new("heard").with("node", *primary).with("count", heard.len() as u64);
         let nodes = heard.iter().map(|it| it.from).collect();
@@ -58,12 +59,32 @@ fn add_rows(moment: &Moment<'_>, picture: &mut Illustration) {
         let timer = match replica.changing {
             _ if moment.storages[me.index()].node.is_none() => Content::Blank,
             true => word("expired"),
-            false if moment.config.sabotage.keep_primary && is_overdue => word("unheeded"),
+            false if moment.config.sabotage.keep_primary && is_overdue => {
+                let words =
+                    Phrase::new("unheeded").with("node", moment.config.primary(replica.view));
+                Content::Words(words, Tint::Warning)
+            }
             false if replica.loses_patience => Content::Timer,
             false => Content::Nothing,
         };
         card.rows.push(Row::memory("timeout", timer));
     }
+}
+
+/// An arrow from each client that waits for a primary which is never replaced, and for how long.
+fn stalled(moment: &Moment<'_>) -> Vec<Trace> {
+    let (config, requests) = (moment.config, moment.past.requests());
+    let arrow = |(member, node, _): (&NodeSpec, Option<&Node>, _)| {
+        let Node::Client(client) = node.filter(|_| config.sabotage.keep_primary)? else {
+            return None;
+        };
+        let cell = kv_picture::command(client.queue.front()?.1, false);
+        let asked = requests.iter().find(|it| it.node == member.id && it.answer.is_none())?.asked;
+        let waited = Span::millis(moment.now.since(asked).0 / 1_000);
+        let words = Phrase::new("unanswered").with("time", waited);
+        Some(Trace::arrow(member.id, config.primary(0), cell.tint).saying(words))
+    };
+    moment.nodes().filter_map(arrow).collect()
 }
 
 /// A new primary, and the votes for it that it has counted.
