@@ -67,7 +67,13 @@ fn the_parts_of_another_leaders_snapshot_are_deleted() {
 #[test]
 fn rounds_of_catching_up_are_measured() {
     let Some(picture) = picture_at("raft", "caught-up-first", 694_400) else { return };
-    assert!(["round 1: 247 ms", "then 48 ms"].iter().all(|it| in_figure(&picture).contains(it)));
+    assert!(["247 ms: too long", "48 ms"].iter().all(|it| in_figure(&picture).contains(it)));
+}
+
+#[test]
+fn a_count_below_more_copies_says_that_it_is_of_confirmations() {
+    let Some(picture) = picture_at("raft", "taken-back", 246_000) else { return };
+    assert!(in_figure(&picture).contains(&"1 of 3 confirmed"));
 }
 
 #[test]
@@ -121,6 +127,8 @@ fn a_card_says_when_its_leader_will_step_down() {
     let Some(picture) = picture_at("raft", "check-quorum", 395_000) else { return };
     let card = texts(&picture, |it| it == Subject::Node(NodeId(0)));
     assert!(has(&card, &["steps down in", "198 ms"]), "{card:?}");
+    let Some(healed) = picture_at("raft", "check-quorum", 859_200) else { return };
+    assert!(!texts(&healed, |_| true).contains(&"steps down in"), "n5 has a majority");
 }
 
 #[test]

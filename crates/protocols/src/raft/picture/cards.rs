@@ -41,9 +41,11 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
     let leader = node.and_then(|node| Some((node, node.leader_state()?)));
     let stands = |node: &Node| matches!(node.role, Role::Candidate(_));
     let [vote, usual] = [0, 1].map(|row| card.rows[row].clone());
-    let (votes, copy) = (node.filter(|it| stands(it)).map(|_| vote.clone()), plain::copy(node));
+    let (votes, copy) =
+        (node.filter(|it| stands(it)).map(|_| vote.clone()), plain::copy(moment.focus, node));
     let duty = leader.map_or(usual.clone(), |it| replies(moment, me, it));
-    let alone = leader.filter(|_| config.check_quorum).map(|it| without_majority(moment, me, it));
+    let alone =
+        leader.filter(|_| config.check_quorum).and_then(|it| without_majority(moment, me, it));
     card.status = card.status.take().or_else(|| status(moment, me, node?));
     if let (Content::Votes(it), "terms", 6..) = (&duty.content, moment.focus, moment.members.len())
     {
@@ -74,7 +76,7 @@ pub(super) fn adapt(moment: &Moment<'_>, me: NodeId, card: &mut Card) {
         "joining" if config.catch_up => Vec::new(),
         "joining" | "snapshots" => vec![entries(moment, log)],
         "latency" => vec![stored(log, log.last_index().saturating_sub(1))],
-        "clients" if config.check_quorum => vec![duty, alone.unwrap_or(vote)],
+        "clients" if config.check_quorum => vec![alone.unwrap_or(duty)],
         "clients" => vec![copy, duty],
         "terms" | "leases" if config.read_mode == ReadMode::Lease => {
             vec![copy, lease(moment, me, node), clock_row(moment.clocks[me.index()], moment.now)]
@@ -164,14 +166,16 @@ fn replies(moment: &Moment<'_>, me: NodeId, (node, leader): (&Node, &Leader)) ->
     )
 }
 
-/// The time that a leader has left to hear from a majority.
-fn without_majority(moment: &Moment<'_>, me: NodeId, (node, leader): (&Node, &Leader)) -> Row {
+/// The time that a leader has left to hear from a majority, once that is overdue.
+fn without_majority(moment: &Moment<'_>, me: NodeId, own: (&Node, &Leader)) -> Option<Row> {
+    let (node, leader) = own;
     let (clock, list) = (moment.clocks[me.index()], node.configuration());
     let heard = |it: NodeId| if it == me { clock } else { leader.peers[it.index()].last_heard };
     let since = |time: Time| list.all_voters().iter().filter(|it| heard(*it) >= time).collect();
     let last = list.all_voters().iter().map(heard).filter(|it| list.is_quorum(since(*it))).max();
     let whole = moment.config.election_timeout.max;
-    countdown("resigns-in", last.map(|it| it + whole), clock, whole)
+    let last = last.filter(|it| clock.since(*it) >= recently(moment))?;
+    Some(countdown("resigns-in", Some(last + whole), clock, whole))
 }
 
 /// What is left of a leader's lease or of a follower's promise.

@@ -44,13 +44,12 @@ fn mark_cut(moment: &Moment<'_>, grid: &mut Grid) {
     let done = latest_notes(moment, &[note::REPLACES_ENTRIES]).pop();
     let done = done.filter(|it| moment.now.since(it.0) < moment.config.heartbeat);
     let end = coming.or(done.map(|it| number(it.2.args[2]).saturating_sub(1)));
-    for column in
-        grid.columns.iter_mut().filter(|it| Some(&it.heading) == end.map(Phrase::of).as_ref())
-    {
+    let cut = grid.columns.iter().position(|it| Some(&it.heading) == end.map(Phrase::of).as_ref());
+    if let Some(column) = cut.map(|it| &mut grid.columns[it]) {
         column.line_after = Some(Phrase::new("heartbeat-ends"));
     }
     let is_copied = |it: &Column| it.cells.iter().flatten().count() > 1;
-    grid.columns.truncate(grid.columns.iter().rposition(is_copied).map_or(1, |it| it + 2));
+    grid.columns.truncate(cut.or(grid.columns.iter().rposition(is_copied)).map_or(1, |it| it + 2));
     without_first_term(moment, grid);
 }
 

@@ -93,10 +93,16 @@ pub(super) fn frame(moment: &Moment<'_>, grid: &mut Grid, line: u64) {
         let (is_own, is_done) = (entry.term == node.current_term, node.commit_index >= index);
         let counts =
             |it: &NodeId| *it == me || !is_own || leader.peers[it.index()].match_index >= index;
-        let counted: ServerSet = holders(moment, node, index).iter().filter(counts).collect();
+        let stored = holders(moment, node, index);
+        let counted: ServerSet = stored.iter().filter(counts).collect();
         let enough = if is_done { "are-committed" } else { "are-old" };
         let (mut words, tint) = verdict(list.voters, counted, enough);
         words.id = if is_done { Some(enough) } else { words.id };
+        // More copies are drawn than counted. Five voters leave no space to say why.
+        let is_unheard = list.voters.intersection(stored) != list.voters.intersection(counted);
+        if is_unheard && list.voters.count() < 5 && !(is_done && moment.focus == "logs") {
+            words.id = Some("are-confirmed");
+        }
         let rows = list.voters.intersection(counted).iter().map(NodeId::index);
         (column.quorum, column.is_quorum_open) = (Some((rows.collect(), words)), !is_done);
         column.quorum_tint = if is_own && is_done { tint } else { Tint::Warning };

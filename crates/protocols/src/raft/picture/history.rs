@@ -56,14 +56,19 @@ pub(super) fn of_clients(moment: &Moment<'_>, count: u8) -> Lanes {
     lanes
 }
 
-/// The operations of two clients, and for how long the first server has led.
-pub(super) fn of_first_server(moment: &Moment<'_>) -> Lanes {
-    let (mut lanes, me) = (of_clients(moment, 2), NodeId(0));
-    (lanes.nodes, lanes.bars, lanes.is_to_scale) = (Vec::from([me]), roles(moment), true);
-    lanes.bars.retain(|it| it.node == me && it.cell.filled);
+/// The operations of two clients, and for how long the first and the last server have led.
+pub(super) fn of_two_servers(moment: &Moment<'_>) -> Lanes {
+    let (mut lanes, last) = (of_clients(moment, 2), moment.members.len().saturating_sub(1));
+    lanes.nodes = all_servers(moment).into_iter().step_by(last.max(1)).collect();
+    (lanes.bars, lanes.is_to_scale) = (roles(moment), true);
+    lanes.bars.retain(|it| lanes.nodes.contains(&it.node) && it.cell.filled);
+    let timeout = moment.config.election_timeout.max;
+    lanes.window = Some(Span(2 * timeout.0));
     for (time, node, _) in latest_notes(moment, &[note::LOSES_QUORUM]) {
-        let event = LaneEvent::new(node, time, Some(Phrase::new("steps-down")), Tint::Warning);
-        lanes.events.extend((node == me).then_some(event));
+        let since = Time(time.0.saturating_sub(timeout.0));
+        let mut band = Band::new(since, saying("no-majority", timeout), Tint::Warning);
+        band.until = Some(time);
+        lanes.bands.extend(lanes.nodes.contains(&node).then_some(band));
     }
     lanes
 }
@@ -119,6 +124,7 @@ pub(super) fn of_terms(moment: &Moment<'_>) -> Lanes {
     } else {
         let changes = latest_notes(moment, &[note::CHANGES_CONFIGURATION, note::STARTS_TRANSFER]);
         lanes.since = changes.last().map(|it| Time(it.0.0.saturating_sub(timeout.min.0 / 8)));
+        lanes.is_to_scale = changes.last().is_some_and(|it| it.2.kind == note::STARTS_TRANSFER);
         lanes.clients_above += u8::from(count <= 3);
         let reigns = lanes.bars.iter().filter(|bar| bar.cell.filled);
         let reigns = reigns.map(|bar| (bar.from, bar.until.unwrap_or(moment.now)));
@@ -169,30 +175,20 @@ fn add_rivals(moment: &Moment<'_>, lanes: &mut Lanes) {
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
 }
 
-/// Many servers to scale: who leads, who seeks votes, and a dot for each commit.
+/// Many servers to scale: who leads, and a dot for each commit.
 fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
     let mut lanes = Lanes::new(all_servers(moment));
-    let won = roles.iter().find(|bar| bar.cell.filled).map_or(Time::ZERO, |bar| bar.from);
-    for mut bar in roles.into_iter().filter(|it| it.from >= won) {
-        if bar.cell.filled {
-            bar.cell = Cell::new(Phrase::new("leader"), bar.cell.tint, false);
-        } else {
-            bar.cell = Cell::new(Phrase::new("seeks-votes"), Tint::Quiet, false);
-        }
-        let goes_on = |it: &&mut Bar| it.node == bar.node && it.until == Some(bar.from);
-        match lanes.bars.iter_mut().rfind(goes_on).filter(|it| it.cell == bar.cell) {
-            Some(last) => last.until = bar.until,
-            None => lanes.bars.push(bar),
-        }
+    for mut bar in roles.into_iter().filter(|it| it.cell.filled) {
+        bar.cell = Cell::new(Phrase::new("leader"), bar.cell.tint, false);
+        lanes.bars.push(bar);
     }
     let least = moment.config.election_timeout.min;
-    let is_long = |it: &Bar| it.until.is_none_or(|end| end.since(it.from) > least);
-    lanes.bars.retain(|it| it.cell.tint != Tint::Quiet || is_long(it));
     let (mut commits, mut known) = (Vec::new(), moment.config.group as usize);
     for (time, node, it) in latest_notes(moment, &[note::COMMITS, note::CHANGES_CONFIGURATION]) {
         if it.kind == note::COMMITS {
+            let words = commits.is_empty().then(|| Phrase::new("commit"));
             commits.push((time, time));
-            lanes.events.push(LaneEvent::new(node, time, None, Tint::Good));
+            lanes.events.push(LaneEvent::new(node, time, words, Tint::Good));
             continue;
         }
         let log = logs::log_of(&moment.storages[node.index()]).0;
@@ -204,6 +200,7 @@ fn overview(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
         known = voters.count() as usize;
     }
     lanes.bands = gaps(moment, commits.into_iter(), least, "no-commit");
+    lanes.bands.iter_mut().for_each(|it| it.tint = Tint::Plain);
     lanes.messages = LaneMessages::None;
     lanes
 }

@@ -60,12 +60,12 @@ fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> O
         "members" if count <= 3 => (Figure::Grid(voters::grid(moment)), (Right(38), [800, 450])),
         "members" => (Figure::Grid(voters::grid(moment)), (Right(38), [880, 500])),
         "joining" if moment.config.catch_up => {
-            (Figure::Grid(voters::rounds(moment)), (Below(46), [880, 520]))
+            (Figure::Grid(voters::rounds(moment)), (Below(58), [880, 520]))
         }
         "joining" => (Figure::Grid(voters::grid(moment)), (Below(45), [880, 520])),
         "latency" => (Figure::Lanes(history::of_clients(moment, 1)), low),
         "clients" if config.check_quorum => {
-            (Figure::Lanes(history::of_first_server(moment)), (Below(32), [880, 540]))
+            (Figure::Lanes(history::of_two_servers(moment)), (Below(48), [880, 540]))
         }
         "clients" => (Figure::Lanes(history::of_clients(moment, 2)), low),
         "service" => (Figure::Lanes(plain::outside(moment)), (Below(22), [740, 480])),
@@ -90,6 +90,8 @@ fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> O
     } else if focus == "service" {
         let name = saying("service", count as u64);
         picture.regions.push(Region::new(name, all_servers(moment), Tint::Plain));
+    } else if focus == "latency" {
+        picture.tally = Some(voters::of_last_entry(moment).unwrap_or_default());
     }
     picture.structure = places(moment).map(|it| Structure::Places(it.to_vec())).unwrap_or_default();
     Some(())

@@ -14,14 +14,16 @@ fn hue(value: u32) -> Tint {
     Tint::Hue(HUES[value as usize % HUES.len()])
 }
 
-/// A server's variables, in the colours of their values.
-pub(super) fn copy(node: Option<&Node>) -> Row {
+/// A server's variables, in the colours of their values. Beside its log they are what it applied.
+pub(super) fn copy(focus: &str, node: Option<&Node>) -> Row {
+    let has_log = matches!(focus, "logs" | "entries" | "compared" | "disks");
+    let id = if has_log { "applied" } else { "its-copy" };
     let Some(machine) = node.map(|it| &it.machine).filter(|it| !it.variables.is_empty()) else {
-        return Row::memory("its-copy", Content::Nothing);
+        return Row::memory(id, Content::Nothing);
     };
     let all = logs::values_of(machine).into_iter().zip(machine.variables.values());
     let cells: Vec<_> = all.map(|(words, value)| Cell::new(words, hue(*value), true)).collect();
-    let label = if cells.len() == 1 { Phrase::new("its-copy") } else { Phrase::default() };
+    let label = if cells.len() == 1 { Phrase::new(id) } else { Phrase::default() };
     Row::new(label, Content::Cells(cells, 0))
 }
 

@@ -5,7 +5,7 @@ use super::super::quorum::{ServerSet, majority};
 use super::super::{Configuration, Node, Role};
 use super::{Moment, changes, counts, latest_notes, logs, note, number, running, saying};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Grid, Illustration, Phrase, Region, Sign, Tint};
+use faultline_kernel::illustration::{Cell, Grid, Illustration, Phrase, Region, Sign, Tint};
 use faultline_kernel::{NodeId, Span, Value};
 
 /// More areas than these could not be told apart.
@@ -30,9 +30,7 @@ pub(super) fn in_force(moment: &Moment<'_>) -> Configuration {
 /// differ, these may be majorities that do not overlap, as in Figure 10 of the paper.
 pub(super) fn draw(moment: &Moment<'_>, picture: &mut Illustration) {
     let rivals = || running(moment).filter(|it| contends(it.1));
-    let refused = refused(moment);
-    let has_camps = rivals().count() > 1 || refused.is_some();
-    if has_camps && foremost(moment).is_some_and(|it| it.1.leader_state().is_some()) {
+    if rivals().count() > 1 && foremost(moment).is_some_and(|it| it.1.leader_state().is_some()) {
         for (me, node) in rivals().take(REGIONS_MAX) {
             let (these, list) = (backers(moment, me, node), node.configuration().all_voters());
             let name = counted("counted", saying("backs", me), list, these);
@@ -42,7 +40,7 @@ pub(super) fn draw(moment: &Moment<'_>, picture: &mut Illustration) {
     } else {
         draw_lists(moment, picture);
     }
-    picture.regions.extend(refused.into_iter().chain(miscounted(moment)));
+    picture.regions.extend(miscounted(moment));
 }
 
 fn contends(node: &Node) -> bool {
@@ -61,19 +59,14 @@ fn counted(id: &'static str, name: Phrase, list: ServerSet, these: ServerSet) ->
     words.with_phrase("verdict", Phrase::new(verdict))
 }
 
-/// The list that a leader has just refused to make, because it was too early.
-fn refused(moment: &Moment<'_>) -> Option<Region> {
-    let (time, me, _) = latest_notes(moment, &[note::CHANGE_IS_TOO_EARLY]).pop()?;
-    let node = moment.storages[me.index()].node.as_ref();
-    let node = node.filter(|_| moment.now.since(time).0 < moment.config.heartbeat.0 / 2)?;
-    let request =
-        moment.past.requests().into_iter().rfind(|it| (it.asked, it.node) == (time, me))?;
-    let Value::Node(server) = request.args[0] else { return None };
-    let voters = node.configuration().voters;
-    let all = moment.members.iter().map(|it| it.id);
-    let list: ServerSet = all.filter(|it| voters.contains(*it) != (*it == server)).collect();
-    let name = saying("refused-list", majority(list.count())).with("whole", list.count());
-    Some(Region::new(name, list.iter().collect(), Tint::Warning).tight())
+/// How many voters have the last entry of the foremost server.
+pub(super) fn of_last_entry(moment: &Moment<'_>) -> Option<(Phrase, Tint)> {
+    let node = foremost(moment)?.1;
+    let (index, list) = (node.log.last_index(), node.configuration());
+    let name = logs::text(&node.log, index, node.log.entry(index)?);
+    let these = counts::holders(moment, node, index);
+    let tint = if list.is_quorum(these) { Tint::Good } else { Tint::Warning };
+    Some((counted("copies-in", name, list.voters, these), tint))
 }
 
 /// The servers by whose copies one has committed its own removal, if they are no majority.
@@ -102,7 +95,7 @@ fn decision(moment: &Moment<'_>) -> Option<(Option<NodeId>, ServerSet)> {
     (is_shown && (is_open || !node.configuration().is_quorum(these))).then_some((None, these))
 }
 
-/// The lists of those who lead, stand or have made a list, each with its count.
+/// The lists of those who lead, stand, have made a list or miss a new voter, each with its count.
 fn draw_lists(moment: &Moment<'_>, picture: &mut Illustration) {
     let (present, made) = (in_force(moment), latest_notes(moment, &[note::CHANGES_CONFIGURATION]));
     let maker = |node: &Node| {
@@ -112,7 +105,10 @@ fn draw_lists(moment: &Moment<'_>, picture: &mut Illustration) {
     };
     let matters = |(me, node): &(NodeId, &Node)| {
         let stands = node.role != Role::Follower && present.all_voters().contains(*me);
-        stands || node.leader_state().is_some() || maker(node) == Some(*me)
+        let own = node.configuration().voters;
+        let misses_one = own.contains(*me) && own.count() < present.voters.count();
+        let is_behind = misses_one && moment.focus == "members" && moment.members.len() <= 3;
+        stands || is_behind || node.leader_state().is_some() || maker(node) == Some(*me)
     };
     let mut lists: Vec<(ServerSet, Phrase, Tint)> = Vec::new();
     for (me, node) in running(moment).filter(matters).chain(foremost(moment)) {
@@ -196,13 +192,13 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     }
     // Beside many columns, or beside areas that count, a frame needs no more than its number.
     let frames = grid.columns.iter_mut().filter_map(|it| it.quorum.as_mut());
-    frames.for_each(|it| it.1.id = Some("share"));
+    frames.filter(|it| it.1.id != Some("are-confirmed")).for_each(|it| it.1.id = Some("share"));
     grid
 }
 
-/// The logs, in a colour for each round of the latest catching up (diss. Figure 4.5).
+/// The logs, and below them a block for each round of the latest catching up (diss. Figure 4.5).
 pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
-    let (mut grid, mut rounds) = (grid(moment), Vec::<(u64, Phrase)>::new());
+    let (mut grid, mut rounds) = (grid(moment), Vec::<(u64, Cell)>::new());
     let limit = moment.config.election_timeout.min;
     let kinds = [
         note::STARTS_CATCH_UP,
@@ -211,28 +207,33 @@ pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
         note::NEW_SERVER_IS_SILENT,
     ];
     for (.., it) in latest_notes(moment, &kinds) {
-        let (count, [_, second, third, _]) = (rounds.len() as u64, it.args);
-        if let Some((_, words)) = rounds.last_mut() {
-            *words = if let Value::Span(took) = second {
-                saying("round-took", count).with("took", Span::millis((took.0 + 500) / 1000))
+        let [_, second, third, _] = it.args;
+        if let Some((_, cell)) = rounds.last_mut() {
+            let is_short = it.kind == note::HAS_CAUGHT_UP;
+            let words = if let Value::Span(took) = second {
+                let id = if is_short { "short-round" } else { "long-round" };
+                saying(id, Span::millis((took.0 + 500) / 1000))
             } else {
                 saying("silent", second)
             };
+            *cell = Cell::new(words, if is_short { Tint::Good } else { Tint::Warning }, true);
         }
+        let open = |count: usize| Cell::new(saying("round", count as u64), Tint::Plain, false);
         if it.kind == note::STARTS_CATCH_UP {
-            rounds = Vec::from([(number(second), saying("round", 1_u64))]);
+            rounds = Vec::from([(number(second), open(1))]);
         } else if it.kind == note::STARTS_ROUND {
-            rounds.push((number(third), saying("round", count + 1)));
+            rounds.push((number(third), open(rounds.len() + 1)));
         }
     }
     grid.title = saying("limit", limit);
+    grid.rows.push((Phrase::new("rounds"), None));
     let last = moment.storages.iter().map(|it| logs::log_of(it).0.last_index()).max().unwrap_or(0);
     for (index, column) in (0..=last).rev().zip(grid.columns.iter_mut().rev()) {
-        let round = rounds.iter().position(|it| index <= it.0);
-        let tint = round.map_or(Tint::Quiet, |it| Tint::Hue(it as u64 + 1));
-        column.cells.iter_mut().flatten().for_each(|cell| cell.tint = tint);
-        column.line_after = rounds.iter().rfind(|it| it.0 == index).map(|it| it.1.clone());
-        column.quorum.take_if(|_| column.line_after.is_some());
+        let mut cell = rounds.iter().find(|it| index <= it.0).map(|it| it.1.clone());
+        if let Some(cell) = cell.as_mut().filter(|_| rounds.iter().all(|it| it.0 != index)) {
+            (cell.text, cell.joins_next) = (Phrase::default(), true);
+        }
+        column.cells.push(cell);
     }
     grid
 }
