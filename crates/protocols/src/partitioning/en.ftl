@@ -205,13 +205,16 @@ partitioning-picture-new-owner = new owner
 partitioning-picture-old-owner = old owner
 partitioning-picture-lacks-keys = has none of them
 partitioning-picture-sends-keys = keys { $keys }
-partitioning-picture-stale-keys = still has { $keys }
+partitioning-picture-stale-keys = old copies of { $keys }
 partitioning-picture-nowhere = no server has keys { $keys }
 partitioning-picture-reader-waits = a client waits for key { $key }
 partitioning-picture-tells-none = to the client: no key { $key }
 partitioning-picture-new-list = new list
 partitioning-picture-waits-for = waits for { $server }, and does not ask again
-partitioning-picture-more = +{ $count }
+partitioning-picture-more = { $count ->
+    [one] +1 key
+   *[other] +{ $count } keys
+    }
 partitioning-picture-removed = removed
 partitioning-picture-gains = { $count ->
     [0] { $letter }
@@ -222,19 +225,24 @@ partitioning-picture-focus-queues = The queues of the servers
 partitioning-picture-former-arcs = Marked: where { $server } was
 partitioning-picture-at-place = place { $number } in the list
 partitioning-picture-some-keys = keys
-partitioning-picture-moved-needlessly = { $count } for nothing
+partitioning-picture-moved-needlessly = { $count } needlessly
 partitioning-picture-had-to-move = { $count } had to move
 partitioning-picture-waiting = { $count ->
     [0] empty queue
    *[other] { $count } in the queue
     }
-partitioning-picture-stretch = Ten arcs in a row, and their owners
+partitioning-picture-stretch = Five of the arcs, magnified
 partitioning-picture-leaves = leaving
 partitioning-picture-list-with = list with { $letter }
 partitioning-picture-list-without = list without { $letter }
 partitioning-picture-omits = should delete them here
-partitioning-picture-two-copies = each of these keys is on two servers
 partitioning-picture-uses-new-list = already uses the new list
 partitioning-picture-is-unaware = still takes keys { $keys } for its own
 partitioning-picture-is-added = { $server } is being added
 partitioning-picture-is-removed = { $server } is being removed
+partitioning-picture-only-owner = only { $server } gets changes now
+partitioning-picture-awaits-keys = waits for keys { $keys }
+partitioning-picture-passed = { $from }→{ $to }
+partitioning-picture-soon = soon: { $claim }
+partitioning-picture-new-place = place { $old } → { $new }
+partitioning-picture-is-untold = has not been told yet

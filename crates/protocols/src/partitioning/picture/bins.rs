@@ -89,6 +89,21 @@ impl Cluster<'_> {
         }
     }
 
+    /// The same for the newest list. It says if the keys have yet to follow, or if a place is new.
+    fn new_claim(&self, server: NodeId) -> Option<Phrase> {
+        let claim = self.claim(&self.list, server)?;
+        let place = |list: &ServerList| list.servers.iter().position(|it| *it == server);
+        Some(match place(&self.before).zip(place(&self.list)) {
+            _ if self.config.rule == Rule::Modulo && self.is_changing() => {
+                Phrase::new("soon").with_phrase("claim", claim)
+            }
+            Some((old, new)) if self.config.rule != Rule::Modulo && old != new => {
+                Phrase::new("new-place").with("old", old as u64 + 1).with("new", new as u64 + 1)
+            }
+            Some(_) | None => claim,
+        })
+    }
+
     /// The key that is asked for, or else that was asked for last.
     fn wanted(&self, moment: &Moment<'_>) -> Option<&Key> {
         let open = self.router.and_then(|it| it.open.values().next_back()).map(|it| it.key.into());
@@ -152,8 +167,7 @@ impl Cluster<'_> {
         let is_listed = self.list.contains(server);
         let heading = Cell::new(Phrase::of(server), tint(server), is_listed);
         let heading = if is_listed { heading } else { struck(heading) };
-        let line =
-            if is_listed { self.claim(&self.list, server) } else { Some(Phrase::new("removed")) };
+        let line = if is_listed { self.new_claim(server) } else { Some(Phrase::new("removed")) };
         let chips: Vec<Cell> = self.keys.iter().filter_map(chip).collect();
         let line = line.or(chips.is_empty().then(|| Phrase::new("keys").with("count", 0_u32)));
         let bin = add_box(board, area, heading, chips, line);

@@ -102,9 +102,8 @@ impl<'a> Handover<'a> {
             &["keys", "stored", "read", "reply"],
         );
         if config.sabotage.send_once {
-            lanes.nodes.insert(0, ROUTER);
-            lanes.times_operations = true;
-            lanes.clients_above = 2;
+            // Between the two, so that the list that arrives and the lost one part ways.
+            lanes.nodes = self.newcomer.into_iter().chain([ROUTER]).chain(givers.clone()).collect();
         } else if !config.sabotage.keep_copies || self.newcomer.is_none() {
             lanes.nodes.push(ROUTER);
         }
@@ -112,8 +111,14 @@ impl<'a> Handover<'a> {
             return lanes;
         };
         let arrived = self.arrival(newcomer, "keys");
-        let lacks = Cell::new(Phrase::new("lacks-keys"), Tint::Quiet, false);
-        switch(&mut lanes.bars, newcomer, begin, Some(lacks));
+        let is_once = config.sabotage.send_once;
+        let quiet = |words| Some(Cell::new(words, Tint::Quiet, false));
+        let lacks = Phrase::new(if is_once { "is-untold" } else { "lacks-keys" });
+        switch(&mut lanes.bars, newcomer, begin, quiet(lacks));
+        let told = self.arrival(newcomer, "change").filter(|_| is_once);
+        if let Some(time) = told.filter(|it| arrived.is_none_or(|keys| *it < keys)) {
+            switch(&mut lanes.bars, newcomer, time, quiet(self.about("awaits-keys", newcomer)));
+        }
         if let Some(time) = arrived {
             let has = Cell::new(self.about("has-keys", newcomer), tint(newcomer), true);
             switch(&mut lanes.bars, newcomer, time, Some(has));
@@ -144,8 +149,12 @@ impl<'a> Handover<'a> {
         switch(&mut lanes.bars, giver, end, stale);
         if keeps {
             let omits = LaneEvent::new(giver, end, Some(Phrase::new("omits")), Tint::Warning);
-            lanes.events.push(omits.refusal());
-            lanes.bands.push(band(end, None, Phrase::new("two-copies")));
+            lanes.events.push(omits);
+            lanes.bands.push(band(
+                end,
+                None,
+                Phrase::new("only-owner").with("server", self.newcomer),
+            ));
         }
         if let Some(time) = early {
             lanes.events.push(LaneEvent::new(
@@ -164,7 +173,14 @@ impl<'a> Handover<'a> {
     fn add_router(&self, givers: &[NodeId], lanes: &mut Lanes) {
         let past = self.moment.past;
         let told = latest(past.notes(&[note::HOLDS, note::MISSES]));
-        for (time, _, told) in told.into_iter().filter(|_| lanes.clients_above == 0) {
+        for (time, _, told) in told {
+            let is_stuck = self.moment.config.sabotage.send_once && self.cluster.is_changing();
+            if is_stuck && told.kind == note::HOLDS {
+                let words = Phrase::new("reader-waits").with("key", told.args[0]);
+                let first = lanes.bands.is_empty().then(|| band(time, None, words));
+                lanes.bands.extend(first);
+                continue;
+            }
             let (id, key) =
                 if told.kind == note::HOLDS { ("reader-waits", 0) } else { ("tells-none", 1) };
             let words = Phrase::new(id).with("key", told.args[key]);
@@ -177,14 +193,14 @@ impl<'a> Handover<'a> {
         let Some(begin) = self.begin.filter(|_| self.moment.config.sabotage.send_once) else {
             return;
         };
-        for &giver in givers {
+        for server in givers.iter().copied().chain(self.newcomer) {
             let list = LaneArrow::sent(ROUTER, begin, Some(Phrase::new("new-list")), Tint::Plain);
-            lanes.arrows.push(list.with_peer(giver).stressed());
+            lanes.arrows.push(list.with_peer(server).stressed());
         }
         let untold = givers.iter().find(|it| arrivals(past, &INFO, **it, &["change"]).is_empty());
         if let Some(giver) = untold.filter(|_| self.cluster.is_changing()) {
             let words = Phrase::new("waits-for").with("server", *giver);
-            let unaware = Cell::new(self.about("is-unaware", *giver), tint(*giver), true);
+            let unaware = Cell::new(self.about("is-unaware", *giver), tint(*giver), false);
             lanes
                 .bars
                 .iter_mut()

@@ -11,7 +11,7 @@ use faultline_kernel::illustration::{Bars, Card, Cell, KeyRing, Phrase, RingArc,
 /// So many servers can have a bar each.
 const BARS_MAX: u32 = 12;
 /// How many arcs in a row are listed among virtual nodes.
-const STRETCH: usize = 10;
+const STRETCH: usize = 5;
 
 impl Cluster<'_> {
     /// For each position that a server may have: the next server of this list from there on.
@@ -88,14 +88,20 @@ impl Cluster<'_> {
         let seated = self.config.ring.iter().map(|it| self.config.server_named(&self.before, it.1));
         let arcs =
             seated.zip(before.iter().zip(&owners)).filter(|it| it.0.is_some() || it.1.0 != it.1.1);
-        let arcs: Vec<(bool, Option<NodeId>)> =
-            arcs.map(|(_, (old, new))| ([*old, *new].contains(&subject), *new)).collect();
-        let best = arcs
-            .windows(STRETCH)
-            .max_by_key(|it| it.windows(2).filter(|pair| pair[0].0 && !pair[1].0).count());
-        let cell = |&(is_its, owner): &(bool, Option<NodeId>)| {
-            let tint = if is_its { Tint::Hue(2) } else { Tint::Hue(1) };
-            Cell::new(Phrase::of(owner.map(letter)), tint, is_its)
+        let arcs: Vec<(bool, [Option<NodeId>; 2])> =
+            arcs.map(|(_, (old, new))| ([*old, *new].contains(&subject), [*old, *new])).collect();
+        let best = arcs.windows(STRETCH).max_by_key(|it| {
+            let ends = it.windows(2).filter(|pair| pair[0].0 && !pair[1].0).count();
+            (ends, it.iter().filter(|arc| !arc.0).count())
+        });
+        let cell = |&(is_its, [old, new]): &(bool, [Option<NodeId>; 2])| {
+            let words = match old == new {
+                true => Phrase::of(new.map(letter)),
+                false => {
+                    Phrase::new("passed").with("from", old.map(letter)).with("to", new.map(letter))
+                }
+            };
+            Cell::new(words, Tint::Hue(if new == subject { 2 } else { 1 }), is_its)
         };
         best.unwrap_or(&arcs).iter().map(cell).collect()
     }
@@ -156,9 +162,6 @@ impl Cluster<'_> {
             ring.sweeps.extend(self.sweep(&ring));
         }
         ring.chords = self.moves();
-        for chord in ring.chords.iter_mut().filter(|_| self.has_virtual_nodes()) {
-            chord.words.iter_mut().for_each(|it| it.id = Some("more"));
-        }
         for server in config.all_servers() {
             let card = &mut cards[server.index()];
             card.tint = Some(self.colour(server));
@@ -166,6 +169,12 @@ impl Cluster<'_> {
                 card.status = Some(Phrase::new("leaves"));
             }
             card.status.take_if(|_| ring.bars.is_some() && self.list.contains(server));
+        }
+        // Many arrows fan out from one place, so their numbers stand where they end.
+        for chord in ring.chords.iter_mut().filter(|_| self.has_virtual_nodes()) {
+            let come = self.keys.iter().filter_map(Key::moved).filter(|it| it.1 == chord.to);
+            let words = Phrase::new("more").with("count", come.count() as u64);
+            (chord.words, cards[chord.to.index()].status) = (None, Some(words));
         }
         cards[ROUTER.index()].status = None;
         ring
