@@ -11,10 +11,10 @@ use super::protocol_info::note;
 use crate::shared::ring_position::BITS;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Figure, FigurePlace, Illustrated, Illustration, KeyRing, Phrase, RingArc, RingKey,
-    RingPart, Tint,
+    Bars, Card, Cell, Figure, FigurePlace, Illustrated, Illustration, KeyRing, Phrase, RingArc,
+    RingKey, RingPart, Tint,
 };
-use faultline_kernel::{NodeId, Span};
+use faultline_kernel::{NodeId, Span, Value};
 use search::Search;
 
 /// For how long the route and the result of a lookup stay. The ring may have changed after that.
@@ -77,6 +77,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         None => [shape(&nodes, &rings)].into(),
     };
     add_lines(moment, &nodes, (recent, newcomer), &mut ring);
+    if let Some(search) = recent.filter(|_| nodes.len() <= DETAILED_MAX) {
+        add_split(moment, &nodes, search, &mut ring);
+    }
     ring.shows_positions = moment.focus == "positions";
     if !ring.shows_positions {
         ring.landmarks = ring.seats.iter().map(|it| it.1).collect();
@@ -139,6 +142,25 @@ fn add_lines(
     }
 }
 
+/// If the item has passed to a node that has joined: how much of the ring has passed with it, and
+/// what its old owner keeps. The way of the search is then beside the point.
+fn add_split(moment: &Moment<'_>, nodes: &[Option<&Node>], search: &Search, ring: &mut KeyRing) {
+    let Some((Value::Node(old), new)) = search::change_of_owner(moment, search) else { return };
+    let is_split = arc(moment, nodes, old) == Some(new);
+    let Some(before) = arc(moment, nodes, new).filter(|_| is_split) else { return };
+    let size = ring.size;
+    let length = |from, to| (position(moment, to) + size - position(moment, from)) % size;
+    let kept = Cell::new(Phrase::new("stays").with("node", old), MEMBER, false);
+    ring.keys.push(RingKey::new((position(moment, new) + length(new, old) / 2) % size, kept));
+    let moved = (length(before, new) * 100 + size / 2) / size;
+    let passes = Phrase::new("passes").with("old", old).with("new", new);
+    let shares = [(Phrase::new("unmoved"), 100 - moved, MEMBER), (passes, moved, OWNER)];
+    let mut bars = Bars::new(Phrase::new("shares"), shares.into());
+    (bars.unit, bars.axis_min) = (Some("percent"), 100);
+    ring.bars = Some(bars);
+    ring.chords.iter_mut().filter(|it| it.tint == Tint::Plain).for_each(|it| it.tint = Tint::Quiet);
+}
+
 /// Only what the ring has is explained. A dashed arrow is explained as what the first one is.
 fn legend(ring: &KeyRing, has_crashes: bool) -> Vec<(RingPart, Phrase)> {
     let meanings = [(Tint::Warning, "no-hop"), (Tint::Good, "a-spare")];
@@ -161,9 +183,9 @@ fn legend(ring: &KeyRing, has_crashes: bool) -> Vec<(RingPart, Phrase)> {
 /// Whether the nodes form one ring.
 fn shape(nodes: &[Option<&Node>], rings: &[NodeId]) -> Phrase {
     let members = || nodes.iter().flatten().filter(|it| it.is_member());
-    let has_gap = members().filter_map(|it| it.predecessor).any(|it| nodes[it.index()].is_none());
+    let missed = members().filter_map(|it| it.predecessor).find(|it| nodes[it.index()].is_none());
     match members().count().saturating_sub(neighbours::cycle_length(nodes, rings)) {
-        0 if has_gap && rings.len() == 1 => Phrase::new("has-gap"),
+        0 if missed.is_some() && rings.len() == 1 => Phrase::new("unnoticed").with("node", missed),
         0 => Phrase::new("rings").with("count", rings.len() as u64),
         skipped => Phrase::new("skips").with("count", skipped as u64),
     }

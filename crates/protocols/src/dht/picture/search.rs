@@ -62,14 +62,13 @@ pub(super) fn true_owner(moment: &Moment<'_>, search: &Search) -> Option<NodeId>
     members.map(|(member, ..)| member.id).min_by_key(distance)
 }
 
-/// Whether the node that was found has joined since another one was found for the same item.
-fn change_of_owner(moment: &Moment<'_>, search: &Search) -> Option<Phrase> {
+/// The node that was found for the same item before, and the one that has joined and is found now.
+pub(super) fn change_of_owner(moment: &Moment<'_>, search: &Search) -> Option<(Value, NodeId)> {
     let (owner, _) = search.found?;
     let (joined, ..) = moment.past.notes(&[note::JOINED]).into_iter().rfind(|it| it.1 == owner)?;
     let mut results = moment.past.notes(&[note::FINDS]).into_iter();
     let (.., earlier) = results.rfind(|it| it.0 < joined && it.2.args[0] == search.text.into())?;
-    let words = Phrase::new("was-of").with("owner", owner).with("before", earlier.args[1]);
-    (earlier.args[1] != owner.into()).then_some(words)
+    (earlier.args[1] != owner.into()).then_some((earlier.args[1], owner))
 }
 
 /// What the search is about, and how far it has come.
@@ -87,7 +86,8 @@ pub(super) fn headlines(moment: &Moment<'_>, search: &Search) -> Vec<Phrase> {
     };
     let right = true_owner(moment, search).filter(|it| *it != owner);
     let right = right.map(|it| Phrase::new("belongs").with("owner", it));
-    let more = right.or_else(|| change_of_owner(moment, search));
+    let was_of = |(old, _)| Phrase::new("was-of").with("owner", owner).with("before", old);
+    let more = right.or_else(|| change_of_owner(moment, search).map(was_of));
     let cost = (moment.members.len() > DETAILED_MAX).then(|| about("hops"));
     [about("found")].into_iter().chain(more).chain(cost).collect()
 }
