@@ -59,15 +59,22 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Chain>) -> Illustration {
     picture.traces = Some(traces);
     picture.has_much_traffic = !is_history;
     picture.hue_field = Some("update");
-    let told = || group_lanes::told(&moment.past.notes(&[note::IS_SILENT]));
     let (lanes, place, stage) = match (is_history, group.servers) {
         (true, _) => (history(moment), FigurePlace::Alone, [800, 470]),
-        (false, ..=3) => (told(), FigurePlace::Below(28), [760, 440]),
-        (false, _) => (told(), FigurePlace::Below(31), [860, 470]),
+        (false, ..=3) => (told(moment), FigurePlace::Below(28), [760, 440]),
+        (false, _) => (told(moment), FigurePlace::Below(31), [860, 470]),
     };
     (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), place);
     picture.stage_needed = (group.servers <= 4).then_some(stage);
     picture
+}
+
+/// What the clients were told. Once a crash has been noticed, it begins with that silence.
+fn told(moment: &Illustrated<'_, Chain>) -> Lanes {
+    let mut lanes = group_lanes::told(&moment.past.notes(&[note::IS_SILENT]));
+    let silence = lanes.bands.first().filter(|_| !moment.past.crashes().is_empty());
+    lanes.since = silence.map(|it| Time(it.from.0.saturating_sub(LEAD.0)));
+    lanes
 }
 
 fn card(

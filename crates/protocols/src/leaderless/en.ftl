@@ -187,7 +187,7 @@ leaderless-picture-told = What the clients asked, and what they were told
 leaderless-picture-weak = not promised to be fresh
 leaderless-picture-stamps = { $copy }, stamp { $time }
 leaderless-picture-ignores = ignores { $copy }
-leaderless-picture-versions = The vector clock of each version
+leaderless-picture-versions = The versions, with their vector clocks
 leaderless-picture-replaced = replaced
 leaderless-picture-millis = { $count } ms
 leaderless-picture-copy-waits = How long requests have waited for their copies
@@ -204,7 +204,10 @@ leaderless-picture-copies-need-all = { $count } copies: a crash stops it
 leaderless-picture-round-trip = { $count } ms there and back
 leaderless-picture-is-awaited = has not replied yet
 leaderless-picture-is-slow = is late
-leaderless-picture-copies-missing = { $count }, still waiting
+leaderless-picture-copies-missing = { $count ->
+    [one] 1 copy
+   *[other] { $count } copies
+    }: not yet
 leaderless-picture-waits = How long the last three requests have waited
 leaderless-picture-request = { $kind ->
     [read] read { $key }
@@ -235,7 +238,7 @@ leaderless-picture-has-replied = has replied
 leaderless-picture-behind-for = { $node } out of date for { $time }
 leaderless-picture-trace = link
 leaderless-picture-weak-trace = no reply yet
-leaderless-picture-kept-at = kept at
+leaderless-picture-kept-at = kept at { $nodes }
 leaderless-picture-compares = quorum { $quorum }
 leaderless-picture-clock-says = its clock: { $time }
 leaderless-picture-is-old = { $read }, old
@@ -244,3 +247,5 @@ leaderless-picture-client-waits = How long each client has waited
 leaderless-picture-mean-waits = Average wait for 1, 2 or 3 copies (here { $count } are needed)
 leaderless-picture-asks = Read { $key }
 leaderless-picture-is-replica = replica
+leaderless-picture-entry = { $node }: { $count }
+leaderless-picture-no-reply = no reply yet

@@ -153,14 +153,14 @@ fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
 #[test]
 fn a_version_stands_below_the_siblings_that_it_replaces() {
     let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
-    let texts = ["replaced", "n1, n2, n3", "0", "1", "2"];
-    assert_eq!(texts.map(|text| count(&picture, text)), [2, 1, 4, 4, 1]);
+    let texts = ["replaced", "kept at n1, n2, n3", "n1: 1", "n3: 1", "n2: 2"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [2, 1, 2, 2, 1]);
 }
 
 #[test]
 fn only_the_last_of_nine_copies_is_still_missing() {
     let Some(picture) = picture_at("leaderless", "slowest-of-nine", 150_000) else { return };
-    let texts = ["8 copies", "9 copies", "9, still waiting"];
+    let texts = ["8 copies", "9 copies", "9 copies: not yet"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1, 0, 1]);
 }
 
@@ -235,7 +235,10 @@ fn each_size_of_quorum_has_its_promise_and_a_link_its_round_trip() {
 #[test]
 fn only_a_write_that_waits_for_a_dead_backup_has_a_bar() {
     let Some(picture) = picture_at("primarybackup", "backup-crashes", 630_000) else { return };
-    assert_eq!(["waits for n3", "240 ms", "23 ms"].map(|text| count(&picture, text)), [1; 3]);
+    assert_eq!(
+        ["has x=1, waits for n3", "240 ms", "23 ms"].map(|text| count(&picture, text)),
+        [1; 3]
+    );
 }
 
 #[test]

@@ -23,6 +23,10 @@ fn is_copy_for(request: &PastRequest, reply: &Arrival) -> bool {
     reply.asked == Some(request.asked) && INFO.messages[usize::from(reply.kind)].id == "found"
 }
 
+fn round_trip(micros: u64) -> Phrase {
+    Phrase::new("round-trip").with("count", (micros + 500) / 1_000)
+}
+
 /// Links the first replica with all others, and writes the shortest of their latest
 /// round trips there. A disc says by its colour that it is slow, or that a read still waits for it.
 pub(super) fn mark_round_trips(
@@ -56,6 +60,7 @@ pub(super) fn mark_round_trips(
     for (place, (member, card)) in moment.members.iter().zip(&mut picture.cards).enumerate() {
         let trip = Some(trips[place]).filter(|it| *it < u64::MAX);
         let is_slow = trip.map_or(awaited[place] && is_late, |trip| trip > limit);
+        let is_up = moment.storages[place].node.is_some();
         let mut spoke = Trace::line(hub, member.id);
         spoke.is_weak = awaited[place] && (picture.discs || moment.focus == "waits");
         if picture.discs {
@@ -67,11 +72,10 @@ pub(super) fn mark_round_trips(
             card.status = status.filter(|_| member.id != hub).map(Phrase::new);
             card.tint = Some(if card.status.is_some() { tint } else { Tint::Plain });
             card.is_filled = is_slow;
+            spoke.words = is_slow.then(|| trip.map_or_else(|| Phrase::new("no-reply"), round_trip));
         } else {
             // Without words, a link gives way to a wall.
-            spoke.words = trip
-                .filter(|_| moment.focus != "choices")
-                .map(|it| Phrase::new("round-trip").with("count", (it + 500) / 1_000));
+            spoke.words = trip.filter(|_| moment.focus != "choices" && is_up).map(round_trip);
             card.rows.retain(|_| moment.focus != "waits");
         }
         spokes.extend((member.id != hub).then_some(spoke));

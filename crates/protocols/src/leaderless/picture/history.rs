@@ -226,9 +226,13 @@ fn add_stamps(moment: &Moment<'_>, lanes: &mut Lanes) {
             Some((older, own)) => Phrase::new("is-older").with("older", older).with("own", own),
             None => Phrase::new("ignores").with("copy", copy),
         };
-        // Where a replica ignores its own write, the others' reasons say it all.
+        // Where a replica ignores its own write, the dot of its clock gets the cross.
         let is_own = notes[..place].last().is_some_and(|it| (it.0, it.1) == (time, node));
-        let event = LaneEvent::new(node, time, Some(words), Tint::Warning).refusal();
-        lanes.events.extend((!is_own).then_some(event));
+        match lanes.events.last_mut().filter(|_| is_own) {
+            Some(clock) => (clock.tint, clock.is_refusal) = (Tint::Warning, true),
+            None => {
+                lanes.events.push(LaneEvent::new(node, time, Some(words), Tint::Warning).refusal());
+            }
+        }
     }
 }

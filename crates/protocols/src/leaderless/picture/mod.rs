@@ -75,7 +75,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             (Figure::Bars(copies::waits(moment, &requests)), place, [790, 450])
         }
         _ if config.siblings => {
-            (Figure::Grid(siblings::table(moment)), FigurePlace::Below(46), [750, 440])
+            (Figure::Tree(siblings::board(moment)), FigurePlace::Below(46), [840, 500])
         }
         _ => {
             picture.tally = Some((quorums::sizes(config, &requests), Tint::Plain));

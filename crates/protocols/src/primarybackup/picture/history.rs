@@ -64,6 +64,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         let latest = &writes[writes.len().saturating_sub(WAITS_MAX)..];
         lanes.bars.extend(latest.iter().filter_map(|write| wait(moment, write, &silent)));
         lanes.times_operations = lanes.bars.iter().any(|it| it.cell.filled && it.until.is_some());
+        lanes.is_to_scale = lanes.times_operations;
         // A request that is repeated has a second number, and changes nothing.
         let is_new = |(place, own): &(usize, &group_lanes::Stored)| {
             stored[..*place]
@@ -125,9 +126,15 @@ fn add_consequences(moment: &Moment<'_>, silent: &[PastNote], lanes: &mut Lanes)
         for (time, service, told) in silent.iter().rev().take(WAITS_MAX) {
             let is_down = moment.past.crashes().iter().any(|it| told.args[0] == it.1.into());
             let words = Phrase::new("is-dropped").with("server", told.args[0]);
-            lanes.arrows.extend(
-                is_down.then(|| LaneArrow::sent(*service, *time, Some(words), Tint::Plain)),
-            );
+            let news = LaneArrow::sent(*service, *time, Some(words), Tint::Plain);
+            // Where it ends a wait, only the message to the server that waits is drawn.
+            let waiting = lanes.bars.iter().rfind(|it| it.cell.filled && it.from <= *time);
+            let waiting = waiting.filter(|it| it.until.is_none_or(|end| *time <= end));
+            let to = |server: NodeId| match waiting {
+                Some(bar) if bar.node != server => news.clone().with_peer(server).hidden(),
+                Some(_) | None => news.clone().with_peer(server),
+            };
+            lanes.arrows.extend(moment.config.group.servers().filter(|_| is_down).map(to));
         }
         return;
     };
@@ -162,7 +169,7 @@ fn wait(moment: &Moment<'_>, &(from, node, note): &PastNote, silent: &[PastNote]
         Some(until) => silent.iter().find(|it| (from..until).contains(&it.0))?.2.args[0],
         None => awaited(server(moment, node)?)?.into(),
     };
-    let words = Phrase::new("waits").with("backups", backups);
+    let words = Phrase::new("waits").with("update", note.args[0]).with("backups", backups);
     Some(bar(node, from, until, Cell::new(words, Tint::Warning, true)))
 }
 

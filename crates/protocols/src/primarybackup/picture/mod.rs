@@ -47,7 +47,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             let ends = [member.id, *backup];
             let is_used =
                 moment.in_flight.iter().any(|it| ends.contains(&it.0) && ends.contains(&it.1));
-            arrow.words = (!is_used).then(|| Phrase::new("leads"));
+            arrow.is_weak = is_old && !moment.config.relaxations.obey_old_views;
+            let id = if arrow.is_weak { "thinks-it-leads" } else { "leads" };
+            arrow.words = (!is_used).then(|| Phrase::new(id));
             arrow
         };
         traces.extend(backups.map(leads));
@@ -132,7 +134,7 @@ fn awaited(Server { replica, primary }: &Server) -> Option<ShortText> {
     names(&missing)
 }
 
-/// The last updates on the disk of each server, by their numbers.
+/// The last updates on the disk of each server, by their numbers. One that all share is pale.
 fn logs(moment: &Moment<'_>) -> Grid {
     let servers: Vec<NodeId> = moment.config.group.servers().collect();
     let logs = || servers.iter().map(|it| &moment.storages[it.index()].disk.log);
@@ -140,8 +142,11 @@ fn logs(moment: &Moment<'_>) -> Grid {
     let mut grid = Grid::new(Phrase::new("logs"), &servers);
     for number in last + 1 - UPDATES_SHOWN..=last {
         let cells = logs().map(|log| Some(kv_picture::command(log.get(number)?.command, true)));
-        grid.columns
-            .push(Column::new(Phrase::new("update").with("number", number), cells.collect()));
+        let mut cells: Vec<_> = cells.collect();
+        if cells.windows(2).all(|pair| pair[0] == pair[1]) {
+            cells.iter_mut().flatten().for_each(|it| (it.tint, it.filled) = (Tint::Quiet, false));
+        }
+        grid.columns.push(Column::new(Phrase::new("update").with("number", number), cells));
     }
     grid
 }
