@@ -276,10 +276,7 @@ paxos-picture-as-learner = learner
 paxos-picture-holds = has { $value }
 paxos-picture-replies = { $count }, needs { $enough }
 paxos-picture-unaware = these { $count } know nothing of { $value }
-paxos-picture-nth-vote = { $count ->
-    [one] 1 vote for { $value }
-   *[other] { $count } votes for { $value }
-    }
+paxos-picture-votes-for = votes { $value }
 paxos-picture-decision = Decision: { $value }
 paxos-picture-candidates = Different values proposed: { $count }
 paxos-picture-focus-votes = Promises and votes
@@ -294,7 +291,15 @@ paxos-picture-refuses = refused { $value }
 paxos-picture-unheard = not heard
 paxos-picture-no-vote = reported none
 paxos-picture-ignores = { $value }: ignored
-paxos-picture-may-have-chosen = for all { $proposer } knows, these chose { $value }
+paxos-picture-may-have-chosen = { $proposer }’s doubt: did these choose { $value }?
 paxos-picture-answers = asked for { $wish }, answers { $value }
 paxos-picture-its-vote = its vote
 paxos-picture-reported = reported { $value }
+paxos-picture-focus-proposals = The proposals side by side
+paxos-picture-value-chosen = { $value } chosen
+paxos-picture-promised-to = promised to
+paxos-picture-has-restarted = restarted, promise lost
+paxos-picture-broke-promise = broke its promise
+paxos-picture-won = Ballot { $ballot } has chosen { $value }.
+paxos-picture-hands-over = Propose it for me
+paxos-picture-heartbeat = heartbeat

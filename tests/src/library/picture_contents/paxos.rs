@@ -127,6 +127,12 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
 }
 
 #[test]
+fn two_values_of_one_ballot_are_chosen_side_by_side() {
+    let Some(picture) = picture_at("paxos", "shared-ballot", 91_000) else { return };
+    assert_eq!(counts(&picture, ["ballot 1", "blue chosen", "red chosen"]), [2, 1, 1]);
+}
+
+#[test]
 fn a_server_with_all_roles_has_a_row_for_each_and_ballots_of_its_own() {
     let Some(picture) = picture_at("paxos", "shared-nodes", 61_000) else { return };
     let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));

@@ -4,6 +4,7 @@ use super::super::disk::Disk;
 use super::super::node_state::{Node, Phase, Proposer};
 use super::super::{Config, show};
 use super::Moment;
+use super::votes::as_proposer;
 use crate::shared::consensus::ballot::{Ballot, Decree};
 use crate::shared::consensus::ballot_picture::{fill, name, replies, value};
 use alloc::vec::Vec;
@@ -61,7 +62,7 @@ fn card(
             let ballots = Phrase::new("own-ballots").with("first", own(0)).with("second", own(1));
             card.status = node.map(|_| ballots.with("third", own(2)));
             card.status.take_if(|_| config.sabotage.share_ballots);
-            (Some(Sign::SERVER), None, roles(node, disk, wish))
+            (Some(Sign::SERVER), None, roles(node, disk))
         }
     };
     card.is_idle = member.class == "learner" && rows != Rows::None;
@@ -79,7 +80,7 @@ fn card(
 }
 
 /// A row for each role of a server that has all three.
-fn roles(node: Option<&Node>, disk: &Disk, wish: Option<Decree>) -> Vec<Row> {
+fn roles(node: Option<&Node>, disk: &Disk) -> Vec<Row> {
     let said = |id, value: Option<Decree>| {
         value.map_or(Content::Nothing, |it| {
             Content::Words(Phrase::new(id).with("value", it), Tint::Of(it.into()))
@@ -93,7 +94,7 @@ fn roles(node: Option<&Node>, disk: &Disk, wish: Option<Decree>) -> Vec<Row> {
     };
     let learned = node.and_then(|node| node.chosen).map(|vote| vote.value);
     Vec::from([
-        Row::memory("as-proposer", said("prepares", wish)),
+        Row::memory("as-proposer", as_proposer(node)),
         Row::disk("as-acceptor", held),
         Row::memory("as-learner", said("knows", learned)),
     ])

@@ -39,9 +39,8 @@ pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) -> L
         let (tint, enough) = (Tint::Of(choice.value), moment.config.phase2_quorum.enough as usize);
         let votes =
             deeds.in_ballot(choice.ballot).filter(|it| it.act == Act::Accepts(choice.value));
-        for (count, vote) in (1..=enough).zip(votes) {
-            let words = Phrase::new("nth-vote").with("count", count as u64);
-            let words = words.with("value", choice.value);
+        for vote in votes.take(enough) {
+            let words = Phrase::new("votes-for").with("value", choice.value);
             lanes.events.push(LaneEvent::new(vote.node, vote.time, Some(words), tint));
             let is_own = deeds.proposals(choice.ballot).any(|it| it.0 == vote.node);
             lanes

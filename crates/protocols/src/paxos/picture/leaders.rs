@@ -1,33 +1,81 @@
-//! Who takes itself for the leader: the proposers above the acceptors, and below them a strip with
-//! the times in which they led.
+//! Who takes itself for the leader along the time, and what the first acceptor says to the values
+//! of the leaders on either side of it.
 
+use super::super::Message;
+use super::super::protocol_info::INFO;
+use super::Moment;
 use super::cards::{self, Rows};
 use super::timeline::score;
-use super::{Moment, quorums};
 use crate::shared::consensus::ballot_deeds::{Act, Choice, Deed, Deeds};
 use crate::shared::consensus::ballot_lanes::stages;
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
+use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Figure, FigurePlace, Illustration, LaneEvent, LaneMessages, Lanes, Phrase, Sign, Tint,
+    Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase,
+    Sign, Tint,
 };
 use faultline_kernel::{NodeId, Time};
 
+/// While no more ballots have begun, phase 1 is drawn too.
+const DETAILED_MAX: usize = 3;
+/// Of how many of the latest deeds the messages are drawn.
+const DEEDS_MAX: usize = 200;
 const LEADER: NodeId = NodeId(0);
 
 pub(super) fn show(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice], to: &mut Illustration) {
     to.cards = cards::all(moment, Rows::None);
-    for (card, member) in to.cards.iter_mut().zip(moment.members) {
-        card.is_idle = member.class == "learner";
-        card.is_filled |= card.sign == Some(Sign::CROWN);
+    for card in &mut to.cards {
+        card.is_filled = card.sign == Some(Sign::CROWN);
+        card.rows.clear();
     }
-    to.regions = choices.iter().map(quorums::chose).collect();
-    (to.traces, to.structure) = (Some(Vec::new()), quorums::structure(moment));
     let mut lanes = lanes(moment, deeds, choices.first().map(|choice| choice.time));
     lanes.title = Some(score(deeds, choices));
-    (to.figure, to.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Below(40));
-    to.stage_needed = Some([860, 510]);
+    add_messages(moment, deeds, &mut lanes);
+    to.stage_needed = (lanes.nodes.len() <= 3).then_some([820, 400]);
+    (to.figure, to.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+}
+
+/// The values on their way to the first acceptor. Heartbeats are drawn until a ballot begins, and
+/// then only the one that ends a silence.
+fn add_messages(moment: &Moment<'_>, deeds: &Deeds, lanes: &mut Lanes) {
+    let roles = moment.config.roles;
+    let acceptor = NodeId(roles.acceptors().start);
+    let ballots = deeds.0.iter().filter(|it| it.act == Act::Starts).count();
+    lanes.messages =
+        if ballots == 0 { LaneMessages::Only(&["alive"]) } else { LaneMessages::Described };
+    let has_votes = deeds.0.iter().any(|it| matches!(it.act, Act::Accepts(_)));
+    let (is_detailed, mut deferred) = (ballots <= DETAILED_MAX, Vec::new());
+    for deed in &deeds.0[deeds.0.len().saturating_sub(DEEDS_MAX)..] {
+        let words = |id| Phrase::new(id).with("ballot", deed.ballot);
+        let sent = |words, tint| LaneArrow::sent(deed.node, deed.time, words, tint);
+        if let Act::Proposes(value) = deed.act {
+            let words = is_detailed.then(|| words("proposed").with("value", value));
+            lanes.arrows.push(sent(words, Tint::Of(value)).with_peer(acceptor));
+        } else if deed.act == Act::Starts && is_detailed {
+            lanes.arrows.push(sent(Some(words("prepare")), Tint::Plain).with_peer(acceptor));
+        } else if matches!(deed.act, Act::Promises(_)) && is_detailed && deed.node == acceptor {
+            let words = Some(words("has-promised"));
+            lanes.events.push(LaneEvent::new(acceptor, deed.time, words, Tint::Plain));
+        } else if deed.act == Act::Defers && !deferred.contains(&deed.node) {
+            deferred.push(deed.node);
+            let words = (!has_votes).then(|| Phrase::new("hands-over"));
+            lanes.arrows.push(sent(words, Tint::Plain).with_peer(LEADER));
+        }
+    }
+    lanes.events.sort_by_key(|event| event.time);
+    let words = || Some(Phrase::new("heartbeat"));
+    for node in nodes(1..roles.proposers).filter(|_| ballots > 0) {
+        let mut on_way = moment.in_flight.iter().filter(|it| (it.0, it.1) == (LEADER, node));
+        match arrived(moment.past, &INFO, node, "alive").first() {
+            Some(it) => lanes.arrows.push(LaneArrow::received(node, it.time, words(), Tint::Good)),
+            None if !is_detailed && on_way.all(|it| *it.2 == Message::Heartbeat) => {
+                lanes.arrows.push(LaneArrow::in_flight(LEADER, node, words(), Tint::Good));
+            }
+            None => {}
+        }
+    }
 }
 
 /// A lane for each proposer, and one for what the first acceptor says to their values.
@@ -36,8 +84,9 @@ fn lanes(moment: &Moment<'_>, deeds: &Deeds, chosen: Option<Time>) -> Lanes {
     let acceptor = NodeId(roles.acceptors().start);
     let proposers =
         moment.members.iter().map(|it| it.id).filter(|it| roles.proposes(*it) && *it != acceptor);
-    let mut lanes = Lanes::new(proposers.chain([acceptor]).collect());
-    (lanes.messages, lanes.is_to_scale) = (LaneMessages::None, true);
+    let mut lanes = Lanes::new(proposers.collect());
+    lanes.nodes.insert(lanes.nodes.len().min(1), acceptor);
+    lanes.sets_others_aside = true;
     let has_leader = moment.config.leader_timeout.is_some() && !roles.shared;
     let cell = |id, tint, is_filled| Some(Cell::new(Phrase::new(id), tint, is_filled));
     let requests = latest(moment.past.requests());

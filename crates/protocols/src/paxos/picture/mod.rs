@@ -5,6 +5,7 @@ mod arrows;
 mod cards;
 mod decision;
 mod leaders;
+mod proposals;
 mod quorums;
 mod timeline;
 mod votes;
@@ -57,6 +58,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
     } else if matches!(moment.focus, "votes" | "reports") {
         votes::show(moment, &deeds, &first_choices(choices), &mut picture);
+    } else if moment.focus == "proposals" {
+        let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
+        proposals::show(moment, &table, &mut picture);
     } else if moment.focus == "leaders" {
         leaders::show(moment, &deeds, &first_choices(choices), &mut picture);
     } else if moment.focus == "quorums" {

@@ -61,11 +61,21 @@ impl Timeline {
         lanes.arrows = Arrows { moment, timeline: self, deeds }.of(&shown);
         let style = match self {
             Self::Phases => Style::Phases,
+            Self::Numbers if roles.shared => Style::Phases,
             Self::Requests | Self::Numbers => Style::Votes,
             Self::Duel => Style::Brief,
         };
         let drawn = BallotLanes::new(lanes, style, &acceptors, &wish);
         let mut lanes = drawn.with(&shown, &moment.past.crashes());
+        if self == Self::Duel || roles.shared {
+            tint_ballots(&mut lanes, &shown, &wish);
+        }
+        if roles.shared {
+            lanes.since = shown.first().map(|it| Time(it.time.0.saturating_sub(WAIT_MIN.0)));
+        }
+        // Between the roles of servers, there is space for the words of one refusal.
+        let refusals = lanes.events.iter_mut().filter(|it| it.is_refusal && roles.shared);
+        refusals.skip(1).for_each(|it| it.words = None);
         match self {
             Self::Phases => add_phases(moment, &mut lanes, &shown, choices.first()),
             Self::Duel => add_duel(moment, &mut lanes, deeds, choices),
@@ -83,6 +93,21 @@ impl Timeline {
         let all = roles.acceptors();
         let acceptors = if self == Self::Duel { all.start..all.start + 1 } else { all };
         [0..1, acceptors, 1..roles.proposers].into_iter().flat_map(nodes).collect()
+    }
+}
+
+/// Phase 1 in the colour that its proposer wants, so that an acceptor is seen to change sides.
+fn tint_ballots(lanes: &mut Lanes, deeds: &[Deed], wish: &dyn Fn(NodeId, Time) -> Value) {
+    for bar in lanes.bars.iter_mut().filter(|it| !it.cell.filled) {
+        let begins = |it: &&Deed| {
+            (it.node, it.time) == (bar.node, bar.from)
+                && matches!(it.act, Act::Starts | Act::Promises(_))
+        };
+        let ballot = deeds.iter().rfind(begins).map(|it| it.ballot);
+        let start = deeds.iter().rfind(|it| it.act == Act::Starts && Some(it.ballot) == ballot);
+        if let Some(value) = start.map(|it| wish(it.node, it.time)) {
+            bar.cell.tint = if value == Value::Nothing { Tint::Plain } else { Tint::Of(value) };
+        }
     }
 }
 
@@ -112,10 +137,10 @@ fn add_phases(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &[Deed], choice: Op
     let end = deeds.iter().find(|deed| matches!(deed.act, Act::Learns(_)));
     lanes.bands = stages(beginnings, end.map(|deed| deed.time));
     let requests = latest(moment.past.requests());
-    // The round trips are drawn to scale. Once the run has gone on, the bars stand for them.
+    // The round trips are drawn to scale and with words until the run has gone on.
     lanes.is_to_scale = end.is_none_or(|end| moment.now.since(end.time) <= AFTERMATH);
     if !lanes.is_to_scale {
-        lanes.arrows.clear();
+        lanes.arrows.iter_mut().for_each(|it| it.words = None);
     }
     lanes.since = deeds.first().map(|deed| Time(deed.time.0.saturating_sub(WAIT_MIN.0)));
     for request in requests.iter().filter(|it| end.is_some_and(|end| it.asked > end.time)) {
@@ -134,7 +159,7 @@ fn add_duel(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &Deeds, choices: &[Ch
     let longest = config.retry.0 * if has_waits { 9 } else { 16 } / 8;
     let window = moment.now.since(first).0.clamp(config.retry.0, longest);
     lanes.window = Some(Span(window));
-    // A refusal whose proposal has left the picture would have no cause.
+    // A refusal whose proposal has left the picture is only a cross.
     let is_in_sight = |refusal: Time| {
         let is_it = |it: &&Deed| it.time == refusal && matches!(it.act, Act::Refuses(_));
         let ballot = deeds.0.iter().rfind(is_it).map(|it| it.ballot);
@@ -142,7 +167,10 @@ fn add_duel(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &Deeds, choices: &[Ch
         own.any(|it| matches!(it.act, Act::Proposes(_)) && it.time.0 + window >= moment.now.0)
     };
     let is_recent = |time: Time| time.0 + window >= moment.now.0;
-    lanes.events.retain(|it| is_recent(it.time) && (!it.is_refusal || is_in_sight(it.time)));
+    lanes.events.retain(|it| is_recent(it.time));
+    for event in lanes.events.iter_mut().filter(|it| it.is_refusal && !is_in_sight(it.time)) {
+        event.words = None;
+    }
     lanes.bands = chosen_bands(choices);
     if has_waits {
         add_waits(moment, lanes);
@@ -151,8 +179,11 @@ fn add_duel(moment: &Moment<'_>, lanes: &mut Lanes, deeds: &Deeds, choices: &[Ch
     }
 }
 
-/// How many ballots have begun, and how many values are chosen.
+/// How many ballots have begun and how many values are chosen, or the ballot that has succeeded.
 pub(super) fn score(deeds: &Deeds, choices: &[Choice]) -> Phrase {
+    if let [choice] = choices {
+        return Phrase::new("won").with("ballot", choice.ballot).with("value", choice.value);
+    }
     let ballots = deeds.0.iter().filter(|deed| deed.act == Act::Starts).count();
     Phrase::new("score").with("ballots", ballots as u64).with("chosen", choices.len() as u64)
 }

@@ -11,7 +11,7 @@ use crate::shared::consensus::ballot_picture::ballot_phrase;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Content, Illustration, Phrase, Region, Row, Structure, Tint, Trace,
+    Card, Cell, Content, Illustration, Phrase, Region, Row, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -39,13 +39,15 @@ pub(super) fn show(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice], to: &
             "proposer" => card.rows[0] = own_ballot(deeds, me),
             "acceptor" => {
                 card.rows = [promise(deeds, me, disk), votes(deeds, me)].into();
+                if node.is_some() {
+                    mark_forgetful(card, deeds, me);
+                }
                 if let Some(Act::Refuses(value)) = own(deeds, me).next_back().map(|it| it.act) {
                     card.status = node.map(|_| Phrase::new("refuses").with("value", value));
                 }
             }
             "learner" => {}
             _ => {
-                card.rows[0].content = as_proposer(node);
                 card.rows[1].content = promised(disk.promised, "has-promised");
                 card.rows.insert(2, last_answer(deeds, me));
             }
@@ -55,10 +57,27 @@ pub(super) fn show(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice], to: &
     if roles.shared {
         to.stage_needed = (roles.acceptors <= 3).then_some([720, 430]);
     } else {
-        let others = nodes(1..roles.proposers).chain(nodes(roles.learners())).collect();
-        let tiers = [nodes(0..1).collect(), nodes(roles.acceptors()).collect(), others];
-        to.structure = Structure::Tiers(tiers.into());
+        to.structure = tiers(moment);
         to.stage_needed = (roles.acceptors <= 3).then_some([820, 490]);
+    }
+}
+
+/// The acceptors between the first proposer and all others.
+pub(super) fn tiers(moment: &Moment<'_>) -> Structure {
+    let roles = moment.config.roles;
+    let others = nodes(1..roles.proposers).chain(nodes(roles.learners())).collect();
+    Structure::Tiers([nodes(0..1).collect(), nodes(roles.acceptors()).collect(), others].into())
+}
+
+/// An acceptor that has forgotten a promise says so, and later that it has voted against it.
+fn mark_forgetful(card: &mut Card, deeds: &Deeds, me: NodeId) {
+    let Some(lost) = lost_promise(deeds, me) else { return };
+    card.sign = Some(Sign::new("RotateCcw"));
+    if own(deeds, me).any(|it| it.time > lost.time && vote_of(it).is_some()) {
+        card.status = Some(Phrase::new("broke-promise"));
+    } else {
+        card.status = Some(Phrase::new("has-restarted"));
+        (card.tint, card.is_filled) = (Some(Tint::Warning), false);
     }
 }
 
@@ -71,7 +90,7 @@ fn last_ballot(deeds: &Deeds, me: NodeId) -> Option<Ballot> {
 }
 
 /// The last ballot of a proposer. It is a warning if another one has begun it too.
-fn own_ballot(deeds: &Deeds, me: NodeId) -> Row {
+pub(super) fn own_ballot(deeds: &Deeds, me: NodeId) -> Row {
     let words = |ballot| {
         let is_shared = deeds.in_ballot(ballot).any(|it| it.act == Act::Starts && it.node != me);
         Content::Words(ballot_phrase(ballot), if is_shared { Tint::Warning } else { Tint::Plain })
@@ -84,13 +103,18 @@ fn promised(ballot: Ballot, id: &'static str) -> Content {
     words.map(Content::plain).unwrap_or_default()
 }
 
-/// The promise of an acceptor, unless it has forgotten a higher one.
-fn promise(deeds: &Deeds, me: NodeId, disk: &Disk) -> Row {
+/// The promise that an acceptor has forgotten, until it is bound as much again.
+fn lost_promise(deeds: &Deeds, me: NodeId) -> Option<&Deed> {
     let kept = |lost: &&Deed| {
         let mut later = own(deeds, me).filter(|it| it.time > lost.time && it.ballot >= lost.ballot);
         later.any(|it| matches!(it.act, Act::Promises(_) | Act::Accepts(_)))
     };
-    let content = match own(deeds, me).rfind(|it| it.act == Act::Forgets).filter(|it| !kept(it)) {
+    own(deeds, me).rfind(|it| it.act == Act::Forgets).filter(|it| !kept(it))
+}
+
+/// The promise of an acceptor, unless it has forgotten a higher one.
+fn promise(deeds: &Deeds, me: NodeId, disk: &Disk) -> Row {
+    let content = match lost_promise(deeds, me) {
         Some(lost) => {
             Content::Words(Phrase::new("forgotten").with("ballot", lost.ballot), Tint::Warning)
         }
@@ -112,7 +136,7 @@ fn vote_of(deed: &Deed) -> Option<Value> {
     if let Act::Accepts(value) = deed.act { Some(value) } else { None }
 }
 
-fn as_proposer(node: Option<&Node>) -> Content {
+pub(super) fn as_proposer(node: Option<&Node>) -> Content {
     let Some(proposer) = node.and_then(|node| node.proposer.as_ref()) else {
         return Content::Nothing;
     };
@@ -187,7 +211,7 @@ fn may_have_chosen(moment: &Moment<'_>, me: NodeId, reports: &[Report]) -> Optio
 
 /// An arrow from each proposer to those that have accepted its value: in a ballot that has chosen
 /// it, or else in the last one with a vote.
-fn sources(deeds: &Deeds, choices: &[Choice]) -> Vec<Trace> {
+pub(super) fn sources(deeds: &Deeds, choices: &[Choice]) -> Vec<Trace> {
     let last = deeds.0.iter().rfind(|it| vote_of(it).is_some()).map(|it| it.ballot);
     let is_shown = |it: &&Deed| {
         Some(it.ballot) == last || choices.iter().any(|choice| choice.ballot == it.ballot)
