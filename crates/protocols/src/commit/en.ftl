@@ -270,3 +270,6 @@ commit-picture-books-unheld = books what it did not hold
 commit-picture-voted = voted
 commit-picture-minority = minority: { $count } of { $all }
 commit-picture-has-yes = voted yes
+commit-picture-announces-abort = announces abort
+commit-picture-only-precommit = Only PreCommit
+commit-picture-phase-again = 2: once more

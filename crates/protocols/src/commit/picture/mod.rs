@@ -7,6 +7,7 @@ mod timeline;
 use super::Commit;
 use super::config::COORDINATOR;
 use super::disk::{Disk, TransactionState};
+use super::message;
 use super::node_state::{Node, Waiting};
 use super::protocol_info::{INFO, note};
 use crate::shared::consensus::quorum::majority;
@@ -100,7 +101,10 @@ fn word(id: &'static str, tint: Tint) -> Content {
 fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Disk) -> Card {
     let config = moment.config;
     let mut card = Card::new(Sign::new("ClipboardList"), Some(Phrase::new("coordinator")));
-    card.status = node.map(|node| Phrase::new(status(node).unwrap_or("is-idle")));
+    let mut sent = moment.in_flight.iter().filter(|it| it.0 == COORDINATOR);
+    let aborts = sent.any(|it| it.2.content == message::Content::Outcome { commit: false });
+    let at_rest = if aborts { "announces-abort" } else { "is-idle" };
+    card.status = node.map(|node| Phrase::new(status(node).unwrap_or(at_rest)));
     let decision = match disk.state.outcome() {
         Some(true) => word("commit", Tint::Good),
         Some(false) => word("abort", Tint::Hue(2)),
@@ -113,7 +117,9 @@ fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Dis
     let all = config.participants;
     if config.acceptors > 0 {
         card.rows.push(acceptances(moment, node));
-    } else if moment.focus == "asking" && (node.is_none() || disk.state.outcome() == Some(false)) {
+    } else if moment.focus == "asking"
+        && (has_lost_votes(moment) || disk.state.outcome() == Some(false))
+    {
         card.rows.push(Row::memory("votes", Content::Nothing));
     } else if moment.focus == "asking" || all > LISTED_VOTES_MAX {
         let yes = config.participants().filter(|it| node.is_some_and(|node| has_yes(node, *it)));
@@ -128,6 +134,12 @@ fn coordinator(moment: &Illustrated<'_, Commit>, node: Option<&Node>, disk: &Dis
         card.rows.extend((1..all).map(|_| Row::blank()));
     }
     card
+}
+
+/// Whether the coordinator has crashed since it began the last transaction.
+fn has_lost_votes(moment: &Illustrated<'_, Commit>) -> bool {
+    let began = moment.past.notes(&[note::BEGINS]).pop().map(|it| it.0);
+    moment.past.crashes().iter().any(|it| it.1 == COORDINATOR && Some(it.0) >= began)
 }
 
 /// Whether the coordinator knows that a participant has voted yes.

@@ -3,8 +3,9 @@
 use crate::commit::Commit;
 use crate::commit::config::COORDINATOR;
 use crate::commit::disk::TransactionState;
-use crate::commit::protocol_info::note;
+use crate::commit::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -15,23 +16,23 @@ use faultline_kernel::{NodeId, Span};
 type Moment<'a> = Illustrated<'a, Commit>;
 
 /// The notes with which a participant's place enters a state, each with its look.
-const STATES: [(u8, &str, Tint, bool); 9] = [
+const STATES: [(u8, &str, Tint, bool); 10] = [
     (note::VOTES_YES, "held", Tint::Warning, false),
     (note::VOTES_TOO_EARLY, "held", Tint::Warning, false),
     (note::RECOVERS, "held", Tint::Warning, false),
     (note::LEARNS_ALL_YES, "all-yes", Tint::Hue(1), false),
     (note::IS_BLOCKED, "blocked", Tint::Warning, true),
     (note::LACKS_MAJORITY, "blocked", Tint::Warning, true),
+    (note::VOTES_NO, "votes-no", Tint::Hue(2), true),
     (note::COMMITS, "booked", Tint::Good, true),
     (note::ABORTS, "aborted", Tint::Hue(2), true),
     (note::INFERS_ABORT, "aborted", Tint::Hue(2), true),
 ];
 
 /// The notes that are moments on a lane. Commit and abort are so only for the coordinator.
-const EVENTS: [(u8, &str, Tint); 6] = [
+const EVENTS: [(u8, &str, Tint); 5] = [
     (note::COMMITS, "decides-commit", Tint::Good),
     (note::ABORTS, "decides-abort", Tint::Hue(2)),
-    (note::VOTES_NO, "votes-no", Tint::Hue(2)),
     (note::GIVES_UP, "gives-up", Tint::Warning),
     (note::TAKES_OVER_TO_COMMIT, "takes-over", Tint::Plain),
     (note::TAKES_OVER_TO_ABORT, "takes-over", Tint::Plain),
@@ -105,8 +106,8 @@ pub(super) fn has_forgotten(moment: &Moment<'_>, me: NodeId) -> bool {
     })
 }
 
-/// The kinds of message of the round that three phases have reached. All of them, with a takeover,
-/// would be a thicket.
+/// The kinds of message that three phases show. With all replies and a takeover they would be a
+/// thicket.
 fn latest_round(moment: &Moment<'_>) -> &'static [&'static str] {
     const TAKES_OVER: [u8; 2] = [note::TAKES_OVER_TO_COMMIT, note::TAKES_OVER_TO_ABORT];
     let kinds =
@@ -115,9 +116,9 @@ fn latest_round(moment: &Moment<'_>) -> &'static [&'static str] {
     let trip = notes.rsplit(|it| it.2.kind == note::BEGINS).next().unwrap_or_default();
     let has = |kinds: &[u8]| trip.iter().any(|it| kinds.contains(&it.2.kind));
     if has(&[note::MISSES_OUTCOME]) && !has(&TAKES_OVER) {
-        &["inquire", "report"]
+        &["prepare", "precommit", "inquire", "report"]
     } else if has(&kinds) {
-        &["precommit", "precommitted", "commit", "abort"]
+        &["prepare", "precommit", "commit", "abort"]
     } else {
         ROUNDS
     }
@@ -136,6 +137,36 @@ fn outcomes(moment: &Moment<'_>) -> Vec<LaneArrow> {
             _ => ("says-abort", Tint::Hue(2)),
         };
         arrows.push(LaneArrow::sent(node, time, Some(Phrase::new(id)), tint));
+    }
+    arrows
+}
+
+/// Like votes have their words once. Those that a no has made pointless are left out.
+fn yes_votes(moment: &Moment<'_>) -> Vec<LaneArrow> {
+    let last = moment.config.participants().last();
+    let turns = latest(moment.past.notes(&[note::BEGINS, note::HEARS_NO]));
+    let arrow = |(time, node, _): PastNote| {
+        let words = (Some(node) == last).then(|| Phrase::new("yes-vote"));
+        let mut arrow = LaneArrow::sent(node, time, words, Tint::Good);
+        let next = turns.iter().find(|it| it.0 > time);
+        arrow.is_hidden = next.is_some_and(|it| it.2.kind == note::HEARS_NO);
+        arrow
+    };
+    let votes = latest(moment.past.notes(&[note::VOTES_YES, note::VOTES_TOO_EARLY]));
+    votes.into_iter().map(arrow).collect()
+}
+
+/// The answers of those that know no outcome, but that all have voted yes.
+fn reports(moment: &Moment<'_>) -> Vec<LaneArrow> {
+    let (states, mut arrows) = (latest(moment.past.notes(&STATES.map(|it| it.0))), Vec::new());
+    for node in moment.config.participants().filter(|_| moment.config.three_phases) {
+        for asked in latest(arrived(moment.past, &INFO, node, "inquire")) {
+            let state = states.iter().rfind(|it| it.1 == node && it.0 <= asked.time);
+            if state.is_some_and(|it| it.2.kind == note::LEARNS_ALL_YES) {
+                let words = Some(Phrase::new("only-precommit"));
+                arrows.push(LaneArrow::sent(node, asked.time, words, Tint::Hue(1)));
+            }
+        }
     }
     arrows
 }
@@ -161,13 +192,7 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         (lanes.messages, lanes.clients_above) = (LaneMessages::Only(ROUNDS), 0);
     }
     lanes.arrows = outcomes(moment);
-    // Like votes have their words once.
-    let last = moment.config.participants().last();
-    for (time, node, _) in latest(moment.past.notes(&[note::VOTES_YES, note::VOTES_TOO_EARLY])) {
-        let has_words = Some(node) == last;
-        let words = has_words.then(|| Phrase::new("yes-vote"));
-        lanes.arrows.push(LaneArrow::sent(node, time, words, Tint::Good));
-    }
+    lanes.arrows.extend(yes_votes(moment).into_iter().chain(reports(moment)));
     // Each of them ends the phase before it.
     let (mut number, mut changes) = (0_u32, Vec::new());
     let kinds = [note::BEGINS, note::PRE_COMMITS, note::COMMITS, note::ABORTS];
@@ -194,6 +219,9 @@ pub(super) fn phases(moment: &Moment<'_>) -> Lanes {
         let cell = Cell::new(words, tint, false);
         changes.push((*time, COORDINATOR, Some(cell)));
     }
+    let repeats = takeovers.iter().filter(|it| it.2.kind == note::TAKES_OVER_TO_COMMIT);
+    let again = || Some(Cell::new(Phrase::new("phase-again"), Tint::Hue(1), false));
+    changes.extend(repeats.map(|it| (it.0, COORDINATOR, again())));
     let band = |bar: Bar| {
         let mut band = Band::new(bar.from, bar.cell.text, bar.cell.tint);
         band.until = bar.until;
