@@ -149,7 +149,18 @@ byzantine-picture-focus = All generals
 byzantine-picture-focus-one-lieutenant = What one lieutenant hears
 byzantine-picture-tie = a tie, so retreats
 byzantine-picture-signed-twice = countersigned: “{ $order }”
-byzantine-picture-received-by = { $general } has { $own } of the { $count } messages so far
+byzantine-picture-received-by = { $count ->
+    [one] { $general } has got 1 message
+   *[other] { $general } has got { $count } messages
+}
+byzantine-picture-decided-by = { $general } { $order ->
+    [attack] attacks
+   *[retreat] retreats
+}, after { $count ->
+    [one] 1 message
+   *[other] { $count } messages
+}
+byzantine-picture-passed-on = { $general } said “{ $order }”
 byzantine-picture-direct = direct
 byzantine-picture-most = majority
 byzantine-picture-said = { $general } said

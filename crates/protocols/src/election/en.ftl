@@ -138,3 +138,4 @@ election-picture-visit-back = back at { $own }
 election-picture-visit-passes = { $own } passes it
 election-picture-visit-stops = { $own } stops it
 election-picture-announced = { $number } leads
+election-picture-steps-back = steps back

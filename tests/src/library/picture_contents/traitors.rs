@@ -60,13 +60,14 @@ fn the_reports_of_two_lieutenants_to_each_other_are_both_drawn() {
 #[test]
 fn a_forgery_is_believed_only_if_signatures_are_not_checked() {
     let stories = [
-        ("signed-order", "signed: Cmdr", "ignored"),
-        ("unchecked-signature", "not checked", "retreat"),
+        ("signed-order", "signed: Cmdr", "forged by Carl", "ignored"),
+        ("unchecked-signature", "not checked", "not checked", "retreat"),
     ];
-    for (story, seal, verdict) in stories {
+    for (story, seal, second, verdict) in stories {
         let Some(picture) = picture_at("byzantine", story, 91_000) else { return };
         let card = card(&picture, 2);
-        assert!(card.ends_with(&[seal, "attack", "forged by Carl", verdict]), "{card:?}");
+        assert!(card.ends_with(&[seal, "attack", second, verdict]), "{card:?}");
+        assert_eq!(link(&picture, 3, 2), ["forged: “retreat”"]);
     }
 }
 

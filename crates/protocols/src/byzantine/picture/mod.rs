@@ -128,10 +128,11 @@ fn signed_orders(moment: &Moment<'_>, me: NodeId) -> Vec<Row> {
             (it.1, it.2) == (me, order.word()) && path.is_none_or(|path| path.last() == Some(&it.0))
         };
         let said = Content::Words(Phrase::of(order.word()), tint(order));
-        if let Some((forger, ..)) = forged.iter().find(is_it) {
+        // A forgery that he believes looks to him like any other order.
+        if let Some((forger, ..)) = forged.iter().find(is_it).filter(|_| path.is_none()) {
             let ignored = Content::Words(Phrase::new("ignored"), Tint::Warning);
             let label = Phrase::new("forged-by").with("general", *forger);
-            return Some(Row::new(label, if path.is_some() { said } else { ignored }));
+            return Some(Row::new(label, ignored));
         }
         let signers = Phrase::list(path?.iter().map(|it| short_name(*it)));
         let id = if moment.config.skip_signature_check { "unchecked" } else { "signed-by" };

@@ -14,15 +14,17 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     let Some(&me) = loyal_lieutenants(config).first() else { return };
     let heard = || known(moment, me).into_iter().flat_map(|known| &known.heard);
     picture.traces = Some(traces(moment, me));
-    let all = config.not_on(&[COMMANDER]).filter_map(|general| known(moment, general));
-    let title = Phrase::new("received-by").with("general", me).with("own", heard().count() as u64);
-    let count: u64 = all.map(|known| known.heard.len() as u64).sum();
-    picture.figure = Some(Figure::Grid(table(moment, me, title.with("count", count))));
+    let title = match known(moment, me).and_then(|it| it.decided) {
+        Some(order) => Phrase::new("decided-by").with("order", order.word()),
+        None => Phrase::new("received-by"),
+    };
+    let title = title.with("general", me).with("count", heard().count() as u64);
+    picture.figure = Some(Figure::Grid(table(moment, me, title)));
     (picture.figure_place, picture.stage_needed) = (FigurePlace::Right(55), None);
 }
 
 /// His latest round: the orders, then the reports to him, and once these are passed on,
-/// what a traitor has told each loyal lieutenant.
+/// what a traitor has told each loyal lieutenant, and how one of them has passed that on to him.
 fn traces(moment: &Moment<'_>, me: NodeId) -> Vec<Trace> {
     let config = moment.config;
     let heard = |to, path: &[NodeId]| known(moment, to)?.heard.get(path).copied();
@@ -36,9 +38,17 @@ fn traces(moment: &Moment<'_>, me: NodeId) -> Vec<Trace> {
     let traitor = config.not_on(&[COMMANDER]).filter(|it| config.is_traitor(*it)).last();
     match traitor.filter(|_| round > 2) {
         Some(from) => {
-            loyal_lieutenants(config).into_iter().filter_map(|to| told(from, to)).collect()
+            let loyal = loyal_lieutenants(config);
+            let passed_on = loyal.iter().find_map(|via| {
+                let order = heard(me, &[COMMANDER, from, *via])?;
+                let words = Phrase::new("passed-on").with("general", from);
+                Some(Trace::arrow(*via, me, tint(order)).saying(words.with("order", order.word())))
+            });
+            loyal.iter().filter_map(|to| told(from, *to)).chain(passed_on).collect()
         }
-        None if round > 1 => config.not_on(&[me]).filter_map(|from| told(from, me)).collect(),
+        None if round > 1 => {
+            config.not_on(&[COMMANDER, me]).filter_map(|from| told(from, me)).collect()
+        }
         None => config.not_on(&[COMMANDER]).filter_map(|to| told(COMMANDER, to)).collect(),
     }
 }
@@ -52,9 +62,9 @@ fn table(moment: &Moment<'_>, me: NodeId, title: Phrase) -> Grid {
     let word =
         |order: Order, is_filled| Cell::new(Phrase::of(order.word()), tint(order), is_filled);
     let cell = |path: &[NodeId], is_missed: bool| match known?.heard.get(path) {
-        Some(order) => Some(word(*order, false)),
+        Some(order) => Some(word(*order, true)),
         None => (is_missed && path.len() <= config.m as usize + 1)
-            .then(|| Cell::new(Phrase::new("silent"), Tint::Warning, false)),
+            .then(|| Cell::new(Phrase::new("silent"), tint(Order::Retreat), false)),
     };
     let said =
         |it: &NodeId| (Phrase::new("said").with_phrase("general", short_name(*it)), Some(*it));
@@ -64,7 +74,7 @@ fn table(moment: &Moment<'_>, me: NodeId, title: Phrase) -> Grid {
         of => cell(&[COMMANDER, of], is_over || is_silent(moment, of, me)),
     });
     grid.columns.push(Column::new(Phrase::new("direct"), direct.collect()));
-    grid.key.push(Cell::new(Phrase::new("counts-as-retreat"), Tint::Warning, false));
+    grid.key.push(Cell::new(Phrase::new("counts-as-retreat"), tint(Order::Retreat), false));
     grid.slots = others.len() + 1;
     if !is_over && known.is_none_or(|it| it.heard.keys().all(|path| path.len() < 3)) {
         return grid;

@@ -114,6 +114,9 @@ fn card(config: &Config, id: NodeId, node: Option<&Node>) -> Card {
             None => Tint::Plain,
         });
     }
+    if node.is_some_and(|node| node.takes_part && node.higher_answered) {
+        (card.status, card.tint) = (Some(Phrase::new("steps-back")), Some(Tint::Quiet));
+    }
     card.is_filled = leader == Some(id);
     card
 }
