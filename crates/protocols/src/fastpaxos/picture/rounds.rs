@@ -176,11 +176,12 @@ fn heard(
         values.extend((!values.contains(value)).then_some(*value));
     }
     let enough = moment.config.fast_quorum.enough as usize;
-    let counts = values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough));
+    let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
+    let counts =
+        values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough, is_ignored));
     if has_counts && has_decided && is_one_round && !values.is_empty() {
         return counts.collect();
     }
-    let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
     let cell = |report: &Report| {
         // Of a round that is decided, the history keeps only the votes that were reported.
         if has_decided && moment.focus == "history" && report.flatten().is_none() {
@@ -213,7 +214,12 @@ fn heard(
 }
 
 /// The acceptors that may have voted for a value: those that say so, and those that are unheard.
-fn at_most(reports: &[Report], (round, value): (Ballot, Value), enough: usize) -> Column {
+fn at_most(
+    reports: &[Report],
+    (round, value): (Ballot, Value),
+    enough: usize,
+    is_ignored: bool,
+) -> Column {
     let cell = |report: &Report| match report {
         None => {
             let words = Phrase::new("perhaps").with("value", value);
@@ -221,7 +227,7 @@ fn at_most(reports: &[Report], (round, value): (Ballot, Value), enough: usize) -
             cell.above = Some(Phrase::new("unheard"));
             Some(cell)
         }
-        Some(vote) => (*vote == Some((round, value))).then(|| promise_cell(*vote, false)),
+        Some(vote) => (*vote == Some((round, value))).then(|| promise_cell(*vote, is_ignored)),
     };
     let cells: Vec<Option<Cell>> = reports.iter().map(cell).collect();
     let counts = |row: &usize| reports[*row].is_none_or(|it| it == Some((round, value)));
