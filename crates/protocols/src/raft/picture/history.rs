@@ -56,7 +56,8 @@ pub(super) fn of_clients(moment: &Moment<'_>, count: u8) -> Lanes {
     lanes
 }
 
-/// The operations of two clients, and for how long the first and the last server have led.
+/// The operations of two clients, for how long the first and the last server have led, and the time
+/// without a majority that ended it.
 pub(super) fn of_two_servers(moment: &Moment<'_>) -> Lanes {
     let (mut lanes, last) = (of_clients(moment, 2), moment.members.len().saturating_sub(1));
     lanes.nodes = all_servers(moment).into_iter().step_by(last.max(1)).collect();

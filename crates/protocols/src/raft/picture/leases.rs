@@ -46,7 +46,7 @@ pub(super) fn lanes(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
         let lease = reign.and_then(|it| lease(moment, me, node, bars[it].from));
         if let Some((reign, lease)) = reign.zip(lease) {
             bars[reign].cell.text = Phrase::new("leader");
-            add_lease(moment, &mut lanes, me, lease);
+            add_lease(moment, &mut lanes, me, lease, Tint::Hue(node.current_term.into()));
             oldest = oldest.filter(|it| it.1.asked < lease.asked).or(Some((me, lease)));
         }
         lanes.bars.splice(0..0, promises);
@@ -69,9 +69,9 @@ pub(super) fn lanes(moment: &Moment<'_>, roles: Vec<Bar>) -> Lanes {
 }
 
 /// The lease takes the place of the leader's bar. Its end is known ahead only by a true clock.
-fn add_lease(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease) {
+fn add_lease(moment: &Moment<'_>, lanes: &mut Lanes, me: NodeId, lease: Lease, own: Tint) {
     let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
-    switch(&mut lanes.bars, me, lease.from, cell("has-lease", Tint::Good, true));
+    switch(&mut lanes.bars, me, lease.from, cell("has-lease", own, true));
     let is_late = lease.due + TOLERANCE < lease.until;
     if lease.until <= moment.now {
         switch(&mut lanes.bars, me, lease.until, cell("lease-over", Tint::Quiet, false));

@@ -14,9 +14,10 @@ fn hue(value: u32) -> Tint {
     Tint::Hue(HUES[value as usize % HUES.len()])
 }
 
-/// A server's variables, in the colours of their values. Beside its log they are what it applied.
+/// A server's variables, in the colours of their values. Where they may lag behind what it
+/// has stored, they are called applied.
 pub(super) fn copy(focus: &str, node: Option<&Node>) -> Row {
-    let has_log = matches!(focus, "logs" | "entries" | "compared" | "disks");
+    let has_log = matches!(focus, "logs" | "entries" | "compared" | "disks" | "clients");
     let id = if has_log { "applied" } else { "its-copy" };
     let Some(machine) = node.map(|it| &it.machine).filter(|it| !it.variables.is_empty()) else {
         return Row::memory(id, Content::Nothing);
