@@ -149,3 +149,4 @@ clocks-picture-in-order = No counter falls: one after the other
 clocks-picture-in-conflict = Each is higher somewhere: a conflict
 clocks-picture-missed = missed
 clocks-picture-is-higher = higher
+clocks-picture-own-wall = wall clock { $wall }

@@ -195,6 +195,6 @@ locks-picture-blocked-for = blocked for { $span }
 locks-picture-focus-clocks = One lease by two clocks
 locks-picture-rulers = Each block is { $block } of the lease, by that computer’s own clock
 locks-picture-millis = { $count } ms
-locks-picture-believes = thinks it holds the lock
+locks-picture-believes = unaware of expiry
 locks-picture-timer-again = timer starts again: { $span }
 locks-picture-timer-lost = timer lost

@@ -220,4 +220,4 @@ mutex-picture-passed-on = copy ignored, then token { $number }
 mutex-picture-on-its-way = on its way
 mutex-picture-is-lost = lost
 mutex-picture-at-time = time { $of }
-mutex-picture-granted-before = granted to { $of }; { $queue }
+mutex-picture-has-agreed = agrees

@@ -15,6 +15,8 @@ fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
         ("balancer", "two-choices", 516_000, "had 5", 1),
         ("balancer", "crash", 556_000, "check 3", 1),
         ("multicast", "agreed-timestamps", 66_700, "proposed 2.3", 1),
+        ("mutex", "taken-back", 260_000, "granted to n2", 1),
+        ("mutex", "taken-back", 260_000, "queue: n3", 0),
         ("mutex", "centralised", 415_000, "would wait too", 0),
         ("mutex", "centralised", 900_000, "would wait too", 5),
         ("crdt", "counted-twice", 68_000, "+1 again", 1),

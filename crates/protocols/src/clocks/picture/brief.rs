@@ -97,7 +97,8 @@ fn add_ways(lanes: &mut Lanes, moment: &Moment<'_>, node: NodeId, time: Time) {
     }
 }
 
-/// Marks the counters that a vector has missed, or the time until a wall clock has passed the post.
+/// Marks the counters that a vector has missed, what the wall clock beside a hybrid one showed, or
+/// the time until a wall clock has passed the post.
 fn explain_receipt(lanes: &mut Lanes, event: &mut LaneEvent, moment: &Moment<'_>, own: [Value; 4]) {
     let (node, order) = (event.node, moment.config.order);
     let carried =
@@ -119,6 +120,8 @@ fn explain_receipt(lanes: &mut Lanes, event: &mut LaneEvent, moment: &Moment<'_>
         }
         let words = Phrase::new("should-be").with_phrase("right", Phrase::text(right.join(" ")));
         event.words = (event.tint == Tint::Warning).then_some(words);
+    } else if order == Order::Hybrid {
+        event.words = Some(Phrase::new("own-wall").with("wall", own[0]));
     } else if order == Order::WallClock {
         let (Value::Span(own), Some(Value::Span(theirs))) = (own[0], carried("wall")) else {
             return;

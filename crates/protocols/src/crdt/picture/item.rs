@@ -33,7 +33,9 @@ fn look(moment: &Moment<'_>, data: &Data, item: Value) -> Option<Cell> {
     };
     let words = Phrase::new(id).with("item", item).with_phrase("tags", Phrase::list(tags.map(tag)));
     let colour = |clock, by| if moment.config.unite_sets { tint(by) } else { Tint::Hue(clock) };
-    Some(Cell::new(words, last.map_or(Tint::Quiet, |it| colour(it.clock, it.by)), last.is_some()))
+    // A tombstone keeps the colour of its tag.
+    let tagged = last.or_else(|| entries().next_back().filter(|_| !moment.config.unite_sets));
+    Some(Cell::new(words, tagged.map_or(Tint::Quiet, |it| colour(it.clock, it.by)), last.is_some()))
 }
 
 /// A bar for each state of the item, and an arrow for each copy that disagreed with its receiver.

@@ -67,7 +67,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
         let mut card = card(moment.config, view, member, node, disk);
         let is_timed = member.id == LOCK_SERVICE && matches!(view, View::Requests | View::Leases);
         if is_timed && !moment.config.compare_and_set {
-            card.rows.insert(0, lease_row(moment.config, node, *clock));
+            card.rows.push(lease_row(moment.config, node, *clock));
         }
         picture.cards.push(card);
     }

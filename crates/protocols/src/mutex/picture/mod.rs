@@ -97,7 +97,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Mutex>) -> Illustration {
         _ => None,
     };
     if moment.focus == "quorums" && view == View::Waiting {
-        picture.cards.iter_mut().for_each(|card| card.rows.clear());
+        for card in &mut picture.cards {
+            (card.rows, card.chip) = (Vec::new(), None);
+        }
         picture.stage_needed = (config.nodes <= 7).then_some([720, 430]);
     }
     if view == View::Permissions || (view == View::Waiting && config.nodes > 3) {
@@ -221,6 +223,15 @@ fn traces(moment: &Illustrated<'_, Mutex>) -> Vec<Trace> {
     let is_mesh = config.algorithm == Algorithm::RicartAgrawala
         && config.nodes > FEW
         && config.nodes <= MESH_MAX;
+    let is_blocked =
+        |own: &&OwnRequest| own.missing(config).iter().any(|it| is_stuck(moment, own, *it));
+    if let Some(own) = requests(moment).find(is_blocked).filter(|_| is_mesh) {
+        // The consents that do not suffice take the place of the links.
+        let others = own.permissions.iter().filter(|it| **it != own.at.node);
+        let consent = |from: &NodeId| Trace::arrow(*from, own.at.node, Tint::Good);
+        traces.extend(others.map(|it| consent(it).saying(Phrase::new("has-agreed"))));
+        return traces;
+    }
     for from in ids() {
         let is_link = |to: &NodeId| {
             is_mesh || (config.algorithm, *to) == (Algorithm::Coordinator, COORDINATOR)

@@ -44,7 +44,7 @@ pub(super) fn lanes(moment: &Illustrated<'_, Mutex>) -> Lanes {
         Algorithm::Coordinator => {
             lanes.bands.extend(turns(&lanes.bars, &lanes.bands));
             add_coordinator(&mut lanes, moment, &notes, &crashes);
-            if moment.focus == "neighbours" {
+            if moment.focus == "neighbours" && requests(moment).filter(|it| it.inside).count() < 2 {
                 // A stay has a fixed length, so its end is known.
                 let end = |it: &Bar| Some(it.from + config.stay).filter(|end| *end > moment.now);
                 lanes
@@ -134,7 +134,6 @@ fn add_coordinator(
     crashes: &[(Time, NodeId)],
 ) {
     let (mut bars, mut queue, mut before) = (Vec::<Bar>::new(), Vec::new(), None);
-    let mut holder = None;
     let releases = latest(arrived(moment.past, &INFO, COORDINATOR, "release"));
     for &(time, _, told) in notes.iter().filter(|it| it.1 == COORDINATOR) {
         let Value::Node(of) = told.args[0] else { continue };
@@ -145,7 +144,6 @@ fn add_coordinator(
             queue.clear();
         }
         queue.retain(|it| *it != of);
-        holder = if told.kind == note::GRANTS { Some(of) } else { holder };
         match (told.kind, last) {
             (note::GRANTS, Some((_, last))) if last.kind == note::TAKES_BACK => {
                 let words = Phrase::new("takes-back").with("of", last.args[0]);
@@ -158,7 +156,8 @@ fn add_coordinator(
                 let release = releases.iter().find(|it| it.from == of && it.time > time);
                 bars.iter_mut().rev().take(1).for_each(|it| it.until = release.map(|it| it.time));
             }
-            (note::QUEUES, _) => {
+            // With only two servers in sight, the bar of the one that waits shows the queue.
+            (note::QUEUES, _) if moment.focus != "neighbours" => {
                 queue.push(of);
                 let is_old = |it: &&mut Bar| it.from < time;
                 let lasts = |it: &&mut Bar| it.until.is_none_or(|until| until > time);
@@ -179,10 +178,6 @@ fn add_coordinator(
             let id = if queue.len() > NAMED_MAX { "long-queue" } else { "queue-of" };
             let named = names(queue.iter().copied().take(NAMED_MAX));
             bar.cell.text = Phrase::new(id).with_phrase("nodes", named);
-            if let Some(holder) = holder.filter(|_| moment.focus == "neighbours") {
-                let words = Phrase::new("granted-before").with("of", holder);
-                bar.cell.text = words.with_phrase("queue", bar.cell.text.clone());
-            }
         }
     }
     end_at(&mut bars, crashes);
