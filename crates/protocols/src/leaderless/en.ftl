@@ -249,3 +249,4 @@ leaderless-picture-asks = Read { $key }
 leaderless-picture-is-replica = replica
 leaderless-picture-entry = { $node }: { $count }
 leaderless-picture-no-reply = no reply yet
+leaderless-picture-late-reply = replied late

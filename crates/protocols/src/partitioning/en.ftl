@@ -246,3 +246,4 @@ partitioning-picture-passed = { $from }→{ $to }
 partitioning-picture-soon = soon: { $claim }
 partitioning-picture-new-place = place { $old } → { $new }
 partitioning-picture-is-untold = has not been told yet
+partitioning-picture-reader-has-waited = a client has waited { $time } for key { $key }

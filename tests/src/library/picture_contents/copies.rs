@@ -247,3 +247,11 @@ fn the_third_phase_may_be_that_of_a_company_that_has_taken_over() {
     let Some(before) = third(398_900) else { return };
     assert_eq!((before, third(470_000)), (0, Some(1)));
 }
+
+#[test]
+fn a_primary_that_nobody_obeys_only_thinks_that_it_leads() {
+    for (story, counts) in [("two-primaries", [2, 1]), ("split-brain", [0, 3])] {
+        let Some(picture) = picture_at("primarybackup", story, 392_000) else { return };
+        assert_eq!(["thinks it leads", "leads"].map(|text| count(&picture, text)), counts);
+    }
+}

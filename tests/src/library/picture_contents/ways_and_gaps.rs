@@ -49,4 +49,5 @@ fn a_suspicion_that_runs_out_says_after_how_long() {
 fn an_item_that_has_moved_to_a_new_node_names_its_old_owner() {
     let Some(picture) = picture_at("dht", "new-node", 2_023_000) else { return };
     assert_eq!(count(&picture, "Before n8 joined, n1 did"), 1);
+    assert_eq!(["stays with n1", "8 %", "92 %"].map(|text| count(&picture, text)), [1; 3]);
 }

@@ -72,7 +72,8 @@ pub(super) fn mark_round_trips(
             card.status = status.filter(|_| member.id != hub).map(Phrase::new);
             card.tint = Some(if card.status.is_some() { tint } else { Tint::Plain });
             card.is_filled = is_slow;
-            spoke.words = is_slow.then(|| trip.map_or_else(|| Phrase::new("no-reply"), round_trip));
+            spoke.words = is_slow
+                .then(|| Phrase::new(if trip.is_some() { "late-reply" } else { "no-reply" }));
         } else {
             // Without words, a link gives way to a wall.
             spoke.words = trip.filter(|_| moment.focus != "choices" && is_up).map(round_trip);

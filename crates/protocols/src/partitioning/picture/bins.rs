@@ -121,7 +121,8 @@ impl Cluster<'_> {
             board.title = Phrase::new(id).with("server", server);
         }
         let has_bids = self.config.rule == Rule::Rendezvous && moment.focus != "list";
-        let wanted = self.wanted(moment).filter(|_| has_bids || !self.has_changed());
+        let is_early = !self.has_changed() || self.is_changing();
+        let wanted = self.wanted(moment).filter(|_| has_bids || is_early);
         let across = if has_bids || self.has_changed() { BESIDE_NAMES } else { [0, 100] };
         let column = |place: usize| part(across, place, servers.len(), 12);
         let top = if has_bids {
@@ -155,7 +156,8 @@ impl Cluster<'_> {
         (wanted, has_traces): (Option<&Key>, bool),
     ) {
         let chip = |key: &Key| {
-            let is_wanted = !self.has_changed() && wanted.is_some_and(|it| it.number == key.number);
+            let is_early = !self.has_changed() || self.is_changing();
+            let is_wanted = is_early && wanted.is_some_and(|it| it.number == key.number);
             let is_news = is_wanted || key.moved().is_some_and(|it| it.1 == server);
             let cell =
                 Cell::new(Phrase::of(key.number), tint(key.before.unwrap_or(server)), is_news);

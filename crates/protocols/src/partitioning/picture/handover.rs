@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Illustrated, LaneArrow, LaneEvent, Lanes, Phrase, Row, Tint,
 };
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Span, Time};
 
 /// So many keys are listed in a bar.
 const LISTED_MAX: usize = 6;
@@ -176,7 +176,9 @@ impl<'a> Handover<'a> {
         for (time, _, told) in told {
             let is_stuck = self.moment.config.sabotage.send_once && self.cluster.is_changing();
             if is_stuck && told.kind == note::HOLDS {
-                let words = Phrase::new("reader-waits").with("key", told.args[0]);
+                let waited = Span::millis(self.moment.now.since(time).0 / 1_000);
+                let words = Phrase::new("reader-has-waited").with("key", told.args[0]);
+                let words = words.with("time", waited);
                 let first = lanes.bands.is_empty().then(|| band(time, None, words));
                 lanes.bands.extend(first);
                 continue;
