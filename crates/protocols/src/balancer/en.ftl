@@ -137,7 +137,7 @@ balancer-picture-queues = The requests in each queue
 balancer-picture-in-work = being worked on
 balancer-picture-waits-in-queue = waiting
 balancer-picture-more = +{ $count }
-balancer-picture-passes = A dot for each request that arrives
+balancer-picture-passes = A green dot for each request that arrives
 balancer-picture-answered = answered
 balancer-picture-crashes = { $node } crashes
 balancer-picture-requests = Requests so far
@@ -171,7 +171,7 @@ balancer-picture-is-out = not used
 balancer-picture-is-given-up = not checked or used
 balancer-picture-focus-picks = Which server is picked
 balancer-picture-needs = { $work } each
-balancer-picture-nth-check = check { $number }
+balancer-picture-nth-check = check { $count }
 balancer-picture-is-alive = alive
 balancer-picture-is-left-out = { $server } is not used
 balancer-picture-is-known = { $server } is known to be silent
@@ -184,3 +184,22 @@ balancer-picture-letter = { $letter ->
     [none] A
    *[other] { $letter }
 }
+balancer-picture-is-checked = checked: alive
+balancer-picture-were-missed = { $count ->
+    [one] 1 check missed
+   *[other] { $count } checks missed
+}
+balancer-picture-answer = answer { $number }
+balancer-picture-focus-reserve = What a crash costs
+balancer-picture-reserve = Requests a second
+balancer-picture-come = clients ask for
+balancer-picture-can-do = { $count ->
+    [0] no server is left
+    [one] 1 server can do
+   *[other] { $count } servers can do
+}
+balancer-picture-millis = { $count } ms
+balancer-picture-mean-wait = Average wait
+balancer-picture-so-far = so far
+balancer-picture-before-crash = before the crash
+balancer-picture-since-crash = since the crash

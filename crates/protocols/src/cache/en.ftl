@@ -160,9 +160,8 @@ cache-picture-serves = a reader gets version { $version }
 cache-picture-expires = expires
 cache-picture-in-memory = comment { $number } in memory
 cache-picture-is-lost = comment { $number } lost
-cache-picture-places = The same requests in two caches, and the pages that each then holds
+cache-picture-places = The same requests in two caches
 cache-picture-this-cache = { $count } places
-cache-picture-smaller = { $count } places
 cache-picture-focus-fetches = Hits, misses and fetches over time
 cache-picture-has-copy = has a copy
 cache-picture-own-copy = copy
@@ -188,7 +187,7 @@ cache-picture-should-expire = should expire
 cache-picture-never-again = waits for page { $page }, and does not ask again
 cache-picture-expires-after = expires after { $ttl }
 cache-picture-deletes = deleted
-cache-picture-asked-for = Asked for
+cache-picture-asked-for = the pages that were asked for, in order
 cache-picture-misses = { $count ->
     [one] 1 miss
    *[other] { $count } misses
@@ -206,3 +205,6 @@ cache-picture-purge = Purge
 cache-picture-readers-wait = { $count } readers wait
 cache-picture-nth-write = comment { $number }
 cache-picture-dot-readers = Each miss or hit is a reader who wants a page
+cache-picture-evicts = evicts { $page }
+cache-picture-to-come = to come
+cache-picture-readers-in-turn = { $count } readers, served one after the other

@@ -185,3 +185,6 @@ mapreduce-picture-not-yet = no result
 mapreduce-picture-sum = { $terms } = { $count }
 mapreduce-picture-entries = { $count } entries for { $words } words
 mapreduce-picture-shuffle-phase = Shuffle, then reduce: add up
+mapreduce-picture-by = on { $worker }
+mapreduce-picture-asked-again = { $worker } asked again
+mapreduce-picture-goes-to = for { $task }

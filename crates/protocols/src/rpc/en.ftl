@@ -154,7 +154,7 @@ rpc-picture-was-unsaved = never stored
 rpc-picture-rates = Calls in the last second
 rpc-picture-all-calls = all calls
 rpc-picture-new-orders = new orders
-rpc-picture-capacity = the bank’s limit
+rpc-picture-capacity = Limit: { $count }
 rpc-picture-order-waits-title = Time in the queue
 rpc-picture-order-is-paid = order { $order }: paid
 rpc-picture-order-is-skipped = order { $order }: skipped
@@ -191,3 +191,10 @@ rpc-picture-key-again = again
 rpc-picture-key-refused = refused
 rpc-picture-retry = retry
 rpc-picture-key-pause = pause
+rpc-picture-order-is-sent = order { $order }: sent
+rpc-picture-they-saved = they saved
+rpc-picture-saved = { $count ->
+    [0] nothing yet
+    [one] 1 retry
+   *[other] { $count } retries
+    }

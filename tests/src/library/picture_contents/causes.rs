@@ -18,16 +18,23 @@ fn request(at_us: u64, node: &str, request: &Value) -> Value {
 fn the_cause_stands_beside_its_effect() {
     let cases = [
         ("mapreduce", "counted-twice", 400_000, "6 × “he”", 1),
-        ("mapreduce", "counted-twice", 400_000, "2 + 2 + 1 + 1 = 6", 1),
+        ("mapreduce", "counted-twice", 400_000, "3 + 3 = 6", 1),
+        ("mapreduce", "counted-twice", 290_000, "3 + ?", 1),
+        ("mapreduce", "counted-twice", 290_000, "Worker A asked again", 1),
         ("mapreduce", "scattered", 281_000, "1 + 1 = 2", 2),
         ("queue", "same-account", 210_000, "A2 waits for A1", 1),
         ("queue", "overtaken", 220_000, "A2 waits for A1", 0),
         ("rpc", "retry-storm", 3_050_000, "payments stop", 1),
-        ("rpc", "back-off", 3_050_000, "paid in its pause", 5),
-        ("rpc", "back-off", 1_710_000, "paused 168 ms", 1),
+        ("rpc", "back-off", 3_050_000, "unpaid: 3", 1),
+        ("rpc", "back-off", 1_710_000, "190 ms", 1),
+        ("rpc", "back-off", 3_050_000, "12 retries", 1),
         ("cache", "coalescing", 1_160_000, "8 readers wait", 1),
-        ("balancer", "four-small", 850_000, "4 servers can do 100 requests a second", 1),
-        ("balancer", "four-small", 1_350_000, "3 servers can do 75 requests a second", 1),
+        ("balancer", "four-small", 850_000, "100", 1),
+        ("balancer", "four-small", 1_350_000, "75", 1),
+        ("balancer", "four-small", 1_350_000, "since the crash", 1),
+        ("balancer", "one-large", 850_000, "One server can do 100 requests a second", 1),
+        ("balancer", "crash", 430_000, "check 2", 1),
+        ("cache", "write-back", 890_000, "comment 2 in memory", 1),
         ("cache", "miss-and-hit", 380_000, "160 ms", 1),
         ("cache", "miss-and-hit", 380_000, "0 ms", 2),
         ("cache", "near-and-far", 800_000, "London: from its copy", 1),
@@ -64,6 +71,16 @@ fn the_cause_stands_beside_its_effect() {
 }
 
 #[test]
+fn the_rows_of_orders_say_how_each_pause_ended() {
+    let keys = json!({ "focus": "orders" });
+    let cases = [(3_050_000, "paid in its pause", 5), (1_710_000, "paused 168 ms", 1)];
+    for (time_us, text, times) in cases {
+        let Some(picture) = changed("rpc", "back-off", &keys, time_us) else { return };
+        assert_eq!(count(&picture, text), times, "{text}");
+    }
+}
+
+#[test]
 fn a_handover_follows_the_server_that_was_added() {
     let keys = json!({
         "config": { "servers": 6, "first": 4, "rule": 1, "virtual_nodes": 10 },
@@ -95,6 +112,7 @@ fn a_shop_counts_requests_that_have_been_open_for_long() {
 #[test]
 fn a_balancer_says_when_it_counts_only_the_latest_requests() {
     let keys = json!({
+        "focus": "answers",
         "config": { "work_ms": 1 },
         "load": { "every_us": 1_000, "node": "n1" },
         "inputs": [],

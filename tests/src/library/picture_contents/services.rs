@@ -60,7 +60,8 @@ fn dns_shows_which_guess_had_the_number_of_the_query() {
 fn a_cache_shows_its_places_and_how_often_a_smaller_one_would_miss() {
     let Some(picture) = picture_at("cache", "larger-misses-more", 1_250_000) else { return };
     let count = |word: &str| figure(&picture).iter().filter(|it| **it == word).count();
-    assert_eq!([count("miss"), count("hit")], [10 + 9, 2 + 3]);
+    let evictions = figure(&picture).iter().filter(|it| it.starts_with("evicts ")).count();
+    assert_eq!([count("miss"), evictions, count("hit")], [4 + 3, 6 + 6, 2 + 3]);
     assert_eq!([count("10 misses"), count("9 misses")], [1; 2]);
 }
 

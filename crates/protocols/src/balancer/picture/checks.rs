@@ -5,6 +5,7 @@ use crate::balancer::config::BALANCER;
 use crate::balancer::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_cards::counted;
 use crate::shared::declare::service_lanes::to_scale;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -15,7 +16,8 @@ use faultline_kernel::{NodeId, Span, Time, Value};
 /// So many rounds of checks are in sight.
 const ROUNDS: u64 = 14;
 /// So many missed checks are marked.
-const MISSED_MAX: u64 = 3;
+const MISSED_MAX: usize = 3;
+const CHECK: Tint = Tint::Hue(2);
 
 /// Lanes with the balancer in the middle, so that its arrows cross few of them.
 pub(super) fn around_balancer(moment: &Illustrated<'_, LoadBalancing>) -> Lanes {
@@ -85,32 +87,43 @@ pub(super) fn silences(moment: &Illustrated<'_, LoadBalancing>) -> Vec<Bar> {
     bars
 }
 
-/// The first checks that a server has missed since its last crash, numbered, and the first that it
-/// has answered again. A round of checks is known from the answers of the other servers.
-pub(super) fn add_missed(lanes: &mut Lanes, moment: &Illustrated<'_, LoadBalancing>) {
+/// Checks as dots, so that the arrows are left to the requests: until a server crashes the last one
+/// of each, and then the first that it has missed and the first that it has answered again.
+pub(super) fn add_checks(lanes: &mut Lanes, moment: &Illustrated<'_, LoadBalancing>) {
+    let Some(every) = moment.config.check else { return };
+    let servers = || moment.members[1..].iter().map(|it| it.id);
+    let checks = |server| arrived(moment.past, &INFO, server, "check");
     let crash = moment.past.crashes().into_iter().rfind(|it| it.1 != BALANCER);
-    let Some((crashed, server)) = crash else { return };
+    let Some((crashed, server)) = crash else {
+        let last = |server| {
+            let words = Some(Phrase::new("is-checked"));
+            Some(LaneEvent::new(server, checks(server).last()?.time, words, CHECK))
+        };
+        lanes.events.extend(servers().filter_map(last));
+        return;
+    };
     let answers = arrived(moment.past, &INFO, BALANCER, "alive");
     let back = answers.iter().find(|it| it.from == server && it.asked >= Some(crashed));
-    let mut before = None;
-    for number in 1..=MISSED_MAX {
-        let later = answers
-            .iter()
-            .filter_map(|it| it.asked)
-            .filter(|it| *it >= crashed && Some(*it) > before);
-        let Some(round) = later.min().filter(|it| back.is_none_or(|back| Some(*it) < back.asked))
-        else {
-            break;
-        };
-        let words = back.is_none().then(|| Phrase::new("nth-check").with("number", number));
-        lanes.arrows.push(
-            LaneArrow::sent(BALANCER, round, words, Tint::Hue(2)).with_peer(server).stressed(),
-        );
-        before = Some(round);
+    // A check is missed once the first answer of another server to the same round has come.
+    let reached = checks(server).iter().map(|it| it.time).find(|it| *it > crashed);
+    let (mut missed, mut round) = (Vec::new(), None);
+    for answer in answers.iter().filter(|it| it.from != server && it.asked >= Some(crashed)) {
+        let is_reached = reached.zip(answer.asked).is_some_and(|(at, sent)| at < sent + every);
+        if answer.asked > round && !is_reached && missed.len() < MISSED_MAX {
+            missed.push(answer.time);
+            round = answer.asked;
+        }
     }
-    if let Some(back) = back.filter(|_| before.is_some()) {
-        let arrow =
-            LaneArrow::received(BALANCER, back.time, Some(Phrase::new("is-alive")), Tint::Hue(2));
+    let is_recent = missed.last().is_some_and(|it| moment.now.since(*it).0 < 3 * every.0);
+    for (number, time) in (1..).zip(&missed) {
+        let words = match is_recent {
+            true => Some(counted("nth-check", number)),
+            false => (number == missed.len()).then(|| counted("were-missed", number)),
+        };
+        lanes.events.push(LaneEvent::new(server, *time, words, CHECK).refusal());
+    }
+    if let Some(back) = back.filter(|_| !missed.is_empty()) {
+        let arrow = LaneArrow::received(BALANCER, back.time, Some(Phrase::new("is-alive")), CHECK);
         lanes.arrows.push(arrow.with_peer(server).stressed());
     }
 }

@@ -115,7 +115,7 @@ pub(super) fn queue_lengths(moment: &Moment<'_>) -> Bars {
     per_worker(moment, "queues", |it| it.queue.len() as u64)
 }
 
-fn requests(moment: &Moment<'_>) -> Vec<PastRequest> {
+pub(super) fn requests(moment: &Moment<'_>) -> Vec<PastRequest> {
     let mut requests = moment.past.requests();
     requests.retain(|request| request.node == BALANCER);
     requests

@@ -3,6 +3,7 @@
 mod checks;
 mod figures;
 mod passes;
+mod reserve;
 
 use super::config::BALANCER;
 use super::protocol_info::note;
@@ -15,7 +16,7 @@ use faultline_kernel::illustration::{
     Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Structure,
     Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Span, Value};
+use faultline_kernel::{NodeId, NodeSpec, Value};
 
 /// So many servers stand in one column, and the balancer's card lists them.
 const COLUMN_MAX: u32 = 6;
@@ -41,12 +42,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
             Some(Node::Balancer(_)) | None => worker_card(config, member, &Worker::default()),
         });
     }
-    if config.database.is_none() && (COLUMN_MAX + 1..=2 * COLUMN_MAX).contains(&config.servers) {
-        picture.structure = on_both_sides(config.servers);
-    }
-    if (config.servers, config.database) == (1, None) {
-        picture.structure = Structure::Places(Vec::from([[0, 0], [1, 0]]));
-    }
+    arrange(&mut picture, config);
     let shows_pick = moment.focus == "picks" || config.reported_loads;
     let next = fewest(config, balancer).filter(|_| shows_pick);
     picture.traces = Some(traces(config, balancer, draw, next));
@@ -87,6 +83,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
             }
             (Figure::Bars(figures::shares(moment)), 36)
         }
+        "reserve" => {
+            picture.cards[BALANCER.index()].rows.clear();
+            (Figure::Tree(reserve::board(moment)), 56)
+        }
         "answers" => {
             picture.cards[BALANCER.index()].rows.clear();
             picture.tally = config.database.is_none().then(|| capacity(moment));
@@ -100,6 +100,16 @@ pub(super) fn illustrate(moment: &Illustrated<'_, LoadBalancing>) -> Illustratio
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Right(percent));
     picture
+}
+
+/// A single server stands beside the balancer, and many on both sides of it.
+fn arrange(picture: &mut Illustration, config: &Config) {
+    if config.database.is_none() && (COLUMN_MAX + 1..=2 * COLUMN_MAX).contains(&config.servers) {
+        picture.structure = on_both_sides(config.servers);
+    }
+    if (config.servers, config.database) == (1, None) {
+        picture.structure = Structure::Places(Vec::from([[0, 0], [1, 0]]));
+    }
 }
 
 fn show_lanes(picture: &mut Illustration, moment: &Moment<'_>, balancer: Option<&Balancer>) {
@@ -146,12 +156,8 @@ fn fewest(config: &Config, balancer: Option<&Balancer>) -> Option<NodeId> {
 
 /// How many requests the running servers can do in a second.
 fn capacity(moment: &Illustrated<'_, LoadBalancing>) -> (Phrase, Tint) {
-    let all = nodes(moment.config.server_numbers());
-    let running: Vec<NodeId> =
-        all.filter(|it| moment.storages[it.index()].node.is_some()).collect();
-    let rate = |server: &NodeId| Span::seconds(1).0 / moment.config.work_of(*server).0.max(1);
-    let words =
-        counted("capacity", running.len()).with("rate", running.iter().map(rate).sum::<u64>());
+    let running = reserve::running(moment);
+    let words = counted("capacity", running.len()).with("rate", reserve::rate(moment, &running));
     (words, if running.is_empty() { Tint::Warning } else { Tint::Plain })
 }
 

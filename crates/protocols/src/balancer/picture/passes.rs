@@ -1,7 +1,7 @@
 //! The requests along the time: which arrived, which were sent in vain, and their second attempts.
 
 use super::Moment;
-use super::figures::queue_of;
+use super::figures::{queue_of, requests};
 use crate::balancer::Balancer;
 use crate::balancer::config::BALANCER;
 use crate::balancer::forwarding::number;
@@ -62,6 +62,13 @@ fn bands(moment: &Moment<'_>, ignored: Option<PastNote>) -> Vec<Band> {
     bands
 }
 
+/// The response with which a request that was passed in vain got its answer after all.
+fn late_answer(moment: &Moment<'_>, pass: &Pass) -> Option<LaneArrow> {
+    let (time, ..) = requests(moment).iter().rfind(|it| it.asked == pass.time)?.answer?;
+    let words = Phrase::new("answer").with("number", pass.request);
+    Some(LaneArrow::received(BALANCER, time, Some(words), Tint::Good).stressed())
+}
+
 /// From the first request that goes wrong on, the ordinary ones are dots. Only that one has words.
 pub(super) fn lanes(moment: &Moment<'_>, balancer: Option<&Balancer>) -> Lanes {
     let mut lanes = super::checks::around_balancer(moment);
@@ -100,7 +107,9 @@ pub(super) fn lanes(moment: &Moment<'_>, balancer: Option<&Balancer>) -> Lanes {
             arrivals(moment.past, &INFO, server, &["request"]).iter().map(|it| dot(it.time)),
         );
     }
-    super::checks::add_missed(&mut lanes, moment);
+    super::checks::add_checks(&mut lanes, moment);
+    lanes.events.sort_by_key(|it| it.time);
+    lanes.arrows.extend(first.and_then(|it| late_answer(moment, it.0)));
     lanes.bands = bands(moment, ignored.filter(|_| known.is_some()));
     let from = first.map_or(moment.now, |it| it.0.time);
     let crash = moment

@@ -143,11 +143,8 @@ fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, (edge, from): (NodeId, Ti
     let confirmed = confirmations.iter().find(|it| it.asked > Some(from)).map(|it| it.time);
     let crash = next_crash(&moment.past.crashes(), edge, from);
     let until = confirmed.into_iter().chain(crash).min();
-    let id = if until.is_some() && until == crash { "is-lost" } else { "in-memory" };
-    lanes.bars.push(bar(
-        edge,
-        from,
-        until,
-        Cell::new(Phrase::new(id).with("number", number), Tint::Warning, id == "is-lost"),
-    ));
+    let words = |id| Phrase::new(id).with("number", number);
+    lanes.bars.push(bar(edge, from, until, Cell::new(words("in-memory"), Tint::Warning, false)));
+    let lost = |time| LaneEvent::new(edge, time, Some(words("is-lost")), Tint::Warning).refusal();
+    lanes.events.extend(crash.filter(|_| until == crash).map(lost));
 }

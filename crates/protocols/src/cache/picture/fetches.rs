@@ -86,7 +86,12 @@ fn readers_wait(moment: &Moment<'_>, requests: &[PastRequest]) -> Option<Band> {
         (until, count) = (until.max(end), count + 1);
     }
     let end = Some(until).filter(|it| *it < moment.now);
-    let mut band = band(from, end, counted("readers-wait", count));
+    let is_earlier = |it: &PastRequest| {
+        it.asked >= from
+            && it.answer.is_some_and(|answer| (it.asked + Span(1)..until).contains(&answer.0))
+    };
+    let id = if requests.iter().any(is_earlier) { "readers-in-turn" } else { "readers-wait" };
+    let mut band = band(from, end, counted(id, count));
     band.tint = Tint::Quiet;
     (count > 1).then_some(band)
 }

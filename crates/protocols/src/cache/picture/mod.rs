@@ -37,7 +37,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             let share = if config.work.is_some() { 52 } else { 36 };
             (Figure::Bars(requests::waits(moment)), FigurePlace::Below(share), 1)
         }
-        "places" => (Figure::Grid(places::grid(moment)), FigurePlace::Alone, 0),
+        "places" => (Figure::Tree(places::board(moment)), FigurePlace::Alone, 0),
         "copies" => (Figure::Lanes(copies::over_time(moment)), FigurePlace::Alone, 0),
         "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
         _ if config.sabotage.renew_on_use => {
@@ -72,8 +72,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     (picture.figure, picture.figure_place) = (Some(figure), place);
     picture.has_quiet_clients = is_brief;
     let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
-
-    picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
+    let stage = if moment.focus == "places" { [820, 470] } else { TIMELINE_STAGE };
+    picture.stage_needed = is_sparse.then_some(stage);
     picture
 }
 

@@ -1,20 +1,27 @@
-//! The table of page replacement (Belady, Nelson and Shedler 1969): what each place of the first
-//! edge holds after each request. Below it is the same for a cache with one place less.
+//! Page replacement (Belady, Nelson and Shedler 1969): what the first edge holds, and what each
+//! request made it evict. Below it is the same for a cache with one place less.
 
 use super::Moment;
 use crate::cache::protocol_info::note;
+use crate::shared::declare::board::{add_box, captioned, part, slot};
 use crate::shared::declare::service_cards::counted;
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
+use core::iter::repeat_with;
+use faultline_kernel::illustration::{Cell, Phrase, Tint, Tree};
 use faultline_kernel::{NodeId, Value};
 
 const EDGE: NodeId = NodeId(1);
-/// How many places have a row.
-const PLACES_MAX: usize = 4;
-/// How many of the latest notes can be columns, and for how many requests there is space at first.
-const NOTES_MAX: usize = 96;
-const SLOTS: usize = 13;
+/// How many places of a cache are shown, and how many of the latest requests.
+const PLACES_MAX: usize = 8;
+const REQUESTS: usize = 12;
+
+/// A request as one cache saw it.
+struct Outcome {
+    page: Value,
+    is_hit: bool,
+    evicted: Option<Value>,
+}
 
 /// A cache with one place less that gets the same requests, to compare with.
 struct Smaller {
@@ -22,13 +29,12 @@ struct Smaller {
     first_in_first_out: bool,
     /// The page that is evicted next comes first.
     pages: Vec<Value>,
-    /// The places that have a row.
+    /// The places that are shown.
     places: Vec<Option<Value>>,
 }
 
 impl Smaller {
-    /// Whether a request for this page is a hit.
-    fn hits(&mut self, page: Value) -> bool {
+    fn ask(&mut self, page: Value) -> Outcome {
         let is_hit = self.pages.contains(&page);
         if !(is_hit && self.first_in_first_out) {
             self.pages.retain(|it| *it != page);
@@ -36,7 +42,7 @@ impl Smaller {
         }
         let freed = (self.pages.len() > self.capacity).then(|| self.pages.remove(0));
         put(&mut self.places, page, freed);
-        is_hit
+        Outcome { page, is_hit, evicted: freed }
     }
 }
 
@@ -46,24 +52,19 @@ fn put(places: &mut [Option<Value>], page: Value, freed: Option<Value>) {
     place.into_iter().for_each(|place| places[place] = Some(page));
 }
 
-pub(super) fn grid(moment: &Moment<'_>) -> Grid {
+pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let (capacity, first_in_first_out) = (moment.config.capacity, moment.config.first_in_first_out);
     let mut places = vec![None; capacity.min(PLACES_MAX)];
     let fewer = vec![None; (capacity - 1).min(PLACES_MAX - 1)];
     let mut smaller =
         Smaller { capacity: capacity - 1, first_in_first_out, pages: vec![], places: fewer };
-    let mut rows = vec![(Phrase::new("asked-for"), None)];
-    rows.push((counted("this-cache", capacity), Some(EDGE)));
-    rows.extend(places.iter().map(|_| (Phrase::default(), None)));
-    rows.push((counted("smaller", capacity - 1), None));
-    rows.extend(smaller.places.iter().map(|_| (Phrase::default(), None)));
-    let (mut grid, mut misses) = (Grid::with_rows(Phrase::new("places"), rows), [0; 2]);
+    let mut outcomes = [Vec::new(), Vec::new()];
     let removals = moment.past.notes(&[note::REMOVES_OLDEST, note::REMOVES_UNUSED]);
     let (requests, crashes) = (moment.past.requests(), moment.past.crashes());
     let mut notes = moment.past.notes(&[note::HITS, note::MISSES, note::EXPIRES, note::PURGES]);
     notes.retain(|it| it.1 == EDGE);
     let mut before = None;
-    for (number, &(time, _, told)) in notes.iter().enumerate() {
+    for &(time, _, told) in &notes {
         let (page, is_hit) = (told.args[0], told.kind == note::HITS);
         let is_request = is_hit || told.kind == note::MISSES;
         let has_crashed =
@@ -84,6 +85,7 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
             .rev()
             .take_while(|it| it.asked == time)
             .find(|it| (it.node, it.args[0]) == (EDGE, page));
+        let mut evicted = None;
         if let Some((answered, ..)) = request.and_then(|it| it.answer) {
             let earlier = &removals[..removals.partition_point(|it| it.0 <= answered)];
             let removal = earlier
@@ -91,31 +93,40 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
                 .rev()
                 .take_while(|it| it.0 == answered)
                 .find(|it| (it.1, it.2.args[1]) == (EDGE, page));
-            put(&mut places, page, removal.map(|it| it.2.args[0]));
+            evicted = removal.map(|it| it.2.args[0]);
+            put(&mut places, page, evicted);
         }
-        let hits = [is_hit, smaller.hits(page)];
-        misses.iter_mut().zip(hits).for_each(|(count, is_hit)| *count += usize::from(!is_hit));
-        if number + NOTES_MAX >= notes.len() {
-            let mut cells = vec![Some(Cell::new(Phrase::of(page), Tint::Hue(2), true))];
-            cells.extend(
-                [part(page, &places, hits[0]), part(page, &smaller.places, hits[1])].concat(),
-            );
-            grid.columns.push(Column::new(Phrase::default(), cells));
-        }
+        outcomes[0].push(Outcome { page, is_hit, evicted });
+        outcomes[1].push(smaller.ask(page));
     }
-    let mut sums = vec![None; grid.rows.len()];
-    for (row, count) in [1, places.len() + 2].into_iter().zip(misses) {
-        sums[row] = Some(Cell::new(counted("misses", count), Tint::Plain, true));
-    }
-    grid.columns.push(Column::new(Phrase::default(), sums));
-    grid.slots = SLOTS;
-    grid
+    let mut board = Tree::new(Phrase::new("places"));
+    add_cache(&mut board, 0, (capacity, &places), &outcomes[0]);
+    add_cache(&mut board, 1, (capacity - 1, &smaller.places), &outcomes[1]);
+    board
 }
 
-/// Whether a request was a hit in one cache, and the pages in its places.
-fn part(page: Value, places: &[Option<Value>], is_hit: bool) -> Vec<Option<Cell>> {
-    let (id, tint) = if is_hit { ("hit", Tint::Good) } else { ("miss", Tint::Warning) };
-    let held = |it| Cell::new(Phrase::of(it), if it == page { tint } else { Tint::Quiet }, false);
-    let outcome = Some(Cell::new(Phrase::new(id), tint, true));
-    [outcome].into_iter().chain(places.iter().map(|it| it.map(held))).collect()
+/// A cache with its pages, and beside it its latest requests.
+fn add_cache(
+    board: &mut Tree,
+    row: usize,
+    (capacity, places): (usize, &[Option<Value>]),
+    outcomes: &[Outcome],
+) {
+    let [top, height] = part([6, 88], row, 2, 24);
+    let held = |it: &Option<Value>| {
+        it.map_or_else(slot, |page| Cell::new(Phrase::of(page), Tint::Hue(1), true))
+    };
+    let name = Cell::new(counted("this-cache", capacity), Tint::Hue(1), true);
+    add_box(board, [0, top, 15, height], name, places.iter().map(held).collect(), None);
+    let request = |it: &Outcome| {
+        let (id, tint) = if it.is_hit { ("hit", Tint::Good) } else { ("miss", Tint::Warning) };
+        let words = it.evicted.map_or(Phrase::new(id), |it| Phrase::new("evicts").with("page", it));
+        captioned(Cell::new(Phrase::of(it.page), tint, true), Some(words))
+    };
+    let latest = outcomes[outcomes.len().saturating_sub(REQUESTS)..].iter().map(request);
+    let next = captioned(slot(), Some(Phrase::new("to-come")));
+    let chips = latest.chain([next]).chain(repeat_with(slot)).take(REQUESTS).collect();
+    let misses = counted("misses", outcomes.iter().filter(|it| !it.is_hit).count());
+    let line = Some(Phrase::new("asked-for"));
+    add_box(board, [17, top, 83, height], Cell::new(misses, Tint::Warning, false), chips, line);
 }

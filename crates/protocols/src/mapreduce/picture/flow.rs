@@ -2,11 +2,12 @@
 //! `word` follows a single word.
 
 use super::{coordinator, task_name};
-use crate::mapreduce::protocol_info::note;
+use crate::mapreduce::protocol_info::{INFO, note};
 use crate::mapreduce::{
     Config, Content, Counts, MapReduce, Node, Task, TaskPhase, Worker, WorkerTask,
 };
 use crate::mapreduce::{Job, reduce_task, word_count};
+use crate::shared::declare::past_messages::arrived;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -14,7 +15,7 @@ use faultline_kernel::illustration::{Branch, Cell, Illustrated, PastNote, Phrase
 use faultline_kernel::{NodeId, ShortText};
 
 /// How many answers with the same counts are shown.
-const ANSWERS_MAX: u32 = 3;
+const ANSWERS_MAX: usize = 3;
 
 /// The counts of so few pieces have space for two lines each.
 pub(super) const FEW_PIECES: u32 = 3;
@@ -29,6 +30,18 @@ struct Progress<'a> {
     assigned: Vec<PastNote>,
     /// The only word that is shown.
     word: Option<&'static str>,
+}
+
+/// What a reduce task reads from: a map task, or an answer with the counts of several.
+#[derive(Clone, Copy)]
+struct Source {
+    /// Its first piece.
+    piece: u32,
+    /// Its place in the tree.
+    place: usize,
+    /// How often it has the followed word.
+    count: u32,
+    is_under_way: bool,
 }
 
 pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
@@ -55,27 +68,22 @@ pub(super) fn tree(moment: &Illustrated<'_, MapReduce>) -> Tree {
     let levels = [("input", true), ("map-phase", true), ("answers", has_answers), (reduces, true)];
     let levels = levels.into_iter().chain([("result", word.is_some())]);
     tree.levels = levels.filter(|it| it.1).map(|it| Phrase::new(it.0)).collect();
-    // What a reduce task reads from: the piece, its place in the tree, and whether it is under way.
     let mut sources = Vec::new();
     for piece in (0..config.map_tasks).filter(|piece| word.is_none_or(|it| has(*piece, it))) {
         let place = tree.branches.len();
         tree.branches.push(Branch::new(Cell::new(piece_text(piece), Tint::Quiet, false), None));
         tree.branches.push(progress.map(piece, place));
-        if !has_answers {
-            sources.push((piece, place + 1, false));
-        }
-        for answer in
-            has_answers.then(|| progress.answers(moment, piece, place + 1)).into_iter().flatten()
-        {
-            sources.push((piece, tree.branches.len(), !answer.cell.filled));
-            tree.branches.push(answer);
-        }
+        let count = word_count::words(piece).filter(|it| Some(*it) == word).map(|_| 1).sum();
+        sources.push(Source { piece, place: place + 1, count, is_under_way: false });
+    }
+    if has_answers {
+        sources = progress.add_answers(moment, &mut tree, &sources);
     }
     let first = tree.branches.len();
     for partition in 0..config.reduce_tasks {
         let gets =
             |piece| word.is_none_or(|it| word_count::partition(it, piece, config) == partition);
-        let own: Vec<_> = sources.iter().copied().filter(|it| gets(it.0)).collect();
+        let own: Vec<_> = sources.iter().copied().filter(|it| gets(it.piece)).collect();
         tree.branches.extend((!own.is_empty()).then(|| progress.reduce(partition, &own)));
     }
     let reduces = (first..tree.branches.len()).collect();
@@ -148,6 +156,10 @@ impl Progress<'_> {
         let name = Phrase::new(id).with_phrase("task", task_name(task)).with("worker", worker);
         let mut branch = Branch::new(Cell::new(name, tint, is_filled), Some(input));
         branch.lines = lines;
+        if let Some(word) = self.word.filter(|_| self.config.sabotage.scatter_words) {
+            let reduce = Task::Reduce(word_count::partition(word, piece, self.config));
+            branch.lines.push(Phrase::new("goes-to").with_phrase("task", task_name(reduce)));
+        }
         let chip = |(word, count): (&&str, &u32)| {
             let tint = Tint::Hue(u64::from(word_count::partition(word, piece, self.config)) + 1);
             Cell::new(about_word("count", word, *count), tint, false)
@@ -157,29 +169,65 @@ impl Progress<'_> {
         branch
     }
 
-    /// Each answer with the followed word's count in a piece: filled once it has been added.
-    fn answers(&self, moment: &Illustrated<'_, MapReduce>, piece: u32, map: usize) -> Vec<Branch> {
-        let word = self.word.unwrap_or_default();
-        let partition = word_count::partition(word, piece, self.config);
-        let reader = self.at(Task::Reduce(partition)).max_by_key(|(_, own)| own.pieces_read());
-        let added = reader.iter().flat_map(|it| &it.1.parts).map(|it| (it, true));
+    /// The worker that has read most for a reduce task.
+    fn reader(&self, partition: u32) -> Option<(NodeId, &WorkerTask)> {
+        self.at(Task::Reduce(partition)).max_by_key(|(_, own)| own.pieces_read())
+    }
+
+    /// The worker that has the output of a map task, and the one that reads the followed word.
+    fn way(&self, piece: u32) -> [Option<NodeId>; 2] {
+        let partition = word_count::partition(self.word.unwrap_or_default(), piece, self.config);
+        let holder = self.workers.iter().find(|it| it.1.map_output.contains_key(&piece));
+        [holder.map(|it| it.0), self.reader(partition).map(|it| it.0)]
+    }
+
+    /// For each answer with the counts of a piece, whether it has been added or is on its way.
+    fn answers(&self, moment: &Illustrated<'_, MapReduce>, piece: u32) -> Vec<bool> {
+        let partition = word_count::partition(self.word.unwrap_or_default(), piece, self.config);
+        let reader = self.reader(partition);
+        let added = reader.iter().flat_map(|it| &it.1.parts).map(|it| (it.0, true));
         let sent = moment.in_flight.iter().filter_map(|(_, to, message)| {
             let Content::Output { parts, .. } = &message.content else { return None };
             reader.is_some_and(|it| it.0 == *to).then_some(parts)
         });
-        let all = added.chain(sent.flatten().map(|it| (it, false))).filter(|it| it.0.0 == piece);
-        let answer = |(number, ((_, counts), is_added)): (u32, (&(u32, Counts), bool))| {
-            let name = Phrase::new(if is_added { "answer" } else { "under-way" });
-            let tint = if number > 1 && is_added { Tint::Warning } else { MAP };
-            let mut branch =
-                Branch::new(Cell::new(name.with("number", number), tint, is_added), Some(map));
-            branch.lines = self.lines(counts, 1);
-            branch
-        };
-        let mut answers: Vec<Branch> = (1..=ANSWERS_MAX).zip(all).map(answer).collect();
-        let none = Cell::new(Phrase::new("not-yet"), Tint::Quiet, false);
-        answers.extend(answers.is_empty().then(|| Branch::new(none, Some(map))));
-        answers
+        let all = added.chain(sent.flatten().map(|it| (it.0, false)));
+        all.filter(|it| it.0 == piece).map(|it| it.1).take(ANSWERS_MAX).collect()
+    }
+
+    /// A box for each answer, which has the counts of all map tasks of one worker.
+    fn add_answers(
+        &self,
+        moment: &Illustrated<'_, MapReduce>,
+        tree: &mut Tree,
+        maps: &[Source],
+    ) -> Vec<Source> {
+        let (word, mut sources) = (self.word.unwrap_or_default(), Vec::new());
+        let fate = |it: &Source| (self.way(it.piece), self.answers(moment, it.piece));
+        for maps in maps.chunk_by(|one, other| fate(one) == fate(other)) {
+            let ([holder, reader], answers) = fate(&maps[0]);
+            let reads = holder.map(|it| arrived(moment.past, &INFO, it, "read"));
+            let asked = reads.iter().flatten().filter(|it| Some(it.from) == reader).count();
+            let count = maps.iter().map(|it| it.count).sum();
+            for place in 0..answers.len().max(1) {
+                let is_added = answers.get(place) == Some(&true);
+                let (id, tint) = match answers.get(place) {
+                    None => ("not-yet", Tint::Quiet),
+                    Some(false) => ("under-way", MAP),
+                    Some(true) => ("answer", if place > 0 { Tint::Warning } else { MAP }),
+                };
+                let name = Phrase::new(id).with("number", place as u64 + 1);
+                let mut branch = Branch::new(Cell::new(name, tint, is_added), None);
+                branch.parents = maps.iter().map(|it| it.place).collect();
+                branch.lines.extend(answers.first().map(|_| about_word("times", word, count)));
+                if (1..asked).contains(&place) {
+                    branch.lines.push(Phrase::new("asked-again").with("worker", reader));
+                }
+                let place = tree.branches.len();
+                sources.push(Source { place, count, is_under_way: !is_added, ..maps[0] });
+                tree.branches.push(branch);
+            }
+        }
+        sources
     }
 
     fn sums(&self, partition: u32) -> Option<&Counts> {
@@ -187,10 +235,10 @@ impl Progress<'_> {
     }
 
     /// A reduce task is filled once it has read everything.
-    fn reduce(&self, partition: u32, sources: &[(u32, usize, bool)]) -> Branch {
+    fn reduce(&self, partition: u32, sources: &[Source]) -> Branch {
         let result = self.sums(partition);
-        let own = self.at(Task::Reduce(partition)).map(|it| it.1).max_by_key(|it| it.pieces_read());
-        let has_read = |&(piece, _, is_under_way): &(u32, usize, bool)| {
+        let own = self.reader(partition).map(|it| it.1);
+        let has_read = |&Source { piece, is_under_way, .. }: &Source| {
             !is_under_way
                 && (result.is_some()
                     || own.is_some_and(|it| it.parts.iter().any(|it| it.0 == piece)))
@@ -198,17 +246,19 @@ impl Progress<'_> {
         let is_whole = sources.iter().all(has_read);
         let tint = Tint::Hue(u64::from(partition) + 1);
         let mut branch = Branch::new(Cell::new(self.heading(partition), tint, is_whole), None);
-        branch.parents = sources.iter().map(|it| it.1).collect();
-        branch.awaited = sources.iter().filter(|it| !has_read(it)).map(|it| it.1).collect();
+        branch.parents = sources.iter().map(|it| it.place).collect();
+        branch.awaited = sources.iter().filter(|it| !has_read(it)).map(|it| it.place).collect();
         let sums = result.cloned().or(own.map(reduce_task::result)).unwrap_or_default();
         if let Some(word) = self.word {
-            let term = |it: &(u32, usize, bool)| match has_read(it) {
-                true => format!("{}", word_count::words(it.0).filter(|it| *it == word).count()),
+            let term = |it: &Source| match has_read(it) {
+                true => format!("{}", it.count),
                 false => String::from("?"),
             };
             let terms = Phrase::text(sources.iter().map(term).collect::<Vec<_>>().join(" + "));
             let sum = about_word("sum", word, sums.get(word).copied().unwrap_or(0));
             branch.lines = [if is_whole { sum.with_phrase("terms", terms) } else { terms }].into();
+            let reader = self.reader(partition).filter(|_| self.config.sabotage.count_copies);
+            branch.lines.extend(reader.map(|it| Phrase::new("by").with("worker", it.0)));
         } else if is_whole {
             branch.lines = self.lines(&sums, 1);
         } else {

@@ -17,7 +17,7 @@ const SAMPLES: u64 = 32;
 /// How many orders have a bar.
 const ORDERS: usize = 11;
 /// How many pauses a caller shows, and among how many of the latest calls they are looked for.
-const PAUSES: usize = 3;
+const PAUSES: usize = 2;
 const CALLS_MAX: usize = 200;
 const MICROS_PER_MILLI: u64 = 1_000;
 
@@ -41,7 +41,11 @@ pub(super) fn rates(moment: &Moment<'_>) -> Chart {
     let orders = curve("new-orders", Tint::Hue(1), &[note::CALLS]);
     let mut chart = Chart::new(Phrase::new("rates"), vec![calls, orders]);
     let capacity = TENTHS * SECOND.0 / moment.config.work.0;
-    chart.levels.push((capacity, Phrase::new("capacity"), Tint::Plain));
+    chart.levels.push((
+        capacity,
+        Phrase::new("capacity").with("count", capacity / TENTHS),
+        Tint::Plain,
+    ));
     (chart.per_unit, chart.window) = (TENTHS, Some(Span(SAMPLES * SAMPLE_EVERY.0)));
     chart.marks = halts(moment);
     chart
@@ -76,7 +80,7 @@ pub(super) fn pauses(moment: &Moment<'_>, caller: NodeId) -> Content {
     let pause = |(place, again): (usize, &PastNote)| {
         let before = calls[..place].iter().rfind(|it| order(it) == order(again))?;
         let pause = again.0.since(before.0 + moment.config.timeout).0 / MICROS_PER_MILLI;
-        Some(Cell::new(Phrase::new("millis").with("count", pause), Tint::Warning, true))
+        Some(Cell::new(Phrase::new("millis").with("count", pause), Tint::Hue(2), true))
     };
     let own = calls.iter().enumerate().rev().filter(|it| it.1.1 == caller);
     let mut cells: Vec<Cell> = own.filter_map(pause).take(PAUSES).collect();
@@ -123,6 +127,7 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
             None if in_work == Some(order) => {
                 (ends.last().map_or(*asked, |it| it.0), "order-in-work", Tint::Hue(1))
             }
+            None if first(&queued).is_none() => (moment.now, "order-is-sent", Tint::Quiet),
             None => (moment.now, "order-waits", Tint::Quiet),
         };
         let waited = first(&queued).map_or(0, |it| turn.0.saturating_sub(it.0.0));

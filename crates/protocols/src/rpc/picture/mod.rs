@@ -35,7 +35,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let are_few = config.callers <= CARDS_CALLERS_MAX;
     let (figure, place) = match moment.focus {
         "waits" => (Figure::Bars(load::waits(moment)), FigurePlace::Below(66)),
-        "backlog" => (Figure::Chart(load::backlog(moment)), FigurePlace::Below(58)),
+        "backlog" => (Figure::Chart(load::backlog(moment)), FigurePlace::Below(64)),
         "orders" => {
             let place =
                 if config.callers > 1 { FigurePlace::Alone } else { FigurePlace::Below(72) };
@@ -66,7 +66,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             // The lanes show the open orders and the queue, which are the last rows.
             card.rows.pop();
         } else if moment.focus == "backlog" && member.id != config.server() {
-            card.rows = vec![Row::memory("last-pauses", load::pauses(moment, member.id))];
+            let saved =
+                Content::Words(counted("saved", orders::saved(moment, member.id)), Tint::Good);
+            let pauses = Row::memory("last-pauses", load::pauses(moment, member.id));
+            card.rows = vec![pauses, Row::new(Phrase::new("they-saved"), saved)];
         }
         picture.cards.push(card);
     }

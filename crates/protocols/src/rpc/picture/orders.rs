@@ -92,18 +92,27 @@ impl Order {
         }
     }
 
+    fn is_paid_in_pause(&self, moment: &Moment<'_>) -> bool {
+        let pause = self.calls.last().and_then(|it| Self::pause(moment, *it));
+        self.end.zip(pause).is_some_and(|((end, is_paid), pause)| is_paid && end > pause)
+    }
+
     /// Its last pause: how long it was until the next call, or that the reply has ended it.
     fn result(&self, moment: &Moment<'_>) -> Option<Phrase> {
-        let pause = Self::pause(moment, *self.calls.last()?)?;
-        match (self.end, self.calls.as_slice()) {
-            (Some((end, true)), _) if end > pause => Some(Phrase::new("paid-in-pause")),
-            (_, [.., before, last]) => {
+        match self.calls.as_slice() {
+            _ if self.is_paid_in_pause(moment) => Some(Phrase::new("paid-in-pause")),
+            [.., before, last] => {
                 let millis = last.0.since(Self::pause(moment, *before)?).0 / MICROS_PER_MILLI;
                 Some(Phrase::new("paused-for").with("millis", millis))
             }
             _ => None,
         }
     }
+}
+
+/// How many of the latest orders of a caller were paid in a pause, which saved a retry.
+pub(super) fn saved(moment: &Moment<'_>, caller: NodeId) -> usize {
+    orders(moment).iter().filter(|it| it.caller == caller && it.is_paid_in_pause(moment)).count()
 }
 
 fn look(state: State, are_many: bool) -> (&'static str, Cell) {
