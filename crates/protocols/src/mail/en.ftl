@@ -110,3 +110,4 @@ mail-picture-sends-again = no reply: sends again
 mail-picture-with-id = “{ $text }”, ID { $id }
 mail-picture-no-copy = has deleted its copy
 mail-picture-attempt = try { $number }
+mail-picture-delivers-id = ID { $id } in the inbox

@@ -213,7 +213,7 @@ pubsub-picture-subscribes = subscribe
 pubsub-picture-focus-queues = The queue of each subscriber
 pubsub-picture-queues = The broker keeps a queue for each subscriber
 pubsub-picture-queue-for = Queue for { $subscriber }
-pubsub-picture-has-done = Done by { $subscriber }, { $work } each
+pubsub-picture-has-done = { $subscriber }: { $work } of work
 pubsub-picture-is-at-it = at work
 pubsub-picture-more = and { $count } more
 pubsub-picture-events = { $count ->
@@ -221,4 +221,7 @@ pubsub-picture-events = { $count ->
    *[other] { $count } events
     }
 pubsub-picture-knows-nothing = memory: empty
-pubsub-picture-not-retained = not kept for newcomers
+pubsub-picture-not-retained = other events are not kept
+pubsub-picture-is-sent = sent
+pubsub-picture-done-at = at { $time }
+pubsub-picture-copies-each = copies them

@@ -240,3 +240,4 @@ queue-picture-records = record { $payment }
 queue-picture-records-again = record { $payment } again
 queue-picture-only-copy = { $payment } dies with it
 queue-picture-sends = sends payments
+queue-picture-gets-next = gets the next

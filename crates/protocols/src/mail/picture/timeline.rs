@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Note, Value};
 
 /// The notes that are dots on the lanes, each with its words and colour.
 const EVENTS: [(u8, &str, Tint); 3] = [
@@ -37,7 +37,8 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
         let kinds: Vec<u8> = table.iter().map(|it| it.0).collect();
         let look = |(time, node, told): PastNote| {
             let (_, id, tint) = table.iter().find(|it| it.0 == told.kind)?;
-            Some((time, node, Phrase::new(id), *tint))
+            let words = delivered_id(moment, node, &told).unwrap_or_else(|| Phrase::new(id));
+            Some((time, node, words, *tint))
         };
         latest(moment.past.notes(&kinds)).into_iter().filter_map(look).collect::<Vec<_>>()
     };
@@ -64,6 +65,17 @@ pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
         lanes.arrows = attempts(moment);
     }
     lanes
+}
+
+/// Where Message-IDs are the subject, an inbox says which one it has got.
+fn delivered_id(moment: &Moment<'_>, server: NodeId, told: &Note) -> Option<Phrase> {
+    if moment.focus != "ids" || told.kind != note::DELIVERS {
+        return None;
+    }
+    let inbox = moment.storages[server.index()].disk.mailbox.iter().rev().take(16);
+    let mut same = inbox.filter(|it| told.args[0] == it.text.into());
+    let id = same.next()?.id;
+    same.all(|it| it.id == id).then(|| Phrase::new("delivers-id").with("id", id.number))
 }
 
 /// The attempts that brought a second copy to an inbox.

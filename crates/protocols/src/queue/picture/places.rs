@@ -68,8 +68,18 @@ fn add_consumer(board: &mut Tree, moment: &Moment<'_>, id: NodeId, area: [usize;
     {
         chips.push(chip(record, it.payment, WAITING));
     }
+    // Between two payments, its acknowledgement or the next payment is on the way.
+    let is_between = chips.is_empty()
+        && record.queue.len() > FEW
+        && moment.in_flight.iter().any(|it| [(id, BROKER), (BROKER, id)].contains(&(it.0, it.1)));
+    if is_between {
+        let mut next = Cell::new(Phrase::default(), WAITING, false);
+        next.sign = Some(Sign::new("Banknote"));
+        chips.push(next);
+    }
     chips.extend(chips.is_empty().then(slot));
     let line = (!failures.is_empty()).then(|| counted("failures", failures.len()));
+    let line = line.or(is_between.then(|| Phrase::new("gets-next")));
     add_box(board, area, Cell::new(Phrase::of(id), Tint::Quiet, false), chips, line)
 }
 

@@ -72,11 +72,8 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let name = Cell::new(Phrase::of(SUPERVISOR), Tint::Quiet, false);
     let (commands, losses) =
         (edges::commands(moment, since), moment.past.notes(&[note::ADDRESS_IS_GONE]));
-    // The supervisor leaves space for the way to a worker that it has not touched.
-    let touched = commands.iter().map(|it| it.actor).chain(failure.map(|it| it.1)).min();
-    let rank = touched.map_or(0, |it| it.index().saturating_sub(FIRST_WORKER.index()));
-    let [left, _] = part(ACROSS, rank, moment.config.workers as usize, GAP);
-    let supervisor = add_box(&mut chain.board, [left, 45, 100 - left, 10], name, Vec::new(), None);
+    let area = [ACROSS[0], 45, ACROSS[1], 10];
+    let supervisor = add_box(&mut chain.board, area, name, Vec::new(), None);
     let mut before: [Option<Shown>; 2] = [None; 2];
     for worker in (0..moment.config.workers).map(|it| NodeId(FIRST_WORKER.0 + it)) {
         let node = moment.storages[worker.index()].node.as_ref();
@@ -92,11 +89,14 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
         let old = earlier.map(|began| chain.add_life(worker, 0, began, state));
         let state = if runs { ("runs-afresh", Tint::Good) } else { ("is-stopped", Tint::Quiet) };
         let new = later.map(|began| chain.add_life(worker, 70, began, state));
+        // One that runs on stands in both rows if the next has started anew and sends to it.
+        let is_needed = chain.begins.iter().any(|it| it.1.0 == worker.0 + 1 && it.0 > since);
+        let kept = earlier.filter(|_| is_needed && runs && later.is_none() && !has_failed);
+        let kept = kept.map(|began| chain.add_life(worker, 70, began, ("runs-on", Tint::Hue(1))));
         let is_lost = losses.iter().any(|it| it.0 > since && it.2.args[0] == worker.into());
-        for (way, is_lost) in [
-            (old.zip(before[0]), is_lost && new.is_none()),
-            (new.zip(before[1].or(before[0].filter(|it| it.runs))), false),
-        ] {
+        for (way, is_lost) in
+            [(old.zip(before[0]), is_lost && new.is_none()), (new.zip(before[1]), false)]
+        {
             way.into_iter().for_each(|way| chain.add_way(way, NodeId(worker.0 - 1), is_lost));
         }
         let report = Cell::new(Phrase::new("fails"), Tint::Warning, true);
@@ -113,7 +113,7 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
                 .arrows
                 .extend(arrow.map(|it| (supervisor, it.0, Cell::new(it.1, tint, true))));
         }
-        before = [old, new];
+        before = [old, new.or(kept)];
     }
     add_label(&mut chain.board, [0, 5, 9, 20], Phrase::new("old-lives"));
     if chain.begins.iter().any(|it| it.0 > since && it.1 >= FIRST_WORKER) {
