@@ -139,3 +139,5 @@ election-picture-visit-passes = { $own } passes it
 election-picture-visit-stops = { $own } stops it
 election-picture-announced = { $number } leads
 election-picture-steps-back = steps back
+election-picture-is-stopped = { $number } stopped
+election-picture-is-replaced = { $number } replaced

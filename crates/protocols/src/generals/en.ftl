@@ -145,3 +145,5 @@ generals-picture-got-through = { $number ->
    *[other] confirmation
 }: { $count } of { $all } arrive
 generals-picture-under-way = { $on-way } of { $all } still on their way
+generals-picture-at-risk = may attack alone
+generals-picture-awaits = not sure until it is confirmed

@@ -275,5 +275,41 @@ fn lanes(moment: &Illustrated<'_, Generals>) -> Lanes {
         lanes.bars.extend(bars);
     }
     lanes.events.sort_by_key(|event| event.time);
+    match moment.config.last_message() > WORDED_MAX {
+        true => mark_risks(&mut lanes.bars),
+        false => name_wait(&mut lanes.bars),
+    }
     lanes
+}
+
+/// The time in which a general will attack while the other is not sure is a bar of its own.
+fn mark_risks(bars: &mut Vec<Bar>) {
+    let doubts: Vec<Bar> = bars.iter().filter(|it| it.cell.tint != Tint::Good).cloned().collect();
+    let mut risks = Vec::new();
+    bars.retain_mut(|bar| {
+        let lasts = |it: &&Bar| it.from <= bar.from && it.until.is_none_or(|end| end > bar.from);
+        let doubt = doubts.iter().filter(|it| it.node != bar.node).find(lasts);
+        let Some(doubt) = doubt.filter(|_| bar.cell.tint == Tint::Good) else { return true };
+        let cell = Cell::new(Phrase::new("at-risk"), Tint::Warning, true);
+        let mut risk = Bar::new(bar.node, bar.from, cell);
+        risk.until = doubt.until.into_iter().chain(bar.until).min();
+        let rest = risk.until.filter(|end| Some(*end) != bar.until);
+        risks.push(risk);
+        bar.from = rest.unwrap_or(bar.from);
+        rest.is_some()
+    });
+    bars.extend(risks);
+    bars.sort_by_key(|bar| bar.from);
+}
+
+/// The last doubt of the first general says so if a confirmation has ended it, which keeps the
+/// width for its messages.
+fn name_wait(bars: &mut [Bar]) {
+    let is_doubt = |it: &Bar| it.node == FIRST && it.cell.tint == Tint::Warning;
+    if let Some(place) = bars.iter().rposition(is_doubt)
+        && let [doubt, next, ..] = &mut bars[place..]
+        && (next.node, Some(next.from)) == (FIRST, doubt.until)
+    {
+        doubt.cell.text = Phrase::new("awaits");
+    }
 }

@@ -76,6 +76,16 @@ fn blocked_participants_hold_their_places_and_the_coordinator_has_no_decision() 
 }
 
 #[test]
+fn a_card_says_who_announces_an_abort_and_who_steps_back() {
+    if let Some(picture) = picture_at("commit", "blocked", 1_010_000) {
+        assert_has(&card(&picture, 1), &["announces abort"]);
+    }
+    let Some(picture) = picture_at("election", "the-bully", 598_500) else { return };
+    let steps_back = [1, 2, 3, 4].map(|server| card(&picture, server).contains(&"steps back"));
+    assert_eq!(steps_back, [true, true, true, false]);
+}
+
+#[test]
 fn a_commit_has_its_phases_and_is_partly_booked_until_the_last_company_hears() {
     let Some(picture) = picture_at("commit", "booked", 130_000) else { return };
     let phases = ["Phase 1: prepare", "Phase 2: commit", "held", "booked"];

@@ -79,7 +79,14 @@ pub(super) fn add(picture: &mut Illustration, moment: &Illustrated<'_, Election>
                     1
                 });
                 let words = Phrase::list(all.map(|it| Phrase::of(it.2)));
-                Trace::arrow(member.id, next, hue(config, number)).saying(words)
+                let fate = deeds.iter().rfind(|it| (it.0, it.2) == (next, number));
+                let arrow = Trace::arrow(member.id, next, hue(config, number));
+                let ended = |id| Phrase::new(id).with("number", number);
+                match fate.map(|it| it.1) {
+                    Some(note::STOPS) => arrow.weak().saying(ended("is-stopped")),
+                    Some(note::REPLACES) => arrow.weak().saying(ended("is-replaced")),
+                    _ => arrow.saying(words),
+                }
             }
             None => Trace::arrow(member.id, next, Tint::Quiet),
         });
