@@ -212,6 +212,14 @@ fn tree(miners: &[Miner<'_>], confirmations: u32) -> Tree {
         let begins_branch = parent.is_none_or(|parent| tree.branches[parent.place].cell.filled);
         let mut branch = branch(miners, block, own.tint, begins_branch);
         branch.parents.extend(parent.map(|parent| parent.place));
+        let is_rival = |it: &&Block| {
+            it.parent == block.parent && it.id != block.id && top(miners, it.id).is_some()
+        };
+        let depth = top(miners, block.id).map_or(0, |top| top + 1 - block.id.height);
+        if branch.remark.is_none() && depth >= confirmations.max(1) && blocks.values().any(is_rival)
+        {
+            branch.remark = Some(Phrase::new("confirmations").with("count", depth));
+        }
         let count = own.paid_at.map_or(0, |height| block.id.height + 1 - height);
         if (2..=confirmations).contains(&count) && branch.cell.filled {
             let place = Phrase::new("confirms").with("count", count);
@@ -249,11 +257,16 @@ fn lineage(block: &Block, parent: Lineage, place: usize) -> Lineage {
     Lineage { place, tint, paid_at, has_child: false }
 }
 
+/// The height of the longest public chain that has a block and that a miner follows.
+fn top(miners: &[Miner<'_>], block: BlockId) -> Option<u32> {
+    let followers = miners.iter().filter(|it| it.blocks.is_on_chain(it.tip, block));
+    followers.map(|follower| follower.tip.height).max()
+}
+
 /// A block is filled if a miner follows a public chain that has it.
 fn branch(miners: &[Miner<'_>], block: &Block, tint: Tint, begins: bool) -> Branch {
     let BlockId { height, miner, .. } = block.id;
-    let followers = miners.iter().filter(|it| it.blocks.is_on_chain(it.tip, block.id));
-    let top = followers.map(|follower| follower.tip.height).max();
+    let top = top(miners, block.id);
     let hides =
         |it: &Miner<'_>| it.secret_tip.is_some_and(|tip| it.blocks.is_on_chain(tip, block.id));
     let is_secret = miners.iter().any(hides);

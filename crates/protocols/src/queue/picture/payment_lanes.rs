@@ -97,7 +97,8 @@ impl Payments<'_> {
             let is_it = |kind| kind == it.2.kind && (is_early || kind != note::DELETES);
             let (_, id) = EVENTS.iter().find(|event| is_it(event.0))?;
             let tint = if it.2.kind == note::RECOGNISES { Tint::Good } else { Tint::Warning };
-            Some(LaneEvent::new(it.1, it.0, Some(about(id, payment_of(it))), tint))
+            let event = LaneEvent::new(it.1, it.0, Some(about(id, payment_of(it))), tint);
+            Some(if it.2.kind == note::RECOGNISES { event.refusal() } else { event })
         };
         self.notes(&EVENTS.map(|it| it.0)).iter().filter_map(event).collect()
     }
