@@ -163,8 +163,8 @@ fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
 #[test]
 fn a_version_stands_below_the_siblings_that_it_replaces() {
     let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
-    let texts = ["replaced", "kept at n1, n2, n3", "n1: 1", "n3: 1", "n2: 2"];
-    assert_eq!(texts.map(|text| count(&picture, text)), [2, 1, 2, 2, 1]);
+    let texts = ["x=2, replaced", "x=3, replaced", "x=5 at n1, n2, n3", "n1: 1", "n3: 1", "n2: 2"];
+    assert_eq!(texts.map(|text| count(&picture, text)), [1, 1, 1, 2, 2, 1]);
 }
 
 #[test]

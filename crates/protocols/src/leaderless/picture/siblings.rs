@@ -87,13 +87,14 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
             true => Phrase::new("replaced"),
             false => Phrase::new("kept-at").with_phrase("nodes", holders),
         };
-        let heading = Cell::new(Phrase::of(line.copy), hue_of(line.copy), !line.holders.is_empty());
+        let heading =
+            Cell::new(fate.with("copy", line.copy), hue_of(line.copy), !line.holders.is_empty());
         add_box(
             &mut board,
             [left, top, width, height],
             heading,
             line.entries(moment, &writes),
-            Some(fate),
+            None,
         );
     }
     board
