@@ -43,13 +43,22 @@ pub(super) fn show(
         it.1 == accuser && matches!(it.2.kind, note::SUSPECTS | note::LEARNS_SUSPICION)
     };
     let notes = notes.iter().rposition(begins).map_or(&[][..], |begin| &notes[begin..]);
-    picture.cards = moment.nodes().map(|(it, node, _)| card(it.id, node, suspect)).collect();
+    let has_refuted = notes.iter().any(|it| it.2.kind == note::REFUTES);
+    let cards = moment.nodes().map(|(it, node, _)| card(it.id, node, suspect, has_refuted));
+    picture.cards = cards.collect();
     let told = |member: NodeId| arrow(moment, notes.iter().rfind(|it| it.1 == member)?, suspect);
     let mut traces: Vec<Trace> = moment.members.iter().filter_map(|it| told(it.id)).collect();
     // Of two arrows between the same members, only the later one has space.
     let time = |to: NodeId| notes.iter().rfind(|it| it.1 == to).map(|it| it.0);
     let ways: Vec<_> = traces.iter().map(|it| (it.from, it.to)).collect();
     traces.retain(|it| !ways.contains(&(it.to, it.from)) || time(it.to) >= time(it.from));
+    if moment.config.lifeguard && !has_refuted {
+        // The accusers that count are those that the first one knows of.
+        let open = moment.storages[accuser.index()].node.iter().flat_map(|it| &it.suspicions);
+        let known = open.filter(|it| it.about == suspect).flat_map(|it| &it.accusers);
+        let arrow = |from: &NodeId| Trace::arrow(*from, suspect, Tint::Warning).weak();
+        traces.extend(known.map(|it| arrow(it).saying(Phrase::new("no-ack"))));
+    }
     picture.traces = Some(traces);
     picture.figure = Some(Figure::Bars(limit(moment, notes, accuser, suspect)));
     picture.figure_place = FigurePlace::Below(if moment.config.lifeguard { 34 } else { 22 });
@@ -57,20 +66,24 @@ pub(super) fn show(
     picture.has_much_traffic = true;
 }
 
-fn card(member: NodeId, node: Option<&Node>, suspect: NodeId) -> Card {
+fn card(member: NodeId, node: Option<&Node>, suspect: NodeId, has_refuted: bool) -> Card {
     let mut card = Card::new(Sign::SERVER, None);
     let Some(opinion) = node.map(|it| it.opinion(suspect)) else { return card };
+    let mut suspicions = node.iter().flat_map(|it| &it.suspicions);
+    let is_hearsay = suspicions.any(|it| it.about == suspect && !it.accusers.contains(&member));
     let (id, tint) = match opinion.state() {
         _ if member == suspect && opinion.generation > 1 => ("is-new-process", Tint::Hue(2)),
+        _ if member == suspect && has_refuted => ("refutes", Tint::Good),
         _ if member == suspect => ("own-incarnation", Tint::Plain),
         State::Alive => ("is-alive", Tint::Good),
+        State::Suspect if is_hearsay => ("hearsay", Tint::Warning),
         State::Suspect => ("suspicion", Tint::Warning),
         State::Faulty | State::Left => ("has-removed", Tint::Quiet),
         State::Unknown => ("runs", Tint::Plain),
     };
     let words = Phrase::new(id).with("member", suspect).with("number", opinion.incarnation());
     (card.status, card.tint) = (Some(words), Some(tint));
-    card.is_filled = !matches!(tint, Tint::Good | Tint::Plain);
+    card.is_filled = !matches!(id, "is-alive" | "hearsay") && tint != Tint::Plain;
     card
 }
 

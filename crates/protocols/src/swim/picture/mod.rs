@@ -42,7 +42,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
         "n1-n2" => belief::show(moment, [NodeId(0), NodeId(1)], &mut picture),
         "n1-n3" => with_lanes(moment, &mut picture, &[0, 3, 2], Some([0, 2])),
         "first-four" => with_lanes(moment, &mut picture, &[1, 0, 2, 3], Some([0, 2])),
-        "n3-n4" => with_lanes(moment, &mut picture, &[4, 1, 0, 2, 3], Some([2, 3])),
+        "n3-n4" => with_lanes(moment, &mut picture, &[0, 3, 2], Some([2, 3])),
         "limit" if size > 3 => belief::show(moment, [NodeId(2), NodeId(3)], &mut picture),
         "n3-n5" => with_lanes(moment, &mut picture, &[4, 3, 2], Some([3, 2])),
         "probes" => {
@@ -62,7 +62,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Swim>) -> Illustration {
                 (FigurePlace::Right(50), Some([820, 480]));
             (picture.traces, picture.regions) = (Some(Vec::new()), groups(moment));
             (picture.discs, picture.has_quiet_clients) = (true, true);
-            picture.cards = alloc::vec![Card::default(); size];
+            picture.cards = moment.nodes().map(|(it, node, _)| disc(it.id, node)).collect();
         }
         _ => {
             picture.figure = Some(match size {
@@ -130,6 +130,15 @@ fn groups(moment: &Illustrated<'_, Swim>) -> Vec<Region> {
     groups.retain(|group| group.len() > 1);
     let name = Phrase::new(if groups.len() == 1 { "group" } else { "one-of-groups" });
     groups.into_iter().map(|group| Region::new(name.clone(), group, Tint::Good).tight()).collect()
+}
+
+/// A process outside the group is pale. A member has the look of its role.
+fn disc(me: NodeId, node: Option<&Node>) -> Card {
+    let mut card = Card::default();
+    if node.is_some_and(|node| !node.is_member(me)) {
+        (card.status, card.tint) = (Some(Phrase::new("outsider")), Some(Tint::Quiet));
+    }
+    card
 }
 
 fn card(config: &Config, me: NodeId, node: Option<&Node>, clock: Time) -> Card {
@@ -249,7 +258,9 @@ fn lists(moment: &Illustrated<'_, Swim>) -> Grid {
     let is_used = |key: &Cell| {
         key.tint == Tint::Good || cells().any(|it| (it.tint, it.filled) == (key.tint, key.filled))
     };
+    let has_new = cells().any(|it| it.tint == Tint::Good && it.filled);
     grid.key = grid.key.iter().filter(|it| is_used(it)).cloned().collect();
+    grid.key.extend(has_new.then(|| Cell::new(Phrase::new("newest"), Tint::Good, true)));
     grid.key.iter_mut().for_each(|it| it.sign = None);
     grid
 }

@@ -76,9 +76,8 @@ pub(super) fn lanes(
     // To scale, there is space only for a suspicion, its verdict and its refutation.
     let is_to_scale = moment.focus == "n3-n4";
     let is_told = |it: &LaneArrow| {
-        let spreads = (it.tint == Tint::Warning) != (Some(it.node) == subject);
         let clears = it.tint == Tint::Good && pair.is_some_and(|pair| pair[0] == it.node);
-        !is_to_scale || spreads || clears
+        !is_to_scale || Some(it.node) == subject || clears
     };
     lanes.arrows.extend(shown().filter_map(|it| news(it, &arrivals, is_forged)).filter(is_told));
     let tellers = if is_to_scale { &[] } else { members };
@@ -100,12 +99,16 @@ pub(super) fn lanes(
         let waits = lanes.bars.iter().filter(|it| it.node == bar.node && it.from >= bar.from);
         bar.until = waits.map(|it| it.from).chain(bar.until).min();
     }
+    // A verdict must not look like a pause.
+    for (_, bar) in doubts.iter_mut().filter(|it| is_to_scale && it.1.cell.tint == Tint::Quiet) {
+        bar.cell.tint = Tint::Hue(2);
+    }
     lanes.bars.extend(doubts.into_iter().map(|it| it.1));
     lanes
 }
 
 /// How long a suspicion lasts is the subject: one that lasts says how long it may, and one that has
-/// run out after how long. Five lanes show the time since the probe before it, to scale.
+/// run out after how long. One focus shows the time since the probe before it, to scale.
 fn show_last_suspicion(
     moment: &Illustrated<'_, Swim>,
     accuser: NodeId,
@@ -233,6 +236,10 @@ fn news(
     let Value::Node(from) = from else { return None };
     let news = Phrase::new(words).with("member", about).with("number", number);
     let kind = arrivals[member.index()].iter().rfind(|it| (it.time, it.from) == (time, from));
+    // Of several that have waited for a paused member, the note does not say which had the news.
+    if arrivals[member.index()].iter().filter(|it| (it.time, it.from) == (time, from)).count() > 1 {
+        return Some(LaneArrow::received(member, time, None, Tint::Plain).with_peer(from));
+    }
     let words = match kind.map(|it| it.kind).filter(|_| !is_forged) {
         Some(kind) if PINGS.contains(&kind) => Phrase::new("ping-with").with_phrase("news", news),
         Some(kind) if ACKS.contains(&kind) => Phrase::new("ack-with").with_phrase("news", news),
