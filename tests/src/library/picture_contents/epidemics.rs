@@ -89,7 +89,8 @@ fn a_crash_takes_the_rumour_only_from_a_site_that_has_not_written_it() {
     assert!(row(&picture, 12).contains(&"only in memory"));
     assert!(row(&picture, 1).contains(&"on disk, stopped"));
     let Some(forgets) = picture_at("rumour", "forgets", 520_000) else { return };
-    assert!(row(&forgets, 12).contains(&"on disk"), "while it is down");
+    let held = card(&forgets, 12);
+    assert!(held.ends_with(&["memory", "empty", "disk", "rumour"]), "{held:?}");
 }
 
 #[test]
@@ -138,7 +139,8 @@ fn the_last_sites_cost_most_with_push_and_find_the_rumour_themselves_with_pull()
     let Some(push) = picture_at("rumour", "push-near-end", 1_420_000) else { return };
     assert_eq!(["4", "7", "9", "25"].map(|text| count(&push, text)), [1; 4]);
     let Some(pull) = picture_at("rumour", "pull-near-end", 670_000) else { return };
-    assert_eq!(link(&pull, 7, 1), ["try 5"]);
+    assert_eq!(link(&pull, 7, 1), ["try 5: too late"]);
+    assert_eq!(link(&pull, 7, 6), ["try 3, 4: too early"]);
     assert!(!has_link(&pull, 8, 10), "n8 has heard it");
 }
 
@@ -146,6 +148,19 @@ fn the_last_sites_cost_most_with_push_and_find_the_rumour_themselves_with_pull()
 fn lifeguard_shortens_the_limit_with_a_second_accuser() {
     let Some(picture) = picture_at("swim", "slow-member-lifeguard", 980_000) else { return };
     assert_eq!(["366 ms", "3600 ms", "2100 ms"].map(|text| count(&picture, text)), [1; 3]);
+}
+
+#[test]
+fn the_news_of_a_member_is_drawn_on_the_ping_that_first_brought_it() {
+    let Some(picture) = picture_at("swim", "join-and-leave", 474_300) else { return };
+    assert!(texts(&picture, |_| true).contains(&"newest"));
+    let scenario = faultline_lab::library_scenario("swim", "join-and-leave").expect("it is there");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, Time(474_300));
+    let at_step = session.picture(Point::new(900.0, 520.0));
+    let words = texts(&at_step, |_| true);
+    assert!(words.contains(&"Ping: n5 alive"), "{words:?}");
 }
 
 #[test]

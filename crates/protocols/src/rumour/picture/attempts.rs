@@ -1,22 +1,15 @@
-//! The attempts that the tree of successes leaves out: pushes in vain, questions, lost answers, and
-//! the decision after each message.
+//! The attempts that the tree of successes leaves out: pushes in vain, and questions.
 
-use super::super::protocol_info::{INFO, note};
-use super::super::{Message, Node, Rumour, State};
-use super::states::knows;
-use super::{TRACED_MAX, costs, curves, rounds};
+use super::super::protocol_info::note;
+use super::super::{Message, Rumour, State};
+use super::states::{changes, knows};
+use super::{TRACED_MAX, costs, curves};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Tint, Trace,
+    Figure, FigurePlace, Illustrated, Illustration, Phrase, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Time, Value};
 
-/// How many of the first messages have an arrow with the decision after them.
-const DECISIONS_MAX: usize = 48;
-/// How many of the latest messages say what their sender decided.
-const DECISIONS_NAMED: usize = 3;
-/// How many of the latest answers are looked at.
-const ANSWERS_MAX: usize = 200;
 /// How many questions of the last site that has not heard the rumour are drawn.
 const TRIES_MAX: usize = 6;
 
@@ -42,8 +35,10 @@ pub(super) fn pushes(moment: &Moment<'_>, mut picture: Illustration) -> Illustra
     for (_, site, heard) in latest.take_while(|it| is_of_last_round(moment, it.0)) {
         let Value::Node(from) = heard.args[0] else { continue };
         if traces.iter().filter(|it| it.from == from).count() < moment.config.fanout as usize {
-            let tint = if heard.kind == note::LEARNS { Tint::Good } else { Tint::Warning };
-            traces.push(Trace::arrow(from, *site, tint));
+            traces.push(match heard.kind {
+                note::LEARNS => Trace::arrow(from, *site, Tint::Good),
+                _ => Trace::arrow(from, *site, Tint::Warning).weak(),
+            });
         }
     }
     let vain = traces.iter().filter(|it| it.tint == Tint::Warning).count() as u64;
@@ -73,6 +68,11 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
     let is_over =
         missing.is_empty() && learned.last().is_none_or(|it| !is_of_last_round(moment, it.0));
     let is_early = |time, partner| learned.iter().any(|it| it.1 == partner && it.0 > time);
+    let changes = changes(moment);
+    let is_late = |time, partner| {
+        let before = changes.iter().rfind(|it| it.1 == partner && it.0 < time);
+        before.is_some_and(|it| it.2 == State::Removed)
+    };
     let mut traces = Vec::new();
     for site in moment.members.iter().take(TRACED_MAX as usize).map(|it| it.id) {
         let own = || asked.iter().filter(|it| it.1 == site);
@@ -88,7 +88,11 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
                 };
                 let alike = own().rev().filter(|it| it.2 == partner).take(2).collect::<Vec<_>>();
                 let numbers = Phrase::list(alike.into_iter().rev().map(ordinal));
-                let id = if is_early(time, partner) { "early-attempt" } else { "attempt" };
+                let id = match is_early(time, partner) {
+                    true => "early-attempt",
+                    false if is_late(time, partner) => "late-attempt",
+                    false => "attempt",
+                };
                 let words = Phrase::new(id).with_phrase("numbers", numbers);
                 let arrow = Trace::arrow(site, partner, Tint::Plain).saying(words);
                 let is_last = own().all(|it| it.2 != partner || it.0 <= time);
@@ -97,8 +101,13 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
         } else if is_over || missing.contains(&site) {
             let last = own().max_by_key(|it| it.0).filter(|it| is_of_last_round(moment, it.0));
             // A partner that has heard it since would seem to have kept it back.
-            let last = last.filter(|it| !is_early(it.0, it.2));
-            traces.extend(last.map(|it| Trace::arrow(site, it.2, Tint::Plain)));
+            traces.extend(last.and_then(|&(time, _, partner)| {
+                let arrow = Trace::arrow(site, partner, Tint::Plain);
+                match is_early(time, partner) {
+                    true => (missing.len() == 2).then(|| arrow.saying(Phrase::new("too-early"))),
+                    false => Some(arrow),
+                }
+            }));
         }
     }
     if moment.config.nodes <= TRACED_MAX && costs::is_complete(moment) {
@@ -106,78 +115,4 @@ pub(super) fn questions(moment: &Moment<'_>, mut picture: Illustration) -> Illus
         picture.tally = Some((words, Tint::Plain));
     }
     beside(picture, traces, Figure::Bars(costs::left_by_round(moment, &learned)))
-}
-
-/// For each site that has been told again, an arrow from the first other site that did so.
-pub(super) fn repeats(moment: &Moment<'_>) -> Vec<Trace> {
-    let mut tellers = alloc::vec![None; moment.members.len()];
-    let mut traces: Vec<Trace> = Vec::new();
-    for (_, site, heard) in moment.past.notes(&[note::LEARNS, note::KNEW]) {
-        let Value::Node(from) = heard.args[0] else { continue };
-        if heard.kind == note::LEARNS {
-            tellers[site.index()] = Some(from);
-        } else if tellers[site.index()].take_if(|first| *first != from).is_some() {
-            traces.push(Trace::arrow(from, site, Tint::Hue(1)).weak());
-        }
-    }
-    traces
-}
-
-/// How many answers were lost, if any.
-pub(super) fn lost_answers(moment: &Moment<'_>) -> Option<Phrase> {
-    let is_answer = |kind: u8| ["new", "knew"].contains(&INFO.messages[usize::from(kind)].id);
-    let mut notes = moment.past.notes_made_known(&[note::LEARNS, note::KNEW]);
-    notes.retain(|_| !moment.config.blind);
-    let notes = &notes[notes.len().saturating_sub(ANSWERS_MAX)..];
-    let mut lost = 0;
-    for asker in moment.members.iter().map(|it| it.id) {
-        let mut senders = moment.past.arrivals(asker);
-        senders.retain(|it| is_answer(it.kind) && notes.first().is_some_and(|n| it.time >= n.0));
-        let mut senders: Vec<NodeId> = senders.iter().map(|it| it.from).collect();
-        let coming = moment.in_flight.iter().filter(|it| it.1 == asker);
-        let coming =
-            coming.filter(|it| !matches!(it.2, Message::Push | Message::Pull | Message::PullReply));
-        senders.extend(coming.map(|it| it.0));
-        for (_, site, _) in notes.iter().filter(|it| it.2.args[0] == asker.into()) {
-            if let Some(place) = senders.iter().position(|it| it == site) {
-                senders.swap_remove(place);
-            } else {
-                lost += 1_u64;
-            }
-        }
-    }
-    (lost > 0)
-        .then(|| Phrase::new("lost-answers").with("lost", lost).with("all", notes.len() as u64))
-}
-
-/// An arrow for each message, which says, if it is recent, whether its sender went on after it.
-pub(super) fn decisions(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
-    let notes = moment.past.notes(&[note::LEARNS, note::KNEW]);
-    let arrow = |(place, (_, site, heard)): (usize, &PastNote)| {
-        let Value::Node(from) = heard.args[0] else { return None };
-        let is_last = notes[place + 1..].iter().all(|it| it.2.args[0] != heard.args[0])
-            && moment.in_flight.iter().all(|it| it.0 != from || !matches!(it.2, Message::Push));
-        let has_stopped =
-            moment.storages[from.index()].node.map(Node::state) == Some(State::Removed);
-        let words = Phrase::new(match (is_last && has_stopped, moment.config.coin) {
-            (true, true) => "coin-stops",
-            (true, false) => "stops",
-            (false, true) => "coin-goes-on",
-            (false, false) => "goes-on",
-        });
-        let arrow = match heard.kind {
-            note::LEARNS => Trace::arrow(from, *site, Tint::Good),
-            _ => Trace::arrow(from, *site, Tint::Warning).weak(),
-        };
-        let is_recent = place + DECISIONS_NAMED >= notes.len();
-        Some(if is_recent { arrow.saying(words.with("site", from)) } else { arrow })
-    };
-    let first = notes.iter().enumerate().take(DECISIONS_MAX);
-    picture.traces = Some(first.filter_map(arrow).collect());
-    if moment.config.nodes <= TRACED_MAX {
-        picture.regions.extend(rounds::missed(moment, &rounds::heard(moment)));
-    }
-    picture.tally = Some((super::tally(&notes), Tint::Plain));
-    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
-    picture
 }

@@ -5,16 +5,17 @@ mod costs;
 mod curves;
 mod rounds;
 mod states;
+mod tables;
 
 use super::protocol_info::note;
 use super::{Node, Rumour, State};
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::Value;
 use faultline_kernel::illustration::{
     Branch, Cell, Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Tint, Trace,
     Tree,
 };
+use faultline_kernel::{NodeId, Value};
 use states::knows;
 
 /// How many of the latest messages are counted.
@@ -29,12 +30,14 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     picture.discs = true;
     let (figure, percent) = match moment.focus {
         "rounds" | "reach" => (Figure::Chart(curves::epidemic(moment)), 32),
+        "answers" if moment.config.nodes <= TREE_MAX => return with_answers(moment, picture),
         "answers" => (Figure::Bars(costs::times_told(moment)), 27),
-        "coins" => return attempts::decisions(moment, picture),
+        "coins" => (Figure::Grid(tables::decisions(moment)), 38),
         "ways" => (Figure::Chart(curves::by_way(moment)), 34),
         "questions" => return attempts::questions(moment, picture),
         "cost" | "quarters" => return attempts::pushes(moment, picture),
         "first-two" => (Figure::Lanes(states::of_first_two(moment)), 56),
+        "n1-n12" => return with_disks(moment),
         _ => return latest_round(moment, picture),
     };
     (picture.figure, picture.figure_place) = (Some(figure), FigurePlace::Below(percent));
@@ -46,11 +49,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
     let heard = rounds::heard(moment);
     picture.traces = Some(rounds::arrows(moment, &heard));
     match moment.focus {
-        "answers" => {
-            let received = || tally(&moment.past.notes(&[note::LEARNS, note::KNEW]));
-            picture.tally =
-                Some((attempts::lost_answers(moment).unwrap_or_else(received), Tint::Plain));
-            picture.traces.get_or_insert_default().extend(attempts::repeats(moment));
+        "coins" => {
+            picture.regions.extend(rounds::missed(moment, &heard));
+            let received = moment.past.notes(&[note::LEARNS, note::KNEW]);
+            picture.tally = Some((tally(&received), Tint::Plain));
         }
         "reach" => picture.regions.extend(rounds::missed(moment, &heard)),
         "ways" => picture.cards = rounds::discs_by_way(moment, &heard),
@@ -60,6 +62,35 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Rumour>) -> Illustration {
         picture.regions = rounds::regions(moment, &heard);
         picture.tally = Some((rounds::tally(&heard), Tint::Plain));
     }
+    picture
+}
+
+/// Who told whom first, above all the times that each site was told.
+fn with_answers(moment: &Illustrated<'_, Rumour>, mut picture: Illustration) -> Illustration {
+    let answers = tables::answers(moment);
+    let lost = answers.iter().filter(|it| it.1).count() as u64;
+    let words = Phrase::new("lost-answers").with("lost", lost).with("all", answers.len() as u64);
+    picture.tally = Some((words, Tint::Plain));
+    picture.traces = Some(rounds::arrows(moment, &rounds::heard(moment)));
+    picture.figure = Some(Figure::Grid(tables::times_told(moment, &answers)));
+    picture.figure_place = FigurePlace::Below(38);
+    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
+    picture
+}
+
+/// The lanes of n1 and n12, or the last site before it, and what each has in memory and on disk.
+fn with_disks(moment: &Illustrated<'_, Rumour>) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.cards = moment.nodes().map(|(_, node, disk)| states::card(node, disk)).collect();
+    let known = moment.nodes().filter(|(_, node, disk)| knows(*node, disk)).count() as u64;
+    let words = Phrase::new("known-by").with("count", known).with("all", moment.config.nodes);
+    picture.tally = Some((words, Tint::Plain));
+    let other = moment.members.iter().take(12).next_back().map_or(NodeId(1), |it| it.id);
+    let mut lanes = states::lanes(moment, [NodeId(0), other].into());
+    (lanes.sets_others_aside, lanes.has_wide_cards) = (true, true);
+    picture.figure = Some(Figure::Lanes(lanes));
+    (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some([720, 420]));
+    picture.has_quiet_clients = true;
     picture
 }
 

@@ -3,12 +3,36 @@
 use super::super::protocol_info::note;
 use super::super::{Disk, Node, Rumour, State};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, Illustrated, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Bar, Card, Cell, Content, Illustrated, LaneMessages, Lanes, Phrase, Row, Sign, Tint,
+};
 use faultline_kernel::{NodeId, Time};
 
 /// Whether a site knows the rumour, or will find it on its disk.
 pub(super) fn knows(node: Option<&Node>, disk: &Disk) -> bool {
     node.map_or(disk.knows, |node| node.state() != State::Susceptible)
+}
+
+/// What a site has in its memory and on its disk.
+pub(super) fn card(node: Option<&Node>, disk: &Disk) -> Card {
+    let state = node.map(|it| it.state());
+    let is_in_memory = state.is_some_and(|it| it != State::Susceptible);
+    let (status, tint) = match state {
+        Some(State::Infective) if disk.knows => ("saved-spreads", Tint::Good),
+        Some(State::Infective) => ("writes", Tint::Good),
+        Some(State::Removed) => ("stopped", Tint::Plain),
+        Some(State::Susceptible) if disk.knows => ("forgot", Tint::Warning),
+        Some(State::Susceptible) | None => ("unaware", Tint::Plain),
+    };
+    let content = |has: bool| match has {
+        true => Content::Cells([Cell::new(Phrase::new("rumour"), Tint::Good, true)].into(), 0),
+        false => Content::plain(Phrase::new("empty")),
+    };
+    let mut card = Card::new(Sign::SERVER, None);
+    (card.status, card.tint) = (Some(Phrase::new(status)), Some(tint));
+    card.rows.push(Row::memory("memory", content(is_in_memory)));
+    card.rows.push(Row::disk("disk", content(disk.knows)));
+    card
 }
 
 /// When which site has entered which state, the earliest first.
@@ -57,7 +81,7 @@ fn reaches_disk(
 /// What the first two sites that heard the rumour have known and done. Until two have, the first
 /// members stand for them.
 pub(super) fn of_first_two(moment: &Illustrated<'_, Rumour>) -> Lanes {
-    let (changes, crashes) = (changes(moment), moment.past.crashes());
+    let changes = changes(moment);
     let told = changes.iter().filter(|it| it.2 == State::Infective).map(|it| it.1);
     let mut sites = Vec::new();
     for site in told.chain([NodeId(0), NodeId(1)]) {
@@ -65,6 +89,12 @@ pub(super) fn of_first_two(moment: &Illustrated<'_, Rumour>) -> Lanes {
             sites.push(site);
         }
     }
+    lanes(moment, sites)
+}
+
+/// What two sites have known and done, since shortly before the second one heard the rumour.
+pub(super) fn lanes(moment: &Illustrated<'_, Rumour>, sites: Vec<NodeId>) -> Lanes {
+    let (changes, crashes) = (changes(moment), moment.past.crashes());
     let mut lanes = Lanes::new(sites);
     lanes.messages = LaneMessages::Only(&["push", "tell", "new", "knew"]);
     let heard = changes.iter().find(|it| it.1 == lanes.nodes[1] && it.2 == State::Infective);
@@ -77,7 +107,6 @@ pub(super) fn of_first_two(moment: &Illustrated<'_, Rumour>) -> Lanes {
             last.until.get_or_insert(time);
         }
         let (words, tint, is_filled) = match state {
-            State::Removed if crashes.contains(&(time, site)) => ("saved", Tint::Good, false),
             _ if crashes.contains(&(time, site)) => continue,
             State::Infective if !reaches_disk(moment, site, &changes[place + 1..]) => {
                 ("in-memory", Tint::Good, false)
