@@ -113,6 +113,7 @@ pub(super) fn show(
     {
         lanes.window = None;
         returns::add_timestamps(moment, &mut lanes);
+        returns::keep_meetings(&mut lanes);
     }
     returns::mark_gaps(moment, &mut lanes);
     lanes.events.sort_by_key(|event| event.time);

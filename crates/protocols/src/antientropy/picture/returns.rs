@@ -3,7 +3,7 @@
 use crate::antientropy::AntiEntropy;
 use crate::antientropy::protocol_info::note;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Illustrated, LaneArrow, Lanes, Phrase, Tint,
+    Band, Bar, Cell, Illustrated, LaneArrow, LaneMessages, Lanes, Phrase, Tint,
 };
 use faultline_kernel::{Span, Time, Value};
 
@@ -96,6 +96,27 @@ pub(super) fn keep_three(moment: &Moment<'_>, lanes: &mut Lanes) {
     });
     let last = discards.last().filter(|_| !is_remembered);
     lanes.bands.extend(last.map(|it| Band::new(it.0, Phrase::new("forgotten"), Tint::Warning)));
+}
+
+/// Once two values meet, the messages to sites that had none only distract. The one that brought a
+/// site the value that it then defends stays.
+pub(super) fn keep_meetings(lanes: &mut Lanes) {
+    let receiver = |it: &LaneArrow| if it.is_sent { it.peer } else { Some(it.node) };
+    let bars = &lanes.bars;
+    let held = |arrow: &LaneArrow| {
+        let before =
+            bars.iter().rfind(|it| Some(it.node) == receiver(arrow) && it.from < arrow.time);
+        before.map(|it| it.cell.tint)
+    };
+    let meets = |it: &&LaneArrow| !it.is_hidden && held(it).is_some_and(|own| own != it.tint);
+    let Some(first) = lanes.arrows.iter().filter(meets).min_by_key(|it| it.time).map(receiver)
+    else {
+        return;
+    };
+    if lanes.messages != LaneMessages::All {
+        lanes.messages = LaneMessages::Described;
+        lanes.arrows.retain(|it| !it.is_hidden && (held(it).is_some() || receiver(it) == first));
+    }
 }
 
 /// Bars and arrows say when their value was written, if that was once and by a true clock.
