@@ -163,6 +163,8 @@ broadcast-picture-hops = { $count ->
     [one] 1 hop
    *[other] { $count } hops
 }
+broadcast-picture-one-sided = being set up
+broadcast-picture-has-dead-links = has dead links
 broadcast-picture-focus = Overview
 broadcast-picture-focus-tree = Eager and lazy links
 broadcast-picture-focus-copies = Copies of each message

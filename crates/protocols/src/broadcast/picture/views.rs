@@ -1,7 +1,7 @@
 //! The partial views: the neighbours of each node, and its spares.
 
 use super::super::protocol_info::note;
-use super::super::{Broadcast, Config, Node};
+use super::super::{Broadcast, Node};
 use super::links;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -14,6 +14,8 @@ const ROWS_MAX: usize = 12;
 const PLACES_MAX: u32 = 5;
 /// How many of the latest ends of new links are looked at.
 const REPAIRS_MAX: usize = 32;
+/// The focus whose two rows stand beside the nodes, and have no space for headings.
+const BESIDE: &str = "views-n6";
 
 /// With `other`, only the first node and that one have a row.
 pub(super) fn illustrate(
@@ -21,18 +23,27 @@ pub(super) fn illustrate(
     other: Option<NodeId>,
 ) -> Illustration {
     let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(_, node, _)| disc(moment.config, node)).collect();
+    picture.cards = moment.nodes().map(|(_, node, _)| disc(moment, node)).collect();
     let mut links = links(moment, &[]);
     links.retain(|it| !has_dropped(moment, it.from, it.to) && !has_dropped(moment, it.to, it.from));
     for link in &mut links {
         link.is_weak = is_down(moment, link.from) || is_down(moment, link.to);
         link.tint = if link.is_weak { Tint::Warning } else { Tint::Good };
+        let lacks = |one: NodeId, other| {
+            moment.storages[one.index()].node.as_ref().is_some_and(|it| !it.has_neighbour(other))
+        };
+        if !link.is_weak && (lacks(link.from, link.to) || lacks(link.to, link.from)) {
+            (link.tint, link.words) = (Tint::Quiet, Some(Phrase::new("one-sided")));
+        }
     }
     mark_repairs(moment, &mut links);
+    // The legend shows the first one.
+    links.sort_by_key(|link| link.words.is_some());
     (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
     (picture.discs, picture.traces) = (true, Some(links));
     picture.figure = Some(Figure::Grid(grid(moment, other)));
     (picture.figure_place, picture.stage_needed) = match other {
+        Some(_) if moment.focus == BESIDE => (FigurePlace::Right(42), Some([840, 490])),
         Some(_) => (FigurePlace::Below(28), Some([780, 470])),
         None => (FigurePlace::Right(48), Some([840, 490])),
     };
@@ -76,8 +87,6 @@ fn mark_repairs(moment: &Illustrated<'_, Broadcast>, links: &mut [Trace]) {
             (link.tint, link.words) = (Tint::Hue(2), Some(Phrase::new("new-link")));
         }
     }
-    // The legend shows the first one.
-    links.sort_by_key(|link| link.words.is_some());
 }
 
 /// Whether a node that runs has the other one only as a spare, and is not about to hear from it.
@@ -91,10 +100,13 @@ fn is_down(moment: &Illustrated<'_, Broadcast>, node: NodeId) -> bool {
     moment.storages[node.index()].node.is_none()
 }
 
-fn disc(config: &Config, node: Option<&Node>) -> Card {
+fn disc(moment: &Illustrated<'_, Broadcast>, node: Option<&Node>) -> Card {
+    let config = moment.config;
+    let has_dead = node.iter().flat_map(|it| &it.active_view).any(|it| is_down(moment, it.id));
     let (status, tint, is_filled) = match node.map_or(0, |node| node.active_view.len()) {
         0 => ("alone", Tint::Quiet, false),
-        count if count < config.active_view as usize => ("too-few", Tint::Plain, false),
+        count if count < config.active_view as usize => ("too-few", Tint::Good, false),
+        _ if has_dead => ("has-dead-links", Tint::Warning, false),
         _ => ("enough", Tint::Good, true),
     };
     let status = Phrase::new(status).with("count", config.active_view);
@@ -130,7 +142,7 @@ fn grid(moment: &Illustrated<'_, Broadcast>, other: Option<NodeId>) -> Grid {
     for (view, size) in sizes.map(|it| it.min(PLACES_MAX) as usize).into_iter().enumerate() {
         for place in 0..size {
             let cells = rows.iter().map(|row| row.as_ref()?[view].get(place).cloned());
-            let is_named = place == 0 && other.is_some();
+            let is_named = place == 0 && other.is_some() && moment.focus != BESIDE;
             let heading = is_named.then(|| Phrase::new(["active", "spares"][view]));
             let mut column = Column::new(heading.unwrap_or_default(), cells.collect());
             column.line_after = (view == 0 && place + 1 == size).then(Phrase::default);
