@@ -28,13 +28,29 @@ fn add_peer(board: &mut Tree, moment: &Moment<'_>, peer: NodeId, wanted: u32) ->
     add_box(board, [35, 4, 30, 44], Cell::new(name, Tint::Plain, true), chips, None)
 }
 
-/// The peers that have a piece, and have not been asked for it.
-fn add_others(board: &mut Tree, moment: &Moment<'_>, asked: Value, piece: u32) {
-    let others = files(moment).filter(|it| asked != it.0.into() && it.1.pieces.contains(&piece));
-    let chip = |peer| Cell::new(Phrase::of(peer), FROM_OTHERS, false);
-    let chips = others.take(PIECES_MAX as usize).map(|it| chip(it.0)).collect();
+/// The peers that have a piece, but for the one that was asked first. One asked since stands out.
+fn add_others(board: &mut Tree, moment: &Moment<'_>, asks: &[PastNote], piece: u32) -> usize {
+    let place = |peer: NodeId| asks.iter().position(|it| it.2.args[1] == peer.into());
+    let is_waiter = |peer: NodeId| asks.iter().any(|it| it.1 == peer);
+    let others = files(moment).filter(|it| it.1.pieces.contains(&piece)).map(|it| it.0);
+    let others = others.filter(|it| place(*it) != Some(0) && !is_waiter(*it));
+    let chip = |peer| Cell::new(Phrase::of(peer), FROM_OTHERS, place(peer).is_some());
+    let chips = others.take(PIECES_MAX as usize).map(chip).collect();
     let name = Cell::new(Phrase::new("have-it").with("piece", piece), FROM_OTHERS, false);
-    add_box(board, [78, 4, 22, 44], name, chips, Some(Phrase::new("not-asked")));
+    let line = match asks.get(1) {
+        Some(second) => Phrase::new("asked-too").with("peer", second.2.args[1]),
+        None => Phrase::new("not-asked"),
+    };
+    add_box(board, [78, 4, 22, 44], name, chips, Some(line))
+}
+
+/// The axis below the bars, from the first request on.
+fn add_axis(board: &mut Tree, whole: Span) {
+    let ends = [(0, Phrase::of(0_u64)), (88, Phrase::of(Span::millis(whole.0 / 1_000)))];
+    let [start, end] = ends.map(|(left, words)| {
+        add_box(board, [left, 90, 12, 10], Cell::new(words, Tint::Plain, false), Vec::new(), None)
+    });
+    board.arrows.push((start, end, Cell::new(Phrase::new("since-asked"), Tint::Plain, true)));
 }
 
 /// The piece is one that is overdue, or else the one that arrived last.
@@ -54,14 +70,15 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let mut asks = moment.past.notes(&[note::ASKS, note::ASKS_ANOTHER]);
     asks.retain(is_it);
     let asks = &asks[asks.len().saturating_sub(2)..];
-    let Some(&(begin, _, first)) = asks.first() else { return board };
+    let Some(&(begin, ..)) = asks.first() else { return board };
     let (end, patience) = (got.unwrap_or(moment.now), moment.config.patience());
     let whole = end.since(begin).0.max(patience.0 * 5 / 4).max(1);
     let area = |from: Span, length: Span, top: usize| {
         let width = (length.0 * 100 / whole).max(BAR_MIN);
         let left = (from.0 * 100 / whole).min(100_u64.saturating_sub(width));
-        [left as usize, top, width as usize, 14]
+        [left as usize, top, width as usize, 11]
     };
+    let others = add_others(&mut board, moment, asks, piece);
     for (place, (asked, _, told)) in asks.iter().enumerate() {
         let (sender, waited) = (told.args[1], end.since(*asked));
         let has_come = came.is_some_and(|it| sender == it.into());
@@ -74,28 +91,29 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
             None => (if is_flying { "still-coming" } else { "is-asked" }, Tint::Warning),
         };
         let name = Cell::new(Phrase::of(sender), tint, tint != Tint::Quiet);
-        let from = add_box(&mut board, [place * 88, 15, 12, 22], name, Vec::new(), None);
+        let from = match place {
+            0 => add_box(&mut board, [0, 15, 12, 22], name, Vec::new(), None),
+            _ => others,
+        };
         let mut look = Cell::new(Phrase::new(id).with("piece", piece), tint, has_come);
         look.is_struck = got.is_some() && !has_come;
         board.arrows.push((from, waiter, look));
         let (id, tint) = if has_come { ("came", FROM_OTHERS) } else { ("not-come", Tint::Warning) };
-        let bar =
-            Cell::new(Phrase::new(id).with("peer", sender).with("time", waited), tint, has_come);
+        let words = Phrase::new(id).with("peer", sender).with("time", waited);
+        let bar = Cell::new(words, tint, has_come || got.is_none());
         add_box(
             &mut board,
-            area(asked.since(begin), waited, 62 + 18 * place),
+            area(asked.since(begin), waited, 59 + 14 * place),
             bar,
             Vec::new(),
             None,
         );
     }
-    if asks.len() == 1 {
-        add_others(&mut board, moment, first.args[1], piece);
-    }
+    add_axis(&mut board, Span(whole));
     // A second request after a crash may be earlier, and has this place then.
     if !moment.config.ask_once && asks.get(1).is_none_or(|it| it.0.since(begin) >= patience) {
         let words = Cell::new(Phrase::new("may-ask").with("time", patience), Tint::Quiet, false);
-        add_box(&mut board, area(Span::ZERO, patience, 80), words, Vec::new(), None);
+        add_box(&mut board, area(Span::ZERO, patience, 73), words, Vec::new(), None);
     }
     board
 }
