@@ -105,6 +105,25 @@ fn pointer_flaws(picture: &Picture, pointer: Option<&Pointer>) -> Vec<String> {
     flaws
 }
 
+/// Texts through which an outline of the step runs.
+fn struck_texts(picture: &Picture) -> Vec<String> {
+    let outlines = shapes(picture).filter_map(|it| match it {
+        (Subject::Pointer, Shape::Box(rect, _, Paint { fill: None, stroke: Some(line), .. })) => {
+            (line.0 != Colour::Glow).then_some(*rect)
+        }
+        _ => None,
+    });
+    let outlines: Vec<Rect> = outlines.collect();
+    let struck = |(_, shape): (Subject, &Shape)| {
+        let Shape::Text(rect, text, ..) = shape else { return None };
+        // The letters are lower than their line.
+        let letters = Rect { top: rect.top + 2.5, bottom: rect.bottom - 2.5, ..*rect };
+        let strikes = |it: &Rect| it.gap_to(letters) < 0.0 && !it.encloses(letters);
+        outlines.iter().any(strikes).then(|| format!("an outline runs through “{text}”"))
+    };
+    shapes(picture).filter_map(struck).collect()
+}
+
 /// The run of a scenario without its story, which would wait for a reader.
 fn without_story(scenario: &Scenario) -> Session {
     open(&Scenario { steps: Vec::new(), ..scenario.clone() })
@@ -142,7 +161,8 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
         assert_eq!(session.moment().time, time, "{id}");
         for (size, first) in STAGES.iter().zip(&first_places) {
             let picture = session.picture(*size);
-            let mut flaws = [text_flaws(&picture), shape_flaws(&picture)].concat();
+            let mut flaws =
+                [text_flaws(&picture), shape_flaws(&picture), struck_texts(&picture)].concat();
             flaws.extend((places(&picture) != *first).then(|| "a node has moved".to_owned()));
             flaws.extend(step.iter().flat_map(|it| pointer_flaws(&picture, scenario.pointer(*it))));
             if has_own_picture && *size == LAPTOP && step.is_some() {

@@ -4,11 +4,13 @@ use super::kinds::{bounds, is_head, is_red_ring};
 use super::targets::Spot;
 use crate::picture::canvas::Canvas;
 use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Mark, Paint, Shape, Subject};
+use crate::picture::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 
 /// The width of an outline, and that of a line which is pointed at.
 const OUTLINE_WIDTH: f32 = 3.0;
 const LINE_WIDTH: f32 = 3.0;
+/// How far a side of an outline moves in for a text.
+const YIELD_MAX: f32 = 5.5;
 /// A larger disc is no dot or sign of an event.
 const BADGE_MAX: f32 = 26.0;
 
@@ -18,7 +20,8 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
     let (mut below, mut above, mut outlines) = (Vec::new(), Vec::new(), Vec::new());
     let mut first = usize::MAX;
     for spot in spots {
-        let (mark, rect) = (&mut canvas.picture.marks[spot.mark], spot.rect.within(stage));
+        let rect = clear_of_texts(&canvas.picture, spot.rect).within(stage);
+        let mark = &mut canvas.picture.marks[spot.mark];
         match spot.radius.filter(|_| !mark.is_of_way()) {
             Some(radius) if !spot.is_whole => {
                 // A thing has one outline, which is red if its own was.
@@ -42,6 +45,31 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
     if !below.is_empty() {
         canvas.picture.marks.insert(first, mark(below));
     }
+}
+
+/// An outline that runs through no text: it gives way to one that reaches only a little into it,
+/// and takes in any other.
+fn clear_of_texts(picture: &Picture, outline: Rect) -> Rect {
+    let mut rect = outline;
+    for _ in 0..2 {
+        for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
+            let Shape::Text(text, ..) = shape else { continue };
+            let letters = Rect { top: text.top + 2.0, bottom: text.bottom - 2.0, ..*text };
+            if rect.gap_to(letters) >= 0.0 || rect.encloses(letters) {
+                continue;
+            }
+            let text = letters.grown(OUTLINE_WIDTH / 2.0);
+            let smaller = [
+                Rect { left: text.right, ..rect },
+                Rect { right: text.left, ..rect },
+                Rect { top: text.bottom, ..rect },
+                Rect { bottom: text.top, ..rect },
+            ];
+            let smaller = smaller.into_iter().find(|it| it.grown(YIELD_MAX).encloses(outline));
+            rect = smaller.unwrap_or(rect.joined(text));
+        }
+    }
+    rect
 }
 
 /// The lines, heads and pills of a mark once more, a little larger and in their own colours.
