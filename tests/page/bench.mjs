@@ -19,9 +19,10 @@ const CROWDED = [
   ["key ring", "p=dht&scene=one-after-another", 395],
   ["tree", "p=mapreduce&scene=scattered", 281],
   ["lanes", "p=paxos&scene=duelling-proposers", 250],
-  ["grid", "p=partitioning&scene=highest-bid", 200],
+  ["grid", "p=bittorrent&scene=one-server", 6_480],
+  ["board", "p=partitioning&scene=places-not-names", 200],
   ["chart", "p=bittorrent&scene=forty-leechers", 1_570],
-  ["bars", "p=partitioning&scene=hot-key", 1_190],
+  ["bars", "p=broadcast&scene=tree", 1_556],
 ];
 
 const print = (measure) => console.log(JSON.stringify(measure));
