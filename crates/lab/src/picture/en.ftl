@@ -28,6 +28,7 @@ picture-waits = { $others ->
 picture-unanswered = no answer
 picture-gave-up = gave up
 picture-no-lane = not shown:
+picture-crashed-nodes = Crashed: { $names }
 picture-now = now
 picture-not-to-scale = time not to scale
 picture-highest = highest

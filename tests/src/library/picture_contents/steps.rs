@@ -108,3 +108,19 @@ fn a_picture_says_what_sets_its_run_apart_from_the_usual_one() {
         assert!(texts(&picture, |_| true).contains(&text), "{protocol}/{story}");
     }
 }
+
+#[test]
+fn below_a_table_one_line_has_the_crashed_nodes_that_have_no_row() {
+    if words::id(&["fastpaxos", "title"]).is_none() {
+        return;
+    }
+    let scenario = library_scenario("fastpaxos", "one-vote").expect("it is there");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, scenario.steps.last().expect("it has steps").at_us);
+    let picture = session.picture(Point::new(1_000.0, 620.0));
+    assert_eq!(texts(&picture, |it| matches!(it, Subject::Node(_))), [""; 0]);
+    let all = texts(&picture, |_| true);
+    let line = all.iter().find(|it| it.starts_with("Crashed: ")).expect("it is there");
+    assert!(line.contains("Coordinator 1") && !line.contains("Acceptor"), "{line}");
+}

@@ -2,10 +2,12 @@
 //! still be handled.
 
 use crate::base::scene::Condition;
+use crate::catalogue::words::say;
 use crate::picture::arrangement::{Arrangement, Detail};
 use crate::picture::callouts;
-use crate::picture::canvas::{Canvas, PILL_HEIGHT, pill_size};
+use crate::picture::canvas::{Align, Canvas, PILL_HEIGHT, pill_size};
 use crate::picture::figure::{Drawn, FigureStage};
+use crate::picture::font::Font;
 use crate::picture::geometry::{Point, Rect};
 use crate::picture::shapes::{Colour, Paint, Shape, Subject};
 use crate::picture::view_of_run::ViewOfRun;
@@ -25,12 +27,38 @@ fn outlines(run: &ViewOfRun<'_>, area: Rect) -> Vec<Rect> {
     run.scene.nodes.iter().map(|node| pill_size(&run.name(node.id))).map(place).collect()
 }
 
-/// A step that is only about the figure names no node that runs, unless it sets a task.
+/// A step that is only about the figure has no row of names, unless it sets a task or a node is
+/// paused.
 fn has_names(run: &ViewOfRun<'_>) -> bool {
     let Some(direction) = run.direction else { return true };
     let mut steps = direction.scenario.steps.iter();
-    steps.any(|it| it.at_us == run.scene.moment.time && it.exercise.is_some())
+    run.scene.nodes.iter().any(|it| it.condition == Condition::Paused)
+        || steps.any(|it| it.at_us == run.scene.moment.time && it.exercise.is_some())
         || direction.pointer.is_none_or(|it| it.on.iter().any(|it| !it.starts_with("figure")))
+}
+
+/// In place of the row, lists the crashed nodes that the figure does not have.
+fn list_crashed(canvas: &mut Canvas, run: &ViewOfRun<'_>, area: Rect) {
+    let mut names = String::new();
+    for node in run.scene.nodes.iter().filter(|it| it.condition != Condition::Up) {
+        if canvas.picture.marks.iter().all(|it| it.subject != Subject::InFigure(node.id)) {
+            names += if names.is_empty() { "" } else { ", " };
+            names += &run.name(node.id);
+        }
+    }
+    if names.is_empty() {
+        return;
+    }
+    canvas.begin(Subject::Legend);
+    canvas.taken.push(area);
+    let (text, font) = (say("picture-crashed-nodes", &[("names", names.into())]), Font::HEADING);
+    let mut place = Point::new(area.left, area.top + PILL_HEIGHT / 2.0);
+    for line in &font.wrap(&text, area.size().x) {
+        if place.y < area.bottom {
+            canvas.text(place, Align::Left, line, font, Colour::Warning);
+        }
+        place.y += PILL_HEIGHT;
+    }
 }
 
 /// The box of a violation points at the last thing of the figure that has a warning.
@@ -58,12 +86,15 @@ pub(in crate::picture) fn draw(
         }
     }
     let is_named = has_names(run);
+    if !is_named {
+        list_crashed(canvas, run, Rect { top: rest.bottom + GAP, ..area });
+    }
     for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
         let is_up = node.condition == Condition::Up;
         let colour = if is_up { Colour::Quiet } else { Colour::Warning };
         canvas.begin(Subject::Node(node.id));
         let paint = Paint::outline(colour, 1.0).dashed_if(!is_up);
-        match is_named || !is_up {
+        match is_named {
             true => canvas.pill(*outline, &run.name(node.id), paint),
             false => canvas.boxed(*outline, PILL_HEIGHT / 2.0, Paint::default()),
         }
