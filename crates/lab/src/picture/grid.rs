@@ -298,8 +298,8 @@ impl Table<'_> {
                 let middle = centre + Point::new(0.0, down);
                 canvas.text(middle, Align::Middle, line, *font, look.ink());
                 if if font.is_bold { cell.is_struck } else { cell.is_above_struck } {
-                    let half = Point::new(font.width(line) / 2.0 + 2.0, -3.0);
-                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.0));
+                    let half = Point::new(font.width(line) / 2.0 + 5.0, 0.0);
+                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.2));
                 }
             }
         }
