@@ -172,18 +172,17 @@ pub(super) fn of_last_piece(moment: &Moment<'_>, picture: &mut Illustration) {
     }
 }
 
-/// Who has a damaged piece; and once all have the file, from whom they have got those.
+/// Who has a damaged piece; and if peers do not check, from whom they have got those.
 pub(super) fn of_damage(moment: &Moment<'_>, picture: &mut Illustration) {
-    let is_whole = |file: &Disk| file.pieces.len() >= moment.config.pieces as usize;
     let look = |(peer, file): (NodeId, &Disk)| match file.damaged.is_empty() {
         _ if moment.config.damages == Some(peer) => disc("damages", FROM_SEED, true),
         true => disc("is-intact", FROM_OTHERS, false),
         false => disc("has-damage", Tint::Warning, true),
     };
     picture.cards = files(moment).map(look).collect();
-    if !moment.config.skip_hash || !files(moment).all(|it| is_whole(it.1)) {
-        let mut damaged = uploads(moment);
-        damaged.retain(|it| it.tint == Tint::Warning);
+    let mut damaged = uploads(moment);
+    damaged.retain(|it| it.tint == Tint::Warning);
+    if !moment.config.skip_hash {
         picture.traces = Some([damaged, bans(moment)].concat());
         return;
     }
@@ -200,7 +199,8 @@ pub(super) fn of_damage(moment: &Moment<'_>, picture: &mut Illustration) {
             if moment.config.damages == Some(from) { FROM_SEED } else { Tint::Warning },
         )
     };
-    picture.traces = Some(ways.into_iter().map(arrow).collect());
+    damaged.retain(|it| !ways.contains(&(it.from, it.to)));
+    picture.traces = Some(ways.into_iter().map(arrow).chain(damaged).collect());
 }
 
 /// The pieces on their way, who has to wait meanwhile, and who has got all from the first seed.
@@ -257,7 +257,7 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
         match is_whole {
             _ if Some(peer) == rider => disc("free-rider", Tint::Warning, true),
             _ if Some(peer) == trader => disc("trader", FROM_OTHERS, true),
-            true => disc("seed", FROM_OTHERS, false),
+            true => disc("seed", Tint::Plain, true),
             false => disc("leecher", Tint::Quiet, false),
         }
     };
