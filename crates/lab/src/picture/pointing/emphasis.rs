@@ -1,6 +1,6 @@
 //! Makes what a step points at stand out, and hides nothing for that.
 
-use super::kinds::{bounds, is_head, is_red_ring};
+use super::kinds::{bounds, is_head, is_red_ring, is_struck, letters};
 use super::targets::Spot;
 use crate::picture::canvas::Canvas;
 use crate::picture::geometry::{Point, Rect};
@@ -51,11 +51,10 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
 /// and takes in any other.
 fn clear_of_texts(picture: &Picture, outline: Rect) -> Rect {
     let mut rect = outline;
-    for _ in 0..2 {
-        for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
-            let Shape::Text(text, ..) = shape else { continue };
-            let letters = Rect { top: text.top + 2.0, bottom: text.bottom - 2.0, ..*text };
-            if rect.gap_to(letters) >= 0.0 || rect.encloses(letters) {
+    // After the first round it only grows, so that two texts do not push it to and fro.
+    for round in 0..4 {
+        for letters in letters(picture) {
+            if !is_struck(letters, rect) {
                 continue;
             }
             let text = letters.grown(OUTLINE_WIDTH / 2.0);
@@ -66,7 +65,7 @@ fn clear_of_texts(picture: &Picture, outline: Rect) -> Rect {
                 Rect { bottom: text.top, ..rect },
             ];
             let smaller = smaller.into_iter().find(|it| it.grown(YIELD_MAX).encloses(outline));
-            rect = smaller.unwrap_or(rect.joined(text));
+            rect = smaller.filter(|_| round == 0).unwrap_or(rect.joined(text));
         }
     }
     rect

@@ -1,7 +1,7 @@
 //! What a shape of a finished picture is, as far as its look tells.
 
 use crate::picture::geometry::{Point, Rect};
-use crate::picture::shapes::{Colour, Paint, Shape};
+use crate::picture::shapes::{Colour, Paint, Picture, Shape};
 
 /// A box with the radius of its corners.
 pub(super) type Boxed = (Rect, f32, Paint);
@@ -42,4 +42,24 @@ pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
             points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
         }
     }
+}
+
+/// For each text, the space that its letters take, which is lower than its line.
+pub(super) fn letters(picture: &Picture) -> impl Iterator<Item = Rect> {
+    picture.marks.iter().flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
+        Shape::Text(text, ..) => {
+            Some(Rect { top: text.top + 2.0, bottom: text.bottom - 2.0, ..*text })
+        }
+        _ => None,
+    })
+}
+
+/// Whether an outline runs through these letters.
+pub(super) fn is_struck(letters: Rect, outline: Rect) -> bool {
+    outline.gap_to(letters) < 0.0 && !outline.encloses(letters)
+}
+
+/// Letters need more space beside them than above.
+pub(super) fn widened(rect: Rect) -> Rect {
+    Rect { left: rect.left - 2.5, right: rect.right + 2.5, ..rect }
 }

@@ -1,6 +1,8 @@
 //! Finds what a step points at among the marks of a picture.
 
-use super::kinds::{Boxed, as_box, bounds, is_head, is_red_ring, is_rule, is_slot};
+use super::kinds::{
+    Boxed, as_box, bounds, is_head, is_red_ring, is_rule, is_slot, is_struck, letters, widened,
+};
 use crate::base::scene::Scene;
 use crate::picture::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::picture::geometry::{Point, Rect};
@@ -358,7 +360,12 @@ impl Finder<'_> {
             };
             it.0.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&it.0.size().y)
         };
-        match shapes.iter().rev().filter_map(as_box).find(is_around) {
+        // Where the frame of a bar and its words reaches into other words, they stand for it.
+        let is_clear = |it: &Boxed| {
+            !(self.is_on_lanes(mark) && it.2.fill.is_none())
+                || letters(self.picture).all(|other| !is_struck(other, it.0))
+        };
+        match shapes.iter().rev().filter_map(as_box).find(is_around).filter(is_clear) {
             // The first line of a block stands for all of it.
             Some((block, ..))
                 if block.size().y > CELL_HEIGHT_MAX && text.top - block.top > text.size().y =>
@@ -394,9 +401,4 @@ impl Finder<'_> {
         }
         whole
     }
-}
-
-/// Letters need more space beside them than above.
-fn widened(rect: Rect) -> Rect {
-    Rect { left: rect.left - 2.5, right: rect.right + 2.5, ..rect }
 }
