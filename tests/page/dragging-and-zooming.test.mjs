@@ -71,6 +71,18 @@ test("a dragged node stays where it was put, also in the link, until it is put b
   assert.deepEqual(user.pageErrors, []);
 });
 
+test("the places of a story are where its nodes are put back to", async (t) => {
+  const user = await open(t, { fragment: scenarioFragment("newcomer") });
+  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+  const home = await drawn(user, "n1");
+  await user.node("n1").focus();
+  await user.page.keyboard.press("Shift+ArrowRight");
+  await user.page.keyboard.press("Shift+ArrowDown");
+  await user.press("Put the nodes back");
+  assertNear(await drawn(user, "n1"), home, "it is back");
+  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+});
+
 test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) => {
   const user = await open(t);
   const { mouse, keyboard } = user.page;

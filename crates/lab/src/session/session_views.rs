@@ -91,6 +91,15 @@ impl Session {
         self.scenario.staging.place(node)
     }
 
+    /// Where a node is put back to: its place in a story that has one for every node, or else with
+    /// `None` where the layout has it.
+    #[must_use]
+    pub fn home_place(&self, node: NodeId) -> Option<[u16; 2]> {
+        let mut all = (0..).map(NodeId).take(self.nodes());
+        let is_pattern = all.all(|it| self.opened_staging.place(it).is_some());
+        self.opened_staging.place(node).filter(|_| is_pattern && !self.scenario.steps.is_empty())
+    }
+
     /// What the nodes are called in pictures and sentences, in the order of their ids.
     #[must_use]
     pub fn node_names(&self) -> Vec<String> {

@@ -72,7 +72,7 @@ impl HandlingProps {
 }
 
 fn has_placed_nodes(session: &Session, count: usize) -> bool {
-    (0..).map(NodeId).take(count).any(|node| session.node_place(node).is_some())
+    (0..).map(NodeId).take(count).any(|node| session.node_place(node) != session.home_place(node))
 }
 
 /// The button that zooms in; the others appear when they have something to take back.
@@ -101,7 +101,11 @@ pub(super) fn view_buttons(ctx: &Context<Handling>, zoom: f32) -> Html {
     };
     let zoom_by = |factor: f32| ctx.link().callback(move |()| Msg::Zoom(factor));
     let put_back = Callback::from(move |()| {
-        lab.change(|session| (0..).take(count).for_each(|it| session.place_node(NodeId(it), None)));
+        lab.change(|session| {
+            for node in (0..).map(NodeId).take(count) {
+                session.place_node(node, session.home_place(node));
+            }
+        });
         send.emit(UserAction::Redraw);
     });
     let class = classes!(
