@@ -60,7 +60,7 @@ fn draw(moment: &Moment<'_>, picture: &mut Illustration, stage: &mut Stage) -> O
         "members" if count <= 3 => (Figure::Grid(voters::grid(moment)), (Right(38), [800, 450])),
         "members" => (Figure::Grid(voters::grid(moment)), (Right(38), [880, 500])),
         "joining" if moment.config.catch_up => {
-            (Figure::Grid(voters::rounds(moment)), (Below(58), [880, 520]))
+            (Figure::Grid(voters::rounds(moment)), (Below(42), [880, 520]))
         }
         "joining" => (Figure::Grid(voters::grid(moment)), (Below(45), [880, 520])),
         "latency" => (Figure::Lanes(history::of_clients(moment, 1)), low),

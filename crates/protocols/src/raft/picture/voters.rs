@@ -2,7 +2,7 @@
 //! whose side.
 
 use super::super::quorum::{ServerSet, majority};
-use super::super::{Configuration, Node, Role};
+use super::super::{Configuration, MembershipChange, Node, Role};
 use super::{Moment, changes, counts, latest_notes, logs, note, number, running, saying};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Grid, Illustration, Phrase, Region, Sign, Tint};
@@ -196,7 +196,8 @@ pub(super) fn grid(moment: &Moment<'_>) -> Grid {
     grid
 }
 
-/// The logs, and below them a block for each round of the latest catching up (diss. Figure 4.5).
+/// The latest catching up: the logs of its leader, with the first term in grey, and of the new
+/// server, and below them a block for each round (diss. Figure 4.5).
 pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
     let (mut grid, mut rounds) = (grid(moment), Vec::<(u64, Cell)>::new());
     let limit = moment.config.election_timeout.min;
@@ -206,8 +207,10 @@ pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
         note::HAS_CAUGHT_UP,
         note::NEW_SERVER_IS_SILENT,
     ];
-    for (.., it) in latest_notes(moment, &kinds) {
-        let [_, second, third, _] = it.args;
+    let first_new = moment.members.iter().take(moment.config.group as usize + 1).next_back();
+    let mut pair = [NodeId(0), first_new.map_or(NodeId(0), |it| it.id)];
+    for (_, leader, it) in latest_notes(moment, &kinds) {
+        let [change, second, third, _] = it.args;
         if let Some((_, cell)) = rounds.last_mut() {
             let is_short = it.kind == note::HAS_CAUGHT_UP;
             let words = if let Value::Span(took) = second {
@@ -221,11 +224,15 @@ pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
         let open = |count: usize| Cell::new(saying("round", count as u64), Tint::Plain, false);
         if it.kind == note::STARTS_CATCH_UP {
             rounds = Vec::from([(number(second), open(1))]);
+            let is_added = |it: &NodeId| change == MembershipChange::Add(*it).label().into();
+            pair =
+                [leader, moment.members.iter().map(|it| it.id).find(is_added).unwrap_or(pair[1])];
         } else if it.kind == note::STARTS_ROUND {
             rounds.push((number(third), open(rounds.len() + 1)));
         }
     }
     grid.title = saying("limit", limit);
+    grid.rows = pair.map(|it| (Phrase::of(it), Some(it))).into();
     grid.rows.push((Phrase::new("rounds"), None));
     let last = moment.storages.iter().map(|it| logs::log_of(it).0.last_index()).max().unwrap_or(0);
     for (index, column) in (0..=last).rev().zip(grid.columns.iter_mut().rev()) {
@@ -233,7 +240,11 @@ pub(super) fn rounds(moment: &Moment<'_>) -> Grid {
         if let Some(cell) = cell.as_mut().filter(|_| rounds.iter().all(|it| it.0 != index)) {
             (cell.text, cell.joins_next) = (Phrase::default(), true);
         }
-        column.cells.push(cell);
+        let [mut model, copy] = pair.map(|it| column.cells.get_mut(it.index())?.take());
+        if let Some(model) = model.as_mut().filter(|it| it.tint == Tint::Hue(1)) {
+            model.tint = Tint::Plain;
+        }
+        (column.cells, column.quorum) = (Vec::from([model, copy, cell]), None);
     }
     grid
 }
