@@ -248,7 +248,12 @@ fastpaxos-picture-classic-round = classic round { $ballot }
 fastpaxos-picture-no-votes = No votes yet in { $round }
 fastpaxos-picture-focus-fast-path = Message delays of one proposer
 fastpaxos-picture-focus-history = All rounds with their reports
+fastpaxos-picture-focus-handover = The way of a value
 fastpaxos-picture-either = { $first } or { $last }?
 fastpaxos-picture-sum = { $votes } + { $unheard } unheard = { $count }
+fastpaxos-picture-best-case = votes: at most { $count }, needs { $enough }
+fastpaxos-picture-is-down = crashed
+fastpaxos-picture-hands-on = proposes
+fastpaxos-picture-witness = { $acceptor } reports { $value }
 fastpaxos-picture-has-voted = { $value }
 fastpaxos-picture-final-score = Votes in { $round }: { $votes }. A value needs { $enough }.

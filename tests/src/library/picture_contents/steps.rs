@@ -115,6 +115,9 @@ fn below_a_table_one_line_has_the_crashed_nodes_that_have_no_row() {
         return;
     }
     let scenario = library_scenario("fastpaxos", "one-vote").expect("it is there");
+    let mut written = serde_json::to_value(scenario).expect("it can be written");
+    written["focus"] = json!("history");
+    let scenario: Scenario = serde_json::from_value(written).expect("it can be read");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps.last().expect("it has steps").at_us);

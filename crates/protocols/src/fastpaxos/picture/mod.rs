@@ -1,7 +1,9 @@
-//! The pictures: the table of all rounds, beside the nodes or alone, or the rounds along the time.
+//! The pictures: the table of all rounds, beside the nodes or alone, the rounds along the time, or
+//! the way of a value through them.
 
 mod cards;
 mod delays;
+mod handover;
 mod rounds;
 
 use super::FastPaxos;
@@ -40,11 +42,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             }
         }
         (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
-    } else if moment.focus == "history" {
+    } else if matches!(moment.focus, "history" | "handover") {
         let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
-        picture.figure = Some(Figure::Grid(rounds::grid(moment, &table)));
+        picture.figure = Some(match moment.focus {
+            "history" => Figure::Grid(rounds::grid(moment, &table)),
+            _ => Figure::Tree(handover::board(moment, &table)),
+        });
         picture.figure_place = FigurePlace::Alone;
-        picture.stage_needed = Some([700, 420]);
+        picture.stage_needed =
+            Some(if moment.focus == "history" { [700, 420] } else { [900, 520] });
         return picture;
     } else {
         // All others talk to the acceptors, which stand beside their rows.

@@ -9,11 +9,11 @@ use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::Act;
 use crate::shared::consensus::ballot_table::{BallotTable, promise_cell};
 use alloc::vec::Vec;
-use faultline_kernel::Value;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Sign, Tint};
+use faultline_kernel::{NodeId, Value};
 
 /// What a coordinator has heard from an acceptor: `None` if nothing, and else its last vote.
-type Report = Option<Option<(Ballot, Value)>>;
+pub(super) type Report = Option<Option<(Ballot, Value)>>;
 
 /// For how many values a coordinator's count is shown.
 const VALUES_MAX: usize = 2;
@@ -61,9 +61,7 @@ fn add_wish(moment: &Moment<'_>, table: &BallotTable<'_>, grid: &mut Grid) {
         column.quorum.iter_mut().flat_map(|it| &mut it.0).for_each(|row| *row += 1);
     }
     let Some(start) = table.deeds.0.iter().rfind(|it| it.act == Act::Starts) else { return };
-    let node = moment.storages[start.node.index()].node.as_ref();
-    let Some(Role::Coordinator(coordinator)) = node.map(|it| &it.role) else { return };
-    let Some(wish) = coordinator.client_value.map(Value::from) else { return };
+    let Some(wish) = client_wish(moment, start.node) else { return };
     let heading = Phrase::new("told").with("coordinator", start.node);
     let column = grid.columns.iter_mut().rfind(|it| it.heading == heading);
     if let Some(place) = column.and_then(|it| it.cells.first_mut()) {
@@ -71,6 +69,30 @@ fn add_wish(moment: &Moment<'_>, table: &BallotTable<'_>, grid: &mut Grid) {
         cell.is_struck = table.deeds.proposals(start.ballot).any(|it| it.1 != wish);
         *place = Some(cell);
     }
+}
+
+/// The value that a client has asked a coordinator for.
+pub(super) fn client_wish(moment: &Moment<'_>, node: NodeId) -> Option<Value> {
+    let node = moment.storages[node.index()].node.as_ref()?;
+    let Role::Coordinator(coordinator) = &node.role else { return None };
+    coordinator.client_value.map(Value::from)
+}
+
+/// The reports that count for the coordinator of a round, and whether it has decided.
+pub(super) fn counted_reports(
+    moment: &Moment<'_>,
+    table: &BallotTable<'_>,
+    round: Ballot,
+) -> (Vec<Report>, bool) {
+    let (mut counted, has_decided) = table.deeds.counted(moment, round);
+    for (from, _, message) in moment.in_flight.iter().filter(|_| !has_decided) {
+        let is_promise = matches!(message, Message::Promise { round: it, .. } if *it == round);
+        counted.extend(is_promise.then_some(*from));
+    }
+    let all = table.reports(round).into_iter().zip(table.acceptors);
+    let reports: Vec<Report> =
+        all.map(|(it, node)| it.filter(|_| counted.contains(node))).collect();
+    (reports, has_decided)
 }
 
 fn heading(moment: &Moment<'_>, round: Ballot) -> Phrase {
@@ -81,7 +103,7 @@ fn heading(moment: &Moment<'_>, round: Ballot) -> Phrase {
 }
 
 /// The votes of a round, and below them how many the leading value has, unless it is chosen.
-fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column {
+pub(super) fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column {
     let mut votes = table.votes(round, heading(moment, round));
     let cells = || votes.cells.iter().flatten();
     let most = cells().map(|cell| cells().filter(|it| it.text == cell.text).count()).max();
@@ -157,14 +179,7 @@ fn heard(
     let Some(start) = table.deeds.in_ballot(round).find(|deed| deed.act == Act::Starts) else {
         return Vec::new();
     };
-    let (mut counted, has_decided) = table.deeds.counted(moment, round);
-    for (from, _, message) in moment.in_flight.iter().filter(|_| !has_decided) {
-        let is_promise = matches!(message, Message::Promise { round: it, .. } if *it == round);
-        counted.extend(is_promise.then_some(*from));
-    }
-    let all = table.reports(round).into_iter().zip(table.acceptors);
-    let reports: Vec<Report> =
-        all.map(|(it, node)| it.filter(|_| counted.contains(node))).collect();
+    let (reports, has_decided) = counted_reports(moment, table, round);
     let votes = || reports.iter().flatten().flatten();
     let last = votes().map(|vote| vote.0).max().unwrap_or(Ballot::NONE);
     if last == Ballot::NONE {
