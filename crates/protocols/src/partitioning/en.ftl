@@ -210,7 +210,7 @@ partitioning-picture-nowhere = no server has keys { $keys }
 partitioning-picture-reader-waits = a client waits for key { $key }
 partitioning-picture-tells-none = to the client: no key { $key }
 partitioning-picture-new-list = new list
-partitioning-picture-waits-for = waits for { $server }, and does not ask again
+partitioning-picture-asks-once = waits for { $server }, and does not ask again
 partitioning-picture-more = { $count ->
     [one] +1 key
    *[other] +{ $count } keys
@@ -247,3 +247,16 @@ partitioning-picture-soon = soon: { $claim }
 partitioning-picture-new-place = place { $old } → { $new }
 partitioning-picture-is-untold = has not been told yet
 partitioning-picture-reader-has-waited = a client has waited { $time } for key { $key }
+partitioning-picture-focus-parties = A new server, and the keys that move to it
+partitioning-picture-has-deleted = has deleted them
+partitioning-picture-on-the-way = On the way
+partitioning-picture-lost-message = Lost message
+partitioning-picture-reader = Client
+partitioning-picture-no-such-key = “There is no key { $key }”
+partitioning-picture-asks-for = key { $key }?
+partitioning-picture-not-here = not here
+partitioning-picture-reports = needs a report from every server
+partitioning-picture-is-lost = lost
+partitioning-picture-waits-for = waits for
+partitioning-picture-so-far = { $time } so far
+partitioning-picture-bound-for = for { $server }

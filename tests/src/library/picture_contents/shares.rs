@@ -47,8 +47,17 @@ fn the_schedule_shows_the_maps_that_a_crash_has_lost_and_who_does_them_again() {
 #[test]
 fn a_new_server_has_a_bar_for_its_keys_only_if_they_arrive() {
     for (story, has_them) in [("copies-kept", true), ("deleted-early", false)] {
-        let Some(picture) = picture_at("partitioning", story, 290_000) else { return };
+        let lanes = serde_json::json!({ "focus": "handover" });
+        let Some(picture) = changed("partitioning", story, &lanes, 290_000) else { return };
         assert_eq!(of_node(&picture, 6).contains(&"has keys 5, 9, 12, 17"), has_them, "{story}");
+    }
+}
+
+#[test]
+fn keys_are_on_their_way_until_their_message_is_lost() {
+    for (time_us, heading) in [(114_500, "On the way"), (120_000, "Lost message")] {
+        let Some(picture) = picture_at("partitioning", "deleted-early", time_us) else { return };
+        assert!(texts(&picture, |_| true).contains(&heading), "{heading}");
     }
 }
 

@@ -18,10 +18,10 @@ const LISTED_MAX: usize = 6;
 
 /// The server that is added, and each key that moves to it with the server that gives it.
 pub(super) struct Handover<'a> {
-    moment: &'a Illustrated<'a, Partitioning>,
-    cluster: &'a Cluster<'a>,
-    newcomer: Option<NodeId>,
-    moving: Vec<(u32, NodeId)>,
+    pub(super) moment: &'a Illustrated<'a, Partitioning>,
+    pub(super) cluster: &'a Cluster<'a>,
+    pub(super) newcomer: Option<NodeId>,
+    pub(super) moving: Vec<(u32, NodeId)>,
     /// When the router began the change.
     begin: Option<Time>,
 }
@@ -49,22 +49,22 @@ impl<'a> Handover<'a> {
         }
     }
 
-    fn keys(&self, server: NodeId) -> impl Iterator<Item = u32> {
+    pub(super) fn keys(&self, server: NodeId) -> impl Iterator<Item = u32> {
         let own =
             self.moving.iter().filter(move |it| self.newcomer == Some(server) || it.1 == server);
         own.map(|it| it.0)
     }
 
-    fn about(&self, id: &'static str, server: NodeId) -> Phrase {
+    pub(super) fn about(&self, id: &'static str, server: NodeId) -> Phrase {
         Phrase::new(id)
             .with_phrase("keys", Phrase::list(self.keys(server).take(LISTED_MAX).map(Phrase::of)))
     }
 
-    fn has(&self, server: NodeId, key: u32) -> bool {
+    pub(super) fn has(&self, server: NodeId, key: u32) -> bool {
         self.cluster.disks[server.index()].keys.contains(&key)
     }
 
-    fn arrival(&self, node: NodeId, id: &str) -> Option<Time> {
+    pub(super) fn arrival(&self, node: NodeId, id: &str) -> Option<Time> {
         let is_it = |kind: u8| INFO.messages[usize::from(kind)].id == id;
         self.moment.past.arrivals(node).iter().find(|it| is_it(it.kind)).map(|it| it.time)
     }
@@ -201,7 +201,7 @@ impl<'a> Handover<'a> {
         }
         let untold = givers.iter().find(|it| arrivals(past, &INFO, **it, &["change"]).is_empty());
         if let Some(giver) = untold.filter(|_| self.cluster.is_changing()) {
-            let words = Phrase::new("waits-for").with("server", *giver);
+            let words = Phrase::new("asks-once").with("server", *giver);
             let unaware = Cell::new(self.about("is-unaware", *giver), tint(*giver), false);
             lanes
                 .bars

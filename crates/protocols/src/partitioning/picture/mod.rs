@@ -3,6 +3,7 @@
 
 mod bins;
 mod handover;
+mod parties;
 mod ring;
 
 use super::Partitioning;
@@ -73,7 +74,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Partitioning>) -> Illustration
     let has_bins = has_rows && config.keys <= KEYS_SHOWN_MAX;
     let is_list = moment.focus == "list" && has_bins;
     (picture.has_quiet_clients, picture.has_much_traffic) = (true, true);
-    if moment.focus == "handover" {
+    if moment.focus == "parties" {
+        picture.figure = Some(Figure::Tree(handover::Handover::of(moment, &cluster).board()));
+        (picture.figure_place, picture.stage_needed) = (FigurePlace::Alone, Some(BOARD_STAGE));
+        picture.traces = Some(Vec::new());
+        return picture;
+    } else if moment.focus == "handover" {
         let handover = handover::Handover::of(moment, &cluster);
         config.all_servers().for_each(|it| handover.trim(it, &mut picture.cards[it.index()]));
         if config.sabotage.send_once {
