@@ -136,6 +136,12 @@ fn history(moment: &Illustrated<'_, Chain>) -> Lanes {
             .rfind(|it| Chain::INFO.requests[usize::from(it.kind)].id != "read")
             .map(|it| Time(it.asked.0.saturating_sub(LEAD.0)));
         lanes.bars = lanes.bars.into_iter().flat_map(|it| pending(moment, &stored, it)).collect();
+        // Questions to the tail cross the lanes in the middle, which matter only if they are asked.
+        let (requests, servers) = (moment.past.requests(), moment.config.group.servers);
+        let is_end = |node: NodeId| node.0 == 0 || node.0 + 1 == servers;
+        let is_whole = moment.past.notes(&[note::IS_SILENT]).is_empty();
+        let is_asked = |node| requests.iter().any(|it| it.node == node);
+        lanes.bars.retain(|it| !is_whole || is_end(it.node) || is_asked(it.node));
         lanes.arrows = stored.iter().flat_map(|it| versions(moment, &stored, it.node)).collect();
     }
     lanes

@@ -41,6 +41,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     if lanes.sets_others_aside {
         lanes.bars = group_lanes::holdings(&stored, &moment.past.crashes());
         lanes.since = group_lanes::after_first(&moment.past.requests());
+        lanes.bands.extend(lag(moment, &writes, &stored));
         // A copy of all data matters only where it changes what a server has.
         for node in group.servers() {
             let copies =
@@ -83,6 +84,30 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         add_returns(moment, &stored, &mut lanes);
     }
     lanes
+}
+
+/// The time in which the copies of the last write differ: from an early answer until a backup has
+/// it, or with local reads from the first backup that has it to the last.
+fn lag(moment: &Moment<'_>, writes: &[PastNote], stored: &[group_lanes::Stored]) -> Option<Band> {
+    let &(written, primary, told) = writes.last()?;
+    let is_copy = |it: &&group_lanes::Stored| {
+        it.node != primary && it.time >= written && it.update == told.args[0]
+    };
+    let copies: Vec<_> = stored.iter().filter(is_copy).collect();
+    // A takeover has a band of its own, and a new primary settles which updates count.
+    let takeovers = moment.past.notes(&[note::BECOMES_PRIMARY]);
+    let is_over = takeovers.iter().any(|it| it.0 > written);
+    if is_over || !moment.past.crashes().is_empty() {
+        return None;
+    }
+    if moment.config.relaxations.asynchronous {
+        let words = Phrase::new("only-copy").with("server", primary).with("update", told.args[0]);
+        return Some(band(written, copies.first().map(|it| it.time), words));
+    }
+    let is_complete = copies.len() + 1 >= moment.config.group.servers().count();
+    let until = copies.last().filter(|_| is_complete).map(|it| it.time);
+    let from = copies.first().map(|it| it.time).filter(|it| Some(*it) != until)?;
+    Some(band(from, until, Phrase::new("backups-differ")))
 }
 
 /// The times without a primary, who took over, and what a former primary has deleted.
@@ -138,6 +163,15 @@ fn add_consequences(moment: &Moment<'_>, silent: &[PastNote], lanes: &mut Lanes)
         }
         return;
     };
+    // After the takeover, the confirmations that the old primary has missed are no news.
+    for node in moment.config.group.servers().filter(|_| until.is_some()) {
+        let updates = arrivals(moment.past, &INFO, node, &["update"]);
+        let last = updates.iter().rfind(|it| until.is_some_and(|until| it.time < until));
+        let last = last.filter(|it| crash.since(it.time.min(crash)) < LEAD);
+        lanes
+            .arrows
+            .extend(last.map(|it| LaneArrow::sent(node, it.time, None, Tint::Quiet).hidden()));
+    }
     let requests = moment.past.requests();
     let hit =
         requests.iter().find(|it| it.asked <= crash && it.answer.is_none_or(|it| crash < it.0));
