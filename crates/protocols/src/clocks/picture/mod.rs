@@ -2,6 +2,7 @@
 //! decides the order. The other focuses have only the timestamps that lead to a post.
 
 mod brief;
+mod chain;
 mod headline;
 mod latest;
 mod table;
@@ -31,7 +32,10 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Clocks>) -> Illustration {
         let disk = node.map_or(disk, |node| &node.durable);
         picture.cards.push(card(moment, member.id, disk, wall_clock_sync::shown(disk, *clock)));
     }
-    if moment.focus == "table" {
+    if moment.focus == "chain" && moment.config.order == Order::Lamport {
+        chain::add(&mut picture, moment);
+        return picture;
+    } else if moment.focus == "table" {
         table::add(&mut picture, moment);
         return picture;
     }
