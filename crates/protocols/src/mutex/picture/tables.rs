@@ -6,8 +6,8 @@ use super::super::{Mutex, Timestamp};
 use super::{blocker, queue, tint};
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Column, Grid, Illustrated, Phrase, Sign, Tint};
+use faultline_kernel::{NodeId, Value};
 
 /// How many requests have a column: the latest.
 const COLUMNS_MAX: usize = 13;
@@ -19,6 +19,8 @@ fn nodes(moment: &Illustrated<'_, Mutex>) -> Vec<NodeId> {
 /// A request, as the notes tell of it.
 struct Turn {
     node: NodeId,
+    /// Its timestamp, if the algorithm has clocks.
+    clock: Option<u64>,
     has_entered: bool,
     /// Whether it has entered without its permissions.
     has_skipped: bool,
@@ -29,7 +31,8 @@ fn turns(moment: &Illustrated<'_, Mutex>) -> Vec<Turn> {
     let mut turns: Vec<Turn> = Vec::new();
     for (_, node, told) in latest(moment.past.notes(&kinds)) {
         if matches!(told.kind, note::ASKS | note::REQUESTS) {
-            turns.push(Turn { node, has_entered: false, has_skipped: false });
+            let clock = if let Value::Number(clock) = told.args[0] { Some(clock) } else { None };
+            turns.push(Turn { node, clock, has_entered: false, has_skipped: false });
         } else if let Some(turn) = turns.iter_mut().rev().find(|turn| turn.node == node) {
             turn.has_entered = true;
             turn.has_skipped |= told.kind == note::SKIPS_ACKNOWLEDGEMENTS;
@@ -54,7 +57,13 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
     let mut rows = nodes(moment);
     rows.retain(|it| moment.config.algorithm != Algorithm::Coordinator || *it == COORDINATOR);
     let (mut grid, turns) = (Grid::new(Phrase::new("who-agrees"), &rows), turns(moment));
-    for (place, turn) in turns.iter().enumerate() {
+    let is_ranked = moment.config.algorithm == Algorithm::RicartAgrawala && turns.len() > 1;
+    let mut sorted: Vec<(usize, &Turn)> = turns.iter().enumerate().collect();
+    if is_ranked {
+        sorted.sort_by_key(|it| (it.1.clock, it.1.node));
+    }
+    let is_open = turns.iter().all(|it| !it.has_entered);
+    for (place, turn) in sorted {
         let is_last = turns[place + 1..].iter().all(|later| later.node != turn.node);
         let node = moment.storages[turn.node.index()].node.as_ref();
         let own = node.and_then(|node| node.own.as_ref()).filter(|_| is_last);
@@ -81,7 +90,11 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
             }
         };
         let asked = moment.config.permitters(turn.node);
-        let cells = rows.iter().map(|it| asked.contains(it).then(|| answer(*it)));
+        let own_cell = is_ranked.then(|| rank(turn, grid.columns.len(), is_open));
+        let cells = rows.iter().map(|it| match asked.contains(it) {
+            true => Some(answer(*it)),
+            false => own_cell.clone(),
+        });
         let mut column = Column::new(Phrase::new("asks").with("node", turn.node), cells.collect());
         let outcome = Phrase::new(if own.is_some() { "inside" } else { "got-in" });
         let rows = (0..rows.len()).filter(|row| asked.contains(&rows[*row])).collect();
@@ -90,6 +103,14 @@ pub(super) fn permissions(moment: &Illustrated<'_, Mutex>) -> Grid {
         grid.columns.push(column);
     }
     grid
+}
+
+/// The place of a request in the order of timestamps. It is filled until a server has entered.
+fn rank(turn: &Turn, before: usize, is_open: bool) -> Cell {
+    let words = Phrase::new("rank").with("place", before as u64 + 1);
+    let mut cell = Cell::new(words, if is_open { tint(turn.node) } else { Tint::Quiet }, is_open);
+    cell.above = turn.clock.filter(|_| is_open).map(|it| Phrase::new("at-time").with("of", it));
+    cell
 }
 
 /// A column for each place in the queues. A request that may go on is filled.
