@@ -119,4 +119,5 @@ globalsnapshot-picture-neither = no overlap
 globalsnapshot-picture-listens = { $node } records what comes from { $from }
 globalsnapshot-picture-again = again
 globalsnapshot-picture-sent-report = Report
+globalsnapshot-picture-focus-channel = The channel with money in it
 globalsnapshot-picture-focus-pair = Balances of the first two servers

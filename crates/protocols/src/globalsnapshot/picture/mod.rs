@@ -24,14 +24,7 @@ const MARKERS_MAX: usize = 16;
 
 pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustration {
     let disks: Vec<&Disk> = moment.nodes().map(|it| it.1.map_or(it.2, |it| &it.durable)).collect();
-    let kinds = [
-        note::TELLS_BALANCE,
-        note::RECORDS_BALANCE,
-        note::RECORDS_MONEY,
-        note::ADDS_UP,
-        note::MISCOUNTS,
-    ];
-    let notes = latest(moment.past.notes(&kinds));
+    let notes = notes(moment);
     let (count, has_balances) = (Count::last(&notes, &disks), has_balances(moment));
     let mut payments = latest(moment.past.requests());
     payments.retain(is_paid);
@@ -70,8 +63,12 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     if has_balances {
         lanes.messages = LaneMessages::Only(&["money"]);
         lanes.since = began.map(periods::shortly_before);
-        periods::add_balances(&mut lanes, moment, &disks, &payments);
-        periods::mark_counted(&mut lanes, &count, has_cut);
+        if moment.focus != "channel" {
+            periods::add_balances(&mut lanes, moment, &disks, &payments);
+            periods::mark_counted(&mut lanes, &count, has_cut);
+        } else if !has_cut {
+            add_followers(&mut lanes, moment, &count, &payments);
+        }
         if !has_cut {
             periods::add_open_channel(&mut lanes, moment, &count);
         }
@@ -91,8 +88,20 @@ pub(super) fn illustrate(moment: &Illustrated<'_, GlobalSnapshot>) -> Illustrati
     picture
 }
 
+/// The latest notes of what was counted.
+fn notes(moment: &Illustrated<'_, GlobalSnapshot>) -> Vec<PastNote> {
+    let kinds = [
+        note::TELLS_BALANCE,
+        note::RECORDS_BALANCE,
+        note::RECORDS_MONEY,
+        note::ADDS_UP,
+        note::MISCOUNTS,
+    ];
+    latest(moment.past.notes(&kinds))
+}
+
 fn has_balances(moment: &Illustrated<'_, GlobalSnapshot>) -> bool {
-    matches!(moment.focus, "balances" | "pair")
+    matches!(moment.focus, "balances" | "pair" | "channel")
 }
 
 /// Only the first two lanes. The balances that were counted are filled and wide, so that what a
@@ -140,7 +149,8 @@ fn event(&(time, node, told): &PastNote, is_miscounted: bool) -> LaneEvent {
         _ => "sum",
     };
     let is_wrong = is_miscounted || told.kind == note::MISCOUNTS;
-    let tint = if is_wrong { Tint::Warning } else { Tint::Good };
+    let right = if told.kind == note::RECORDS_MONEY { MONEY } else { Tint::Good };
+    let tint = if is_wrong { Tint::Warning } else { right };
     let mut event = LaneEvent::new(node, time, None, tint);
     event.stamp.push(Cell::new(Phrase::new(words).with("amount", told.args[0]), tint, true));
     event
@@ -162,6 +172,25 @@ fn add_departures(lanes: &mut Lanes, moment: &Illustrated<'_, GlobalSnapshot>, c
                 LaneArrow::sent(from.node, from.time, Some(Phrase::new(id)), MARKER).with_peer(to);
             let is_elsewhere = !is_first && moment.config.sabotage.ignore_order;
             lanes.arrows.extend((is_news && !is_elsewhere).then(|| arrow.stressed()));
+        }
+    }
+}
+
+/// The markers that follow a payment on its channel.
+fn add_followers(
+    lanes: &mut Lanes,
+    moment: &Illustrated<'_, GlobalSnapshot>,
+    count: &Count<'_>,
+    payments: &[PastRequest],
+) {
+    for from in count.cut.iter().filter(|it| it.part.is_some()) {
+        let paid = payments.iter().rfind(|it| it.node == from.node && it.asked <= from.time);
+        if let Some(Value::Node(to)) = paid.map(|it| it.args[1])
+            && !moment.config.sabotage.no_markers
+        {
+            let words = Some(Phrase::new("sent-marker"));
+            let arrow = LaneArrow::sent(from.node, from.time, words, MARKER);
+            lanes.arrows.push(arrow.with_peer(to).stressed());
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::super::protocol_info::INFO;
 use super::super::{Disk, GlobalSnapshot, LocalSnapshot};
 use super::count::Count;
-use super::{awaited, dollars};
+use super::{MONEY, awaited, dollars};
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
@@ -107,19 +107,28 @@ pub(super) fn mark_counted(lanes: &mut Lanes, count: &Count<'_>, has_cut: bool) 
 }
 
 /// The time in which a server listened to a channel, for the first one in which it found money.
+/// It is a bar on its lane if that has no balances.
 pub(super) fn add_open_channel(
     lanes: &mut Lanes,
     moment: &Illustrated<'_, GlobalSnapshot>,
     count: &Count<'_>,
 ) {
-    lanes.bands.extend(count.cut.iter().find_map(|counted| {
+    let open = count.cut.iter().find_map(|counted| {
         let mut channels = (0..).map(NodeId).zip(&counted.part?.channels);
         let (from, _) = channels.find(|it| it.1.on_the_way > 0)?;
         let words = Phrase::new("listens").with("node", counted.node).with("from", from);
         let markers = arrived(moment.past, &INFO, counted.node, "marker");
         let marker = markers.iter().find(|it| it.from == from && it.time >= counted.time);
+        Some((counted, words, marker.map(|it| it.time)))
+    });
+    let Some((counted, words, until)) = open else { return };
+    if moment.focus == "channel" {
+        let mut bar = Bar::new(counted.node, counted.time, Cell::new(words, MONEY, false));
+        bar.until = until;
+        lanes.bars.push(bar);
+    } else {
         let mut band = Band::new(counted.time, words, Tint::Good);
-        band.until = marker.map(|it| it.time);
-        Some(band)
-    }));
+        band.until = until;
+        lanes.bands.push(band);
+    }
 }
