@@ -213,4 +213,4 @@ primarybackup-picture-is-no-primary = only a backup
 primarybackup-picture-all-data = All data
 primarybackup-picture-thinks-it-leads = thinks it leads
 primarybackup-picture-only-copy = only { $server } has { $update }
-primarybackup-picture-backups-differ = the backups differ
+primarybackup-picture-backups-differ = the backups’ values differ
