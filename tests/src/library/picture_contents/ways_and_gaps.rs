@@ -25,6 +25,13 @@ fn a_heartbeat_is_missing_only_once_it_was_due() {
 }
 
 #[test]
+fn a_suspicion_says_whether_a_pause_or_a_crash_has_caused_it() {
+    let Some(picture) = picture_at("detector", "pause", 2_900_000) else { return };
+    let marks = ["pause: suspected after 156 ms", "crash: suspected after 155 ms"];
+    assert_eq!(marks.map(|it| count(&picture, it)), [1, 1]);
+}
+
+#[test]
 fn the_clients_of_a_server_wait_and_get_all_from_it() {
     let said =
         |time_us, words| Some(count(&picture_at("bittorrent", "one-server", time_us)?, words));

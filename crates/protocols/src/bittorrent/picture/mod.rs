@@ -228,9 +228,6 @@ fn race(moment: &Moment<'_>, rider: NodeId) -> Chart {
     let done = moment.past.notes(&[note::HAS_FILE]);
     let first = done.iter().find(|it| it.1 != FIRST_SEED && it.1 != rider);
     chart.marks.extend(first.map(|it| (it.0, Phrase::new("first-done"), FROM_OTHERS)));
-    let own = done.iter().find(|it| it.1 == rider);
-    chart.marks.extend(own.map(|it| (it.0, Phrase::new("rider-done"), Tint::Warning)));
-    chart.marks.sort_by_key(|it| it.0);
     chart
 }
 
@@ -250,8 +247,9 @@ fn progress(moment: &Moment<'_>) -> Chart {
     chart.whole = Some(u64::from(moment.config.leechers * moment.config.pieces));
     let done = moment.past.notes(&[note::HAS_FILE]).pop().map(|it| it.0);
     let is_over = files(moment).all(|it| it.1.pieces.len() >= moment.config.pieces as usize);
-    let mark = |time: Time| (time, Phrase::of(time.since(Time::ZERO)), FROM_OTHERS);
-    chart.marks.extend(done.filter(|_| is_over).map(mark));
+    if let Some(time) = done.filter(|_| is_over) {
+        chart.title = Phrase::new("progress-done").with("time", time.since(Time::ZERO));
+    }
     chart.levels.extend(chart.whole.map(|whole| (whole, Phrase::new("all-done"), Tint::Quiet)));
     chart
 }

@@ -246,6 +246,7 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
     }
     let count = |is_it: &dyn Fn(&Trace) -> bool| ways.iter().filter(|it| is_it(it)).count() as u64;
     let words = Phrase::new("trades").with("trader", trader).with("rider", rider);
+    let words = words.with("givers", moment.config.leechers.saturating_sub(1));
     let words = words.with("gives", count(&|it| Some(it.from) == trader));
     let words = words.with("gets", count(&|it| Some(it.to) == trader));
     let words = words.with("rides", count(&|it| Some(it.to) == rider));
@@ -256,9 +257,9 @@ pub(super) fn of_trades(moment: &Moment<'_>, picture: &mut Illustration) {
         let is_whole = file.pieces.len() >= moment.config.pieces as usize;
         match is_whole {
             _ if Some(peer) == rider => disc("free-rider", Tint::Warning, true),
-            _ if Some(peer) == trader => disc("trader", FROM_OTHERS, true),
+            _ if Some(peer) == trader && !is_whole => disc("trader", FROM_OTHERS, true),
             true => disc("seed", Tint::Plain, true),
-            false => disc("leecher", Tint::Quiet, false),
+            false => disc("other-trader", FROM_OTHERS, false),
         }
     };
     picture.cards = files(moment).map(look).collect();

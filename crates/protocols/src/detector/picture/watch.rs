@@ -3,6 +3,7 @@
 use super::super::protocol_info::note;
 use super::super::{Config, Detector, Peer};
 use super::{OBSERVER, beats, millis, numbers, replay};
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bar, Bars, Card, Cell, Chart, Content, Figure, FigurePlace, Illustrated, Illustration,
@@ -19,6 +20,8 @@ const BARS: usize = 9;
 const ROW_MAX: usize = 4;
 /// A silence is long if it lasts so many timeouts.
 const LONG_FACTOR: u64 = 3;
+/// So many silences make a time regular, or irregular.
+const PATTERN_MIN: usize = 3;
 
 /// The time between two heartbeats that have counted, or since the last one.
 struct Silence {
@@ -206,14 +209,16 @@ pub(super) fn with_chart(
         chart.whole = longest.max(Some(millis(moment.config.timeout) * 3 / 2));
     }
     // What a learned timeout was when it first proved too short.
-    let first = silences.iter().find(|it| it.was_wrong && has_phi).map(|it| millis(it.timeout));
-    let before =
-        |timeout| (timeout, Phrase::new("timeout-before").with("timeout", timeout), Tint::Quiet);
-    chart.levels.extend(
-        first
-            .filter(|it| silences.last().is_some_and(|now| millis(now.timeout) > 2 * it))
-            .map(before),
-    );
+    let first = silences.iter().find(|it| it.was_wrong && has_phi);
+    let first =
+        first.filter(|it| silences.last().is_some_and(|now| now.timeout.0 > 2 * it.timeout.0));
+    chart.series.extend(first.map(|it| {
+        let points = [it.from, moment.now].map(|time| (time, millis(it.timeout)));
+        let name = Some(Phrase::new("timeout-before"));
+        let mut series = Series::steps(name, Tint::Quiet, points.into());
+        series.is_comparison = true;
+        series
+    }));
     above(moment, about, Figure::Chart(chart))
 }
 
@@ -260,6 +265,23 @@ fn above(moment: &Illustrated<'_, Detector>, about: NodeId, figure: Figure) -> I
     picture
 }
 
+/// Whether a node has stood still in a silence: it has handled two messages of one sender at once.
+fn was_paused(moment: &Illustrated<'_, Detector>, about: NodeId, silence: &Silence) -> bool {
+    let mut handled = BTreeSet::new();
+    let arrivals = moment.past.arrivals(about).into_iter();
+    let mut within = arrivals.filter(|it| silence.from < it.time && it.time <= silence.to);
+    within.any(|it| !handled.insert((it.time, it.from)))
+}
+
+/// When the silences began to differ from the interval by more than a quarter.
+fn irregular_since(moment: &Illustrated<'_, Detector>, silences: &[Silence]) -> Option<Time> {
+    let interval = moment.config.heartbeat_interval.0;
+    let is_odd = |it: &Silence| it.to.since(it.from).0.abs_diff(interval) > interval / 4;
+    let (_, ended) = silences.split_last()?;
+    let first = ended.iter().position(is_odd).filter(|it| *it >= PATTERN_MIN)?;
+    (ended.iter().filter(|it| is_odd(it)).count() >= PATTERN_MIN).then(|| ended[first].from)
+}
+
 /// The crashes of a node, when the observer began to suspect it, and the end of a long silence.
 fn marks(
     moment: &Illustrated<'_, Detector>,
@@ -269,11 +291,25 @@ fn marks(
     let crashes = moment.past.crashes().into_iter().filter(|(_, node)| *node == about);
     let crash = |(time, node)| (time, Phrase::new("crashes").with("node", node), Tint::Plain);
     let mut marks: Vec<_> = crashes.map(crash).collect();
+    // The suspicion of a node that is still down takes the place of its crash.
+    let is_down = moment.storages[about.index()].node.is_none();
+    let noticed = silences.last().and_then(|it| it.suspected);
+    let noticed = noticed.filter(|time| is_down && marks.last().is_some_and(|it| it.0 <= *time));
+    if noticed.is_some() {
+        marks.pop();
+    }
+    let irregular = |time| (time, Phrase::new("irregular"), Tint::Plain);
+    marks.extend(irregular_since(moment, silences).map(irregular));
     for silence in silences {
         let Some(time) = silence.suspected else { continue };
         let length = silence.to.since(silence.from);
         let is_long = silence.was_wrong && length.0 > LONG_FACTOR * silence.timeout.0;
-        let id = if silence.was_wrong && !is_long { "false-alarm" } else { "suspected-after" };
+        let id = match is_long {
+            true if was_paused(moment, about, silence) => "pause-suspected",
+            false if silence.was_wrong => "false-alarm",
+            false if noticed == Some(time) => "crash-suspected",
+            true | false => "suspected-after",
+        };
         let words = Phrase::new(id).with("silence", millis(time.since(silence.from)));
         marks.push((time, words, Tint::Warning));
         let back = Phrase::new("back-after").with("silence", millis(length));
