@@ -1,6 +1,8 @@
 // Prints a program that names every public item of the library crates, with its type.
 //
-//   node public_paths.mjs FOLDER_WITH_RUSTDOC_JSON > public_paths.rs
+//   node public_paths.mjs FOLDER_WITH_RUSTDOC_JSON [EARLIER_PROGRAM…] > public_paths.rs
+//
+// Lines that the program of an earlier release has already are left out.
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -12,8 +14,10 @@ const TRAITS = new Set(["Clone", "Copy", "Debug", "Default", "Deref", "Display",
   "From", "FromIterator", "Hash", "Iterator", "Ord", "PartialEq", "PartialOrd", "Send", "Serialize",
   "Deserialize", "Sync", "Add", "Sub", "AddAssign", "Mul", "Div", "Index", "Extend"]);
 
-const folder = process.argv[2];
-const files = readdirSync(folder).filter((name) => /^faultline_\w+\.json$/.test(name)).sort();
+const [folder, ...earlierPrograms] = process.argv.slice(2);
+// Programs get the macros of `derive` through `kernel`.
+const files = readdirSync(folder)
+  .filter((name) => /^faultline_\w+\.json$/.test(name) && name !== "faultline_derive.json").sort();
 const crates = files.map((name) => JSON.parse(readFileSync(join(folder, name), "utf8")));
 const publicPaths = new Map();
 const lines = [];
@@ -97,24 +101,32 @@ function fields(syntax, kind, isOpen) {
 }
 
 /**
- * Takes a value apart. A pattern without `..` breaks with a new field or variant, as a program that
- * builds or matches the value does. What a parser gives, and a protocol's own types, may grow.
+ * Whether a struct, an enum or a variant is `#[non_exhaustive]`.
+ * @param {{ attrs: unknown[] }} item
  */
-function shape(syntax, path, { struct, enum: choice }, isParsed) {
+const mayGrow = (item) => item.attrs.includes("non_exhaustive");
+
+/**
+ * Takes a value apart. A pattern without `..` breaks with a new field or variant, as a program that
+ * builds or matches the value does. What a parser gives, a protocol's own types, and what is
+ * `#[non_exhaustive]` may grow.
+ */
+function shape(syntax, path, item, isParsed) {
+  const { struct, enum: choice } = item.inner;
   const { generics } = struct ?? choice;
   const self = path + argumentsOf(generics);
   const inner = syntax.within(self);
   const ofProtocol = path.startsWith("faultline_protocols::");
-  const arms = struct ? [[path, struct.kind, isParsed || ofProtocol]]
-    : choice.variants.map((id) => syntax.crate.index[id])
-      .map(({ name, inner: { variant } }) => [`${path}::${name}`, variant.kind, ofProtocol]);
+  const arms = struct ? [[path, struct.kind, isParsed || ofProtocol || mayGrow(item)]]
+    : choice.variants.map((id) => syntax.crate.index[id]).map((variant) =>
+      [`${path}::${variant.name}`, variant.inner.variant.kind, ofProtocol || mayGrow(variant)]);
   emit(() => {
     const [params, where] = inner.generics(generics);
     const written = arms.map(([name, kind, isOpen]) => {
       const [pattern, typed] = fields(inner, kind, isOpen);
       return `${name} ${pattern} => { ${typed} }`;
     });
-    if (ofProtocol || !arms.length) written.push("_ => {}");
+    if (ofProtocol || (choice && mayGrow(item)) || !arms.length) written.push("_ => {}");
     return `fn _${params}(it: &${self})${where} { match it { ${written.join(" ")} } }`;
   });
 }
@@ -125,7 +137,7 @@ function type(syntax, path, item) {
     .filter((it) => !it.blanket_impl && !it.is_negative);
   const nameOf = (it) => syntax.crate.paths[it.trait.id].path;
   const isParsed = all.some((it) => it.trait && nameOf(it).at(-1) === "Deserialize");
-  shape(syntax, path, item.inner, isParsed);
+  shape(syntax, path, item, isParsed);
   for (const it of all.filter((it) => !it.trait)) {
     emit(() => {
       const self = syntax.type(it.for);
@@ -155,6 +167,8 @@ function trait(syntax, path, { generics, items, bounds }) {
   members(syntax.within("This"), `<This as ${full}>`, items, outer);
   // The types of a protocol refer back to it, so `foreign_echo` implements that trait.
   if (path === "faultline_kernel::Protocol") return;
+  // Only its derive implements this one, whose items are hidden.
+  if (path === "faultline_kernel::KnobSet") return;
   // A wrapper takes the associated types from another implementation.
   emit(() => {
     const required = items.map((id) => syntax.crate.index[id]).map(({ name, inner }) => {
@@ -177,6 +191,22 @@ function trait(syntax, path, { generics, items, bounds }) {
   });
 }
 
+/**
+ * An alias stays the same type, with the same length if it is an array.
+ * @param {RustSyntax} syntax
+ * @param {string} path
+ * @param {{ generics: { params: { kind: { type?: object } }[] }, type: object }} alias
+ */
+function typeAlias(syntax, path, { generics, type: meant }) {
+  // An alias does not state the bounds that its type parameters need.
+  if (generics.params.some((param) => param.kind.type)) return;
+  emit(() => {
+    const [params, where] = syntax.generics(generics);
+    const written = path + argumentsOf(generics);
+    return `fn _${params}(it: &${written})${where} { let _: &${syntax.type(meant)} = it; }`;
+  });
+}
+
 const found = crates.flatMap((crate) => {
   const root = crate.index[crate.root];
   return [...walk(crate, root, root.name)];
@@ -193,11 +223,17 @@ for (const { crate, path, item } of defined) {
   if (inner.function) call(syntax, path, inner.function);
   else if (inner.struct || inner.enum) type(syntax, path, item);
   else if (inner.trait) trait(syntax, path, inner.trait);
+  else if (inner.type_alias) typeAlias(syntax, path, inner.type_alias);
   else if (value) emit(() => `fn _() { let _: &${syntax.type(value.type)} = &${path}; }`);
 }
 const aliases = files.map((file) => file.replace(/^(faultline_(\w+))\.json$/, "use $1 as $2;"));
 const PRELUDE = /std::\w+::(Clone|Copy|Default|Eq|Option|Ord|Partial\w+|Send|String|Sync|Vec)\b/g;
 const program = lines.filter(Boolean).join("\n").replaceAll(/faultline_(\w+::)/g, "$1")
   .replaceAll(PRELUDE, "$1");
+/** @param {string} line */
+const unnumbered = (line) => line.replaceAll(/fn f\d+/g, "fn _");
+const earlierLines = earlierPrograms.flatMap((file) => readFileSync(file, "utf8").split("\n"));
+const known = new Set(earlierLines.map(unnumbered));
+const added = program.split("\n").filter((line) => !known.has(unnumbered(line))).join("\n");
 console.log("// Generated by tests/release/recorder/public_paths.mjs.");
-console.log(`${aliases.join("\n")}\n${program}\nfn main() {}`);
+console.log(`${aliases.join("\n")}\n${added}\nfn main() {}`);

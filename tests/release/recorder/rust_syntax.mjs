@@ -8,6 +8,7 @@ const FOREIGN_PATHS = [
   [/^std::collections::btree::\w+::/, "std::collections::"],
   [/^std::collections::(vec_deque|binary_heap)::/, "std::collections::"],
   [/^std::io::error::/, "std::io::"],
+  [/^std::net::\w+::/, "std::net::"],
   [/^std::num::nonzero::/, "std::num::"],
   [/^serde_json::(value|map|error)::/, "serde_json::"],
 ];
