@@ -26,6 +26,7 @@ mod search;
 mod timeline;
 mod lookahead;
 mod slot_set;
+pub mod transactions;
 
 #[doc(hidden)]
 pub use former_names::*;

@@ -1,0 +1,5 @@
+//! The transaction checker.
+
+mod model;
+
+pub use model::ConsistencyModel;
