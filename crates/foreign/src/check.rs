@@ -2,15 +2,20 @@
 
 mod broadcast;
 mod counter;
+mod kafka;
 mod registers;
 mod replies;
 mod service_level;
 #[cfg(test)]
 mod tests;
+mod transactions;
 
+use crate::evidence::Evidence;
 use crate::operation::Operation;
+use crate::plan::Plan;
 use crate::verdict::{Fault, Finding, Verdict};
 use crate::workload::Workload;
+use crate::workload_kind::WorkloadKind;
 use serde_json::Value;
 
 /// What a test demands beyond its workload.
@@ -37,8 +42,7 @@ impl Default for Demands {
     }
 }
 
-/// Checks the history of a test that has ended. `server_messages` counts the messages of which
-/// neither end is a client.
+/// [`check_plan`] for a workload without options.
 #[must_use]
 pub fn check(
     workload: Workload,
@@ -46,14 +50,31 @@ pub fn check(
     demands: &Demands,
     server_messages: u64,
 ) -> Verdict {
+    check_plan(&Plan::of(workload), history, demands, server_messages)
+}
+
+/// Checks the history of a test that has ended. `server_messages` counts the messages of which
+/// neither end is a client.
+#[must_use]
+pub fn check_plan(
+    plan: &Plan,
+    history: &[Operation],
+    demands: &Demands,
+    server_messages: u64,
+) -> Verdict {
     let mut check = Check { history, verdict: Verdict::default() };
-    replies::check_forms(&mut check, workload);
-    let mut figures = match workload {
-        Workload::Echo => replies::check_echoes(&mut check),
-        Workload::UniqueIds => replies::check_ids(&mut check),
-        Workload::Broadcast => broadcast::check(&mut check, demands),
-        Workload::GCounter => counter::check(&mut check),
-        Workload::LinKv => registers::check(&mut check, demands.steps_max),
+    replies::check_forms(&mut check, plan.workload);
+    let mut figures = match plan.workload {
+        WorkloadKind::Echo => replies::check_echoes(&mut check),
+        WorkloadKind::UniqueIds => replies::check_ids(&mut check),
+        WorkloadKind::Broadcast => broadcast::check(&mut check, &broadcast::MESSAGES, demands),
+        WorkloadKind::GSet => broadcast::check(&mut check, &broadcast::ELEMENTS, demands),
+        WorkloadKind::GCounter | WorkloadKind::PnCounter => counter::check(&mut check),
+        WorkloadKind::LinKv => registers::check(&mut check, demands.steps_max),
+        WorkloadKind::Kafka => kafka::check(&mut check),
+        WorkloadKind::TxnRwRegister | WorkloadKind::TxnListAppend => {
+            transactions::check(&mut check, plan, demands)
+        }
     };
     figures["valid?"] = check.verdict.validity.to_json();
     check.verdict.figures.insert("workload".to_owned(), figures);
@@ -88,9 +109,31 @@ impl<'a> Check<'a> {
 
     /// Reports what the operation at this place shows.
     fn blame(&mut self, fault: Fault, place: usize, contradicts: Option<usize>, text: String) {
+        self.verdict.add(self.finding(fault, place, contradicts, text));
+    }
+
+    /// The same with what the finding shows, which is only worked out if it is kept.
+    fn blame_showing(
+        &mut self,
+        fault: Fault,
+        place: usize,
+        contradicts: Option<usize>,
+        text: String,
+        evidence: impl FnOnce() -> Evidence,
+    ) {
+        self.verdict.add_showing(self.finding(fault, place, contradicts, text), evidence);
+    }
+
+    fn finding(
+        &self,
+        fault: Fault,
+        place: usize,
+        contradicts: Option<usize>,
+        text: String,
+    ) -> Finding {
         let culprit = &self.history[place];
         let (at_us, node) = (culprit.last_us(), Some(culprit.node.clone()));
-        self.verdict.add(Finding { fault, text, at_us, node, operation: Some(place), contradicts });
+        Finding { fault, text, at_us, node, operation: Some(place), contradicts }
     }
 
     /// Reports what only the whole history shows.
@@ -106,7 +149,7 @@ impl<'a> Check<'a> {
 }
 
 /// A time in a sentence.
-fn seconds(time_us: u64) -> String {
+pub(crate) fn seconds(time_us: u64) -> String {
     format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
 }
 

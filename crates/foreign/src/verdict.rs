@@ -46,6 +46,10 @@ pub enum Fault {
     TooCostly,
     /// Nothing can be said.
     Undecided,
+    /// Replies disagree about a log, or a poll skips or repeats a message.
+    InconsistentLog,
+    /// Transactions show an anomaly that a demanded consistency model forbids.
+    Anomaly,
 }
 
 /// One thing that went wrong.

@@ -1,10 +1,12 @@
-//! The workloads: what the clients ask. Links depend on it, so the requests of a seed never change.
+//! The five workloads in which a request follows from its number alone. Links depend on it, so the
+//! requests of a seed never change.
 
 use crate::topology::Topology;
+use crate::workload_kind::WorkloadKind;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use serde_json::{Map, Value, json};
 
-/// What the nodes have to provide.
+/// What the nodes have to provide: the first five of [`WorkloadKind`], which has all workloads.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Workload {
     /// A node returns what it is sent.
@@ -19,10 +21,6 @@ pub enum Workload {
     LinKv,
 }
 
-/// Maelstrom's other workloads.
-const UNSUPPORTED: [&str; 5] =
-    ["kafka", "txn-rw-register", "txn-list-append", "g-set", "pn-counter"];
-
 /// Values of registers, and what is added to the counter, are below this.
 const VALUES: u64 = 5;
 
@@ -36,16 +34,10 @@ impl Workload {
     /// The one with this name.
     ///
     /// # Errors
-    /// That Maelstrom has it and we do not, or that there is none.
+    /// That it is none of these five.
     pub fn named(name: &str) -> Result<Self, String> {
-        let known = Self::NAMES.join(", ");
-        match Self::NAMES.iter().position(|known| *known == name) {
-            Some(place) => Ok(Self::ALL[place]),
-            None if UNSUPPORTED.contains(&name) => {
-                Err(format!("the workload {name} is not supported; these are: {known}"))
-            }
-            None => Err(format!("there is no workload “{name}”; there are {known}")),
-        }
+        let other = || format!("the workload {name} is a WorkloadKind, and no Workload");
+        WorkloadKind::named(name)?.as_workload().ok_or_else(other)
     }
 
     /// Its name.
@@ -57,13 +49,7 @@ impl Workload {
     /// The types of its requests, after `init`. The reply to `x` is `x_ok` or `error`.
     #[must_use]
     pub fn request_kinds(self) -> &'static [&'static str] {
-        match self {
-            Self::Echo => &["echo"],
-            Self::UniqueIds => &["generate"],
-            Self::Broadcast => &["topology", "broadcast", "read"],
-            Self::GCounter => &["add", "read"],
-            Self::LinKv => &["read", "write", "cas"],
-        }
+        WorkloadKind::from(self).request_kinds()
     }
 
     /// The request that every node gets at the end, once the faults have ended and the nodes have
@@ -163,8 +149,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_supported_is_refused_by_name() {
+    fn a_workload_beyond_these_five_is_refused_by_name() {
         let error = Workload::named("kafka").expect_err("it is not there");
-        assert!(error.starts_with("the workload kafka is not supported"), "{error}");
+        assert!(error.starts_with("the workload kafka is a WorkloadKind"), "{error}");
     }
 }

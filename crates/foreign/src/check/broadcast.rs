@@ -1,5 +1,6 @@
-//! Broadcast: a message that a node has acknowledged, or that a read has shown, is in every final
-//! read. Its stable latency is the time from then to the last read that lacks it.
+//! Broadcast, and the set that only grows: a message that a node has acknowledged, or that a read
+//! has shown, is in every final read. Its stable latency is the time from then to the last read
+//! that lacks it.
 
 use super::{Check, Demands, seconds, whole};
 use crate::message::excerpt;
@@ -11,6 +12,20 @@ use std::collections::BTreeMap;
 /// How many lost messages the figures list.
 const LISTED_MAX: usize = 100;
 
+/// What a workload calls its parts.
+pub(super) struct Names {
+    /// The type of the request that adds a message.
+    request: &'static str,
+    /// Its field with the message, which is also the word for one.
+    item: &'static str,
+    /// The field of a read's reply that lists them.
+    list: &'static str,
+}
+
+pub(super) const MESSAGES: Names =
+    Names { request: "broadcast", item: "message", list: "messages" };
+pub(super) const ELEMENTS: Names = Names { request: "add", item: "element", list: "value" };
+
 /// What is known of one message.
 struct Element {
     message: u64,
@@ -18,19 +33,25 @@ struct Element {
     broadcast: usize,
     /// When a client first learned that a node has it, and in which operation.
     known: Option<(u64, usize)>,
-    /// The last read that has it.
-    last_present: Option<usize>,
+    /// The first read that has it.
+    first_present: Option<usize>,
     /// The last read that lacks it.
     last_absent: Option<usize>,
     is_lost: bool,
 }
 
-pub(super) fn check(check: &mut Check<'_>, demands: &Demands) -> Value {
-    let mut elements = elements(check);
+pub(super) fn check(check: &mut Check<'_>, names: &Names, demands: &Demands) -> Value {
+    let mut elements = elements(check, names);
     let places: BTreeMap<u64, usize> = elements.iter().map(|it| it.message).zip(0..).collect();
+    // The elements that every read so far has had. The reads are taken from the last to the first,
+    // so that one with few messages takes little time, however many it lacks.
+    let mut never_absent: Vec<usize> = (0..elements.len()).collect();
     let mut final_reads = Vec::new();
-    for (read, operation, messages) in check.results("read", "messages") {
-        let Some(messages) = messages.as_array() else { continue };
+    let reads: Vec<_> = check.results("read", names.list).collect();
+    for (read, operation, messages) in reads.into_iter().rev() {
+        // Go writes a list without items as `null`.
+        let as_list = messages.as_array().map(Vec::as_slice);
+        let Some(messages) = as_list.or(messages.is_null().then_some(&[])) else { continue };
         let mut invented = None;
         for message in messages {
             let element = whole(message).and_then(|it| Some(&mut elements[*places.get(&it)?]));
@@ -38,42 +59,45 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands) -> Value {
                 Some(it) if check.history[it.broadcast].asked_us <= operation.last_us() => {
                     let now = (operation.last_us(), read);
                     it.known = Some(it.known.map_or(now, |known| known.min(now)));
-                    it.last_present = Some(read);
+                    it.first_present = Some(read);
                 }
                 _ => invented = invented.or(Some(message)),
             }
         }
         if let Some(message) = invented {
-            let (node, message) = (&operation.node, excerpt(&message.to_string()));
-            let text = format!("{node} reports the message {message}, which no client has sent.");
+            let (node, item, message) =
+                (&operation.node, names.item, excerpt(&message.to_string()));
+            let text = format!("{node} reports the {item} {message}, which no client has sent.");
             check.blame(Fault::Invented, read, None, text);
         }
-        let mut absent = Vec::new();
-        for (place, element) in elements.iter_mut().enumerate() {
-            if element.last_present != Some(read) {
-                element.last_absent = Some(read);
-                absent.extend(operation.is_final.then_some(place));
-            }
+        let is_absent = |element: &Element| element.first_present != Some(read);
+        for place in
+            never_absent.extract_if(.., |place| is_absent(&elements[*place])).collect::<Vec<_>>()
+        {
+            elements[place].last_absent = Some(read);
         }
-        final_reads.extend(operation.is_final.then_some((read, absent)));
+        if operation.is_final {
+            let absent = (0..elements.len()).filter(|place| is_absent(&elements[*place]));
+            final_reads.push((read, absent.collect::<Vec<_>>()));
+        }
     }
     if final_reads.is_empty() {
         check.report_no_final_read();
     }
-    for (read, absent) in final_reads {
-        blame_losses(check, &mut elements, read, &absent);
+    for (read, absent) in final_reads.into_iter().rev() {
+        blame_losses(check, names, &mut elements, read, &absent);
     }
-    figures(check, &elements, demands)
+    figures(check, names, &elements, demands)
 }
 
-fn elements(check: &Check<'_>) -> Vec<Element> {
-    let elements = check.of_kind("broadcast").filter_map(|(broadcast, operation)| {
+fn elements(check: &Check<'_>, names: &Names) -> Vec<Element> {
+    let elements = check.of_kind(names.request).filter_map(|(broadcast, operation)| {
         let is_acknowledged = operation.outcome() == Outcome::Ok;
         Some(Element {
-            message: whole(&operation.request["message"])?,
+            message: whole(&operation.request[names.item])?,
             broadcast,
             known: is_acknowledged.then_some((operation.last_us(), broadcast)),
-            last_present: None,
+            first_present: None,
             last_absent: None,
             is_lost: false,
         })
@@ -82,7 +106,13 @@ fn elements(check: &Check<'_>) -> Vec<Element> {
 }
 
 /// One finding for a final read, about the first message that it lacks.
-fn blame_losses(check: &mut Check<'_>, elements: &mut [Element], read: usize, absent: &[usize]) {
+fn blame_losses(
+    check: &mut Check<'_>,
+    names: &Names,
+    elements: &mut [Element],
+    read: usize,
+    absent: &[usize],
+) {
     let operation = &check.history[read];
     let mut lost = Vec::new();
     for place in absent {
@@ -101,17 +131,19 @@ fn blame_losses(check: &mut Check<'_>, elements: &mut [Element], read: usize, ab
         count => format!(" It lacks {count} more."),
     };
     let text = format!(
-        "At the end {} lacks the message {message}, which {} {verb} at {}.{more}",
+        "At the end {} lacks the {} {message}, which {} {verb} at {}.{more}",
         operation.node,
+        names.item,
         witness.node,
         seconds(time)
     );
     check.blame(Fault::Lost, read, Some(shown_by), text);
 }
 
-fn figures(check: &mut Check<'_>, elements: &[Element], demands: &Demands) -> Value {
+fn figures(check: &mut Check<'_>, names: &Names, elements: &[Element], demands: &Demands) -> Value {
     let latency = |element: &Element| {
-        let known = element.known.filter(|_| !element.is_lost && element.last_present.is_some())?;
+        let known =
+            element.known.filter(|_| !element.is_lost && element.first_present.is_some())?;
         let missed = element.last_absent.map_or(0, |read| check.history[read].asked_us);
         Some((missed.saturating_sub(known.0) / 1_000, element.last_absent, element.broadcast))
     };
@@ -122,9 +154,9 @@ fn figures(check: &mut Check<'_>, elements: &[Element], demands: &Demands) -> Va
         && ms > allowed
     {
         let (node, request) = (&check.history[read].node, &check.history[broadcast].request);
-        let message = &request["message"];
+        let (item, message) = (names.item, &request[names.item]);
         let text = format!(
-            "After {ms} ms {node} still lacks the message {message}; {allowed} are allowed."
+            "After {ms} ms {node} still lacks the {item} {message}; {allowed} are allowed."
         );
         check.blame(Fault::TooCostly, read, Some(broadcast), text);
     }

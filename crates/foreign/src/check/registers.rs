@@ -1,12 +1,16 @@
 //! Registers: the history is given to the linearizability checker.
 
 use super::{Check, seconds};
+use crate::evidence::{Call, Evidence};
 use crate::message::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use crate::message::excerpt;
 use crate::operation::{Operation, Outcome};
 use crate::verdict::Fault;
 use faultline_check::{History, HistoryLine, LineKind, Model, OpFunction, Verdict};
 use serde_json::{Value, json};
+
+/// How many operations a finding shows.
+const SHOWN_MAX: usize = 12;
 
 pub(super) fn check(check: &mut Check<'_>, steps_max: u64) -> Value {
     // At one time calls come first, so that operations overlap if they may.
@@ -96,7 +100,52 @@ fn blame(check: &mut Check<'_>, culprit: usize) {
         text += &format!(" At {}, {} {}.", seconds(before.last_us()), before.node, claim(before));
     }
     text += " No single copy of the register could give all the replies up to here.";
-    check.blame(Fault::NotLinearizable, culprit, before.map(|(place, _)| place), text);
+    let (history, before) = (check.history, before.map(|(place, _)| place));
+    let evidence = || evidence(history, culprit, before);
+    check.blame_showing(Fault::NotLinearizable, culprit, before, text, evidence);
+}
+
+/// The operations that may have changed or shown the register between these two.
+fn evidence(history: &[Operation], culprit: usize, before: Option<usize>) -> Evidence {
+    let key = &history[culprit].request["key"];
+    let from_us = before.map_or(0, |place| history[place].asked_us);
+    let matters = |place: &usize| {
+        let it = &history[*place];
+        let is_open = it.outcome() == Outcome::Unknown;
+        it.request["key"] == *key
+            && it.asked_us <= history[culprit].last_us()
+            && (is_open || it.is_served() && it.last_us() >= from_us)
+    };
+    let mut shown: Vec<usize> = (0..history.len()).filter(matters).collect();
+    // If there are too many, the two of the finding stay, then the latest of those with a reply.
+    let is_named = |place: usize| place == culprit || Some(place) == before;
+    shown.extend([culprit].into_iter().filter(|place| !matters(place)));
+    shown.sort_by_key(|place| (is_named(*place), history[*place].is_served(), *place));
+    shown.drain(..shown.len().saturating_sub(SHOWN_MAX));
+    shown.sort_unstable();
+    let call = |place: usize| Call {
+        is_culprit: place == culprit,
+        ..Call::of(history, place, &label(&history[place]))
+    };
+    Evidence::History {
+        key: excerpt(&key.to_string()),
+        calls: shown.into_iter().map(call).collect(),
+    }
+}
+
+/// An operation with its result, in a few words.
+fn label(operation: &Operation) -> String {
+    let field = |name: &str| excerpt(&operation.request[name].to_string());
+    let cas = || format!("replace {} with {}", field("from"), field("to"));
+    match (operation.kind(), operation.result(), operation.error_code()) {
+        ("write", ..) => format!("write {}", field("value")),
+        ("read", Some(reply), _) => format!("read → {}", excerpt(&reply["value"].to_string())),
+        ("read", None, Some(KEY_DOES_NOT_EXIST)) => "read → no value".to_owned(),
+        ("read", ..) => "read".to_owned(),
+        (_, None, Some(KEY_DOES_NOT_EXIST)) => format!("{} → no value", cas()),
+        (_, None, Some(PRECONDITION_FAILED)) => format!("{} → not {}", cas(), field("from")),
+        _ => cas(),
+    }
 }
 
 /// What the reply of an operation says, after the name of its node.

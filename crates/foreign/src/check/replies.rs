@@ -3,25 +3,28 @@
 use super::{Check, seconds};
 use crate::message::{excerpt, kind_of};
 use crate::verdict::Fault;
-use crate::workload::Workload;
+use crate::workload_kind::WorkloadKind;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The field that a reply must have, what it must be, and the test for that.
 type Form = (&'static str, &'static str, fn(&Value) -> bool);
 
-fn form(workload: Workload, kind: &str) -> Option<Form> {
+fn form(workload: WorkloadKind, kind: &str) -> Option<Form> {
     match (workload, kind) {
-        (Workload::Echo, _) => Some(("echo", "field", |_| true)),
-        (Workload::UniqueIds, _) => Some(("id", "field", |_| true)),
-        (Workload::Broadcast, "read") => Some(("messages", "list", Value::is_array)),
-        (Workload::GCounter, "read") => Some(("value", "number", Value::is_number)),
-        (Workload::LinKv, "read") => Some(("value", "field", |_| true)),
+        (WorkloadKind::Echo, _) => Some(("echo", "field", |_| true)),
+        (WorkloadKind::UniqueIds, _) => Some(("id", "field", |_| true)),
+        (WorkloadKind::Broadcast, "read") => Some(("messages", "list", Value::is_array)),
+        (WorkloadKind::GSet, "read") => Some(("value", "list", |it| it.is_array() || it.is_null())),
+        (WorkloadKind::GCounter | WorkloadKind::PnCounter, "read") => {
+            Some(("value", "number", Value::is_number))
+        }
+        (WorkloadKind::LinKv, "read") => Some(("value", "field", |_| true)),
         _ => None,
     }
 }
 
-pub(super) fn check_forms(check: &mut Check<'_>, workload: Workload) {
+pub(super) fn check_forms(check: &mut Check<'_>, workload: WorkloadKind) {
     for (place, operation) in check.history.iter().enumerate() {
         let (Some(reply), kind) = (&operation.reply, operation.kind()) else { continue };
         let lack = match (operation.result(), form(workload, kind)) {

@@ -149,6 +149,50 @@ fn a_counter_ends_with_the_sure_additions_and_some_of_the_others() {
     assert_eq!((-1..12).filter(|value| is_valid(*value)).collect::<Vec<_>>(), [3, 5, 7, 9]);
 }
 
+fn checked_as(workload: WorkloadKind, operations: &[(&str, Value, Value)]) -> Verdict {
+    check_plan(&Plan::of(workload), &history(operations, 1), &Demands::default(), 0)
+}
+
+#[test]
+fn a_counter_may_go_below_zero() {
+    let add = |delta: i64, reply| ("n0", json!({ "type": "add", "delta": delta }), reply);
+    let is_valid = |value: i64| {
+        let sure = add(-3, json!({ "type": "add_ok" }));
+        let operations =
+            [sure, add(-4, Value::Null), add(1, Value::Null), read("n1", "value", json!(value))];
+        checked_as(WorkloadKind::PnCounter, &operations).validity == Validity::Valid
+    };
+    assert_eq!((-9..5).filter(|value| is_valid(*value)).collect::<Vec<_>>(), [-7, -6, -3, -2]);
+}
+
+#[test]
+fn a_counter_with_too_many_possible_sums_is_only_held_to_their_bounds() {
+    let add = |delta: i64, reply| ("n0", json!({ "type": "add", "delta": delta }), reply);
+    let validity = |value: i64| {
+        let mut operations: Vec<_> = (0..35).map(|it| add(3_i64.pow(it), Value::Null)).collect();
+        operations.push(add(0, json!({ "type": "add_ok" })));
+        operations.push(read("n1", "value", json!(value)));
+        checked_as(WorkloadKind::PnCounter, &operations).validity
+    };
+    assert_eq!((validity(2), validity(-1)), (Validity::Unknown, Validity::Invalid));
+}
+
+#[test]
+fn a_set_ends_with_every_element_that_was_acknowledged() {
+    let add = |element: u64| {
+        ("n0", json!({ "type": "add", "element": element }), json!({ "type": "add_ok" }))
+    };
+    let ending = |last| {
+        let empty = read("n1", "value", Value::Null);
+        checked_as(WorkloadKind::GSet, &[empty, add(1), add(2), read("n1", "value", last)])
+    };
+    assert_eq!(ending(json!([2, 1])).validity, Validity::Valid);
+    let text = "At the end n1 lacks the element 2, which n0 acknowledged at 2.001 s.";
+    assert_eq!(ending(json!([1])).findings[0].text, text);
+    assert_eq!(culprit(&ending(json!([1, 2, 3]))).0, Fault::Invented);
+    assert_eq!(culprit(&ending(json!(3))).0, Fault::Malformed);
+}
+
 #[test]
 fn without_a_final_read_nothing_can_be_said() {
     let operations = [broadcast("n0", 7), read("n0", "messages", json!([7]))];
@@ -165,6 +209,11 @@ fn a_stale_read_of_a_register_is_blamed_beside_the_write_that_it_misses() {
     assert_eq!(culprit(&stale), (Fault::NotLinearizable, Some(2), Some(1)));
     let sentence = "For key 0, n1 reads 1. At 1.001 s, n0 acknowledges the write of 2.";
     assert!(stale.findings[0].text.starts_with(sentence), "{stale:?}");
+    let shown = "\
+The operations on key 0:
+  c1 at n0, 1.000 s to 1.001 s: write 2
+✗ c1 at n1, 2.000 s to 2.001 s: read → 1";
+    assert_eq!(stale.evidence_of(&stale.findings[0]).expect("it has some").to_text(), shown);
     for value in [1, 2] {
         let verdict = after(unanswered(write(2)), read("n1", "value", json!(value)));
         assert_eq!(verdict.validity, Validity::Valid);
