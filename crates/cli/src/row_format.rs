@@ -70,7 +70,8 @@ impl RowFormat {
     /// Reads a line that [`Self::line`] wrote. The error says why it is none.
     pub(crate) fn read(&self, line: &str) -> Result<ExistingRow, String> {
         let Self::Csv(columns) = self else {
-            return serde_json::from_str(line).map_err(|error| error.to_string());
+            return serde_json::from_str(line)
+                .map_err(|_| "each line must be a JSON object with a “key”".to_owned());
         };
         // Only the last cell can contain a comma.
         let cells: Vec<&str> = line.splitn(columns.len(), ',').collect();

@@ -5,7 +5,10 @@ use crate::row_format::RowFormat;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs::{self, File, OpenOptions};
-use std::io::{BufWriter, Write};
+use std::io::{self, BufWriter, Write};
+
+/// How a file in UTF-16 begins, which is what `>` writes in Windows PowerShell.
+const UTF_16_MARKS: [&[u8]; 2] = [b"\xff\xfe", b"\xfe\xff"];
 
 /// Writes rows one after the other.
 pub(crate) struct RowOutput<'o> {
@@ -22,6 +25,15 @@ enum Destination<'o> {
     File { name: String, file: BufWriter<File> },
 }
 
+/// What stays of a file that is continued.
+#[derive(Default)]
+struct Kept {
+    rows: ExistingRowKeys,
+    /// The length of the file without a line that was cut.
+    bytes: usize,
+    lacks_line_end: bool,
+}
+
 impl<'o> RowOutput<'o> {
     /// Opens a file. It must be new, or with `resume` may have rows already.
     pub(crate) fn open(
@@ -30,30 +42,29 @@ impl<'o> RowOutput<'o> {
         format: RowFormat,
         out: &'o mut Out,
     ) -> Result<Self, CliError> {
-        let (mut existing, mut whole) = (ExistingRowKeys::new(), 0);
         let Some(name) = name else {
-            return Self { destination: Destination::Out(out), format, existing }.with_header();
+            let (destination, existing) = (Destination::Out(out), ExistingRowKeys::new());
+            return Self { destination, format, existing }.with_header();
         };
         let bad_file = |what: String| CliError::bad_input(format!("{name}: {what}"));
-        let file = if resume && fs::exists(name).unwrap_or(false) {
-            let text = fs::read_to_string(name);
-            let text = text.map_err(|error| bad_file(format!("cannot be read: {error}")))?;
-            (existing, whole) = read_rows(&text, &format).map_err(bad_file)?;
-            let file = OpenOptions::new().append(true).open(name);
-            file.and_then(|file| file.set_len(whole as u64).map(|()| file))
+        let (file, kept) = if resume && fs::exists(name).unwrap_or(false) {
+            let bytes = fs::read(name);
+            let bytes = bytes.map_err(|error| bad_file(format!("cannot be read: {error}")))?;
+            let kept = read_rows(&bytes, &format).map_err(bad_file)?;
+            (continue_file(name, &kept), kept)
         } else {
-            OpenOptions::new().write(true).create_new(true).open(name)
+            (OpenOptions::new().write(true).create_new(true).open(name), Kept::default())
         };
         let file = file.map_err(|error| match error.kind() {
-            std::io::ErrorKind::AlreadyExists => {
+            io::ErrorKind::AlreadyExists => {
                 bad_file("it exists already; --resume continues it".into())
             }
             _ => bad_file(format!("cannot be written: {error}")),
         })?;
         let file = BufWriter::new(file);
         let destination = Destination::File { name: name.to_owned(), file };
-        let rows = Self { destination, format, existing };
-        if whole == 0 { rows.with_header() } else { Ok(rows) }
+        let rows = Self { destination, format, existing: kept.rows };
+        if kept.bytes == 0 { rows.with_header() } else { Ok(rows) }
     }
 
     fn with_header(mut self) -> Result<Self, CliError> {
@@ -92,27 +103,49 @@ impl<'o> RowOutput<'o> {
     }
 }
 
-/// The rows of a file, and the length of its whole lines. The last line has no end if the sweep was
-/// stopped while it wrote it.
-fn read_rows(text: &str, format: &RowFormat) -> Result<(ExistingRowKeys, usize), String> {
-    let whole = text.rfind('\n').map_or(0, |end| end + 1);
-    let mut lines = (1..).zip(text[..whole].lines());
-    let mut existing = ExistingRowKeys::new();
+/// Removes the line that was cut, and opens the file for appending. That takes two handles: on
+/// Windows, one that appends is not allowed to shorten its file.
+fn continue_file(name: &str, kept: &Kept) -> io::Result<File> {
+    OpenOptions::new().write(true).open(name)?.set_len(kept.bytes as u64)?;
+    let mut file = OpenOptions::new().append(true).open(name)?;
+    if kept.lacks_line_end {
+        file.write_all(b"\n")?;
+    }
+    Ok(file)
+}
+
+/// Reads a file that is to be continued. Its last line has no end if the sweep was stopped while it
+/// wrote it, or if an editor has saved it so.
+fn read_rows(bytes: &[u8], format: &RowFormat) -> Result<Kept, String> {
+    if UTF_16_MARKS.iter().any(|mark| bytes.starts_with(mark)) {
+        return Err("it is in UTF-16; save it as UTF-8 to continue it".into());
+    }
+    let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
+    let text = String::from_utf8_lossy(bytes);
+    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+    let (whole_lines, last_line) = text.rsplit_once('\n').unwrap_or(("", text));
+    let lines = whole_lines.lines().map(str::trim_end);
+    let mut lines = (1..).zip(lines).filter(|(_, line)| !line.is_empty());
     if let Some(header) = format.header() {
         match lines.next() {
-            None if header.starts_with(text) => return Ok((existing, 0)),
+            None if header.starts_with(text.trim()) => return Ok(Kept::default()),
             Some((_, first)) if first == header => {}
             _ => return Err(format!("it is no table with the columns of this sweep, {header}")),
         }
     } else if text.starts_with("key,") {
         return Err("it is a table; --csv continues it".into());
     }
+    let mut kept = Kept { bytes: whole, ..Kept::default() };
     for (number, line) in lines {
         let row = format.read(line).map_err(|why| format!("line {number} is no row: {why}"))?;
-        existing.insert(row.key, row.undecided.is_some());
+        kept.rows.insert(row.key, row.undecided.is_some());
     }
-    match format.is_beginning_of_row(&text[whole..]) {
-        true => Ok((existing, whole)),
-        false => Err("its last line is no row, nor the beginning of one".into()),
+    // Only JSON shows whether a line is complete: a table may have been cut in its last cell.
+    if let (RowFormat::Json, Ok(row)) = (format, format.read(last_line)) {
+        kept.rows.insert(row.key, row.undecided.is_some());
+        (kept.bytes, kept.lacks_line_end) = (bytes.len(), true);
+    } else if !format.is_beginning_of_row(last_line.trim()) {
+        return Err("its last line is no row, nor the beginning of one".into());
     }
+    Ok(kept)
 }

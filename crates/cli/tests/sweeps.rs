@@ -88,6 +88,51 @@ fn a_sweep_continues_where_it_was_stopped() {
     std::fs::remove_file(&path).expect("it is there");
 }
 
+#[test]
+fn a_sweep_continues_a_file_that_was_saved_on_windows() {
+    let path = std::env::temp_dir().join(format!("faultline-saved-{}.txt", std::process::id()));
+    let resume = ["--out", path.to_str().expect("it is text"), "--resume"];
+    let sweep = ["sweep", "echo", "--seeds=1..4", "--metrics=events"];
+    for (format, header_lines) in [(&[][..], 0), (&["--csv"], 1)] {
+        let whole = faultline(&[&sweep, format].concat()).stdout;
+        let lines: Vec<&str> = whole.lines().collect();
+        let (begun, rest) = lines.split_at(header_lines + 2);
+        let (begun, rest) = (begun.join("\r\n"), rest.join("\n") + "\n");
+        let continued = |saved: &[u8]| {
+            std::fs::write(&path, saved).expect("the folder is there");
+            let said = faultline(&[&sweep, format, &resume].concat());
+            (said, std::fs::read(&path).expect("it is there"))
+        };
+
+        let with_mark = format!("\u{feff}{begun}\r\n\r\n");
+        let (said, found) = continued(with_mark.as_bytes());
+        assert!(said.code == 0 && said.stderr.contains("2 rows are in"), "{}", said.stderr);
+        assert_eq!(String::from_utf8_lossy(&found), with_mark.clone() + &rest);
+
+        let (said, found) = continued(begun.as_bytes());
+        assert_eq!(String::from_utf8_lossy(&found), format!("{begun}\n{rest}"), "{}", said.stderr);
+
+        let utf_16: Vec<u8> = with_mark.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let (said, found) = continued(&utf_16);
+        assert!(said.code == 2 && said.stderr.contains("save it as UTF-8"), "{}", said.stderr);
+        assert_eq!(found, utf_16);
+    }
+    std::fs::remove_file(&path).expect("it is there");
+}
+
+#[test]
+fn a_last_row_of_another_sweep_stays_though_it_has_no_line_end() {
+    let path = std::env::temp_dir().join(format!("faultline-other-{}.ndjson", std::process::id()));
+    let sweep = |seed, more: &[&str]| {
+        faultline(&[&["sweep", "echo", "--metrics=events", "--seeds", seed], more].concat()).stdout
+    };
+    let (first, second) = (sweep("1", &[]), sweep("2", &[]));
+    std::fs::write(&path, first.trim_end()).expect("the folder is there");
+    sweep("2", &["--out", path.to_str().expect("it is text"), "--resume"]);
+    assert_eq!(std::fs::read_to_string(&path).expect("it is there"), first + &second);
+    std::fs::remove_file(&path).expect("it is there");
+}
+
 /// One row of a sweep over one seed.
 fn counted(arguments: &[&str]) -> Value {
     let said = faultline(&[&["sweep"], arguments, &["--seeds", "7"]].concat());
