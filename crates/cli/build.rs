@@ -1,3 +1,5 @@
+//! Sets the size of the stack on Windows.
+//!
 //! With the feature `page`, lists the files of the built page for `src/page.rs` to include.
 //!
 //! They are those in the folder that `FAULTLINE_SITE` names. Without it the page is built, by
@@ -35,8 +37,12 @@ const OF_THIS_BUILD: [&str; 15] = [
     "RUSTFLAGS",
 ];
 
+/// The stack of the main thread on Linux and macOS, where the limits on nested input are tested.
+const STACK_BYTES: usize = 8 << 20;
+
 fn main() -> ExitCode {
     println!("cargo::rerun-if-changed=build.rs");
+    set_stack_size();
     if env::var_os("CARGO_FEATURE_PAGE").is_some()
         && let Err(error) = list_page()
     {
@@ -44,6 +50,17 @@ fn main() -> ExitCode {
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
+}
+
+/// On Windows the linker decides the size, and Microsoft's gives the main thread only 1 MiB.
+fn set_stack_size() {
+    let target = |name| env::var(name).unwrap_or_default();
+    let argument = match (&*target("CARGO_CFG_TARGET_OS"), &*target("CARGO_CFG_TARGET_ENV")) {
+        ("windows", "msvc") => format!("/STACK:{STACK_BYTES}"),
+        ("windows", _) => format!("-Wl,--stack,{STACK_BYTES}"),
+        _ => return,
+    };
+    println!("cargo::rustc-link-arg-bins={argument}");
 }
 
 fn list_page() -> Result<()> {

@@ -7,6 +7,7 @@ use lexopt::Arg;
 use std::borrow::Cow;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Stdout, Write};
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// How a command ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -162,8 +163,27 @@ pub(crate) fn print_to_stderr(text: &str) {
 /// clears it.
 pub(crate) fn progress(text: Option<&str>) {
     if io::stderr().is_terminal() {
-        let _ = write!(io::stderr(), "\r\x1b[K{}", printable(text.unwrap_or_default()));
+        static SHOWN_COLUMNS: AtomicUsize = AtomicUsize::new(0);
+        let text = printable(text.unwrap_or_default());
+        let columns = SHOWN_COLUMNS.swap(text.chars().count(), Ordering::Relaxed);
+        let _ = io::stderr().write_all(overwriting(columns, &text).as_bytes());
     } else if let Some(text) = text {
         print_to_stderr(text);
+    }
+}
+
+/// Replaces a line of this many columns. It erases with spaces, because the classic console of
+/// Windows prints escape sequences instead of obeying them.
+fn overwriting(columns: usize, text: &str) -> String {
+    format!("\r{}\r{text}", " ".repeat(columns))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn progress_is_erased_without_an_escape_sequence() {
+        assert_eq!(overwriting(7, "9 runs"), "\r       \r9 runs");
     }
 }
