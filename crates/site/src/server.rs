@@ -43,13 +43,9 @@ impl Server {
     /// Why it cannot be opened, in a sentence for the user.
     pub fn listen(host: IpAddr, port: Option<u16>) -> io::Result<Self> {
         let bind = |port| TcpListener::bind((host, port));
-        let is_taken = |error: &io::Error| error.kind() == ErrorKind::AddrInUse;
         let bound = match port {
             Some(port) => bind(port),
-            None => USUAL_PORTS
-                .map(bind)
-                .find(|bound| !bound.as_ref().is_err_and(is_taken))
-                .unwrap_or_else(|| Err(ErrorKind::AddrInUse.into())),
+            None => bind_usual_port(bind),
         };
         let listener = bound.map_err(|error| io::Error::other(explain(&error, host, port)))?;
         Ok(Self { address: listener.local_addr()?, listener })
@@ -91,6 +87,16 @@ impl Server {
     }
 }
 
+/// Opens the first of the usual ports that is free. Windows denies access to a port that it has
+/// reserved for Hyper-V, WSL or its own web server, so such a port counts as taken.
+fn bind_usual_port<T>(bind: impl Fn(u16) -> io::Result<T>) -> io::Result<T> {
+    let is_taken = |error: &io::Error| {
+        matches!(error.kind(), ErrorKind::AddrInUse | ErrorKind::PermissionDenied)
+    };
+    let free = USUAL_PORTS.map(bind).find(|bound| !bound.as_ref().is_err_and(is_taken));
+    free.unwrap_or_else(|| Err(ErrorKind::AddrInUse.into()))
+}
+
 fn explain(error: &io::Error, host: IpAddr, port: Option<u16>) -> String {
     let (first, last) = (USUAL_PORTS.start, USUAL_PORTS.end - 1);
     match (error.kind(), port) {
@@ -100,8 +106,11 @@ fn explain(error: &io::Error, host: IpAddr, port: Option<u16>) -> String {
         (ErrorKind::AddrInUse, None) => {
             format!("no port from {first} to {last} is free: name one with --port")
         }
-        (ErrorKind::PermissionDenied, _) => {
-            format!("port {} is not permitted: name another, above 1023", port.unwrap_or(first))
+        (ErrorKind::PermissionDenied, Some(port @ ..1024)) => {
+            format!("port {port} is not permitted: name another, above 1023")
+        }
+        (ErrorKind::PermissionDenied, Some(port)) => {
+            format!("the system has reserved port {port}: without --port a free one is used")
         }
         (ErrorKind::AddrNotAvailable, _) => format!("{host} is not an address of this machine"),
         _ => format!("port {} cannot be opened: {error}", port.unwrap_or(first)),
@@ -177,6 +186,19 @@ mod tests {
         let port = first.address.port();
         let error = Server::listen(Server::LOOPBACK, Some(port)).err().expect("it is taken");
         assert!(error.to_string().starts_with(&format!("port {port} is taken")), "{error}");
+    }
+
+    #[test]
+    fn a_port_that_the_system_has_reserved_is_passed_over() {
+        let bind = |port| match port {
+            8080 => Err(ErrorKind::PermissionDenied.into()),
+            8081 => Err(ErrorKind::AddrInUse.into()),
+            _ => Ok(port),
+        };
+        assert_eq!(bind_usual_port(bind).ok(), Some(8082));
+        let denied = |port| explain(&ErrorKind::PermissionDenied.into(), Server::LOOPBACK, port);
+        assert!(denied(Some(8080)).contains("has reserved port 8080"));
+        assert!(denied(Some(80)).contains("above 1023"));
     }
 
     #[test]
