@@ -71,7 +71,7 @@ cargo xtask <command>
 Stages of test: tidy format lint no-std unit release protocol wasm page browser.
 Benchmarks: native growth real-time traces node chromium page.
 Packages: site html npm program wheel.
-Parts of check-packages: workflow site html program wheel npm examples notebook dask install.
+Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.
 ";
 
 fn main() -> ExitCode {

@@ -2,6 +2,7 @@
 
 mod archive;
 pub(crate) mod check;
+mod engine;
 mod licences;
 mod wheel;
 
@@ -89,6 +90,10 @@ fn read_arguments(
 
 /// Replaces all that is in the folder of the packages by these.
 fn make(chosen: &[&str], profile: &str) -> Result<()> {
+    if chosen.contains(&"wheel") {
+        // Checked now, so that the error does not come after minutes of compiling.
+        wheel::python_version(VERSION)?;
+    }
     let licences = licences::text()?;
     let site = stage_site(&licences)?;
     let needs_program = chosen.iter().any(|name| ["program", "wheel"].contains(name));
@@ -123,6 +128,7 @@ fn stage_site(licences: &str) -> Result<PathBuf> {
     };
     ensure!(source.join("index.html").is_file(), "{} has no index.html", source.display());
     let mut files = entries_in(&source)?;
+    engine::check_site(&files).with_context(|| format!("the site in {}", source.display()))?;
     files.retain(|file| file.name != LICENCES);
     files.push(Entry::file(LICENCES, licences));
     files.sort_by(|one, other| one.name.cmp(&other.name));
@@ -138,13 +144,18 @@ fn build_program(site: &Path, profile: &str) -> Result<Vec<u8>> {
     let started = Instant::now();
     let mut cargo = shell::command("cargo");
     cargo.args(["build", "--locked", "--package", "faultline-cli", "--features", "page"]);
-    cargo.args(["--profile", profile]).env(SITE_VARIABLE, site);
+    cargo.args(["--profile", profile]).env(SITE_VARIABLE, site).env(engine::REQUIRED_VARIABLE, "1");
+    if OS == "macos" {
+        // The wheel's name promises this version, and a C compiler would otherwise take the newest.
+        cargo.env("MACOSX_DEPLOYMENT_TARGET", wheel::oldest_macos(ARCH));
+    }
     // Named, because settings of cargo may name another folder.
     cargo.arg("--target-dir").arg(paths::target());
     ensure!(shell::run_on_stderr(&mut cargo)?.success(), "the program did not build");
     eprintln!("Compiled the program in {:.0} s", started.elapsed().as_secs_f64());
     let folder = if ["dev", "test"].contains(&profile) { "debug" } else { profile };
     let file = paths::target().join(folder).join(format!("faultline{EXE_SUFFIX}"));
+    engine::check_program(&file)?;
     fs::read(&file).with_context(|| file.display().to_string())
 }
 

@@ -56,6 +56,11 @@ class Sweeps(InFolder):
         self.assertGreater(rows[0][0]["messages"], 0)
         self.assertEqual(rows, [rows[0]] * 6)
 
+    def test_a_program_in_javascript_runs(self):
+        scenario = EXAMPLES / "own-code.toml"
+        [row] = faultline.sweep(scenario, seeds=1, metrics="messages", progress=False)
+        self.assertGreater(row["messages"], 0)
+
     def test_a_file_that_was_cut_in_a_line_is_continued(self):
         rows = sweep(out=self.file)
         whole = self.file.read_bytes()

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { ROOT, blocks } from "../manual-pages.mjs";
-import { assertSiteWorks, emptyFolder, run, serving } from "./installed.mjs";
+import { assertSiteWorks, emptyFolder, run, serving, tryCommands } from "./installed.mjs";
 
 const { FAULTLINE_INSTALL_SITE: site = "", FAULTLINE_INSTALL_TARGET: target } = process.env;
 const how = site ? "takes the ready site" : "builds the page";
@@ -21,5 +21,6 @@ test(`cargo install ${how}, and its program serves it`, async (t) => {
   run(folder, cargo, args, { ...quick, FAULTLINE_SITE: site });
   const program = join(folder, "bin/faultline");
   assert.match(run(folder, program, ["open", "echo", "-o", "-"]), /"fragment":"p=echo&/);
+  tryCommands(folder, program);
   await assertSiteWorks(t, await serving(t, folder, program, ["serve", "--port", "0"]));
 });

@@ -80,6 +80,12 @@ export function runPythonTests(folder, variables, name) {
   run(folder, "python", ["-B", join(ROOT, "packages/python/tests", name), "-v"], variables);
 }
 
+/** Tries the commands of a program, as the workflow does on every system. */
+export function tryCommands(folder, program, variables = {}) {
+  const script = join(ROOT, "packages/tests/test_commands.py");
+  run(folder, "python3", ["-B", script, "-v"], { ...variables, FAULTLINE_PROGRAM: program });
+}
+
 /** Opens an address in a new browser. From disk it has no network. */
 export async function visit(t, url, options = {}) {
   const browser = await launch();
@@ -109,10 +115,17 @@ export async function followStory(scope, title) {
   assert.equal(await later.count(), 1, "the story has gone on");
 }
 
-/** The site plays a protocol that it has to fetch, and has the texts of the concepts. */
+/** A page or a frame that has opened `#p=code` runs the program there, and gives its verdict. */
+export async function assertProgramRuns(scope) {
+  await scope.getByRole("heading", { name: "Correct while nothing fails" }).waitFor();
+}
+
+/** The site plays a protocol that it has to fetch, runs JavaScript, and explains concepts. */
 export async function assertSiteWorks(t, site) {
   const { page, pageErrors } = await visit(t, `${site}#p=paxos&scene=adopted-value`);
   await followStory(page, PAXOS_TITLE);
+  await page.goto(`${site}#p=code`);
+  await assertProgramRuns(page);
   await page.goto(`${site}#c=quorum`);
   await page.getByRole("heading", { name: "Often misunderstood" }).waitFor();
   assert.deepEqual(pageErrors, []);

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { launch, openMonitoredPage, serveFolders } from "../harness.mjs";
 import { ROOT, blocks } from "../manual-pages.mjs";
+import { assertProgramRuns } from "./installed.mjs";
 import { folderWithPackage, shell } from "./installing.mjs";
 
 const README = "packages/npm/README.md";
@@ -63,6 +64,11 @@ test("the npm package", async (t) => {
     await page.frameLocator("iframe").getByRole("button", { name: "Continue" }).click();
     const state = await page.locator("fault-line").evaluate((lab) => lab.getState());
     assert.equal(state.title, "A leader is cut off");
+  });
+
+  await t.test("runs a program in JavaScript", async () => {
+    await page.goto(`${site}faultline/#p=code`);
+    await assertProgramRuns(page);
   });
 
   await t.test("runs from a bundle, which has to say where the site is", async () => {

@@ -1,4 +1,4 @@
-// The archive of the program: `serve` and `open` with the page that is inside.
+// The archive of the program: its commands, and `serve` and `open` with the page that is inside.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -9,7 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { read } from "../manual-pages.mjs";
 import {
-  assertLicences, assertSiteWorks, emptyFolder, followStory, packageFile, run, serving, visit,
+  assertLicences, assertSiteWorks, emptyFolder, followStory, packageFile, run, serving,
+  tryCommands, visit,
 } from "./installed.mjs";
 
 /** Gives the folder with the program, and with a story that has this many more steps. */
@@ -26,6 +27,11 @@ function unpack(t, steps = 0) {
 }
 
 const TITLE = /A write behind a partition/;
+
+test("the commands work, and run JavaScript", (t) => {
+  const folder = unpack(t);
+  tryCommands(folder, join(folder, "faultline"));
+});
 
 test("serve has the whole site", async (t) => {
   const folder = unpack(t);

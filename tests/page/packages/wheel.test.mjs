@@ -5,7 +5,7 @@ import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { blocks } from "../manual-pages.mjs";
-import { assertSiteWorks, emptyFolder, installWheel, run, runPythonTests, serving }
+import { assertSiteWorks, emptyFolder, installWheel, run, runPythonTests, serving, tryCommands }
   from "./installed.mjs";
 
 test("the wheel needs no other package", async (t) => {
@@ -15,6 +15,8 @@ test("the wheel needs no other package", async (t) => {
   await t.test("its program is on the path, and serves the site", async (t) => {
     await assertSiteWorks(t, await serving(t, folder, "faultline", ["serve", "--port=0"], venv));
   });
+
+  await t.test("its commands work", () => tryCommands(folder, "faultline", venv));
 
   await t.test("its module passes its tests", () => runPythonTests(folder, venv, "test_calls.py"));
 

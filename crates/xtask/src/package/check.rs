@@ -13,7 +13,7 @@ use std::time::Instant;
 type Part = (&'static str, &'static [&'static str]);
 
 /// The quickest come first.
-const PARTS: [Part; 10] = [
+const PARTS: [Part; 11] = [
     ("workflow", &[]),
     ("site", &["site"]),
     ("html", &["html"]),
@@ -23,6 +23,7 @@ const PARTS: [Part; 10] = [
     ("examples", &["npm"]),
     ("notebook", &["wheel", "html"]),
     ("dask", &["wheel"]),
+    ("engine", &[]),
     ("install", &[]),
 ];
 

@@ -9,9 +9,11 @@ use std::path::Path;
 
 /// What is shipped, with its features. A crate counts if any of the systems links it.
 const SHIPPED: [&str; 2] = ["faultline-web", "faultline-cli"];
-const TARGETS: [&str; 4] = [
+const TARGETS: [&str; 6] = [
     crate::setup::WASM_TARGET,
     "x86_64-unknown-linux-gnu",
+    "aarch64-unknown-linux-gnu",
+    "x86_64-apple-darwin",
     "aarch64-apple-darwin",
     "x86_64-pc-windows-msvc",
 ];
