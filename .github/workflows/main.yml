@@ -24,7 +24,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: rustup update stable --no-self-update
@@ -37,7 +37,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: The tag is the version
@@ -45,35 +45,52 @@ jobs:
         run: grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - run: rustup update stable --no-self-update
       - run: cargo xtask check-packages site html npm
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-site
           path: target/packages/faultline*
+          if-no-files-found: error
+      - name: Pass on the engine for JavaScript, since the image for Linux has no npm to fetch it
+        uses: actions/upload-artifact@v7
+        with:
+          name: quickjs
+          path: tests/page/node_modules/quickjs-wasi/quickjs.wasm
           if-no-files-found: error
 
   program:
     needs: site
     strategy:
+      fail-fast: false
       matrix:
-        system: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
-    runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+        # publish-release.sh lists the same systems.
+        include:
+          - { system: linux-x86_64, runner: ubuntu-24.04 }
+          - { system: linux-aarch64, runner: ubuntu-24.04-arm }
+          - { system: macos-aarch64, runner: macos-26 }
+          # macOS 26 is the last version for Intel processors.
+          - { system: macos-x86_64, runner: macos-26-intel }
+          - { system: windows-x86_64, runner: windows-2025 }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
     env:
       FAULTLINE_SITE: target/ready-site
+      FAULTLINE_QUICKJS: target/downloads/quickjs.wasm
       # So that the program needs no library of Visual C++.
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
-      - name: Keep the ends of lines, since texts are compiled in
-        run: git config --global core.autocrlf false
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
-      - uses: actions/download-artifact@v7
+          python-version: "3.13"
+      - uses: actions/download-artifact@v8
         with:
           name: packages-site
+          path: target/downloads
+      - uses: actions/download-artifact@v8
+        with:
+          name: quickjs
           path: target/downloads
       - run: python -m zipfile -e target/downloads/faultline-site-*.zip "$FAULTLINE_SITE"
       - run: rustup update stable --no-self-update
@@ -83,47 +100,48 @@ jobs:
         if: runner.os == 'Linux'
         run: >-
           docker run --rm --user "$(id -u):$(id -g)" --volume "$HOME:$HOME" --workdir "$PWD"
-          --env HOME --env FAULTLINE_SITE "quay.io/pypa/manylinux_2_28_$(uname -m)"
+          --env HOME --env FAULTLINE_SITE --env FAULTLINE_QUICKJS
+          "quay.io/pypa/manylinux_2_28_$(uname -m)"
           bash -c "PATH=$HOME/.cargo/bin:\$PATH cargo xtask package program wheel"
-      - name: Try the wheel, with the page that is inside
-        env:
-          FAULTLINE_SITE: ""
-        run: |
-          python -m pip install --no-index target/packages/*.whl
-          faultline --version
-          python packages/python/tests/test_calls.py
-      - uses: actions/upload-artifact@v6
+      - name: Try the archive and the wheel, with the page and the engine that are inside
+        run: bash .github/try-packages.sh target/packages
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.system }}
           path: target/packages/faultline*
           if-no-files-found: error
 
   release:
-    if: github.ref_type == 'tag'
-    needs: [test, program]
+    # It waits for all systems, and goes on without those that have failed.
+    needs: [test, site, program]
+    if: >-
+      !cancelled() && github.ref_type == 'tag'
+      && needs.test.result == 'success' && needs.site.result == 'success'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+          sparse-checkout: .github
+      - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           merge-multiple: true
-      - run: sha256sum faultline* > SHA256SUMS
+          path: downloads
       - name: Make the release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-          IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
           DOCS: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}/docs
-        run: >-
-          gh release create "$GITHUB_REF_NAME" --verify-tag --prerelease="$IS_PRERELEASE"
-          --notes "[Which package to take]($DOCS/install.md) · [What has changed]($DOCS/CHANGELOG.md)"
-          faultline* SHA256SUMS
+        run: bash .github/publish-release.sh "$GITHUB_REF_NAME" downloads "$DOCS"
 
   pages:
     needs: release
+    # Without a condition, a system that has failed would skip this job too.
+    if: ${{ !cancelled() && needs.release.result == 'success' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     concurrency: pages
@@ -135,7 +153,7 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           sparse-checkout: .github
@@ -147,8 +165,8 @@ jobs:
           --jq '.[] | select(any(.assets[]; .name | startswith("faultline-site-"))) | .tag_name'
           | xargs -I TAG gh release download TAG --pattern 'faultline-site-*.zip' --dir sites
       - run: bash .github/assemble-pages.sh sites pages
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: pages
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
