@@ -16,7 +16,9 @@ test("without npm a build warns, and one for a package fails unless it is given 
     FAULTLINE_QUICKJS: "", CARGO_TARGET_DIR: join(folder, "target"),
   };
   const build = (variables) => {
-    const args = ["check", "--locked", "--package", "faultline-engine"];
+    // The page's engine gets QuickJS in the same way, and is much quicker to build.
+    const args = ["check", "--locked", "--package=faultline-engine", "--no-default-features",
+      "--target=wasm32-unknown-unknown"];
     const env = { ...withoutNpm, ...variables };
     return spawnSync("cargo", args, { cwd: ROOT, env, encoding: "utf8" });
   };

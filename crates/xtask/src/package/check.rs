@@ -72,6 +72,7 @@ fn run_tests(part: &str) -> Result<TestCounts> {
             node.env("FAULTLINE_NPM_PACKAGE", folder().join(file));
         }
         "workflow" => drop(node.env("ACTIONLINT", actionlint()?)),
+        "engine" => setup::install_for_page()?,
         "install" => {
             // Cargo would use what it has compiled there of another commit.
             let target = paths::target().join("install");
