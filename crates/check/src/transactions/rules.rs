@@ -1,0 +1,132 @@
+//! Which model implies which, and what each forbids. The facts are those of
+//! `elle.consistency-model` in Elle 0.2.7, so that a model means here what it means in Maelstrom.
+
+use super::anomaly::{AnomalyKind, CycleKind, Order, Shape};
+use super::history::DataType;
+use super::model::ConsistencyModel;
+
+impl ConsistencyModel {
+    /// Whether no history of this model has such an anomaly.
+    #[must_use]
+    pub fn forbids(self, kind: AnomalyKind) -> bool {
+        self.implied().into_iter().any(|model| model.adds_rule_against(kind))
+    }
+
+    /// The models that one of these anomalies rules out: first the weakest ones, and then those
+    /// that imply one of the weakest.
+    #[must_use]
+    pub fn ruled_out_by(kinds: &[AnomalyKind]) -> (Vec<Self>, Vec<Self>) {
+        let is_ruled_out = |model: &Self| kinds.iter().any(|kind| model.forbids(*kind));
+        let ruled_out = Self::ALL.iter().copied().filter(is_ruled_out);
+        ruled_out.partition(|model| !model.directly_implied().iter().any(is_ruled_out))
+    }
+
+    /// Whether such an anomaly makes a history of this data type invalid.
+    ///
+    /// Elle does not look for garbage or future reads in registers, and a program that passes in
+    /// Maelstrom must pass here. A future read does show there as a G-single, once another
+    /// transaction reads the same value.
+    pub(super) fn forbids_in(self, data_type: DataType, kind: AnomalyKind) -> bool {
+        let g_single = CycleKind { order: Order::None, shape: Shape::GSingle };
+        match (data_type, kind) {
+            (DataType::Register, AnomalyKind::GarbageRead) => false,
+            (DataType::Register, AnomalyKind::FutureRead) => {
+                self.forbids(AnomalyKind::Cycle(g_single))
+            }
+            _ => self.forbids(kind),
+        }
+    }
+
+    /// This model, and all that hold whenever it does.
+    fn implied(self) -> Vec<Self> {
+        let mut models = vec![self];
+        let mut next = 0;
+        while let Some(model) = models.get(next) {
+            for weaker in model.directly_implied() {
+                if !models.contains(weaker) {
+                    models.push(*weaker);
+                }
+            }
+            next += 1;
+        }
+        models
+    }
+
+    fn directly_implied(self) -> &'static [Self] {
+        use ConsistencyModel::*;
+        match self {
+            StrictSerializable => &[
+                StrongSessionSerializable,
+                StrongSnapshotIsolation,
+                SessionSerializable,
+                Linearizable,
+            ],
+            StrongSessionSerializable => &[Serializable, StrongSessionSnapshotIsolation],
+            Serializable => {
+                &[RepeatableRead, SnapshotIsolation, UpdateSerializable, ViewSerializable]
+            }
+            StrongSnapshotIsolation => &[StrongSessionSnapshotIsolation, StrongReadCommitted],
+            StrongSessionSnapshotIsolation => &[SnapshotIsolation, StrongSessionReadCommitted],
+            SnapshotIsolation => {
+                &[ForwardConsistentView, MonotonicSnapshotRead, ParallelSnapshotIsolation, Prefix]
+            }
+            RepeatableRead => &[CursorStability, MonotonicAtomicView],
+            UpdateSerializable => &[ForwardConsistentView],
+            ForwardConsistentView => &[ConsistentView],
+            ConsistentView => &[CursorStability, MonotonicView],
+            ParallelSnapshotIsolation => &[CausalCerone, UpdateAtomic],
+            Prefix => &[CausalCerone],
+            CausalCerone | UpdateAtomic => &[ReadAtomic],
+            ReadAtomic => &[MonotonicAtomicView],
+            CursorStability | MonotonicView | MonotonicSnapshotRead | MonotonicAtomicView => {
+                &[ReadCommitted]
+            }
+            StrongReadCommitted => &[StrongSessionReadCommitted, StrongReadUncommitted],
+            StrongSessionReadCommitted => &[ReadCommitted, StrongSessionReadUncommitted],
+            StrongReadUncommitted => &[StrongSessionReadUncommitted],
+            ReadCommitted | StrongSessionReadUncommitted => &[ReadUncommitted],
+            SessionSerializable => &[OneCopySerializable],
+            Linearizable => &[Sequential],
+            Sequential => &[Causal],
+            Causal => &[WritesFollowReads, Pram],
+            Pram => &[MonotonicReads, MonotonicWrites, ReadYourWrites],
+            ReadUncommitted | ViewSerializable | OneCopySerializable | WritesFollowReads
+            | MonotonicReads | MonotonicWrites | ReadYourWrites => &[],
+        }
+    }
+
+    /// Whether it forbids such an anomaly itself, apart from the models that it implies.
+    fn adds_rule_against(self, kind: AnomalyKind) -> bool {
+        use AnomalyKind::*;
+        match kind {
+            Cycle(cycle) => self.forbidden_cycles().is_some_and(|widest| widest.includes(cycle)),
+            GarbageRead | DuplicateElements | CyclicVersions => self == Self::ReadUncommitted,
+            AbortedRead | IntermediateRead | DirtyUpdate | IncompatibleOrder | FutureRead => {
+                self == Self::ReadCommitted
+            }
+            Internal => self == Self::ReadAtomic,
+            LostUpdate => matches!(self, Self::CursorStability | Self::UpdateAtomic),
+        }
+    }
+
+    /// The widest kind of cycle that it forbids itself.
+    fn forbidden_cycles(self) -> Option<CycleKind> {
+        let (shape, order) = match self {
+            Self::ReadUncommitted => (Shape::G0, Order::None),
+            Self::StrongSessionReadUncommitted => (Shape::G0, Order::Process),
+            Self::StrongReadUncommitted => (Shape::G0, Order::RealTime),
+            Self::ReadCommitted => (Shape::G1c, Order::None),
+            Self::StrongSessionReadCommitted => (Shape::G1c, Order::Process),
+            Self::StrongReadCommitted => (Shape::G1c, Order::RealTime),
+            Self::ConsistentView => (Shape::GSingle, Order::None),
+            Self::SnapshotIsolation => (Shape::GNonadjacent, Order::None),
+            Self::StrongSessionSnapshotIsolation => (Shape::GNonadjacent, Order::Process),
+            Self::StrongSnapshotIsolation => (Shape::GNonadjacent, Order::RealTime),
+            Self::RepeatableRead => (Shape::G2, Order::None),
+            Self::StrongSessionSerializable => (Shape::G2, Order::Process),
+            Self::StrictSerializable => (Shape::G2, Order::RealTime),
+            _ => return None,
+        };
+        Some(CycleKind { order, shape })
+    }
+}

@@ -1,0 +1,117 @@
+//! Small random histories, of which many are valid and many are almost valid.
+
+use super::super::{DataType, MicroOp, Outcome, Transaction};
+
+const KEYS: usize = 3;
+
+/// SplitMix64.
+struct Rng(u64);
+
+impl Rng {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        ((mixed ^ (mixed >> 31)) % bound as u64) as usize
+    }
+
+    fn chance(&mut self, percent: usize) -> bool {
+        self.below(100) < percent
+    }
+}
+
+/// Each key's writes, in the order in which they took effect.
+type State = [Vec<u64>; KEYS];
+
+/// A database that runs up to five transactions, and makes mistakes of a few kinds.
+pub(super) fn history(seed: u64, data_type: DataType) -> Vec<Transaction> {
+    let mut rng = Rng(seed);
+    let [stale, fractured, corrupt] = [70, 40, 12].map(|most| most * rng.below(2));
+    let (key_count, ops_max) = [(KEYS, 3), (KEYS, 3), (2, 2), (2, 1), (1, 3)][rng.below(5)];
+    let mut states = vec![State::default()];
+    let mut history = Vec::new();
+    for index in 0..3 + rng.below(3) {
+        let outcome = match rng.below(12) {
+            0 => Outcome::Aborted,
+            1 => Outcome::Unknown,
+            _ => Outcome::Committed,
+        };
+        let mut snapshot = if rng.chance(stale) { rng.below(states.len()) } else { index };
+        let (mut own, mut ops) = (State::default(), Vec::new());
+        for op in 0..1 + rng.below(ops_max) {
+            let key = rng.below(key_count);
+            if rng.chance(45) {
+                let value = (10 * index + op) as u64;
+                own[key].push(value);
+                ops.push(MicroOp::Write { key: key as u64, value });
+                continue;
+            }
+            if rng.chance(fractured) {
+                snapshot = rng.below(states.len());
+            }
+            let values = [&states[snapshot][key][..], &own[key]].concat();
+            ops.push(MicroOp::Read { key: key as u64, values });
+        }
+        let mut next = states[index].clone();
+        let takes_effect = match outcome {
+            Outcome::Committed => true,
+            Outcome::Aborted => rng.chance(4 * corrupt),
+            Outcome::Unknown => rng.chance(50),
+        };
+        for (list, own) in next.iter_mut().zip(own).filter(|_| takes_effect) {
+            let place = if rng.chance(2 * corrupt) { 0 } else { list.len() };
+            list.splice(place..place, own);
+        }
+        states.push(next);
+        history.push(Transaction { process: 0, start: 0, end: 0, outcome, ops });
+    }
+    corrupt_reads(&mut history, &states, corrupt, &mut rng);
+    schedule(&mut history, &mut rng);
+    if data_type == DataType::Register {
+        for op in history.iter_mut().flat_map(|transaction| &mut transaction.ops) {
+            if let MicroOp::Read { values, .. } = op {
+                *values = values.last().copied().into_iter().collect();
+            }
+        }
+    } else if rng.chance(50) {
+        history.push(final_read(&states[states.len() - 1]));
+    }
+    history
+}
+
+/// Lets some reads see the future, a part of a transaction, or a value again or from nowhere.
+fn corrupt_reads(history: &mut [Transaction], states: &[State], percent: usize, rng: &mut Rng) {
+    for op in history.iter_mut().flat_map(|transaction| &mut transaction.ops) {
+        let MicroOp::Read { key, values } = op else { continue };
+        if !rng.chance(3 * percent) {
+            continue;
+        }
+        match rng.below(12) {
+            0 => values.push(99),
+            1 => values.extend(values.first().copied()),
+            2 | 3 => values.truncate(values.len().saturating_sub(1)),
+            _ => values.clone_from(&states[rng.below(states.len())][*key as usize]),
+        }
+    }
+}
+
+/// Gives the transactions to three processes, in their order or in a random one.
+fn schedule(history: &mut [Transaction], rng: &mut Rng) {
+    if rng.chance(50) {
+        (1..history.len()).for_each(|index| history.swap(index, rng.below(index + 1)));
+    }
+    let mut free_from = [0; 3];
+    for transaction in history {
+        let process = rng.below(free_from.len());
+        transaction.process = process as u64;
+        transaction.start = free_from[process] + rng.below(3) as u64;
+        transaction.end = transaction.start + 1 + rng.below(4) as u64;
+        free_from[process] = transaction.end;
+    }
+}
+
+fn final_read(state: &State) -> Transaction {
+    let read = |(key, values): (u64, &Vec<u64>)| MicroOp::Read { key, values: values.clone() };
+    let ops = (0..).zip(state).map(read).collect();
+    Transaction { process: 9, start: 100, end: 101, outcome: Outcome::Committed, ops }
+}
