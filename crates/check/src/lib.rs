@@ -7,6 +7,8 @@
 //! its own that is checked alone (Herlihy and Wing, "Linearizability: a correctness condition for
 //! concurrent objects", 1990, theorem 1).
 //!
+//! [`transactions`] checks histories of transactions over several keys.
+//!
 //! It **never** knows a protocol or a simulator: a history is all it sees.
 
 #![forbid(unsafe_code)]

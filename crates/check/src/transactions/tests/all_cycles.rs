@@ -5,14 +5,17 @@ use super::super::*;
 use super::{check_as, random};
 use std::collections::{BTreeMap, BTreeSet};
 
-const SEEDS: u64 = 12_000;
+const SEEDS: u64 = 8_000;
 
 #[test]
 fn every_cycle_is_real_and_the_most_severe_kind_is_found_at_its_shortest() {
     let mut kinds_seen = BTreeSet::new();
     for seed in 0..SEEDS {
         let data_type = if seed % 3 == 0 { DataType::Register } else { DataType::List };
-        let history = random::history(seed, data_type);
+        let history = match seed % 12 {
+            1 => random::ring(seed),
+            _ => random::history(seed, data_type),
+        };
         let orders =
             [(StrongSessionSerializable, Order::Process), (StrictSerializable, Order::RealTime)];
         for (model, order) in orders {

@@ -95,17 +95,17 @@ fn corrupt_reads(history: &mut [Transaction], states: &[State], percent: usize, 
     }
 }
 
-/// Gives the transactions to three processes, in their order or in a random one.
+/// Gives the transactions to a few processes, in their order or in a random one. Some are slow.
 fn schedule(history: &mut [Transaction], rng: &mut Rng) {
     if rng.chance(50) {
         (1..history.len()).for_each(|index| history.swap(index, rng.below(index + 1)));
     }
-    let mut free_from = [0; 3];
+    let mut free_from = vec![0; 2 + rng.below(5)];
     for transaction in history {
         let process = rng.below(free_from.len());
         transaction.process = process as u64;
         transaction.start = free_from[process] + rng.below(3) as u64;
-        transaction.end = transaction.start + 1 + rng.below(4) as u64;
+        transaction.end = transaction.start + [1, 1, 2, 4, 15, 15][rng.below(6)];
         free_from[process] = transaction.end;
     }
 }
@@ -114,4 +114,37 @@ fn final_read(state: &State) -> Transaction {
     let read = |(key, values): (u64, &Vec<u64>)| MicroOp::Read { key, values: values.clone() };
     let ops = (0..).zip(state).map(read).collect();
     Transaction { process: 9, start: 100, end: 101, outcome: Outcome::Committed, ops }
+}
+
+/// A history of lists around a planted cycle, because some kinds are too rare to arise by chance.
+pub(super) fn ring(seed: u64) -> Vec<Transaction> {
+    let mut rng = Rng(seed);
+    let slow = |process| Transaction {
+        process,
+        start: 0,
+        end: 3,
+        outcome: Outcome::Committed,
+        ops: Vec::new(),
+    };
+    let mut history: Vec<Transaction> = (0..3 + rng.below(4) as u64).map(slow).collect();
+    for from in 0..history.len() {
+        let (to, key) = ((from + 1) % history.len(), from as u64);
+        let read = |values: &[u64]| MicroOp::Read { key, values: values.to_vec() };
+        let append = |value| MicroOp::Write { key, value };
+        let (first, second) = match rng.below(5) {
+            0 => (vec![append(1)], vec![append(2), read(&[1, 2])]),
+            1 => (vec![append(1)], vec![read(&[1])]),
+            2 if history[from].start == 0 && history[to].end == 3 => {
+                (history[from].end, history[to].start) = (1, 2);
+                if rng.chance(50) {
+                    history[to].process = history[from].process;
+                }
+                continue;
+            }
+            _ => (vec![read(&[])], vec![append(1)]),
+        };
+        history[from].ops.extend(first);
+        history[to].ops.extend(second);
+    }
+    history
 }
