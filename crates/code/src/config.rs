@@ -2,12 +2,25 @@
 
 use crate::Setup;
 use crate::limits::{NODES_MAX, REQUESTS_MAX};
-use faultline_foreign::{Demands, Requests, ServiceKind, Topology, Workload};
+use crate::transcript::Transcript;
+use faultline_foreign::{
+    ConsistencyModel, Demands, Plan, Requests, ServiceKind, Topology, Workload, WorkloadKind,
+};
 use faultline_kernel::{KeyedRng, Knob, NodeId, NodeSpec, ProtocolConfig, RngPurpose, Span, Time};
 use serde_json::Value;
+use std::rc::Rc;
 
 /// After how many steps the check of linearizability gives up. It runs within one step of the run.
 const CHECK_STEPS_MAX: u64 = 500_000;
+
+/// For how many of a client's timeouts the final polls of `kafka` go on.
+const FINAL_POLL_TIMEOUTS: u64 = 3;
+/// A run has far fewer requests than a test in real time, so a client of `kafka` changes its keys
+/// more often.
+const REQUESTS_PER_ASSIGNMENT: u64 = 10;
+
+/// The values of the knob `consistency_model`: the usual models.
+const MODEL_CHOICES: &[&str] = ConsistencyModel::NAMES.split_at(6).0;
 
 /// The values of the knob `exercise`. Scenarios store a place in this list, so it only grows at its
 /// end.
@@ -19,8 +32,10 @@ pub const EXERCISE_CHOICES: [&str; 7] =
 pub struct Config {
     /// How many servers there are.
     pub nodes: u32,
-    /// What the clients ask.
+    /// What the clients ask, if that is a [`Workload`]. [`Config::plan`] covers all workloads.
     pub requests: Requests,
+    /// What they ask otherwise.
+    other_plan: Option<Plan>,
     /// Until when they ask.
     pub time_limit: Time,
     /// What a search may do.
@@ -47,9 +62,9 @@ pub struct Faults {
     pub crashes: bool,
 }
 
-const KNOBS: [Knob; 14] = [
+const KNOBS: [Knob; 17] = [
     Knob::count("nodes", 1, 5, NODES_MAX),
-    Knob::count("workload", 0, 0, Workload::ALL.len() as u64 - 1),
+    Knob::count("workload", 0, 0, WorkloadKind::ALL.len() as u64 - 1),
     Knob::count("clients", 1, 3, 8),
     Knob::count("rate", 1, 10, 1_000),
     Knob::millis("time_limit_ms", 100, 5_000, 120_000),
@@ -62,19 +77,23 @@ const KNOBS: [Knob; 14] = [
     Knob::millis("stable_latency_max_ms", 0, 0, 60_000),
     Knob::count("faults", 0, 1, 3),
     Knob::count("exercise", 0, 0, EXERCISE_CHOICES.len() as u64 - 1),
+    Knob::count("consistency_model", 0, 0, MODEL_CHOICES.len() as u64 - 1),
+    Knob::count("max_txn_length", 1, 4, 16),
+    Knob::count("max_writes_per_key", 1, 16, 256),
 ];
 
 impl ProtocolConfig for Setup {
     const KNOBS: &'static [Knob] = &KNOBS;
     const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[
-        ("workload", &Workload::NAMES),
+        ("workload", WorkloadKind::NAMES),
         ("topology", &Topology::NAMES),
         ("faults", &["none", "partitions", "crashes", "all"]),
         ("exercise", &EXERCISE_CHOICES),
+        ("consistency_model", MODEL_CHOICES),
     ];
 
     fn from_values(values: &[u64]) -> Result<Self, &'static str> {
-        Ok(Self { config: Config::new(values, "")?, seed: 0, transcript: None })
+        Ok(Self::new(Config::new(values, "")?, 0, None))
     }
 
     fn members(&self) -> Vec<NodeSpec> {
@@ -95,19 +114,32 @@ impl ProtocolConfig for Setup {
 }
 
 impl Config {
-    /// Reads the values of all knobs, each within its bounds.
+    /// Reads the values of the knobs, each within its bounds. Those that are missing at the end
+    /// have their defaults.
     ///
     /// # Errors
     /// How they contradict each other.
     pub fn new(values: &[u64], program: &str) -> Result<Self, &'static str> {
-        let knob = |id: &str| values[KNOBS.iter().position(|it| it.id == id).expect("it is one")];
+        let knob = |id: &str| {
+            let place = KNOBS.iter().position(|it| it.id == id).expect("it is one");
+            values.get(place).copied().unwrap_or(KNOBS[place].default)
+        };
         let demand = |id| Some(knob(id)).filter(|value| *value > 0);
-        let workload = Workload::ALL[knob("workload") as usize];
+        let workload = WorkloadKind::ALL[knob("workload") as usize];
         let (topology, key_count) = (Topology::ALL[knob("topology") as usize], knob("key_count"));
         let exercise = (knob("exercise") as usize).checked_sub(1);
+        let mut plan = Plan::of(workload);
+        plan.key_count = key_count;
+        plan.max_txn_length = knob("max_txn_length");
+        plan.max_writes_per_key = knob("max_writes_per_key");
+        plan.consistency_models = vec![ConsistencyModel::ALL[knob("consistency_model") as usize]];
+        plan.requests_per_assignment = REQUESTS_PER_ASSIGNMENT;
+        plan.final_polls_us = FINAL_POLL_TIMEOUTS * Span::millis(knob("timeout_ms")).0;
+        let requests = Requests::of(workload.as_workload().unwrap_or(Workload::Echo));
         let config = Self {
             nodes: knob("nodes") as u32,
-            requests: Requests { topology, key_count, ..Requests::of(workload) },
+            requests: Requests { topology, key_count, ..requests },
+            other_plan: workload.as_workload().is_none().then_some(plan),
             time_limit: Time::ZERO + Span::millis(knob("time_limit_ms")),
             faults: Faults { partitions: knob("faults") & 1 > 0, crashes: knob("faults") & 2 > 0 },
             exercise,
@@ -122,7 +154,7 @@ impl Config {
                 steps_max: CHECK_STEPS_MAX,
             },
             availability_percent: match workload {
-                Workload::Echo => 100,
+                WorkloadKind::Echo => 100,
                 _ => knob("availability_percent"),
             },
             services: if exercise.is_some() { Vec::new() } else { services_in(program) },
@@ -145,6 +177,18 @@ impl Config {
         servers.chain(clients).chain(services).collect()
     }
 
+    /// Its workload.
+    #[must_use]
+    pub fn workload(&self) -> WorkloadKind {
+        self.other_plan.as_ref().map_or(self.requests.workload.into(), |plan| plan.workload)
+    }
+
+    /// Its workload with the options.
+    #[must_use]
+    pub fn plan(&self) -> Plan {
+        self.other_plan.clone().unwrap_or_else(|| self.requests.into())
+    }
+
     /// How many members there are: servers, then clients, then services.
     #[must_use]
     pub fn member_count(&self) -> usize {
@@ -154,7 +198,9 @@ impl Config {
     /// When the verdict is given.
     #[must_use]
     pub fn end(&self) -> Time {
-        self.final_reads_at().unwrap_or(self.time_limit) + self.timeout
+        let polls = self.other_plan.as_ref().filter(|plan| plan.workload == WorkloadKind::Kafka);
+        let polls = Span(polls.map_or(0, |plan| plan.final_polls_us));
+        self.final_reads_at().unwrap_or(self.time_limit) + polls + self.timeout
     }
 
     /// The member with this name.
@@ -194,31 +240,42 @@ impl Config {
         self.time_limit.0 * self.rate / 1_000_000
     }
 
+    /// Whether a client stays with one server. Logs and transactions promise it an order.
+    pub(crate) fn has_sessions(&self) -> bool {
+        self.workload() == WorkloadKind::Kafka || self.workload().has_transactions()
+    }
+
     /// When each server is read once more, if the workload does that. No request is open then.
     pub(crate) fn final_reads_at(&self) -> Option<Time> {
-        let has_them = self.requests.workload.final_request().is_some();
+        let has_them = self.workload().has_final_reads();
         has_them.then(|| self.time_limit + self.rest.max(self.timeout))
     }
 }
 
 impl Setup {
+    pub(crate) fn new(config: Config, seed: u64, transcript: Option<Rc<Transcript>>) -> Self {
+        Self { config, seed, transcript, planned: Rc::default() }
+    }
+
     /// When the request with this number is made, and to which server. Each has a random moment in
     /// a period of its own, whatever becomes of the others.
     #[must_use]
     pub fn plan(&self, number: u64) -> (Time, NodeId) {
+        let Config { rate, nodes, clients, .. } = self.config;
         let mut rng = KeyedRng::new(self.seed, RngPurpose::Request, &[number, 1]);
-        let period = 1_000_000 / self.config.rate;
-        (Time(number * period + rng.below(period)), NodeId(rng.below_u32(self.config.nodes)))
+        let period = 1_000_000 / rate;
+        let time = Time(number * period + rng.below(period));
+        let client = (number % u64::from(clients)) as u32;
+        (
+            time,
+            NodeId(if self.config.has_sessions() { client % nodes } else { rng.below_u32(nodes) }),
+        )
     }
 
-    /// The body of the request with this number. Its `msg_id` is one more.
-    pub(crate) fn request(&self, number: u64) -> Value {
-        let requests = &self.config.requests;
-        let last = requests.workload.final_request();
-        let last = last.filter(|_| number >= self.config.request_count());
-        let mut body = last.unwrap_or_else(|| requests.nth(self.seed, number));
-        body["msg_id"] = (number + 1).into();
-        body
+    /// The requests before the time limit, by their numbers.
+    pub(crate) fn requests(&self) -> &[Value] {
+        let count = self.config.request_count() as usize;
+        self.planned.get_or_init(|| self.config.plan().requests(self.seed).take(count).collect())
     }
 }
 

@@ -10,7 +10,7 @@ code-role-running = running
 code-role-starting = starting
     .meaning = Its program has not yet answered init or topology. Requests of clients wait until it has.
 code-role-client = client
-    .meaning = It makes requests to random nodes. No fault touches it, and it reaches every side of a partition.
+    .meaning = It makes requests to the nodes. No fault touches it, and it reaches every side of a partition.
 code-role-service = service
     .meaning = Your program may build on it. It never crashes, and every side of a partition reaches it.
 
@@ -60,19 +60,22 @@ code-property-right-replies = The replies are right
 code-property-right-replies-says = What the clients were told is what the workload demands. It is checked when the test ends.
 
 code-knob-nodes = nodes
-code-knob-workload = workload (0: echo, 1: unique-ids, 2: broadcast, 3: g-counter, 4: lin-kv)
+code-knob-workload = workload (0: echo, 1: unique-ids, 2: broadcast, 3: g-counter, 4: lin-kv, 5: g-set, 6: pn-counter, 7: kafka, 8: txn-rw-register, 9: txn-list-append)
 code-knob-clients = clients
 code-knob-rate = requests in a second
 code-knob-time_limit_ms = time in which the clients ask
 code-knob-rest_ms = rest before the final reads
 code-knob-timeout_ms = time that a client waits for a reply
 code-knob-topology = neighbours suggested for broadcast (0: grid, 1: line, 2: tree2, 3: tree3, 4: tree4, 5: total)
-code-knob-key_count = keys of lin-kv in use at a time
+code-knob-key_count = keys in use at a time
 code-knob-availability_percent = percent of requests that must succeed
 code-knob-messages_per_operation_max = messages allowed for each request, or 0 for any
 code-knob-stable_latency_max_ms = time allowed until all have a message, or 0 for any
 code-knob-faults = faults that a search tries (0: none, 1: partitions, 2: crashes, 3: all)
 code-knob-exercise = exercise whose rules hold (0: none, 1: echo, 2: unique-ids, 3: broadcast, 4: partitions, 5: counter, 6: register)
+code-knob-consistency_model = model that transactions must satisfy (0: strict-serializable, 1: serializable, 2: snapshot-isolation, 3: repeatable-read, 4: read-committed, 5: read-uncommitted)
+code-knob-max_txn_length = most reads and writes in a transaction
+code-knob-max_writes_per_key = writes to a key of kafka or of transactions before it is replaced
 
 ## The picture
 
@@ -94,6 +97,10 @@ code-picture-lacks-some = lacks messages
 code-picture-messages = { $shown ->
     [0] Messages in each node's last reply to a read
    *[other] Messages that each node has
+}
+code-picture-elements = { $shown ->
+    [0] Elements in each node's last reply to a read
+   *[other] Elements that each node has
 }
 code-picture-counts = { $shown ->
     [0] The count in each node's last reply to a read

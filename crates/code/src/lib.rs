@@ -49,6 +49,7 @@ use message::{Message, Timer};
 use protocol_info::role;
 use server::Server;
 use service::RunningService;
+use std::cell::OnceCell;
 use std::rc::Rc;
 use transcript::Transcript;
 
@@ -69,6 +70,8 @@ pub struct Setup {
     seed: u64,
     /// `None` where only the knobs are read.
     transcript: Option<Rc<Transcript>>,
+    /// The requests of the clients, once one is needed.
+    planned: Rc<OnceCell<Vec<serde_json::Value>>>,
 }
 
 /// The memory of a member.
@@ -87,7 +90,7 @@ enum Member {
 pub fn world(config: Config, program: &str, setup: SimConfig, disks: Vec<Disk>) -> Option<World> {
     let transcript = Transcript::new(hosts::host()?, config.clone(), program);
     let first_client = NodeId(config.nodes);
-    let config = Setup { config, seed: setup.seed, transcript: Some(Rc::clone(&transcript)) };
+    let config = Setup::new(config, setup.seed, Some(Rc::clone(&transcript)));
     let world = World::new(Recipe::<Code> { setup, config, disks });
     Some(world.with_bystanders(first_client).with_pace(transcript))
 }

@@ -6,7 +6,7 @@ use crate::disk::Disk;
 use crate::server::Server;
 use crate::shown::{compact, content, entries, one_line, shortened};
 use crate::{Code, Config, Member, Node};
-use faultline_foreign::{Service, Workload};
+use faultline_foreign::{Service, WorkloadKind};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Grid, Illustrated, Illustration,
@@ -53,10 +53,12 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, Code>) -> Illustration {
         card.name = Some(Phrase::text(config.name(member.id)));
         picture.cards.push(card);
     }
-    picture.figure = match config.requests.workload {
-        Workload::Broadcast => Some(Figure::Grid(messages(config, &holdings, &mut picture.cards))),
-        Workload::GCounter => Some(Figure::Bars(counts(&holdings))),
-        Workload::Echo | Workload::UniqueIds | Workload::LinKv => None,
+    picture.figure = match config.workload() {
+        WorkloadKind::Broadcast | WorkloadKind::GSet => {
+            Some(Figure::Grid(messages(config, &holdings, &mut picture.cards)))
+        }
+        WorkloadKind::GCounter => Some(Figure::Bars(counts(&holdings))),
+        _ => None,
     };
     picture.discs = config.nodes > CARDS_MAX;
     (picture.structure, picture.figure_place) = match picture.discs {
@@ -204,7 +206,8 @@ fn messages(config: &Config, holdings: &[Holding], cards: &mut [Card]) -> Grid {
         Column::new(Phrase::of(*message as u64), nodes().map(cell).collect())
     };
     let ids: Vec<NodeId> = (0..config.nodes).map(NodeId).collect();
-    let mut grid = Grid::new(title("messages", holdings), &ids);
+    let items = if config.workload() == WorkloadKind::GSet { "elements" } else { "messages" };
+    let mut grid = Grid::new(title(items, holdings), &ids);
     (grid.columns, grid.slots) = (known.iter().map(column).collect(), COLUMNS_MAX);
     grid.key = vec![look(Phrase::new("has"), true), look(Phrase::new("has-not"), false)];
     grid

@@ -12,7 +12,7 @@ use crate::client::Asked;
 use crate::message::Remark;
 use crate::protocol_info::property;
 use crate::{Code, Config, Member, Node};
-use faultline_foreign::{Fault, Finding, Operation, Validity, Verdict, check, excerpt};
+use faultline_foreign::{Fault, Finding, Operation, Validity, Verdict, check_plan, excerpt};
 use faultline_kernel::{ClusterState, Detail, NodeId, PropertyChecker, Span, Time, Violations};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -100,17 +100,12 @@ impl Referee {
         let config = &cluster.config.config;
         let clients = cluster.members.iter().filter_map(|it| cluster.node(it.id)?.client());
         let all = clients.flat_map(|client| client.ended.iter().chain(&client.open));
-        let mut asked: Vec<Option<&Asked>> = Vec::new();
-        for it in all {
-            asked.resize(asked.len().max(it.number as usize + 1), None);
-            asked[it.number as usize] = Some(it);
-        }
-        let asked: Vec<&Asked> = asked.into_iter().flatten().collect();
+        let mut asked: Vec<&Asked> = all.collect();
+        asked.sort_by_key(|it| (it.at, it.number));
         let history: Vec<_> = asked.iter().map(|it| it.operation(cluster.config)).collect();
         let is_ignored = asked.iter().map(|it| self.ignored.contains(&it.number)).collect();
         let case = Case { cluster, history: &history, is_ignored };
-        let found =
-            check(config.requests.workload, &history, &config.demands, self.server_messages);
+        let found = check_plan(&config.plan(), &history, &config.demands, self.server_messages);
         let mut verdict = Verdict { figures: found.figures, ..Verdict::default() };
         let availability = case.availability();
         let is_available = availability.is_none();
@@ -246,7 +241,11 @@ impl Case<'_> {
     /// What a server holds that runs and does not answer its final read is not known.
     fn silent_final_reads(&self) -> impl Iterator<Item = Finding> {
         let is_silent = |(place, it): &(usize, &Operation)| {
-            it.is_final && (self.is_ignored[*place] || it.error_code().is_some())
+            let is_asked_again =
+                || self.history[place + 1..].iter().any(|next| next.node == it.node);
+            it.is_final
+                && (self.is_ignored[*place] || it.error_code().is_some())
+                && !is_asked_again()
         };
         self.history.iter().enumerate().filter(is_silent).map(|(place, _)| {
             let text = format!("{} So its final state is not known.", self.describe(place));

@@ -100,6 +100,12 @@ impl Plan {
     }
 }
 
+impl From<Requests> for Plan {
+    fn from(Requests { workload, topology, key_count, operations_per_key }: Requests) -> Self {
+        Self { topology, key_count, operations_per_key, ..Self::of(workload) }
+    }
+}
+
 /// The requests of a [`Plan`] under one seed.
 #[derive(Clone, Debug)]
 pub struct PlannedRequests {

@@ -66,7 +66,7 @@ impl Exercise {
     #[must_use]
     pub fn of(session: &Session) -> Option<Self> {
         let config = entry::config(session.opened_scenario())?;
-        config.exercise.map(Self).filter(|it| it.workload() == config.requests.workload)
+        config.exercise.map(Self).filter(|it| config.workload() == it.workload())
     }
 
     /// Its name, such as `unique-ids`.

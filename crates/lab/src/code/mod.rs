@@ -13,7 +13,7 @@ mod search;
 pub use exercise::{CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun};
 pub use faultline_code::limits::PROGRAM_BYTES_MAX;
 pub use faultline_code::{ENGINE, has_host, set_host, set_host_of_thread};
-pub use faultline_foreign::{Fault, Validity, Workload, host};
+pub use faultline_foreign::{Evidence, Fault, Validity, Workload, WorkloadKind, evidence, host};
 pub use report::{Checker, Finding, Report, report, report_of_run};
 pub use search::Search;
 
@@ -53,10 +53,10 @@ pub struct LogEntry {
 ///
 /// # Errors
 /// If the program is too long, or the protocol is not loaded.
-pub fn scenario(workload: Workload, program: &str) -> Result<Scenario, Error> {
+pub fn scenario(workload: impl Into<WorkloadKind>, program: &str) -> Result<Scenario, Error> {
     let mut scenario = Scenario::plain(PROTOCOL, 1)?;
     scenario.title = library::protocol_title(PROTOCOL);
-    scenario.config.insert("workload".to_owned(), workload as u64);
+    scenario.config.insert("workload".to_owned(), workload.into() as u64);
     (scenario.program, scenario.engine) = (program.to_owned(), ENGINE);
     scenario.checked()
 }
@@ -65,8 +65,8 @@ pub fn scenario(workload: Workload, program: &str) -> Result<Scenario, Error> {
 ///
 /// # Errors
 /// If the protocol is not loaded.
-pub fn starter(workload: Workload) -> Result<Scenario, Error> {
-    library::scenario(PROTOCOL, workload.name())
+pub fn starter(workload: impl Into<WorkloadKind>) -> Result<Scenario, Error> {
+    library::scenario(PROTOCOL, workload.into().name())
 }
 
 /// The program of a session, if it has one.
@@ -77,8 +77,14 @@ pub fn program(session: &Session) -> Option<&str> {
 
 /// Its workload.
 #[must_use]
+pub fn workload_kind(session: &Session) -> Option<WorkloadKind> {
+    Some(entry::config(session.opened_scenario())?.workload())
+}
+
+/// The same, if it is one of the five of [`Workload`].
+#[must_use]
 pub fn workload(session: &Session) -> Option<Workload> {
-    Some(entry::config(session.opened_scenario())?.requests.workload)
+    workload_kind(session)?.as_workload()
 }
 
 /// How many of its members run the program. They come first.
@@ -107,8 +113,11 @@ pub fn with_program(session: &Session, program: &str) -> Result<Scenario, Error>
 ///
 /// # Errors
 /// If the session has no program.
-pub fn with_workload(session: &Session, workload: Workload) -> Result<Scenario, Error> {
-    with_knob(session, "workload", workload as u64)
+pub fn with_workload(
+    session: &Session,
+    workload: impl Into<WorkloadKind>,
+) -> Result<Scenario, Error> {
+    with_knob(session, "workload", workload.into() as u64)
 }
 
 /// The same with another value for a knob, such as `nodes`. Faults of nodes that do not exist any

@@ -8,7 +8,7 @@ use crate::run::scenario_run::{ScenarioRun, too_long};
 use crate::session::TICK_EVENTS;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_code::{Code, Config, RIGHT_REPLIES};
-use faultline_foreign::{Fault, Operation, Validity, Workload};
+use faultline_foreign::{Evidence, Fault, Operation, Validity, WorkloadKind};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Progress, Record};
 use serde_json::{Map, Value};
@@ -50,9 +50,13 @@ pub struct Finding {
     pub moment: Moment,
     /// The same for the earlier reply that it contradicts.
     pub contradicts: Option<(u32, Moment)>,
-    /// For a node that lacks a message of `broadcast`: the same for the first message to it that
-    /// had this number and did not arrive.
+    /// For a node that lacks a message of `broadcast` or an element of `g-set`: the same for the
+    /// first message to it that had this number and did not arrive.
     pub missed: Option<(u32, Moment)>,
+    /// What it shows beside its sentence.
+    pub evidence: Option<Evidence>,
+    /// For each of the calls of its evidence: the event in which it ended, and the moment after.
+    pub call_ends: Vec<Option<(u32, Moment)>>,
 }
 
 /// The report on the branch that is shown, as far as it was played; `None` without a program.
@@ -150,14 +154,18 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
     let found =
         judgement.map_or_else(|| referee.failures(config), |it| it.verdict.findings.clone());
     let so_far = if found.is_empty() { Validity::Unknown } else { Validity::Invalid };
-    let findings: Vec<_> = found.into_iter().map(|it| locate(play, config, history, it)).collect();
+    let located = |finding| {
+        let evidence = judgement.and_then(|it| it.verdict.evidence_of(&finding));
+        locate(play, config, history, finding, evidence)
+    };
+    let findings: Vec<_> = found.into_iter().map(located).collect();
     let summary = match (findings.first(), judgement) {
         (Some(Finding { text, missed: Some((event, moment)), .. }), _) => {
             let row = EventFormatter { about: play.protocol.about, play }.row(*event)?;
             format!("{text} At {} s: {}", words::seconds(moment.time), row.text)
         }
         (Some(first), _) => first.text.clone(),
-        (None, Some(_)) => passed(config.requests.workload, history),
+        (None, Some(_)) => passed(config.workload(), history),
         (None, None) => "The test has not ended yet.".to_owned(),
     };
     Some(Report {
@@ -169,14 +177,19 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
     })
 }
 
-fn passed(workload: Workload, history: &[Operation]) -> String {
+fn passed(workload: WorkloadKind, history: &[Operation]) -> String {
     let replies = history.iter().filter(|operation| operation.reply.is_some()).count();
     let checked = match workload {
-        Workload::Echo => "Every echo is what was sent.",
-        Workload::UniqueIds => "No id was given twice.",
-        Workload::Broadcast => "Every final read has every message that was acknowledged.",
-        Workload::GCounter => "Every final read is the sum of what was added.",
-        Workload::LinKv => "A single copy of each register could have given all replies.",
+        WorkloadKind::Echo => "Every echo is what was sent.",
+        WorkloadKind::UniqueIds => "No id was given twice.",
+        WorkloadKind::Broadcast => "Every final read has every message that was acknowledged.",
+        WorkloadKind::GCounter | WorkloadKind::PnCounter => {
+            "Every final read is the sum of what was added."
+        }
+        WorkloadKind::LinKv => "A single copy of each register could have given all replies.",
+        WorkloadKind::GSet => "Every final read has every element that was acknowledged.",
+        WorkloadKind::Kafka => "Every message has kept its offset, and no poll has skipped one.",
+        _ => "The transactions show no anomaly that their consistency model forbids.",
     };
     format!("{checked} Of {} requests {replies} have had a reply.", history.len())
 }
@@ -187,6 +200,7 @@ fn locate(
     config: &Config,
     history: &[Operation],
     finding: faultline_foreign::Finding,
+    evidence: Option<Evidence>,
 ) -> Finding {
     let log = play.run.log();
     let at = |time_us: u64, is_it: &dyn Fn(&Record) -> bool| {
@@ -211,10 +225,14 @@ fn locate(
     let event = event.unwrap_or_else(|| log.count_until(config.end()).saturating_sub(1));
     let contradicts = finding.contradicts.and_then(end_of).map(|it| (it, moment_of(play, it)));
     let (fault, text, moment) = (finding.fault, finding.text, moment_of(play, event));
-    let lacks = text.split_once(" lacks the message ").and_then(|it| it.1.split_once(','));
+    let lacks = [" lacks the message ", " lacks the element "].map(|words| text.split_once(words));
+    let lacks = lacks.into_iter().flatten().find_map(|(_, rest)| rest.split_once(','));
     let missed = lacks.zip(node).and_then(|(it, node)| missed(play, node, it.0.parse().ok()?));
     let missed = missed.map(|it| (it, moment_of(play, it)));
-    Finding { fault, text, node, line, event, moment, contradicts, missed }
+    let calls = evidence.iter().flat_map(Evidence::calls);
+    let call_ends = calls.map(|call| end_of(call.operation).map(|it| (it, moment_of(play, it))));
+    let call_ends = call_ends.collect();
+    Finding { fault, text, node, line, event, moment, contradicts, missed, evidence, call_ends }
 }
 
 /// The first loss of a message from another server to this one that has the number of a broadcast,

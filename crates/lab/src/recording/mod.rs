@@ -19,6 +19,7 @@ use crate::analysis::client_operations::{ClientOperation, Linearizability};
 use crate::catalogue::words::say;
 use crate::scenario::Attachment;
 use crate::{Error, Scenario, Session};
+use faultline_foreign::Evidence;
 use faultline_foreign::recording::Class;
 use faultline_kernel::Time;
 use script::Script;
@@ -37,6 +38,8 @@ pub struct Summary {
     pub validity: Option<Validity>,
     /// What went wrong, each with the time at which the run shows it.
     pub findings: Vec<(Time, String)>,
+    /// For each finding: what it shows beside its sentence.
+    pub evidence: Vec<Option<Evidence>>,
     /// What it lacks.
     pub remarks: Vec<String>,
     /// Whether it has operations of clients and no messages.
@@ -82,6 +85,7 @@ pub fn summary(session: &Session) -> Option<Summary> {
         text: say("recording-summary", &counts),
         validity: recording.verdict.as_ref().map(|verdict| verdict.validity),
         findings: script.findings.clone(),
+        evidence: script.evidence.clone(),
         remarks,
         is_history: script.message_count == 0 && !script.operations.is_empty(),
     })

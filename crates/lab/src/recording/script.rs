@@ -5,6 +5,7 @@ use super::operations::Operations;
 use crate::Input;
 use crate::base::sort::sorted_by_key;
 use faultline_code::one_line;
+use faultline_foreign::Evidence;
 use faultline_foreign::recording::{Action, Class, Event, Node, Recording, TIME_US_MAX, shortened};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::ScheduledInput;
@@ -22,6 +23,8 @@ pub(super) struct Script {
     pub(super) first_bystander: NodeId,
     /// The findings, each with the time at which it is shown.
     pub(super) findings: Vec<(Time, String)>,
+    /// What each of them shows.
+    pub(super) evidence: Vec<Option<Evidence>>,
     pub(super) operations: Operations,
     pub(super) message_count: usize,
     /// How long a typical message takes.
@@ -81,6 +84,7 @@ impl Script {
             members,
             ids,
             findings: Vec::new(),
+            evidence: Vec::new(),
             operations: Operations::default(),
             message_count: recording.message_count(),
             latency: typical_latency(&recording),
@@ -163,6 +167,8 @@ impl Script {
                 steps.insert(steps.partition_point(|step| step.at_us <= at_us), step);
             }
             self.findings.push((Time(at_us), finding.text.clone()));
+            self.evidence
+                .push(self.recording.verdict.as_ref().and_then(|it| it.evidence_of(finding)));
             self.end = self.end.max(Time(at_us));
         }
     }
