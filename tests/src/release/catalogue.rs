@@ -29,7 +29,8 @@ pub(crate) fn risen_protocols(release: &str) -> Vec<String> {
         let released = number(&record.given, "version");
         protocols().any(|(it, _)| it.id == record.name && u64::from(it.version) > released)
     });
-    records.into_iter().map(|record| record.name).collect()
+    let risen = records.into_iter().map(|record| record.name);
+    risen.chain(crate::programs::risen_protocol(release)).collect()
 }
 
 fn protocol_inputs(_: &Path) -> Vec<(String, Value)> {

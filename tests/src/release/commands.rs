@@ -3,17 +3,26 @@
 use crate::records::{Observed, Topic, text};
 use faultline_lab::link;
 use serde_json::{Value, json};
-use std::io::{self, Write};
-use std::path::Path;
-use std::process::{self, Command, Stdio};
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::{Path, PathBuf};
+use std::process::{self, Child, Command, Stdio};
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::{env, fs};
 
 pub(crate) const COMMANDS: Topic = Topic { file: "commands", inputs, observe };
 
+/// The command line.
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_faultline-for-tests");
+
 /// Keys whose values are sentences, which may be reworded.
-const SENTENCE_KEYS: [&str; 9] =
-    ["about", "because", "name", "says", "source", "sources", "summary", "text", "title"];
+const SENTENCE_KEYS: [&str; 12] = [
+    "about", "because", "name", "notes", "reason", "remarks", "says", "source", "sources",
+    "summary", "text", "title",
+];
+
+/// Keys of a scenario that the library may change: how it is shown, and a program with its comments.
+const PRESENTATION_KEYS: [&str; 5] = ["focus", "names", "places", "premise", "program"];
 
 /// How a call ended.
 pub(crate) struct Said {
@@ -22,15 +31,52 @@ pub(crate) struct Said {
     pub(crate) stderr: String,
 }
 
-/// Calls the program in a folder, with this on its standard input.
-pub(crate) fn call(folder: &Path, arguments: &[&str], input: &[u8]) -> io::Result<Said> {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_faultline-for-tests"))
+/// The path of a file or a folder that does not exist yet.
+pub(crate) fn new_path() -> PathBuf {
+    static PATHS: AtomicU32 = AtomicU32::new(0);
+    let name = format!("release-{}-{}", process::id(), PATHS.fetch_add(1, Ordering::Relaxed));
+    Path::new(env!("CARGO_TARGET_TMPDIR")).join(name)
+}
+
+/// A folder that stands in for the built page, which these tests do without.
+pub(crate) fn small_site() -> &'static Path {
+    const PAGE: &str = r#"<!doctype html><title>Faultline</title>
+        <script id="faultline-opens" type="application/json">{}</script>"#;
+    static SITE: OnceLock<PathBuf> = OnceLock::new();
+    SITE.get_or_init(|| {
+        let site = Path::new(env!("CARGO_TARGET_TMPDIR")).join("release-site");
+        fs::create_dir_all(&site).expect("the folder is writable");
+        for name in ["index.html", "faultline.html"] {
+            fs::write(site.join(name), PAGE).expect("the folder is writable");
+        }
+        site
+    })
+}
+
+fn start(folder: &Path, arguments: &[&str]) -> io::Result<Child> {
+    Command::new(PROGRAM)
         .current_dir(folder)
         .args(arguments)
+        .env("FAULTLINE_SITE", small_site())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
-        .spawn()?;
+        .spawn()
+}
+
+/// Starts a command that serves, and stops it when it has printed a line.
+fn first_line(folder: &Path, arguments: &[&str]) -> io::Result<String> {
+    let mut child = start(folder, arguments)?;
+    let mut line = String::new();
+    let read = BufReader::new(child.stdout.take().expect("it is piped")).read_line(&mut line);
+    child.kill()?;
+    child.wait()?;
+    read.map(|_| line)
+}
+
+/// Calls the program in a folder, with this on its standard input.
+pub(crate) fn call(folder: &Path, arguments: &[&str], input: &[u8]) -> io::Result<Said> {
+    let mut child = start(folder, arguments)?;
     // It may end without reading.
     let _ = child.stdin.take().expect("it is piped").write_all(input);
     let output = child.wait_with_output()?;
@@ -48,11 +94,9 @@ fn inputs(folder: &Path) -> Vec<(String, Value)> {
 }
 
 /// Runs a line. `|` and `;` join calls as in a shell, `<FILE` is the standard input, and `OUT` is
-/// the name of a new file.
+/// the name of a new file. A call that ends with `&` is stopped after its first line.
 fn observe(folder: &Path, given: &Value) -> Observed {
-    static FILES: AtomicU32 = AtomicU32::new(0);
-    let name = format!("release-{}-{}", process::id(), FILES.fetch_add(1, Ordering::Relaxed));
-    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let out = new_path();
     let (mut exits, mut piped) = (Vec::new(), String::new());
     for command in text(given, "line").split(['|', ';']) {
         let mut arguments = Vec::new();
@@ -63,13 +107,17 @@ fn observe(folder: &Path, given: &Value) -> Observed {
                 None => arguments.push(word),
             }
         }
+        if let Some(arguments) = arguments.strip_suffix(&["&"]) {
+            piped = first_line(folder, arguments)?;
+            continue;
+        }
         let said = call(folder, &arguments, piped.as_bytes())?;
         exits.push(said.exit);
         piped = said.stdout;
     }
     let mut gives = json!({ "exit": exits, "stdout": output(&piped) });
     if out.exists() {
-        gives["file"] = output(&fs::read_to_string(&out)?);
+        gives["file"] = output(&String::from_utf8_lossy(&fs::read(&out)?));
         fs::remove_file(out)?;
     }
     Ok(gives)
@@ -83,8 +131,34 @@ fn output(text: &str) -> Value {
         Ok(values) => without_notes(values).into_iter().map(without_sentences).collect(),
         Err(_) if text.trim_end().ends_with("</svg>") => "svg".into(),
         Err(_) if text.starts_with("#s1=") => "link".into(),
-        Err(_) => "text".into(),
+        Err(_) if text.starts_with("#k1=") || text.starts_with("#course=") => "course link".into(),
+        Err(_) if text.starts_with("http://127.0.0.1:") => "address".into(),
+        Err(_) if text.starts_with("PK") => "zip".into(),
+        Err(_) if text.to_ascii_lowercase().starts_with("<!doctype html>") => "html".into(),
+        Err(_) => table(text).unwrap_or_else(|| "text".into()),
     }
+}
+
+/// The rows of CSV, with the columns whose headings are no titles.
+fn table(text: &str) -> Option<Value> {
+    let is_id = |heading: &str| !heading.contains([' ', '"']);
+    let cells = |line: &str| -> Vec<String> {
+        let mut is_quoted = false;
+        let ends_cell = |character| {
+            is_quoted ^= character == '"';
+            character == ',' && !is_quoted
+        };
+        line.split(ends_cell).map(str::to_owned).collect()
+    };
+    let mut lines = text.trim_start_matches('\u{feff}').lines().map(cells);
+    let headings = lines.next().filter(|headings| headings.len() > 2 && is_id(&headings[0]))?;
+    let row = |row: Vec<String>| {
+        let columns = headings.iter().zip(row).filter(|(heading, _)| is_id(heading));
+        let columns =
+            columns.map(|(heading, cell)| (heading.clone(), cell.trim_matches('"').into()));
+        without_sentences(Value::Object(columns.collect()))
+    };
+    Some(lines.map(row).collect())
 }
 
 /// Removes the notes from a log, and numbers its events and their causes without them.
@@ -121,6 +195,7 @@ pub(crate) fn without_sentences(value: Value) -> Value {
             // That of a scenario is the newest of its protocol, unless the scenario was read.
             if object.contains_key("format") && object.contains_key("version") {
                 object.insert("version".to_owned(), 0.into());
+                object.retain(|key, _| !PRESENTATION_KEYS.contains(&key.as_str()));
             }
             object.into_iter().map(member).collect()
         }

@@ -1,7 +1,7 @@
 //! What a release offered is still offered: links, files, commands and JSON.
 //!
-//! `tests/release/README.md` says what is recorded and how. This program uses only what the first
-//! recorded release has, so that it also compiles there.
+//! `tests/release/README.md` says what is recorded and how. This program uses only public items, so
+//! that it also compiles in a checkout of the latest recorded release.
 
 mod catalogue;
 mod commands;
@@ -9,6 +9,13 @@ mod corrections;
 mod differences;
 mod earlier_commit;
 mod event_digests;
+mod courses;
+mod picture_reading;
+mod pictures;
+mod process_tests;
+mod programs;
+mod python;
+mod recordings;
 mod records;
 mod scenarios;
 mod sessions;
@@ -20,7 +27,7 @@ mod parallel;
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.
-const TOPICS: [&Topic; 7] = [
+const TOPICS: [&Topic; 15] = [
     &scenarios::WHOLE_LINKS,
     &sessions::LIBRARY_LINKS,
     &shared_runs::SHARED_RUNS,
@@ -28,6 +35,14 @@ const TOPICS: [&Topic; 7] = [
     &catalogue::METRICS,
     &catalogue::RANDOM_FAULTS,
     &commands::COMMANDS,
+    &pictures::TARGETS,
+    &pictures::VIEWS,
+    &programs::PROGRAMS,
+    &programs::EXERCISES,
+    &courses::COURSES,
+    &recordings::RECORDINGS,
+    &process_tests::PROCESS_TESTS,
+    &python::PYTHON,
 ];
 
 #[test]
@@ -63,4 +78,44 @@ fn a_seed_gives_the_same_random_faults() {
 #[test]
 fn commands_give_the_same_exit_codes_and_json() {
     commands::COMMANDS.hold();
+}
+
+#[test]
+fn the_steps_of_every_story_point_at_the_same_things() {
+    pictures::TARGETS.hold();
+}
+
+#[test]
+fn a_link_keeps_its_focus_and_its_places() {
+    pictures::VIEWS.hold();
+}
+
+#[test]
+fn a_program_in_a_link_gives_the_same_events_and_verdict() {
+    programs::PROGRAMS.hold();
+}
+
+#[test]
+fn an_exercise_checks_a_program_with_the_same_runs() {
+    programs::EXERCISES.hold();
+}
+
+#[test]
+fn courses_receipts_and_progress_count_the_same() {
+    courses::COURSES.hold();
+}
+
+#[test]
+fn recordings_and_traces_play_the_same() {
+    recordings::RECORDINGS.hold();
+}
+
+#[test]
+fn a_test_of_processes_takes_the_same_flags_and_writes_the_same_files() {
+    process_tests::PROCESS_TESTS.hold();
+}
+
+#[test]
+fn python_has_the_same_functions_and_results() {
+    python::PYTHON.hold();
 }

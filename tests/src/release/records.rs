@@ -5,8 +5,12 @@ use crate::differences::differences;
 use crate::parallel::for_each_on_all_cores;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
+
+/// It names the release that is to be recorded.
+const RECORD_VARIABLE: &str = "FAULTLINE_RECORD";
 
 /// What is observed, or why the input was refused.
 pub(crate) type Observed = Result<Value, Box<dyn std::error::Error + Send + Sync>>;
@@ -47,47 +51,83 @@ pub(crate) fn releases() -> Vec<String> {
     commits
 }
 
+/// Whether records are being made, rather than compared.
+pub(crate) fn is_recording() -> bool {
+    env::var_os(RECORD_VARIABLE).is_some()
+}
+
+/// The names of the files in a folder, in their order.
+pub(crate) fn file_names(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
+    let paths = entries.map(|entry| entry.expect("it can be read").path());
+    let name = |path: PathBuf| Some(path.file_name()?.to_str()?.to_owned());
+    let mut names: Vec<String> = paths.filter(|path| path.is_file()).filter_map(name).collect();
+    names.sort();
+    names
+}
+
 impl Topic {
     fn path(&self, release: &str) -> PathBuf {
         root().join(release).join(format!("{}.jsonl", self.file))
     }
 
+    /// None if the release is older than this kind of record.
     pub(crate) fn records(&self, release: &str) -> Vec<Record> {
         let path = self.path(release);
+        if !path.exists() {
+            return Vec::new();
+        }
         let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path:?}: {error}"));
         text.lines().map(|line| serde_json::from_str(line).expect("a line is a record")).collect()
     }
 
     /// Compares what this build gives with the records of every release, or records one.
     pub(crate) fn hold(&self) {
-        if let Ok(release) = env::var("FAULTLINE_RECORD") {
+        if let Ok(release) = env::var(RECORD_VARIABLE) {
             return self.record(&release);
         }
-        let findings: Vec<Finding> = releases().iter().flat_map(|it| self.findings(it)).collect();
+        let findings = self.findings();
         assert!(!findings.is_empty(), "nothing is recorded");
         let report = Corrections::read().report(&findings);
         assert!(report.is_empty(), "not as released:\n{report}");
     }
 
-    fn findings(&self, release: &str) -> Vec<Finding> {
-        let folder = root().join(release);
-        let risen = crate::catalogue::risen_protocols(release);
-        for_each_on_all_cores(&self.records(release), |Record { name, given, gives }| {
-            let today = (self.observe)(&folder, given).map_err(|error| error.to_string());
-            let subject = name.split('/').next().unwrap_or_default().to_owned();
-            Finding {
-                key: format!("{release}/{}/{name}", self.file),
-                version_has_risen: risen.contains(&subject),
-                subject,
-                differences: today.map(|today| differences(gives, &today)),
+    /// An input that several releases were given is observed once.
+    fn findings(&self) -> Vec<Finding> {
+        let mut by_input: BTreeMap<String, Vec<(String, Record)>> = BTreeMap::new();
+        let mut risen = BTreeMap::new();
+        for release in releases() {
+            for record in self.records(&release) {
+                let same_input = by_input.entry(record.given.to_string()).or_default();
+                same_input.push((release.clone(), record));
             }
-        })
+            risen.insert(release.clone(), crate::catalogue::risen_protocols(&release));
+        }
+        let groups: Vec<_> = by_input.into_values().collect();
+        let findings = for_each_on_all_cores(&groups, |group| {
+            let (first_release, Record { given, .. }) = &group[0];
+            let today = (self.observe)(&root().join(first_release), given);
+            let today = today.map_err(|error| error.to_string());
+            let finding = |(release, Record { name, gives, .. }): &(String, Record)| {
+                let subject = name.split('/').next().unwrap_or_default().to_owned();
+                Finding {
+                    key: format!("{release}/{}/{name}", self.file),
+                    version_has_risen: risen[release].contains(&subject),
+                    subject,
+                    differences: today.clone().map(|today| differences(gives, &today)),
+                }
+            };
+            group.iter().map(finding).collect::<Vec<_>>()
+        });
+        let mut findings: Vec<Finding> = findings.into_iter().flatten().collect();
+        findings.sort_by(|one, other| one.key.cmp(&other.key));
+        findings
     }
 
     /// Adds the records that the file lacks. None that it has is changed.
     fn record(&self, release: &str) {
         let (folder, path) = (root().join(release), self.path(release));
-        let known = if path.exists() { self.records(release) } else { Vec::new() };
+        let known = self.records(release);
         let mut inputs = (self.inputs)(&folder);
         inputs.retain(|(name, _)| known.iter().all(|record| record.name != *name));
         let lines = for_each_on_all_cores(&inputs, |(name, given)| {
@@ -108,4 +148,44 @@ pub(crate) fn text<'a>(given: &'a Value, key: &str) -> &'a str {
 /// A number of an input.
 pub(crate) fn number(given: &Value, key: &str) -> u64 {
     given[key].as_u64().unwrap_or_else(|| panic!("{key} is no number in {given}"))
+}
+
+/// A list of texts of an input.
+pub(crate) fn texts<'a>(given: &'a Value, key: &str) -> Vec<&'a str> {
+    let list = given[key].as_array().unwrap_or_else(|| panic!("{key} is no list in {given}"));
+    list.iter().filter_map(Value::as_str).collect()
+}
+
+/// These texts as the keys of an object, which may gain more.
+pub(crate) fn at_least(members: impl IntoIterator<Item = impl Into<String>>) -> Value {
+    Value::Object(members.into_iter().map(|member| (member.into(), 1.into())).collect())
+}
+
+/// The files in a folder and below it, by their paths from there.
+fn files_below(folder: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).expect("the folder is there") {
+        let name = PathBuf::from(entry.expect("it can be read").file_name());
+        match folder.join(&name) {
+            inner if inner.is_dir() => {
+                files.extend(files_below(&inner).iter().map(|file| name.join(file)));
+            }
+            _ => files.push(name),
+        }
+    }
+    files
+}
+
+/// Otherwise an input that names a file could not be observed once for all releases.
+#[test]
+fn a_file_has_the_same_contents_in_every_release_that_has_it() {
+    let mut known = BTreeMap::new();
+    for release in releases() {
+        let folder = root().join(&release).join("files");
+        for file in files_below(&folder) {
+            let contents = fs::read(folder.join(&file)).expect("it can be read");
+            let first = known.entry(file.clone()).or_insert_with(|| contents.clone());
+            assert!(*first == contents, "{file:?} is another file in {release}");
+        }
+    }
 }

@@ -2,9 +2,11 @@
 
 use crate::event_digests::{events, json_values, played, slices};
 use crate::records::{Observed, Topic, number, text};
-use faultline_lab::{Scenario, Time, library, library_scenario, link};
+use faultline_lab::{Scenario, Staging, Time, library, library_scenario, link};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::{Arc, Mutex, OnceLock};
 
 /// A swarm with more nodes than this is played for its first slices only.
 const SMALL_SWARM_MAX: u64 = 10_000;
@@ -48,20 +50,57 @@ fn observe(_: &Path, given: &Value) -> Observed {
     let newest = library_scenario(&scenario.protocol, &scenario.library_id)?;
     let until = Time(number(given, "until_us"));
     if scenario.is_swarm() {
-        let (link, library) = (slices(&scenario, until)?, slices(&newest, until)?);
+        let link = once("slices", &scenario, until, slices)?;
+        let library = once("slices", &newest, until, slices)?;
         return Ok(json!({ "run": { "link": link, "library": library["digest"] } }));
     }
     let run = played(&scenario, until)?;
+    let link = events(&run);
+    let library = match run_key(&newest) == run_key(&scenario) {
+        true => link.clone(),
+        false => {
+            once("events", &newest, until, |newest, until| Ok(events(&played(newest, until)?)))?
+        }
+    };
     let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
     let answers: Vec<usize> = questions.map(|question| run.right_answer(question)).collect();
     Ok(json!({
         "run": {
-            "link": events(&run),
-            "library": events(&played(&newest, until)?)["digest"],
+            "link": link,
+            "library": library["digest"],
             "unmet": run.unmet_expectations(&scenario).len(),
             "answers": answers,
         },
         "steps": scenario.steps.len(),
-        "json": json_values(&scenario, until)?,
+        "json": once("json", &scenario, until, json_values)?,
     }))
+}
+
+/// All of a scenario that decides its run. Releases tell the same run in different words.
+fn run_key(scenario: &Scenario) -> String {
+    let mut bare = Scenario {
+        version: 0,
+        title: String::new(),
+        summary: String::new(),
+        view: None,
+        open_us: None,
+        staging: Staging::default(),
+        ..scenario.clone()
+    };
+    bare.remove_descriptions();
+    serde_json::to_string(&bare).expect("a scenario is JSON")
+}
+
+/// What `observe` gives for a run. It is called once for each name and run.
+fn once(
+    name: &str,
+    scenario: &Scenario,
+    until: Time,
+    observe: fn(&Scenario, Time) -> Observed,
+) -> Observed {
+    type Slot = Arc<OnceLock<Result<Value, String>>>;
+    static KNOWN: Mutex<BTreeMap<String, Slot>> = Mutex::new(BTreeMap::new());
+    let key = format!("{name} {} {}", until.0, run_key(scenario));
+    let slot = Arc::clone(KNOWN.lock().expect("no thread failed").entry(key).or_default());
+    Ok(slot.get_or_init(|| observe(scenario, until).map_err(|error| error.to_string())).clone()?)
 }

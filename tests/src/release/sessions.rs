@@ -4,7 +4,9 @@ use crate::event_digests::Checksum;
 use crate::records::{Observed, Topic, text};
 use crate::scenarios::{all, end_of, is_large_swarm};
 use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Error, EventRow, Scenario, Session, Time, link, protocols};
+use faultline_lab::{
+    Command, Error, EventRow, Input, NodeId, Scenario, Session, Time, choices, link, protocols,
+};
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -108,8 +110,44 @@ fn inputs(_: &Path) -> Vec<(String, Value)> {
         links.push((format!("{id}/none"), format!("p={id}&scene=none&seed=7&t=900000")));
         links.push((format!("{id}/n"), format!("p={id}&n={size}&seed=42&t=700000")));
     }
+    links.extend(choice_links());
+    links.extend(short_links().expect("the library is sound"));
     links.retain(|(_, link)| link::decode(link).is_ok());
     links.into_iter().map(|(name, link)| (name, json!({ "link": link }))).collect()
+}
+
+/// A link for each value of each choice, by its name.
+fn choice_links() -> Vec<(String, String)> {
+    let mut links = Vec::new();
+    for (about, _) in protocols() {
+        for (knob, values) in choices(about.id) {
+            links.extend(values.iter().map(|value| {
+                let link = format!("p={}&{knob}={value}&t=300000", about.id);
+                (format!("{}/{knob}={value}", about.id), link)
+            }));
+        }
+    }
+    links
+}
+
+/// For the first scenario of each protocol, the short links that the page shares: one with `steps`
+/// for a moment, and one that has only what differs from the library after a crash.
+fn short_links() -> Result<Vec<(String, String)>, Error> {
+    let mut links = Vec::new();
+    for (about, _) in protocols() {
+        let scenario = link::decode(&format!("p={}", about.id))?;
+        let half = Time(end_of(&scenario).0 / 2);
+        let mut session = opened(scenario)?;
+        let shortest =
+            |session: &Session| link::decode(&session.fragment()).map(|it| link::shortest(&it));
+        execute(&mut session, Command::RunTo(half))?;
+        execute(&mut session, Command::StepBack)?;
+        links.push((format!("{}/short-moment", about.id), shortest(&session)?));
+        execute(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }))?;
+        execute(&mut session, Command::RunTo(Time(half.0 + 100_000)))?;
+        links.push((format!("{}/short-crash", about.id), shortest(&session)?));
+    }
+    Ok(links)
 }
 
 /// A link with `e`, as late as possible before `time`: between two steps at the same time if there

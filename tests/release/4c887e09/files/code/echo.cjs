@@ -1,0 +1,4 @@
+const node = require("faultline");
+
+node.on("echo", (request) => node.reply(request, { type: "echo_ok", echo: request.body.echo }));
+node.main();
