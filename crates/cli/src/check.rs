@@ -2,17 +2,16 @@
 
 use crate::network_option;
 use crate::option_values::{cores, seeds, threads, time};
-use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
+use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::parallel;
+use crate::progress::{Count, Progress};
 use crate::scenario_source::{self, ScenarioChanges};
 use faultline_lab::chaos::{
     ExtremeRun, Finding, promises_linearizability, random_scenario, with_clients,
 };
 use faultline_lab::{BrokenProperty, HeadlessRun, Scenario, Time, link};
 use lexopt::{Arg, Parser, ValueExt};
-use std::ops::RangeInclusive;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
+use std::ops::{ControlFlow, RangeInclusive};
 
 const HELP: &str = "\
 faultline check SCENARIO --seeds 1..1000 [options]
@@ -42,9 +41,6 @@ scenario itself.
 Exit code: 0 nothing broke, 1 a property broke (or a history is not linearizable), 2 bad input, 3 a
 run was too long to be checked, or no client read or wrote data.
 ";
-
-/// How often progress is reported in all.
-const PROGRESS_REPORTS: u64 = 10;
 
 /// How many steps the check of a history takes at most: a few seconds.
 const CHECKER_STEPS_MAX: u64 = 100_000_000;
@@ -146,7 +142,6 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if shrink {
         found.first = found.first.map(|failure| search.shrink(failure));
     }
-    progress(None);
     if let Some(Failure { scenario, .. }) = found.first.as_ref().filter(|_| linearizable)
         && !promises_linearizability(scenario)?
     {
@@ -199,6 +194,7 @@ impl SeedSearch {
 
     /// The same failure with as few inputs as it needs.
     fn shrink(&self, Failure { seed, broken, mut scenario }: Failure) -> Failure {
+        let _progress = Progress::new(move |_| format!("shrinking the run of seed {seed}"));
         if !self.extremes {
             scenario.until_us = Some(self.until);
         }
@@ -208,49 +204,29 @@ impl SeedSearch {
 
     /// Checks every seed up to the first that fails, on all cores.
     fn work(&self) -> SearchResult {
-        let (first, last) = (*self.seeds.start(), *self.seeds.end());
-        let next = AtomicU64::new(0);
-        let failed = AtomicU64::new(u64::MAX);
-        let found = Mutex::new(SearchResult::default());
-        let take = || {
-            loop {
-                let number = next.fetch_add(1, Ordering::Relaxed);
-                let seed = first.saturating_add(number);
-                if number > last - first || seed > failed.load(Ordering::Relaxed) {
-                    break;
-                }
-                self.report(number, last - first + 1);
-                let checked = self.check_seed(seed);
-                let mut found = found.lock().expect("no other core failed");
-                found.calls += checked.as_ref().map_or(0, |(_, calls)| *calls);
-                match checked {
-                    Ok((None, _)) => {}
-                    Ok((Some(failure), _)) => {
-                        failed.fetch_min(seed, Ordering::Relaxed);
-                        if found.first.as_ref().is_none_or(|known| seed < known.seed) {
-                            found.first = Some(failure);
-                        }
-                    }
-                    Err(error) => {
-                        if found.undecided.as_ref().is_none_or(|(known, _)| seed < *known) {
-                            found.undecided = Some((seed, error.to_string()));
-                        }
-                    }
-                }
+        let count = Count::new(self.seeds.end() - self.seeds.start() + 1, "seeds");
+        let check = |seed| {
+            let checked = self.check_seed(seed);
+            count.add_one();
+            match checked {
+                Ok((Some(_), _)) => ControlFlow::Break((seed, checked)),
+                _ => ControlFlow::Continue((seed, checked)),
             }
         };
-        thread::scope(|scope| {
-            for _ in 0..self.threads {
-                scope.spawn(take);
-            }
-        });
-        found.into_inner().expect("no core failed")
-    }
-
-    fn report(&self, number: u64, of: u64) {
-        if number > 0 && number.is_multiple_of(of.div_ceil(PROGRESS_REPORTS).max(20)) {
-            progress(Some(&format!("{number} of {of} seeds")));
-        }
+        let mut found = SearchResult::default();
+        parallel::in_order(
+            self.seeds.clone(),
+            self.threads,
+            check,
+            |(seed, checked)| match checked {
+                Ok((failure, calls)) => {
+                    found.first = failure;
+                    found.calls += calls;
+                }
+                Err(error) => _ = found.undecided.get_or_insert_with(|| (seed, error.to_string())),
+            },
+        );
+        found
     }
 }
 

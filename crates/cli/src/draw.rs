@@ -3,6 +3,7 @@
 use crate::network_option;
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_stage};
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
@@ -70,10 +71,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     scenario.seed = seed.unwrap_or(scenario.seed);
     scenario.check()?;
     scenario_source::not_a_swarm(&scenario)?;
+    let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
         PictureKind::Graph => draw_stage(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
         PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
     };
+    drop(progress);
     let Some(picture) = picture else {
         print_to_stderr(&format!(
             "the run reaches its maximum length before {at} s; nothing is drawn"

@@ -2,6 +2,7 @@
 
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, unexpected};
+use crate::progress::Progress;
 use crate::scenario_source;
 use faultline_lab::code::{CheckResult, Exercise, ExerciseCheck, FailedRun, PROGRAM_BYTES_MAX};
 use faultline_lab::export_text::plain_line;
@@ -75,7 +76,7 @@ fn check(
         return Err(CliError::bad_input(format!("{file}: it has the program; name another file")));
     }
     let mut check = ExerciseCheck::begin(exercise, &program)?;
-    let (result, count) = (check.finish()?, check.runs().len());
+    let (result, count) = (finish(&mut check)?, check.runs().len());
     for (number, run) in (1..).zip(&check.runs()[..check.passed()]) {
         out.line(&format!("Run {number} of {count} passes. {}", run.summary))?;
     }
@@ -92,4 +93,15 @@ fn check(
         None => out.line(&format!("#{}", link::encode(&scenario)))?,
     }
     Ok(ExitStatus::Broken)
+}
+
+fn finish(check: &mut ExerciseCheck) -> Result<CheckResult, CliError> {
+    let count = check.runs().len();
+    let progress = Progress::new(move |passed| format!("{passed} of {count} runs"));
+    loop {
+        if let Some(result) = check.step()? {
+            return Ok(result);
+        }
+        progress.set(check.passed() as u64);
+    }
 }

@@ -1,13 +1,16 @@
 //! `faultline grade`.
 
 use crate::course::{self, COURSE_HELP, counted};
-use crate::option_values::text;
+use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::parallel;
+use crate::progress::{Count, Progress};
 use faultline_lab::course::{FileKind, Gradebook, Receipt, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::fs::{self, File};
 use std::io::{self, Read};
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 const HELP: &str = "\
@@ -19,6 +22,7 @@ stand anywhere in a file of text or HTML. Several folders, or single files, may 
 
   --out FILE, -o FILE write the table to a file, which Excel opens as it is
   --json              one JSON object in place of CSV, with each question and task
+  --threads N         use at most this many cores; without it all
 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
 solution fails, or work does not match the course as it is now: the table has all the rest; 2 bad
@@ -28,6 +32,9 @@ input, or there is no file to grade.
 /// How many files and folders are looked at.
 const FOLDER_ENTRIES_MAX: usize = 50_000;
 
+/// How many files are graded before their grades are added, and counted against the limit.
+const FILES_AT_ONCE: usize = 1_000;
+
 /// A file, and what the table calls it.
 struct Found {
     name: String,
@@ -36,6 +43,7 @@ struct Found {
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
+    let mut thread_count = cores();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -43,6 +51,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             }
             Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
             Arg::Long("json") => as_json = true,
+            Arg::Long("threads") => thread_count = threads(parser)?,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
             Arg::Value(value) => folders.push(PathBuf::from(value)),
             other => return Err(unexpected(other, HELP)),
@@ -57,19 +66,17 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         let message = format!("{file}: it has a receipt, progress or a course; name another file");
         return Err(CliError::bad_input(message));
     }
-    let mut book = Gradebook::new(course::find(&name)?)?;
+    let course = course::find(&name)?;
+    let progress = Progress::new(|_| "finding the right answers".to_owned());
+    let mut book = Gradebook::new(course)?;
+    drop(progress);
     let own_files = [Some(&name), file.as_ref()].map(|it| fs::canonicalize(it?).ok());
     let mut found = files_in(&folders, &mut book)?;
     found.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
     if found.is_empty() {
         return Err(CliError::bad_input(format!("{} has no file to grade", folders[0].display())));
     }
-    for Found { name, path } in &found {
-        match read(path) {
-            Ok(bytes) => book.add(name, &bytes),
-            Err(error) => book.refuse(name, &format!("it cannot be read: {error}")),
-        }
-    }
+    grade_all(&found, thread_count, &mut book);
     match (&file, as_json) {
         (Some(file), _) => {
             let table = if as_json { to_json(&book) + "\n" } else { book.to_csv_file() };
@@ -80,6 +87,26 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     out.end(ExitStatus::Success)?;
     Ok(summarise(&book))
+}
+
+/// Adds the files to the book in their order, however many threads grade them.
+fn grade_all(files: &[Found], threads: usize, book: &mut Gradebook) {
+    let count = Count::new(files.len() as u64, "files");
+    for files in files.chunks(FILES_AT_ONCE) {
+        let grade = |Found { name, path }: &Found| {
+            let graded = read(path).map(|bytes| book.grade(name, &bytes));
+            count.add_one();
+            ControlFlow::Continue(graded)
+        };
+        let mut all = Vec::new();
+        parallel::in_order(files.iter(), threads, grade, |graded| all.push(graded));
+        for (Found { name, .. }, graded) in files.iter().zip(all) {
+            match graded {
+                Ok(graded) => book.add_graded(graded),
+                Err(error) => book.refuse(name, &format!("it cannot be read: {error}")),
+            }
+        }
+    }
 }
 
 /// The files in these folders, in the order of their names. Links to folders are not followed.

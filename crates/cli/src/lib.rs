@@ -21,6 +21,8 @@ mod network_option;
 mod open;
 pub mod out;
 mod page;
+mod parallel;
+mod progress;
 mod row_format;
 mod row_output;
 mod run;

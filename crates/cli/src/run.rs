@@ -2,6 +2,7 @@
 
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::{network_option, run_swarm};
 use faultline_lab::{BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel};
@@ -75,6 +76,16 @@ pub(crate) enum LogFormat {
     Text,
     Ndjson,
     None,
+}
+
+impl LogFormat {
+    /// The progress of a run whose log is printed in this format.
+    pub(crate) fn progress(self, describe: impl Fn(u64) -> String + Send + 'static) -> Progress {
+        match self {
+            Self::Text | Self::Ndjson => Progress::beside_output(describe),
+            Self::None => Progress::new(describe),
+        }
+    }
 }
 
 struct Options {
@@ -151,6 +162,8 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
     let mut exporter = Exporter::begin(scenario)?;
     let mut broken = Vec::new();
     let mut too_long = None;
+    let until = options.until;
+    let progress = options.format.progress(move |us| format!("at {} of {until} s", Time(us)));
     loop {
         let step = match exporter.step(options.until) {
             Ok(step) if step.is_empty() => break,
@@ -174,8 +187,10 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
             }
             LogFormat::None => {}
         }
+        progress.set(exporter.recording().log().get(step.start).map_or(0, |event| event.time.0));
         broken.extend(exporter.recording().broken(step));
     }
+    drop(progress);
     let recording = exporter.recording();
     if let Some(name) = &options.history {
         write_history(recording, name, out)?;

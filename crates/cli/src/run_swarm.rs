@@ -17,6 +17,7 @@ pub(crate) fn play(
     if format == LogFormat::Text {
         out.write(&run.heading())?;
     }
+    let progress = format.progress(|played| format!("{played} slices of time"));
     while run.played() <= last && run.step(u64::MAX) == SliceProgress::SliceDone {
         let number = run.played() - 1;
         match format {
@@ -29,7 +30,9 @@ pub(crate) fn play(
         }
         // A slice of a million nodes takes a while: the user sees each at once.
         out.flush()?;
+        progress.set(run.played().into());
     }
+    drop(progress);
     let [nodes, slices] = [run.count(), run.played()].map(|count| group_digits(count.into()));
     let messages = run.slices().iter().map(|slice| u64::from(slice.sends)).sum();
     let (rest, exit) = match run.is_truncated_before(until) {

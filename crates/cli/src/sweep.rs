@@ -2,7 +2,8 @@
 
 use crate::network_option;
 use crate::option_values::{cores, metrics, seeds, shard, text, threads, time, values_of};
-use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
+use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::progress::Count;
 use crate::row_format::RowFormat;
 use crate::row_output::{ExistingRowKeys, RowOutput};
 use crate::run::{SwarmConversion, read_time};
@@ -53,8 +54,6 @@ Exit code: 0 all rows are written, 2 bad input, 3 a run reached its maximum leng
 const RUNS_MAX: u64 = 100_000_000;
 /// How many combinations of knobs there may be: all of them are checked before the first run.
 const SETTINGS_MAX: u64 = 100_000;
-/// How often progress is reported in all.
-const PROGRESS_REPORTS: u64 = 10;
 
 struct Sweep {
     scenario: Scenario,
@@ -132,7 +131,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let knobs: Vec<&str> = sweep.settings[0].iter().map(|(knob, _)| &**knob).collect();
     let format = if options.csv { RowFormat::csv(&knobs, &sweep.metrics) } else { RowFormat::Json };
     let mut rows = RowOutput::open(options.file.as_deref(), options.resume, format, out)?;
-    let exit = sweep.work(sweep.part(shard), sweep.runs().div_ceil(shard.1 as u64), &mut rows)?;
+    let existing = rows.take_existing();
+    if !existing.is_empty() {
+        print_to_stderr(&format!("{} rows are in the file already", existing.len()));
+    }
+    let runs = sweep.runs().div_ceil(shard.1 as u64);
+    let count = match options.file {
+        Some(_) => Count::new(runs, "runs"),
+        None => Count::beside_output(runs, "runs"),
+    };
+    let exit = sweep.work(sweep.part(shard), &existing, count, &mut rows)?;
     rows.close()?;
     Ok(exit)
 }
@@ -224,34 +232,24 @@ impl Sweep {
     fn work(
         &self,
         runs: impl Iterator<Item = RunId> + Send,
-        of: u64,
+        existing: &ExistingRowKeys,
+        count: Count,
         rows: &mut RowOutput<'_>,
     ) -> Result<ExitStatus, CliError> {
-        let existing = rows.take_existing();
-        if !existing.is_empty() {
-            print_to_stderr(&format!("{} rows are in the file already", existing.len()));
-        }
         let stop = AtomicBool::new(false);
         let runs = Mutex::new((0..).zip(runs));
-        let queue = RowQueue {
-            rows,
-            waiting: BTreeMap::new(),
-            next: 0,
-            reports: 0,
-            undecided: 0,
-            error: None,
-        };
+        let queue = RowQueue { rows, waiting: BTreeMap::new(), next: 0, undecided: 0, error: None };
         let queue = Mutex::new(queue);
         let take = || {
             while !stop.load(Ordering::Relaxed) {
                 let run = runs.lock().expect("no other core failed").next();
                 let Some((number, (setting, seed))) = run else { break };
-                let row = self.row(setting, seed, &existing);
+                let row = self.row(setting, seed, existing);
+                count.add_one();
                 let mut queue = queue.lock().expect("no other core failed");
                 if !queue.put(number, row) {
                     stop.store(true, Ordering::Relaxed);
                 }
-                queue.report(of);
             }
         };
         thread::scope(|scope| {
@@ -259,7 +257,7 @@ impl Sweep {
                 scope.spawn(take);
             }
         });
-        progress(None);
+        drop(count);
         let queue = queue.into_inner().expect("no core failed");
         match (queue.error, queue.undecided) {
             (Some(error), _) => Err(error),
@@ -322,8 +320,6 @@ struct RowQueue<'a, 'o> {
     waiting: BTreeMap<u64, Row>,
     /// The next row to be written.
     next: u64,
-    /// How many reports of progress were printed.
-    reports: u64,
     undecided: u64,
     /// The first error; nothing is written after it.
     error: Option<CliError>,
@@ -353,14 +349,5 @@ impl RowQueue<'_, '_> {
             }
         }
         self.error.is_none()
-    }
-
-    /// Reports progress by the rows written: the others may wait for an earlier one.
-    fn report(&mut self, of: u64) {
-        let reports = self.next / of.div_ceil(PROGRESS_REPORTS).max(20);
-        if reports > self.reports {
-            self.reports = reports;
-            progress(Some(&format!("{} of {of} runs", self.next)));
-        }
     }
 }

@@ -188,6 +188,18 @@ fn sound_settings_pass_every_seed() {
 }
 
 #[test]
+fn the_seeds_after_the_first_failure_do_not_count_on_any_number_of_cores() {
+    let check = "check raft --set stale_reads=1 --chaos --linearizable --json --seeds";
+    let report = |rest: &str| -> serde_json::Value {
+        let said = faultline(&format!("{check} {rest}").split(' ').collect::<Vec<_>>());
+        serde_json::from_str(&said.stdout).expect(&said.stderr)
+    };
+    let on_one = report("1..200 --threads 1");
+    assert!(on_one["failure"]["seed"].is_u64(), "{on_one}");
+    assert_eq!(report("1..200"), on_one);
+}
+
+#[test]
 fn a_link_brings_back_the_scenario() {
     let link = faultline(&["link", "encode", SCENARIO]);
     let json = faultline(&["link", "decode", link.stdout.trim()]);

@@ -100,6 +100,19 @@ fn a_folder_is_graded_as_a_platform_exports_it() {
 }
 
 #[test]
+fn a_class_is_graded_on_all_cores_as_on_one_and_the_progress_is_shown() {
+    let kinds = [stored("receipts/ann.txt"), stored("receipts/forged.txt"), "An essay".to_owned()];
+    let names: Vec<String> = (0..24).map(|number| format!("{number:02}.txt")).collect();
+    let texts = kinds.iter().map(String::as_str).cycle();
+    let class = folder("class", &names.iter().map(String::as_str).zip(texts).collect::<Vec<_>>());
+    let grade = ["grade", COURSE, class.to_str().expect("it is text"), "--json"];
+    let (on_all, on_one) = (faultline(&grade), faultline(&[&grade[..], &["--threads=1"]].concat()));
+    assert!(on_all.stderr.starts_with("20 of 24 files\n02.txt: not graded"), "{}", on_all.stderr);
+    assert!(on_all.stderr.contains("16 receipts graded, 8 with a solution that fails"));
+    assert_eq!((on_all.stdout, on_all.stderr), (on_one.stdout, on_one.stderr));
+}
+
+#[test]
 fn work_that_does_not_match_the_course_is_said_and_sets_the_exit_code() {
     let story = include_str!("../../../examples/story.toml").replace("Will n1", "Does n1");
     let items = json!([{ "scenario": story }, "quorum", "raft/first-leader"]);

@@ -73,7 +73,8 @@ fn fault(call: &Call, folder: &Path) -> Option<String> {
     shell.env("PROGRAM", env!("CARGO_BIN_EXE_faultline-for-tests")).current_dir(folder);
     let ended = shell.args(["-c", &script]).output().expect("there is a shell");
     let printed = String::from_utf8_lossy(&ended.stdout);
-    let printed: Vec<&str> = printed.lines().collect();
+    // Whether these reports of progress appear depends on the speed of the machine.
+    let printed: Vec<&str> = printed.lines().filter(|line| !line.ends_with(" s so far")).collect();
     let is_right = ended.status.code() == Some(call.exit)
         && call.output.as_ref().is_none_or(|shown| lines_match(shown, &printed));
     let start = printed[..printed.len().min(20)].join("\n");

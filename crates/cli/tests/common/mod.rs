@@ -26,9 +26,12 @@ pub(crate) fn faultline_with(arguments: &[&str], input: &[u8]) -> CommandOutput 
     // It may end without reading.
     let _ = child.stdin.take().expect("it is piped").write_all(input);
     let Output { status, stdout, stderr } = child.wait_with_output().expect("the program ends");
+    let stderr = String::from_utf8(stderr).expect("it writes text");
+    // Whether these reports of progress appear depends on the speed of the machine.
+    let stderr = stderr.split_inclusive('\n').filter(|line| !line.ends_with(" s so far\n"));
     CommandOutput {
         code: status.code().expect("no signal ended it"),
         stdout: String::from_utf8(stdout).expect("it writes text"),
-        stderr: String::from_utf8(stderr).expect("it writes text"),
+        stderr: stderr.collect(),
     }
 }

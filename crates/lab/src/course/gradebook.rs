@@ -13,7 +13,7 @@ pub const RECEIPTS_MAX: usize = 10_000;
 /// How many other students a note names.
 const NAMED_MAX: usize = 3;
 
-/// Grades the receipts of a course, one at a time.
+/// Grades the receipts of a course.
 pub struct Gradebook {
     course: Course,
     keys: Vec<Option<AnswerKey>>,
@@ -29,6 +29,14 @@ pub struct RefusedFile {
     pub file: String,
     /// Why.
     pub reason: String,
+}
+
+/// What [`Gradebook::grade`] has found in a file, for [`Gradebook::add_graded`].
+#[derive(Debug)]
+pub struct GradedFile {
+    file: String,
+    /// Or why the file is refused.
+    grade: Result<Grade, String>,
 }
 
 /// Whether a file with this path is one that systems put into folders and archives by themselves.
@@ -65,26 +73,45 @@ impl Gradebook {
     /// Grades the receipt in a file, or adds the file to those that are [refused](Self::refused).
     /// It plays [`super::RECEIPT_EVENTS_MAX`] events at most, and the check of each exercise.
     pub fn add(&mut self, file: &str, bytes: &[u8]) {
-        if self.grades.len() >= RECEIPTS_MAX {
-            return self.refuse(file, &format!("{RECEIPTS_MAX} receipts are graded at most"));
+        self.add_graded(self.grade(file, bytes));
+    }
+
+    /// The slow half of [`Self::add`]. It changes nothing, so several threads can grade at once.
+    #[must_use]
+    pub fn grade(&self, file: &str, bytes: &[u8]) -> GradedFile {
+        let grade = self.check_room().and_then(|()| self.grade_of(file, bytes));
+        GradedFile { file: file.to_owned(), grade }
+    }
+
+    /// The quick half of [`Self::add`], for a file that this gradebook has [graded](Self::grade).
+    pub fn add_graded(&mut self, graded: GradedFile) {
+        match self.check_room().and(graded.grade) {
+            Ok(grade) => self.grades.push(grade),
+            Err(reason) => self.refuse(&graded.file, &reason),
         }
-        match Receipt::find(bytes) {
-            Ok((receipt, has_damaged_other)) if receipt.course_id() == self.course.id() => {
-                let mut grade = Grade::new(&self.course, &self.keys, &receipt, file);
-                let note = "The file also has another receipt, which cannot be read.";
-                grade.notes.extend(has_damaged_other.then(|| note.to_owned()));
-                self.grades.push(grade);
-            }
-            Ok((receipt, _)) => {
-                let (name, title) = (receipt.name(), quoted(receipt.course_title()));
-                let other = match receipt.course_title() == self.course.title() {
-                    true => "a version of this course with other items".to_owned(),
-                    false => format!("another course, “{title}”"),
-                };
-                self.refuse(file, &format!("it is the receipt of {name} for {other}"));
-            }
-            Err(error) => self.refuse(file, &error.to_string()),
+    }
+
+    fn check_room(&self) -> Result<(), String> {
+        match self.grades.len() < RECEIPTS_MAX {
+            true => Ok(()),
+            false => Err(format!("{RECEIPTS_MAX} receipts are graded at most")),
         }
+    }
+
+    fn grade_of(&self, file: &str, bytes: &[u8]) -> Result<Grade, String> {
+        let (receipt, has_damaged_other) = Receipt::find(bytes).map_err(|it| it.to_string())?;
+        if receipt.course_id() != self.course.id() {
+            let (name, title) = (receipt.name(), quoted(receipt.course_title()));
+            let other = match receipt.course_title() == self.course.title() {
+                true => "a version of this course with other items".to_owned(),
+                false => format!("another course, “{title}”"),
+            };
+            return Err(format!("it is the receipt of {name} for {other}"));
+        }
+        let mut grade = Grade::new(&self.course, &self.keys, &receipt, file);
+        let note = "The file also has another receipt, which cannot be read.";
+        grade.notes.extend(has_damaged_other.then(|| note.to_owned()));
+        Ok(grade)
     }
 
     /// Adds a file that could not even be read.

@@ -29,7 +29,7 @@ pub use crate::session::story::results::Solution;
 pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};
 pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
-pub use gradebook::{Gradebook, RECEIPTS_MAX, RefusedFile, is_ignored_file};
+pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
 pub use item::{Item, ItemKind};
 pub use progress::{COMPACT_CHARS_MAX, ItemStanding, Progress, Standing};
 pub use receipt::{NAME_CHARS_MAX, Receipt};
