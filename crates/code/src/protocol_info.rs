@@ -6,7 +6,7 @@ use faultline_sim::{EventKind, Record};
 
 pub(crate) const INFO: ProtocolInfo = ProtocolInfo {
     id: "code",
-    version: 1,
+    version: 2,
     sources: &[],
     roles: role::ROWS,
     messages: message::ROWS,

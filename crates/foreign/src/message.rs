@@ -50,7 +50,7 @@ impl Message {
         if line.len() > LINE_BYTES_MAX {
             return Err(format!("has more than {LINE_BYTES_MAX} bytes"));
         }
-        let value = serde_json::from_str(line).map_err(|error| format!("is not JSON ({error})"))?;
+        let value = serde_json::from_str(line).map_err(|error| why_not_json(line, &error))?;
         let Value::Object(mut fields) = value else {
             return Err("is not a JSON object".to_owned());
         };
@@ -116,6 +116,24 @@ pub(crate) fn kind_of(body: &Value) -> &str {
     body["type"].as_str().unwrap_or_default()
 }
 
+/// What is wrong with a line that cannot be parsed, with the usual causes.
+fn why_not_json(line: &str, error: &serde_json::Error) -> String {
+    let line = line.trim();
+    let mut values = serde_json::Deserializer::from_str(line).into_iter::<Value>();
+    let cause = if !line.starts_with('{') {
+        return "is not JSON".to_owned();
+    } else if error.is_eof() {
+        "it ends too early; a whole message must be on one line".to_owned()
+    } else if values.next().is_some_and(|first| first.is_ok()) {
+        "more follows the message; end each message with a line break".to_owned()
+    } else if !line[1..].trim_start().starts_with('"') {
+        "keys need double quotes; encode the message with a JSON library".to_owned()
+    } else {
+        format!("it goes wrong at byte {}", error.column())
+    };
+    format!("is not JSON ({cause})")
+}
+
 fn take_name(fields: &mut Map<String, Value>, key: &str) -> Result<String, String> {
     match fields.remove(key) {
         Some(Value::String(name)) => Ok(name),
@@ -139,6 +157,10 @@ mod tests {
     fn a_wrong_line_is_refused_with_the_cause() {
         for (line, cause) in [
             ("got a message", "is not JSON"),
+            ("{", "a whole message must be on one line"),
+            ("{}{}", "end each message with a line break"),
+            ("{'src': 'n0'}", "keys need double quotes"),
+            (r#"{"src":None}"#, "it goes wrong at byte 8"),
             ("[1]", "is not a JSON object"),
             (r#"{"src":"n0","body":{}}"#, "“dest”"),
             (r#"{"src":"n0","dest":"c1","body":3}"#, "“body”"),

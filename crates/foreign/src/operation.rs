@@ -40,10 +40,12 @@ impl Operation {
         kind_of(&self.request)
     }
 
-    /// The code of its reply, if that is an error.
+    /// The code of its reply, if that is an error. An error without a number has the code 0, a
+    /// timeout, because Maelstrom's Go library leaves that code out.
     #[must_use]
     pub fn error_code(&self) -> Option<u64> {
-        self.reply.as_ref().filter(|reply| kind_of(reply) == "error")?["code"].as_u64()
+        let error = self.reply.as_ref().filter(|reply| kind_of(reply) == "error")?;
+        Some(error["code"].as_u64().unwrap_or(0))
     }
 
     /// How it ended. A read has no effect, so one without a result has failed.

@@ -1,4 +1,7 @@
 //! The services: nodes that are always there, and that a program may build on.
+//!
+//! They are as weak as those in Maelstrom's `service.clj`, so that a program which relies on more
+//! fails here as it does there.
 
 use crate::message::{Message, error_body, error_code};
 use serde_json::{Value, json};
@@ -18,7 +21,7 @@ pub enum ServiceKind {
     LinKv,
     /// Registers that may answer from the past, but never go backwards for one caller.
     SeqKv,
-    /// Replicated registers in which the last write wins.
+    /// Registers on two replicas, either of which may answer. They never exchange their writes.
     LwwKv,
     /// Rising timestamps.
     LinTso,
@@ -76,20 +79,14 @@ impl Service {
 
     /// The reply to a request. `choose(n)` gives a random number below `n`.
     pub fn handle(&mut self, request: &Message, choose: &mut dyn FnMut(u32) -> u32) -> Message {
-        let has = |fields: &[&str]| fields.iter().all(|field| request.body.get(field).is_some());
         let is_tso = self.kind == ServiceKind::LinTso;
         let body = match request.kind() {
             "ts" if is_tso => {
                 self.clock += 1;
                 json!({ "type": "ts_ok", "ts": self.clock - 1 })
             }
-            "read" if !is_tso && has(&["key"]) => self.operate(request, choose),
-            "write" if !is_tso && has(&["key", "value"]) => self.operate(request, choose),
-            "cas" if !is_tso && has(&["key", "to"]) => self.operate(request, choose),
-            "read" | "write" | "cas" if !is_tso => {
-                let text = "read needs key; write needs key and value; cas needs key, from and to";
-                error_body(error_code::MALFORMED_REQUEST, text)
-            }
+            // A field that is missing counts as null: Go and JavaScript leave out empty ones.
+            "read" | "write" | "cas" if !is_tso => self.operate(request, choose),
             _ => {
                 let known = if is_tso { "ts" } else { "read, write and cas" };
                 error_body(error_code::NOT_SUPPORTED, &format!("{} has {known}", self.kind.name()))
@@ -100,25 +97,21 @@ impl Service {
 
     fn operate(&mut self, request: &Message, choose: &mut dyn FnMut(u32) -> u32) -> Value {
         let key = request.body["key"].to_string();
-        let mut replica = 0;
-        if self.kind == ServiceKind::LwwKv {
-            let mut any = || choose(REPLICAS as u32) as usize;
-            let (source, target) = (any(), any());
-            if let Some(replicas) = self.registers.get_mut(&key) {
-                replicas[target] = replicas[source].clone().max(replicas[target].take());
-            }
-            replica = any();
-        }
+        // Maelstrom merges two replicas before each request, but then discards the result.
+        let replica =
+            if self.kind == ServiceKind::LwwKv { choose(REPLICAS as u32) as usize } else { 0 };
         let newest = self.registers.get(&key).and_then(|replicas| replicas[replica].clone());
         if self.kind == ServiceKind::SeqKv {
             let (writes, then) = self.earlier(&request.src, &key, &newest, choose);
-            // Only what changes nothing may happen in the past.
-            if let (reply, None) = apply(request, &then) {
+            // Whatever changes nothing may happen in the past, even a write of the value that the
+            // key held then.
+            let (reply, written) = self.apply(request, &then);
+            if written.is_none() || written == then.map(|(_, value)| value) {
                 self.seen.insert(request.src.clone(), writes);
                 return reply;
             }
         }
-        let (reply, written) = apply(request, &newest);
+        let (reply, written) = self.apply(request, &newest);
         if let Some(value) = written {
             let size = |value: &str| key.len() + value.len();
             let others = self.bytes.saturating_sub(newest.as_ref().map_or(0, |it| size(&it.1)));
@@ -161,23 +154,28 @@ impl Service {
             }
         }
     }
-}
 
-/// The reply to a request on a register that holds this, and what it writes there.
-fn apply(request: &Message, held: &Version) -> (Value, Option<String>) {
-    let body = &request.body;
-    let held: Option<Value> = held.as_ref().and_then(|(_, json)| serde_json::from_str(json).ok());
-    let creates = body["create_if_not_exists"] == true;
-    let swapped = || (json!({ "type": "cas_ok" }), Some(body["to"].to_string()));
-    match (request.kind(), held) {
-        ("write", _) => (json!({ "type": "write_ok" }), Some(body["value"].to_string())),
-        ("read", Some(value)) => (json!({ "type": "read_ok", "value": value }), None),
-        ("cas", None) if creates => swapped(),
-        (_, None) => (error_body(error_code::KEY_DOES_NOT_EXIST, "the key does not exist"), None),
-        (_, Some(value)) if value == body["from"] => swapped(),
-        (_, Some(value)) => {
-            let text = format!("the value is {value}, not {}", body["from"]);
-            (error_body(error_code::PRECONDITION_FAILED, &text), None)
+    /// The reply to a request on a register that holds this, and what it writes there.
+    fn apply(&self, request: &Message, held: &Version) -> (Value, Option<String>) {
+        let body = &request.body;
+        let held: Option<Value> =
+            held.as_ref().and_then(|(_, json)| serde_json::from_str(json).ok());
+        // Maelstrom's `lww-kv` ignores this field.
+        let creates = self.kind != ServiceKind::LwwKv
+            && !matches!(body["create_if_not_exists"], Value::Null | Value::Bool(false));
+        let swapped = || (json!({ "type": "cas_ok" }), Some(body["to"].to_string()));
+        match (request.kind(), held) {
+            ("write", _) => (json!({ "type": "write_ok" }), Some(body["value"].to_string())),
+            ("read", Some(value)) => (json!({ "type": "read_ok", "value": value }), None),
+            ("cas", None) if creates => swapped(),
+            (_, None) => {
+                (error_body(error_code::KEY_DOES_NOT_EXIST, "the key does not exist"), None)
+            }
+            (_, Some(value)) if value == body["from"] => swapped(),
+            (_, Some(value)) => {
+                let text = format!("the value is {value}, not {}", body["from"]);
+                (error_body(error_code::PRECONDITION_FAILED, &text), None)
+            }
         }
     }
 }
@@ -219,7 +217,6 @@ mod tests {
         ask("n1", write(1));
         assert_eq!(ask("n0", cas(1, false))["type"], "cas_ok");
         assert_eq!(ask("n1", read())["value"], 2);
-        assert_eq!(ask("n1", json!({ "type": "write" }))["code"], 12);
         assert_eq!(ask("n1", json!({ "type": "ts" }))["code"], 10);
     }
 
@@ -242,16 +239,41 @@ mod tests {
     }
 
     #[test]
-    fn lww_kv_may_be_stale_and_ends_with_the_last_write() {
-        let mut was_stale = false;
-        for seed in 0..20 {
-            let mut ask = asker(ServiceKind::LwwKv, seed);
-            (1..=2).for_each(|value| drop(ask("n0", write(value))));
-            let reads: Vec<Value> = (0..60).map(|_| ask("n0", read())["value"].take()).collect();
-            was_stale |= reads[0] != 2;
-            assert!(reads[50..].iter().all(|value| value == 2), "{reads:?}");
+    fn in_seq_kv_an_update_that_changes_nothing_does_not_bring_its_caller_up_to_date() {
+        let same_cas = json!({ "type": "cas", "key": "x", "from": 1, "to": 1 });
+        for update in [write(1), same_cas] {
+            let happens_in_the_past = |seed| {
+                let mut ask = asker(ServiceKind::SeqKv, seed);
+                (1..=2).for_each(|value| drop(ask("n0", write(value))));
+                let is_done = ask("n1", update.clone())["type"] != "error";
+                is_done && ask("n1", read())["value"] == 1 && ask("n0", read())["value"] == 2
+            };
+            assert!((0..40).any(happens_in_the_past), "{update}");
         }
-        assert!(was_stale);
+    }
+
+    #[test]
+    fn the_replicas_of_lww_kv_never_agree() {
+        let mut ask = asker(ServiceKind::LwwKv, 1);
+        ask("n0", write(1));
+        let replies: Vec<Value> = (0..200).map(|_| ask("n0", read())).collect();
+        assert!(replies[150..].iter().any(|reply| reply["value"] == 1));
+        assert!(replies[150..].iter().any(|reply| reply["code"] == 20));
+    }
+
+    #[test]
+    fn a_cas_creates_no_key_in_lww_kv() {
+        let cas = json!({ "type": "cas", "key": "x", "to": 2, "create_if_not_exists": true });
+        assert_eq!(asker(ServiceKind::LwwKv, 1)("n0", cas.clone())["code"], 20);
+        assert_eq!(asker(ServiceKind::SeqKv, 1)("n0", cas)["type"], "cas_ok");
+    }
+
+    #[test]
+    fn a_missing_field_counts_as_null() {
+        let mut ask = asker(ServiceKind::LinKv, 1);
+        assert_eq!(ask("n0", json!({ "type": "write" }))["type"], "write_ok");
+        let reply = ask("n0", json!({ "type": "read", "key": null }));
+        assert_eq!(reply, json!({ "type": "read_ok", "value": null }));
     }
 
     #[test]

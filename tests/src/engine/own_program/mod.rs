@@ -29,7 +29,7 @@ fn host() -> RustHost {
 fn read(workload: &str, program: &str, keys: &str, knobs: &str) -> Result<Scenario, String> {
     let nodes = if knobs.contains("nodes") { "" } else { "nodes = 3" };
     let file = format!(
-        "format = 1\nprotocol = 'code'\nversion = 1\nseed = 1\nprogram = {program:?}\n{keys}\n\
+        "format = 1\nprotocol = 'code'\nversion = 2\nseed = 1\nprogram = {program:?}\n{keys}\n\
          [config]\nworkload = '{workload}'\nrest_ms = 2000\n{nodes}\n{knobs}"
     );
     ScenarioFile::from_toml(&file).and_then(|it| it.scenario()).map_err(|it| it.to_string())
