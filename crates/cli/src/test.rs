@@ -10,14 +10,20 @@ faultline test -w WORKLOAD --bin PROGRAM [options] [-- ARGUMENTS]
 
 Tests a program that speaks Maelstrom's node protocol: starts it once for each node, with the
 ARGUMENTS, plays clients and faults in real time, and checks what the clients were told.
-The results, the logs of the nodes and a recording are left in store/latest.
+The results, the history, diagrams, the logs of the nodes and a recording are left in store/latest.
+Jepsen's flags for SSH, --leave-db-running and --logging-json are accepted and have no effect.
 
   --workload NAME, -w NAME
                       echo, unique-ids, broadcast, g-counter or lin-kv (the default)
   --bin PROGRAM       a file, or else a program on the path
   --node-count N      how many nodes, named n0, n1, … (5)
+  --nodes A,B         the names of the nodes, unless --node-count is given
+  --node NAME, -n NAME
+                      one more such name
+  --nodes-file FILE   such names, one a line
+  --test-count N      repeat the test so often, or until it is not valid (1)
   --time-limit S      for how many seconds the clients ask (60)
-  --rate R            about how many requests a second (5)
+  --rate R            about how many requests a second; with 0 the nodes only run (5)
   --concurrency N     how many clients; 2n is two for each node (1n)
   --latency MS        the mean latency between nodes, and of services (0)
   --latency-dist D    constant (the default), uniform or exponential
@@ -50,6 +56,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("store") => options.store = parser.value()?.into(),
             Arg::Long("json") => is_json = true,
             Arg::Short('w') => set(&mut options, "workload", parser)?,
+            Arg::Short('n') => set(&mut options, "node", parser)?,
             Arg::Long(flag) => set(&mut options, &String::from(flag), parser)?,
             Arg::Value(argument) => options.arguments.push(argument),
             other => return Err(unexpected(other, HELP)),
@@ -59,14 +66,33 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         return Err(CliError::missing("a program after --bin", "test"));
     }
     let guard = Guard::install().map_err(CliError::BadInput)?;
-    let console = Console { log: &mut print_to_stderr, guard: Some(&guard) };
-    let report = faultline_harness::run(&options, console).map_err(CliError::BadInput)?;
+    let tests = options.tests();
+    let count = tests.len();
+    for (number, test) in (1..).zip(tests) {
+        if count > 1 {
+            print_to_stderr(&format!("Test {number} of {count}"));
+        }
+        if !passes(&test, &guard, is_json, out)? {
+            return Ok(ExitStatus::Broken);
+        }
+    }
+    Ok(ExitStatus::Success)
+}
+
+/// Runs one test and prints its results.
+fn passes(
+    options: &Options,
+    guard: &Guard,
+    is_json: bool,
+    out: &mut Out,
+) -> Result<bool, CliError> {
+    let console = Console { log: &mut print_to_stderr, guard: Some(guard) };
+    let report = faultline_harness::run(options, console).map_err(CliError::BadInput)?;
     let text = if is_json { format!("{}\n", report.to_json()) } else { report.to_text() };
     let written = out.write(&text).and_then(|()| out.flush());
     guard.obey_signal();
     match written {
-        Ok(()) | Err(CliError::OutputClosed) if report.is_valid() => Ok(ExitStatus::Success),
-        Ok(()) | Err(CliError::OutputClosed) => Ok(ExitStatus::Broken),
+        Ok(()) | Err(CliError::OutputClosed) => Ok(report.is_valid()),
         Err(error) => Err(error),
     }
 }

@@ -16,9 +16,9 @@ impl Address {
     /// The client that sends `init` and `topology`; the others count from 1.
     pub(crate) const SETUP: Self = Self::Client(0);
 
-    pub(crate) fn name(self) -> String {
+    pub(crate) fn name(self, node_names: &[String]) -> String {
         match self {
-            Self::Node(node) => format!("n{node}"),
+            Self::Node(node) => node_names[node].clone(),
             Self::Service(service) => ServiceKind::ALL[service].name().to_owned(),
             Self::Client(client) => format!("c{client}"),
         }
@@ -29,9 +29,11 @@ impl Address {
     }
 
     /// All of a test, by their names.
-    pub(crate) fn directory(node_count: usize, client_count: usize) -> BTreeMap<String, Self> {
+    pub(crate) fn directory(node_names: &[String], client_count: usize) -> BTreeMap<String, Self> {
         let services = (0..ServiceKind::ALL.len()).map(Self::Service);
-        let all = (0..node_count).map(Self::Node).chain(services);
-        all.chain((0..=client_count).map(Self::Client)).map(|it| (it.name(), it)).collect()
+        let all = (0..node_names.len()).map(Self::Node).chain(services);
+        all.chain((0..=client_count).map(Self::Client))
+            .map(|it| (it.name(node_names), it))
+            .collect()
     }
 }

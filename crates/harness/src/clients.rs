@@ -19,28 +19,33 @@ pub(crate) struct Clients {
     idle: Vec<usize>,
     /// The operations that may still be open, the oldest first.
     open: VecDeque<usize>,
-    node_count: usize,
+    node_names: Vec<String>,
     timeout_us: u64,
     memory: usize,
 }
 
 impl Clients {
-    pub(crate) fn new(count: usize, node_count: usize, timeout_us: u64) -> Self {
+    pub(crate) fn new(count: usize, node_names: &[String], timeout_us: u64) -> Self {
         Self {
             history: Vec::new(),
             askers: Vec::new(),
             // Every node gets a final read, also if it has had no client.
-            states: vec![(0, None); 1 + count.max(node_count)],
+            states: vec![(0, None); 1 + count.max(node_names.len())],
             idle: (1..=count).collect(),
             open: VecDeque::new(),
-            node_count,
+            node_names: node_names.to_vec(),
             timeout_us,
             memory: 0,
         }
     }
 
     pub(crate) fn node_of(&self, client: usize) -> usize {
-        (client - 1) % self.node_count
+        (client - 1) % self.node_names.len()
+    }
+
+    /// How many there are, with those that only make a final read.
+    pub(crate) fn count(&self) -> usize {
+        self.states.len() - 1
     }
 
     pub(crate) fn has_idle(&self) -> bool {
@@ -67,8 +72,8 @@ impl Clients {
         self.memory += size_of::<Operation>() + memory(&request);
         let place = self.history.len();
         self.history.push(Operation {
-            client: Address::Client(client).name(),
-            node: Address::Node(self.node_of(client)).name(),
+            client: Address::Client(client).name(&self.node_names),
+            node: Address::Node(self.node_of(client)).name(&self.node_names),
             request,
             asked_us: now_us,
             ended_us: None,

@@ -1,6 +1,7 @@
 //! Writes figures as Clojure prints them, because scripts search Maelstrom's results line by line.
 
 use serde_json::{Map, Value};
+use std::fmt::Write;
 
 /// The keys that Maelstrom has in another order than the alphabet's. `valid?` comes last.
 const FIRST_KEYS: [&str; 13] = [
@@ -50,6 +51,37 @@ pub(crate) fn to_edn(value: &Value, column: usize) -> String {
             format!("{{{}}}", fields.join(&gap))
         }
         _ => value.to_string(),
+    }
+}
+
+/// A value from a message, on one line. The keys of its maps stay strings.
+pub(crate) fn to_line(value: &Value) -> String {
+    let mut line = String::new();
+    write_value(&mut line, value);
+    line
+}
+
+fn write_value(line: &mut String, value: &Value) {
+    match value {
+        Value::Null => line.push_str("nil"),
+        Value::Array(items) => {
+            line.push('[');
+            for (place, item) in items.iter().enumerate() {
+                line.push_str(if place == 0 { "" } else { " " });
+                write_value(line, item);
+            }
+            line.push(']');
+        }
+        Value::Object(fields) => {
+            line.push('{');
+            for (place, (key, value)) in fields.iter().enumerate() {
+                let gap = if place == 0 { "" } else { ", " };
+                let _ = write!(line, "{gap}{} ", Value::from(key.as_str()));
+                write_value(line, value);
+            }
+            line.push('}');
+        }
+        _ => drop(write!(line, "{value}")),
     }
 }
 

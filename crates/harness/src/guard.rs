@@ -51,6 +51,11 @@ impl Guard {
         self.signal.load(Ordering::SeqCst) != 0
     }
 
+    /// From now on a signal waits for the test, also if an earlier test has released the guard.
+    pub(crate) fn engage(&self) {
+        self.is_released.store(false, Ordering::SeqCst);
+    }
+
     /// Ends what the nodes have left behind. After that a signal ends the program at once.
     pub(crate) fn release(&self) {
         #[cfg(target_os = "linux")]

@@ -9,9 +9,11 @@
 mod options;
 mod clock;
 mod guard;
+mod launch;
 mod process;
 mod address;
 mod node_log;
+mod test_log;
 mod node;
 mod recorder;
 mod nemesis;

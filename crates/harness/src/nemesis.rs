@@ -46,7 +46,7 @@ impl Nemesis {
             Schedule { kind: *kind, rng, next_us, is_active: false }
         };
         let schedules = options.faults.iter().map(schedule).collect();
-        Self { schedules, node_count: options.node_count, interval_us }
+        Self { schedules, node_count: options.node_names.len(), interval_us }
     }
 
     pub(crate) fn next_us(&self) -> u64 {

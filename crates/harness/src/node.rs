@@ -4,6 +4,7 @@ use crate::node_log::NodeLog;
 use crate::process::Process;
 use faultline_foreign::{LINE_BYTES_MAX, Message, excerpt};
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
 
@@ -32,7 +33,7 @@ pub(crate) struct Node {
     pub(crate) ending_since_us: Option<u64>,
     pub(crate) has_closed_stdout: bool,
     pub(crate) has_closed_stderr: bool,
-    /// A sentence about the first message to a client that named no request.
+    /// A sentence about its first reply that could not reach the request.
     pub(crate) stray_reply: Option<String>,
 }
 
@@ -57,6 +58,7 @@ pub(crate) struct Output {
 
 /// A line that is a message. The body stays as it was written, with its order and its numbers.
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Envelope<'a> {
     #[serde(borrow)]
     pub(crate) src: Cow<'a, str>,
@@ -64,6 +66,22 @@ pub(crate) struct Envelope<'a> {
     pub(crate) dest: Cow<'a, str>,
     #[serde(borrow)]
     pub(crate) body: &'a RawValue,
+    /// A node that forwards a message may leave our number in it.
+    #[serde(default, rename = "id")]
+    _id: IgnoredAny,
+    #[serde(skip)]
+    pub(crate) has_other_keys: bool,
+}
+
+/// The same with any other keys.
+#[derive(Deserialize)]
+struct LooseEnvelope<'a> {
+    #[serde(borrow)]
+    src: Cow<'a, str>,
+    #[serde(borrow)]
+    dest: Cow<'a, str>,
+    #[serde(borrow)]
+    body: &'a RawValue,
 }
 
 impl Node {
@@ -95,6 +113,26 @@ impl Node {
     pub(crate) fn about_line(&self, line: &[u8], what: &str) -> String {
         let line = excerpt(&String::from_utf8_lossy(line.trim_ascii_end()));
         format!("Line {} of {}'s output {what}: {line}", self.output.line_count, self.name)
+    }
+
+    /// Remembers that it has sent itself what was meant for a client.
+    pub(crate) fn note_reply_to_itself(
+        &mut self,
+        it: &Envelope<'_>,
+        kind: &str,
+        is_from_client: bool,
+    ) {
+        if self.stray_reply.is_some() || it.dest != self.name {
+            return;
+        }
+        if is_from_client && (kind.ends_with("_ok") || kind == "error") {
+            let (kind, src) = (excerpt(kind), &it.src);
+            self.stray_reply =
+                Some(format!("It sent {kind} from {src} to itself: swap src and dest."));
+        } else if matches!(kind, "init_ok" | "topology_ok") {
+            let advice = "the dest of a reply is the src of its request";
+            self.stray_reply = Some(format!("It sent {kind} to itself: {advice}."));
+        }
     }
 
     /// What may explain why it does not answer: sentences, each after a line break.
@@ -145,7 +183,11 @@ impl<'a> Envelope<'a> {
         let is_sound = |it: &Self| {
             line.len() <= LINE_BYTES_MAX && line.starts_with('{') && it.body.get().starts_with('{')
         };
-        let envelope = serde_json::from_str(line).ok().filter(is_sound);
+        let loose = |_| {
+            let LooseEnvelope { src, dest, body } = serde_json::from_str(line)?;
+            serde_json::Result::Ok(Self { src, dest, body, _id: IgnoredAny, has_other_keys: true })
+        };
+        let envelope = serde_json::from_str(line).or_else(loose).ok().filter(is_sound);
         envelope.ok_or_else(|| Message::parse(line).err().unwrap_or("has a key twice".to_owned()))
     }
 

@@ -1,5 +1,7 @@
 //! What a test is to do, under the names of Maelstrom's flags.
 
+mod node_names;
+
 use crate::nemesis::FaultKind;
 use faultline_foreign::{Requests, Topology, Workload};
 use std::ffi::OsString;
@@ -17,20 +19,8 @@ const SECONDS_MAX: u64 = 3_600;
 /// Flags of Maelstrom for workloads that are not supported.
 const FLAGS_OF_OTHER_WORKLOADS: [&str; 3] =
     ["consistency-models", "max-txn-length", "max-writes-per-key"];
-/// Flags that Maelstrom has from Jepsen.
-const FLAGS_OF_JEPSEN: [&str; 11] = [
-    "node",
-    "nodes",
-    "nodes-file",
-    "test-count",
-    "username",
-    "password",
-    "no-ssh",
-    "ssh-private-key",
-    "strict-host-key-checking",
-    "leave-db-running",
-    "logging-json",
-];
+/// How often a test may be repeated.
+const TEST_COUNT_MAX: u64 = 10_000;
 
 /// What a test is to do.
 #[derive(Clone, Debug)]
@@ -42,7 +32,11 @@ pub struct Options {
     /// The folder in which each test gets one of its own.
     pub store: PathBuf,
     pub(crate) workload: Workload,
-    pub(crate) node_count: usize,
+    pub(crate) node_names: Vec<String>,
+    node_source: NodeSource,
+    test_count: u64,
+    /// For each flag that changes nothing here, a sentence that says so.
+    idle_flags: Vec<String>,
     /// A number of clients, and whether it is for each node.
     concurrency: (u64, bool),
     pub(crate) time_limit_us: u64,
@@ -65,6 +59,14 @@ pub struct Options {
     pub(crate) logs_receipts: bool,
 }
 
+/// Where the names of the nodes come from. As in Maelstrom, a count overrides names.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum NodeSource {
+    Default,
+    Names,
+    Count,
+}
+
 /// How latencies spread around their mean.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Distribution {
@@ -80,7 +82,10 @@ impl Default for Options {
             arguments: Vec::new(),
             store: "store".into(),
             workload: Workload::LinKv,
-            node_count: 5,
+            node_names: numbered(5),
+            node_source: NodeSource::Default,
+            test_count: 1,
+            idle_flags: Vec::new(),
             concurrency: (1, true),
             time_limit_us: 60_000_000,
             request_count: u64::MAX,
@@ -124,7 +129,13 @@ impl Options {
     ) -> Result<bool, String> {
         match flag {
             "workload" => self.workload = Workload::named(&value()?)?,
-            "node-count" => self.node_count = whole(&value()?, 1..=NODE_COUNT_MAX)? as usize,
+            "node-count" => {
+                self.node_names = numbered(whole(&value()?, 1..=NODE_COUNT_MAX)?);
+                self.node_source = NodeSource::Count;
+            }
+            "node" | "nodes" => self.add_nodes(&value()?)?,
+            "nodes-file" => self.add_nodes(&node_names::read_file(&value()?)?)?,
+            "test-count" => self.test_count = whole(&value()?, 1..=TEST_COUNT_MAX)?,
             "concurrency" => self.concurrency = concurrency(&value()?)?,
             "time-limit" => self.time_limit_us = seconds(&value()?, 0.001)?,
             "rate" => self.rate = number(&value()?, 0.0..=1e9)?,
@@ -150,19 +161,66 @@ impl Options {
             _ if FLAGS_OF_OTHER_WORKLOADS.contains(&flag) => {
                 return Err("it is not supported, nor are kafka and transactions".to_owned());
             }
-            _ if FLAGS_OF_JEPSEN.contains(&flag) => {
-                return Err("it is not supported: a call is one test on this machine, of the \
-                            nodes n0, n1, … that --node-count asks for"
-                    .to_owned());
-            }
-            _ => return Ok(false),
+            _ => return self.read_idle_flag(flag, value),
         }
         Ok(true)
     }
 
+    /// Takes one of the flags that Maelstrom has from Jepsen, and that mean nothing here.
+    fn read_idle_flag(
+        &mut self,
+        flag: &str,
+        value: &mut dyn FnMut() -> Result<String, String>,
+    ) -> Result<bool, String> {
+        const NO_SSH: &str = "the nodes run on this machine, without SSH";
+        let reason = match flag {
+            "username" | "password" | "ssh-private-key" => value().map(|_| NO_SSH)?,
+            "no-ssh" | "strict-host-key-checking" => NO_SSH,
+            "leave-db-running" => "the nodes always end with the test",
+            "logging-json" => "the log is text; --json prints the results as JSON",
+            _ => return Ok(false),
+        };
+        self.idle_flags.push(format!("--{flag} has no effect: {reason}."));
+        Ok(true)
+    }
+
+    fn add_nodes(&mut self, list: &str) -> Result<(), String> {
+        if self.node_source == NodeSource::Default {
+            (self.node_names, self.node_source) = (Vec::new(), NodeSource::Names);
+        }
+        match self.node_source {
+            NodeSource::Count => node_names::add(&mut Vec::new(), list),
+            _ => node_names::add(&mut self.node_names, list),
+        }
+    }
+
+    /// The tests that `--test-count` asks for. Each has the seed after that of the one before.
+    pub fn tests(&self) -> impl ExactSizeIterator<Item = Self> {
+        let test = |number| Self {
+            seed: self.seed.wrapping_add(number as u64),
+            test_count: 1,
+            ..self.clone()
+        };
+        (0..self.test_count as usize).map(test)
+    }
+
+    /// What may not do what the user expects: a sentence each.
+    pub(crate) fn remarks(&self) -> Vec<String> {
+        // Web pages turn two hyphens into a dash, as that of Gossip Glomers' challenge 6c has.
+        let mistyped = self.arguments.iter().filter_map(|argument| {
+            let argument = argument.to_str().filter(|it| it.starts_with(['–', '—', '−']))?;
+            let flag = argument.trim_start_matches(['–', '—', '−', '-']);
+            Some(format!(
+                "“{argument}” begins with a typographic dash, so it is no flag and goes to the \
+                 program as an argument, as in Maelstrom. For the flag write --{flag}."
+            ))
+        });
+        mistyped.chain(self.idle_flags.iter().cloned()).collect()
+    }
+
     pub(crate) fn client_count(&self) -> Result<usize, String> {
         let (count, is_for_each_node) = self.concurrency;
-        match count * if is_for_each_node { self.node_count as u64 } else { 1 } {
+        match count * if is_for_each_node { self.node_names.len() as u64 } else { 1 } {
             count @ ..=CLIENTS_MAX => Ok(count as usize),
             count => Err(format!("--concurrency: {count} clients; {CLIENTS_MAX} are allowed")),
         }
@@ -178,10 +236,14 @@ impl Options {
 
     pub(crate) fn requests(&self, client_count: usize) -> Requests {
         // As in Maelstrom, a key has two clients for each node.
-        let usual = (client_count / (2 * self.node_count)).max(1) as u64;
+        let usual = (client_count / (2 * self.node_names.len())).max(1) as u64;
         let key_count = self.key_count.unwrap_or(usual);
         Requests { topology: self.topology, key_count, ..Requests::of(self.workload) }
     }
+}
+
+fn numbered(count: u64) -> Vec<String> {
+    (0..count).map(|number| format!("n{number}")).collect()
 }
 
 fn number(text: &str, range: RangeInclusive<f64>) -> Result<f64, String> {

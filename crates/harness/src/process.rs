@@ -1,5 +1,6 @@
 //! The process of a node, with all that it starts, and its pipes.
 
+use crate::launch;
 use crate::options::Options;
 #[cfg(unix)]
 use nix::sys::signal::{Signal, killpg};
@@ -49,21 +50,10 @@ impl Process {
     ) -> Result<Self, String> {
         // Maelstrom takes a bare name for a file in this folder.
         let file = Path::new(".").join(&options.program);
-        let is_file = file.is_file();
-        let mut command = Command::new(if is_file { &file } else { &options.program });
+        let mut command = Command::new(if file.is_file() { &file } else { &options.program });
         command.args(&options.arguments);
         Self::spawn(command, source, chunks).map_err(|error| {
-            let why = match error.kind() {
-                ErrorKind::NotFound if is_file => {
-                    "the interpreter that its first line names is not there".to_owned()
-                }
-                ErrorKind::NotFound => "there is no such file".to_owned(),
-                ErrorKind::PermissionDenied if is_file => {
-                    "it is not executable; chmod +x makes it so".to_owned()
-                }
-                _ if file.is_dir() => "it is a folder".to_owned(),
-                _ => error.to_string(),
-            };
+            let why = launch::explain(&options.program, &error);
             format!("{} cannot be started: {why}", options.program.display())
         })
     }

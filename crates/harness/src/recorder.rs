@@ -35,7 +35,7 @@ pub(crate) struct Recorder {
     bytes: usize,
     /// How many percent of the space are taken.
     percent: usize,
-    node_count: usize,
+    node_names: Vec<String>,
     /// The services and clients that have taken part, in that order of time.
     others: Vec<Address>,
     places: BTreeMap<Address, u32>,
@@ -44,10 +44,10 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    pub(crate) fn new(node_count: usize) -> Self {
+    pub(crate) fn new(node_names: &[String]) -> Self {
         let (places, omissions) = (BTreeMap::new(), BTreeMap::new());
-        let (events, others) = (Vec::new(), Vec::new());
-        Self { events, bytes: 0, percent: 0, node_count, others, places, omissions }
+        let (events, others, node_names) = (Vec::new(), Vec::new(), node_names.to_vec());
+        Self { events, bytes: 0, percent: 0, node_names, others, places, omissions }
     }
 
     /// Returns the number of the event, for [`Self::arrive`].
@@ -134,11 +134,11 @@ impl Recorder {
                 Address::Service(_) => Class::Service,
                 Address::Client(_) => Class::Client,
             };
-            Node { name: address.name(), class }
+            Node { name: address.name(&self.node_names), class }
         };
         let mut recording = Recording::new(title, "test");
         recording.nodes =
-            (0..self.node_count).map(Address::Node).chain(self.others).map(node).collect();
+            (0..self.node_names.len()).map(Address::Node).chain(self.others).map(node).collect();
         (recording.events, recording.verdict) = (self.events, Some(verdict));
         recording.remarks = remarks;
         recording
@@ -158,7 +158,7 @@ impl Recorder {
         if let Some(place) = self.places.get(&address) {
             return Some(*place);
         }
-        let place = self.node_count + self.others.len();
+        let place = self.node_names.len() + self.others.len();
         if address.is_client() && place + ServiceKind::ALL.len() >= NODES_MAX {
             self.omissions.entry(Omission::Clients).or_insert(at_us);
             return None;
@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn a_full_recording_keeps_the_clients_longest_and_says_what_it_lacks() {
-        let mut recorder = Recorder::new(2);
+        let mut recorder = Recorder::new(&["n0", "n1"].map(str::to_owned));
         let (mut logs, mut servers, mut clients) = (0, 0, 0);
         for percent in 0..110 {
             recorder.bytes = recorder.bytes.max(BYTES_MAX / 100 * percent);
@@ -212,7 +212,7 @@ mod tests {
 
     #[test]
     fn clients_leave_places_for_the_services() {
-        let mut recorder = Recorder::new(2);
+        let mut recorder = Recorder::new(&["n0", "n1"].map(str::to_owned));
         let others = (1..300).map(Address::Client).chain((0..4).map(Address::Service));
         let sent: Vec<_> = others.map(|to| recorder.send(1, [NODES[0], to], "x", "")).collect();
         assert!(sent[298].is_none() && sent[299..].iter().all(Option::is_some));

@@ -1,18 +1,33 @@
 //! The files of a test, where Maelstrom has its own: `store/WORKLOAD/DATE`, and `store/latest`.
 
+mod history;
+mod jepsen_entry;
+mod messages;
+mod plots;
+mod svg;
+mod timeline;
+
 use crate::clients::Clients;
 use crate::edn::to_edn;
 use crate::options::Options;
 use crate::report::Report;
 use faultline_foreign::recording::Recording;
-use faultline_foreign::{Operation, Outcome, Workload};
-use serde::Serialize;
-use serde_json::Value;
+use history::History;
+use plots::Plots;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 const LOGS: &str = "node-logs";
+
+/// What a test leaves.
+pub(crate) struct Results<'a> {
+    pub(crate) report: &'a Report,
+    pub(crate) recording: &'a Recording,
+    pub(crate) clients: &'a Clients,
+    pub(crate) has_registers: bool,
+    pub(crate) fault_periods: &'a [[u64; 2]],
+}
 
 /// The folder of one test.
 pub(crate) struct Folder {
@@ -39,24 +54,44 @@ impl Folder {
         self.path.join(LOGS).join(format!("{node}.log"))
     }
 
+    pub(crate) fn test_log(&self) -> PathBuf {
+        self.path.join("jepsen.log")
+    }
+
+    /// Links `store/current` to it where there are links, so that the logs can be followed.
+    pub(crate) fn make_current(&self) {
+        let target = self.path.strip_prefix(&self.store).unwrap_or(&self.path);
+        let _ = replace_link(target, &self.store.join("current"));
+    }
+
     /// Removes the folder of a test that has not begun, and those above it that are empty then.
     pub(crate) fn discard(self) {
         let _ = fs::remove_dir_all(&self.path);
         let _ = self.path.ancestors().skip(1).take(2).try_for_each(fs::remove_dir);
     }
 
-    pub(crate) fn write(
-        &self,
-        report: &Report,
-        recording: &Recording,
-        clients: &Clients,
-        workload: Workload,
-    ) -> Result<(), String> {
-        let results = report.to_json();
-        self.file("results.edn", |file| writeln!(file, "{}", to_edn(&results, 0)))?;
-        self.file("results.json", |file| writeln!(file, "{results:#}"))?;
-        self.file("history.jsonl", |file| write_history(file, clients, workload))?;
+    pub(crate) fn write(&self, results: &Results<'_>) -> Result<(), String> {
+        let Results { report, recording, clients, has_registers, fault_periods } = *results;
+        let (figures, history) = (report.to_json(), History::new(clients, has_registers));
+        self.file("results.edn", |file| writeln!(file, "{}", to_edn(&figures, 0)))?;
+        self.file("results.json", |file| writeln!(file, "{figures:#}"))?;
         self.file("recording.json", |file| file.write_all(recording.to_json().as_bytes()))?;
+        self.file("history.jsonl", |file| history.write_json(file))?;
+        self.file("history.edn", |file| {
+            let mut entries = history.entries(recording).enumerate();
+            entries.try_for_each(|(index, entry)| writeln!(file, "{}", entry.to_map(index)))
+        })?;
+        self.file("history.txt", |file| {
+            history.entries(recording).try_for_each(|it| writeln!(file, "{}", it.to_columns()))
+        })?;
+        self.file("messages.svg", |file| messages::write(file, recording))?;
+        let (places, findings) =
+            (Vec::from_iter(0..clients.history.len()), &report.verdict.findings);
+        self.file("timeline.html", |file| timeline::write(file, &history, &places, findings))?;
+        let plots = Plots::new(&clients.history, fault_periods);
+        self.file("latency-raw.svg", |file| plots.write_latencies(file))?;
+        self.file("latency-quantiles.svg", |file| plots.write_quantiles(file))?;
+        self.file("rate.svg", |file| plots.write_rates(file))?;
         for folder in [self.path.parent().unwrap_or(&self.store), &self.store] {
             let latest = folder.join("latest");
             self.make_latest(folder, &latest).map_err(|error| cannot_write(&latest, &error))?;
@@ -87,17 +122,25 @@ impl Folder {
         if latest.is_symlink() {
             fs::remove_file(latest).or_else(|_| fs::remove_dir(latest))?;
         }
-        for part in ["", LOGS] {
-            fs::create_dir_all(latest.join(part))?;
-            for entry in fs::read_dir(self.path.join(part))? {
-                let entry = entry?;
-                if entry.file_type()?.is_file() {
-                    fs::copy(entry.path(), latest.join(part).join(entry.file_name()))?;
-                }
-            }
+        // What only an earlier test has written would pass for this one's.
+        for part in [LOGS, "elle", "independent"] {
+            let _ = fs::remove_dir_all(latest.join(part));
         }
-        Ok(())
+        copy_folder(&self.path, latest)
     }
+}
+
+fn copy_folder(source: &Path, target: &Path) -> io::Result<()> {
+    fs::create_dir_all(target)?;
+    for entry in fs::read_dir(source)? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            copy_folder(&entry.path(), &target.join(entry.file_name()))?;
+        } else {
+            fs::copy(entry.path(), target.join(entry.file_name()))?;
+        }
+    }
+    Ok(())
 }
 
 /// In one step, since tests may end at the same time.
@@ -115,45 +158,4 @@ fn replace_link(_: &Path, _: &Path) -> io::Result<()> {
 
 pub(crate) fn cannot_write(path: &Path, error: &io::Error) -> String {
     format!("{}: cannot be written: {error}", path.display())
-}
-
-/// A line for each call and for each end, in the order of time.
-fn write_history(file: &mut impl Write, clients: &Clients, workload: Workload) -> io::Result<()> {
-    #[derive(Serialize)]
-    struct Line<'a> {
-        process: usize,
-        #[serde(rename = "type")]
-        kind: &'a str,
-        f: &'a str,
-        value: Option<&'a Value>,
-        node: &'a str,
-        time_us: u64,
-    }
-    let calls = clients.history.iter().zip(0..).map(|(it, place)| (it.asked_us, place, false));
-    let ends =
-        clients.history.iter().zip(0..).filter_map(|(it, at)| Some((it.ended_us?, at, true)));
-    let mut halves: Vec<(u64, usize, bool)> = calls.chain(ends).collect();
-    halves.sort();
-    for (time_us, place, is_end) in halves {
-        let (operation, process) = (&clients.history[place], clients.askers[place]);
-        let Operation { node, request, reply, .. } = operation;
-        if workload == Workload::LinKv {
-            let mut line = operation.register_line(is_end);
-            // One that has given up may still have its operation open, so it goes on as another.
-            (line["process"], line["client"]) = (place.into(), process.into());
-            (line["node"], line["time_us"]) = (node.as_str().into(), time_us.into());
-            write!(file, "{line}")?;
-        } else {
-            let (kind, value) = match (is_end, operation.outcome()) {
-                (false, _) => ("invoke", Some(request)),
-                (true, Outcome::Ok) => ("ok", reply.as_ref()),
-                (true, Outcome::Failed) => ("fail", reply.as_ref()),
-                (true, Outcome::Unknown) => ("info", reply.as_ref()),
-            };
-            let line = Line { process, kind, f: operation.kind(), value, node, time_us };
-            file.write_all(&serde_json::to_vec(&line).unwrap_or_default())?;
-        }
-        file.write_all(b"\n")?;
-    }
-    Ok(())
 }

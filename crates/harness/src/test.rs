@@ -9,6 +9,7 @@ use crate::address::Address;
 use crate::clients::Clients;
 use crate::clock::{Clock, seconds};
 use crate::guard::Guard;
+use crate::launch::allow_open_files;
 use crate::nemesis::Nemesis;
 use crate::node::Node;
 use crate::node_log::NodeLog;
@@ -16,11 +17,14 @@ use crate::options::Options;
 use crate::process::Chunk;
 use crate::recorder::Recorder;
 use crate::report::Report;
-use crate::store::{Folder, cannot_write};
+use crate::store::{Folder, Results, cannot_write};
+use crate::test_log::TestLog;
 use faultline_foreign::{Finding, Requests, Workload};
 use faultline_kernel::{KeyedRng, RngPurpose};
 use network::Network;
 use serde_json::Value;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::time::Duration;
 
@@ -53,7 +57,8 @@ enum Stop {
 
 struct Test<'a, 'b> {
     options: &'a Options,
-    console: Console<'b>,
+    log: TestLog<'b>,
+    guard: Option<&'b Guard>,
     requests: Requests,
     clock: Clock,
     rng: KeyedRng,
@@ -66,20 +71,28 @@ struct Test<'a, 'b> {
     fault_periods: Vec<[u64; 2]>,
     next_watch_us: u64,
     remarks: Vec<String>,
+    /// The flaws of lines on which there is a remark.
+    remarked_flaws: BTreeSet<&'static str>,
 }
 
-/// Runs a test, and stores its results. No process of it is left when this returns.
+/// Runs one test, and stores its results. No process of it is left when this returns.
+/// [`Options::tests`] gives the repetitions that `--test-count` asks for.
 ///
 /// # Errors
 /// That the options do not fit together, the program cannot be started, or the results cannot be
 /// written. All that the program does wrong is in the report.
 pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
     let client_count = options.client_count()?;
+    allow_open_files(options.node_names.len())?;
     let folder = Folder::create(options)?;
     let mut test = Test::new(options, console, client_count, &folder)?;
-    let stop = test.play().err();
+    if let Some(guard) = test.guard {
+        guard.engage();
+    }
+    let started = (0..test.nodes.len()).try_for_each(|node| test.start(node));
+    let stop = started.inspect(|()| folder.make_current()).and_then(|()| test.play()).err();
     test.nodes.iter_mut().for_each(|node| node.process = None);
-    if let Some(guard) = test.console.guard {
+    if let Some(guard) = test.guard {
         guard.release();
     }
     if let Some(Stop::BadInput(error)) = stop {
@@ -92,7 +105,14 @@ pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
     let title = format!("Test of {name}: {}", options.workload.name());
     let recording = test.recorder.finish(&title, verdict.clone(), remarks.clone());
     let report = Report { verdict, remarks, seed: options.seed, folder: folder.path.clone() };
-    folder.write(&report, &recording, &test.clients, options.workload)?;
+    test.log.finish(&report.to_text());
+    folder.write(&Results {
+        report: &report,
+        recording: &recording,
+        clients: &test.clients,
+        has_registers: options.workload == Workload::LinKv,
+        fault_periods: &test.fault_periods,
+    })?;
     Ok(report)
 }
 
@@ -103,33 +123,32 @@ impl<'a, 'b> Test<'a, 'b> {
         client_count: usize,
         folder: &Folder,
     ) -> Result<Self, String> {
-        let node_count = options.node_count;
-        let node = |node| {
-            let name = Address::Node(node).name();
-            let path = folder.log_of(&name);
-            Ok(Node::new(name, NodeLog::create(&path).map_err(|it| cannot_write(&path, &it))?))
-        };
+        let names = &options.node_names;
+        let open = |path: PathBuf| NodeLog::create(&path).map_err(|it| cannot_write(&path, &it));
+        let node = |name: &String| Ok(Node::new(name.clone(), open(folder.log_of(name))?));
         Ok(Self {
             options,
-            console,
+            log: TestLog::new(console.log, open(folder.test_log())?),
+            guard: console.guard,
             requests: options.requests(client_count),
             clock: Clock::start(),
             rng: KeyedRng::new(options.seed, RngPurpose::Choose, &[0]),
-            nodes: (0..node_count).map(node).collect::<Result<_, String>>()?,
+            nodes: names.iter().map(node).collect::<Result<_, String>>()?,
             chunks: sync_channel(CHUNKS_WAITING_MAX),
-            network: Network::new(options, client_count.max(node_count)),
-            clients: Clients::new(client_count, node_count, options.timeout_us()),
-            recorder: Recorder::new(node_count),
+            network: Network::new(options, client_count.max(names.len())),
+            clients: Clients::new(client_count, names, options.timeout_us()),
+            recorder: Recorder::new(names),
             fault_periods: Vec::new(),
             next_watch_us: 0,
-            remarks: Vec::new(),
+            remarks: options.remarks(),
+            remarked_flaws: BTreeSet::new(),
         })
     }
 
     fn play(&mut self) -> Result<(), Stop> {
-        (0..self.nodes.len()).try_for_each(|node| self.start(node))?;
         self.settle()?;
-        self.say(&format!("the clients ask for {}", seconds(self.options.time_limit_us)));
+        let what = if self.options.rate > 0.0 { "the clients ask" } else { "the nodes run" };
+        self.say(&format!("{what} for {}", seconds(self.options.time_limit_us)));
         self.play_workload()?;
         self.settle()?;
         if let Some(request) = self.options.workload.final_request() {
@@ -256,7 +275,11 @@ impl<'a, 'b> Test<'a, 'b> {
     }
 
     fn say(&mut self, text: &str) {
-        (self.console.log)(&format!("{:>9}  {text}", seconds(self.clock.now_us())));
+        self.log.say(self.clock.now_us(), text);
+    }
+
+    fn name(&self, address: Address) -> String {
+        address.name(&self.options.node_names)
     }
 }
 

@@ -63,8 +63,8 @@ impl Test<'_, '_> {
         if links == self.network.cut {
             return;
         }
-        let names: Vec<String> =
-            links.iter().map(|[low, high]| format!("n{low}–n{high}")).collect();
+        let name = |link: &[usize; 2]| link.map(|node| self.nodes[node].name.as_str()).join("–");
+        let names: Vec<String> = links.iter().map(name).collect();
         self.say(&match names.len() {
             0 => "the network heals".to_owned(),
             1..=10 => format!("partition: cut {}", names.join(", ")),

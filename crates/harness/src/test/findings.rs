@@ -43,16 +43,40 @@ impl Test<'_, '_> {
                 operation: None,
                 contradicts: None,
             }),
-            None => self.demand_replies(&mut verdict, &mut is_blamed),
+            None if self.options.rate == 0.0 && self.clients.history.is_empty() => {
+                accept_empty_history(&mut verdict);
+            }
+            None => {
+                self.demand_successes(&mut verdict);
+                self.demand_replies(&mut verdict, &mut is_blamed);
+            }
         }
         let mut remarks = std::mem::take(&mut self.remarks);
         remarks.extend(self.recorder.remarks());
+        remarks.extend(self.log.remark());
         remarks.extend(self.nodes.iter().filter_map(remark_on_log));
         let others = self.nodes.iter().zip(is_blamed).filter(|(_, is_blamed)| !is_blamed);
         remarks.extend(others.filter_map(|(node, _)| self.remark_on_silence(node)));
         remarks.extend(remark_on_rate);
         remarks.truncate(FINDINGS_MAX);
         (verdict, remarks.iter().map(|remark| shortened(remark, TEXT_BYTES_MAX)).collect())
+    }
+
+    /// As in Maelstrom, a test is not valid if no request of some type has succeeded. The checker
+    /// leaves that undecided, because the simulator may excuse it.
+    fn demand_successes(&self, verdict: &mut Verdict) {
+        let history = &self.clients.history;
+        let has_never_succeeded = |place: usize| {
+            !history.iter().any(|it| it.kind() == history[place].kind() && it.is_served())
+        };
+        for mut finding in std::mem::take(&mut verdict.findings) {
+            if finding.fault == Fault::Undecided
+                && finding.operation.is_some_and(has_never_succeeded)
+            {
+                finding.fault = Fault::Unavailable;
+            }
+            verdict.add(finding);
+        }
     }
 
     /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
@@ -113,6 +137,11 @@ impl Test<'_, '_> {
 
     /// Figures such as `msgs-per-op` depend on the rate.
     fn remark_on_rate(&self) -> Option<String> {
+        if self.options.rate == 0.0 {
+            let remark = "At the rate 0 the clients make no requests, so the test shows only that \
+                          the nodes start and keep running.";
+            return Some(remark.to_owned());
+        }
         let wanted = (self.options.rate * self.options.time_limit_us as f64 / 1e6) as usize;
         let wanted = wanted.min(self.options.request_count.try_into().unwrap_or(usize::MAX));
         let made = self.clients.history.iter().filter(|it| !it.is_final).count();
@@ -133,6 +162,12 @@ impl Test<'_, '_> {
         let (name, time, hints) = (&node.name, seconds(*asked_us), node.hints());
         Some(format!("{name} has not answered any request since that at {time}: {request}{hints}"))
     }
+}
+
+/// At the rate 0 nothing is asked on purpose, and Maelstrom finds nothing wrong with that.
+fn accept_empty_history(verdict: &mut Verdict) {
+    (verdict.validity, verdict.findings) = (Validity::Valid, Vec::new());
+    verdict.figures.values_mut().for_each(|figures| figures["valid?"] = true.into());
 }
 
 fn remark_on_log(node: &Node) -> Option<String> {

@@ -54,10 +54,10 @@ impl Packet {
 impl Network {
     pub(super) fn new(options: &Options, client_count: usize) -> Self {
         Self {
-            directory: Address::directory(options.node_count, client_count),
+            directory: Address::directory(&options.node_names, client_count),
             cut: Vec::new(),
             in_flight: BTreeMap::new(),
-            held: (0..options.node_count).map(|_| Default::default()).collect(),
+            held: options.node_names.iter().map(|_| Default::default()).collect(),
             services: ServiceKind::ALL.map(Service::new),
             rng: KeyedRng::new(options.seed, RngPurpose::Choose, &[1]),
             counts: [[0; 2]; 2],
@@ -115,7 +115,7 @@ impl Test<'_, '_> {
         let (now_us, has_client) = (self.clock.now_us(), src.is_client() || to.is_client());
         let id = self.network.counts[0][0] + self.network.counts[1][0];
         self.network.counts[usize::from(has_client)][0] += 1;
-        let (src, dest) = (src.name(), to.name());
+        let (src, dest) = (self.name(src), self.name(to));
         let line = format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#);
         if self.options.logs_sends {
             self.say(&format!("send {line}"));
@@ -168,8 +168,7 @@ impl Test<'_, '_> {
             Address::Node(node) => self.deliver_to_node(node, packet),
             Address::Service(service) => {
                 self.count_arrival(&packet);
-                let request =
-                    Message::parse(&packet.line).map_err(|it| self.unfit(&packet, &it))?;
+                let request = Message::parse(&packet.line).map_err(|_| self.unfit(&packet))?;
                 let Network { services, rng, directory, .. } = &mut self.network;
                 let reply = services[service].handle(&request, &mut |count| rng.below_u32(count));
                 let ends = [packet.to, packet.to, directory[&reply.dest]];
@@ -217,7 +216,7 @@ impl Test<'_, '_> {
         if process.unread_bytes() <= BACKLOG_BYTES_MAX {
             return Ok(());
         }
-        let (name, from) = (&self.nodes[node].name, packet.from.name());
+        let (name, from) = (&self.nodes[node].name, self.name(packet.from));
         let text = format!(
             "{name} has stopped reading, or is sent more than it can read: more than \
              {BACKLOG_BYTES_MAX} bytes wait for it. The last line, from {from}, is: {}",
@@ -227,14 +226,20 @@ impl Test<'_, '_> {
     }
 
     fn deliver_to_client(&mut self, client: usize, packet: &Packet) -> Result<(), Stop> {
-        let mut reply: Value = serde_json::from_str(packet.body())
-            .map_err(|error| self.unfit(packet, &format!("cannot be read ({error})")))?;
+        let mut reply: Value =
+            serde_json::from_str(packet.body()).map_err(|_| self.unfit(packet))?;
         let msg_id = reply["in_reply_to"].as_u64().filter(|id| self.clients.has_sent(client, *id));
         let Some(msg_id) = msg_id else {
             if let Address::Node(node) = packet.from
                 && self.nodes[node].stray_reply.is_none()
             {
-                let what = "goes to a client, but has no msg_id of that client as “in_reply_to”";
+                let what = match &reply["in_reply_to"] {
+                    Value::String(_) => "has a string as “in_reply_to”, where a number belongs",
+                    Value::Number(number) if number.is_f64() => {
+                        "has a fraction as “in_reply_to”, where an integer belongs"
+                    }
+                    _ => "goes to a client, but has no msg_id of that client as “in_reply_to”",
+                };
                 let node = &mut self.nodes[node];
                 node.stray_reply = Some(node.about_line(packet.body().as_bytes(), what));
             }
@@ -261,9 +266,13 @@ impl Test<'_, '_> {
     }
 
     /// A message that is JSON, but too deep or too large for a client or a service.
-    fn unfit(&mut self, packet: &Packet, what: &str) -> Stop {
-        let (from, line) = (packet.from.name(), excerpt(&packet.line));
-        self.failure(payer(packet).unwrap_or(0), format!("A message of {from} {what}: {line}"))
+    fn unfit(&mut self, packet: &Packet) -> Stop {
+        let (from, line) = (self.name(packet.from), excerpt(&packet.line));
+        let text = format!(
+            "A message of {from} cannot be read, because it is too long, is nested too deeply, \
+             or has a number or a character that is out of range: {line}"
+        );
+        self.failure(payer(packet).unwrap_or(0), text)
     }
 }
 

@@ -3,6 +3,7 @@
 use super::{Stop, Test};
 use crate::address::Address;
 use crate::clock::seconds;
+use crate::launch::line_end_hint;
 use crate::node::{BURST_LINES_MAX, Envelope, LINES_PER_SECOND, Setup};
 use crate::process::{Chunk, Process, Source};
 use faultline_foreign::recording::{Action, TEXT_BYTES_MAX, shortened};
@@ -20,15 +21,12 @@ impl Test<'_, '_> {
             Ok(process) => self.nodes[node].process = Some(process),
             Err(error) if source.start == 1 => return Err(Stop::BadInput(error)),
             Err(error) => {
-                return Err(self.failure(node, format!("n{node} does not start again: {error}.")));
+                let text = format!("{} does not start again: {error}.", self.nodes[node].name);
+                return Err(self.failure(node, text));
             }
         }
-        let names = self.names();
-        self.set_up(node, Message::init("", &names[node], &names, 0).body)
-    }
-
-    fn names(&self) -> Vec<String> {
-        self.nodes.iter().map(|node| node.name.clone()).collect()
+        let names = &self.options.node_names;
+        self.set_up(node, Message::init("", &names[node], names, 0).body)
     }
 
     fn set_up(&mut self, node: usize, mut request: Value) -> Result<(), Stop> {
@@ -53,7 +51,7 @@ impl Test<'_, '_> {
             return Err(self.failure(node, text));
         }
         if kind == "init"
-            && let Some(request) = self.requests.setup(&self.names())
+            && let Some(request) = self.requests.setup(&self.options.node_names)
         {
             return self.set_up(node, request);
         }
@@ -75,7 +73,7 @@ impl Test<'_, '_> {
                     self.recorder.log(now_us, at, line);
                 }
                 if self.options.logs_stderr {
-                    (self.console.log)(&format!("{:>9}  n{at}: {line}", seconds(now_us)));
+                    self.log.say(now_us, &format!("{}: {line}", self.options.node_names[at]));
                 }
             });
             return Ok(());
@@ -117,6 +115,7 @@ impl Test<'_, '_> {
             return Err(refuse(self, &what));
         }
         if line.trim_ascii().is_empty() {
+            self.remark_on_line(node, line, "is empty");
             return Ok(());
         }
         let envelope = Envelope::parse(line).map_err(|what| {
@@ -138,12 +137,26 @@ impl Test<'_, '_> {
         if let [_, Address::Service(_), Address::Service(_)] = ends {
             return Err(refuse(self, "is from a service to a service: they would answer for ever"));
         }
-        self.send(ends, &envelope.kind(), envelope.body.get())
+        if envelope.has_other_keys {
+            self.remark_on_line(node, line, "has other keys than “src”, “dest” and “body”");
+        }
+        let kind = envelope.kind();
+        self.nodes[node].note_reply_to_itself(&envelope, &kind, ends[1].is_client());
+        self.send(ends, &kind, envelope.body.get())
+    }
+
+    /// Notes the first line with a flaw that only Maelstrom minds.
+    fn remark_on_line(&mut self, node: usize, line: &[u8], flaw: &'static str) {
+        if self.remarked_flaws.insert(flaw) {
+            let sentence = self.nodes[node].about_line(line, flaw);
+            let sentence = sentence.trim_end_matches([':', ' ']);
+            self.remarks.push(format!("{sentence}\nMaelstrom refuses such a line as malformed."));
+        }
     }
 
     /// Looks for a signal, and for nodes that have ended or not answered their setup.
     pub(super) fn watch(&mut self) -> Result<(), Stop> {
-        if self.console.guard.is_some_and(|guard| guard.has_signal()) {
+        if self.guard.is_some_and(|guard| guard.has_signal()) {
             return Err(Stop::Signal);
         }
         let now_us = self.clock.now_us();
@@ -163,7 +176,12 @@ impl Test<'_, '_> {
                     0 => "before its first line of output".to_owned(),
                     count => format!("after line {count} of its output"),
                 };
-                let text = format!("{name} has {what}, {lines}.{}", node.last_words());
+                let mut text = format!("{name} has {what}, {lines}.{}", node.last_words());
+                if node.output.line_count == 0
+                    && let Some(hint) = line_end_hint(&self.options.program)
+                {
+                    text += &format!("\n{}: {hint}.", self.options.program.display());
+                }
                 self.recorder.fault(self.clock.now_us(), Action::Crash { node: at as u32 });
                 return Err(self.failure(at, text));
             }
