@@ -5,10 +5,13 @@ mod counter;
 mod kafka;
 mod registers;
 mod replies;
+mod reply_flaws;
 mod service_level;
 #[cfg(test)]
 mod tests;
 mod transactions;
+
+pub use reply_flaws::remarks_on_replies;
 
 use crate::evidence::Evidence;
 use crate::operation::Operation;
@@ -62,6 +65,7 @@ pub fn check_plan(
     demands: &Demands,
     server_messages: u64,
 ) -> Verdict {
+    let history = &reply_flaws::without_omissions(plan.workload, history);
     let mut check = Check { history, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
     let mut figures = match plan.workload {

@@ -1,7 +1,7 @@
 //! What single replies show: their form, echoes, and ids.
 
 use super::{Check, seconds};
-use crate::message::{excerpt, kind_of};
+use crate::message::excerpt;
 use crate::verdict::Fault;
 use crate::workload_kind::WorkloadKind;
 use serde_json::{Value, json};
@@ -14,14 +14,19 @@ fn form(workload: WorkloadKind, kind: &str) -> Option<Form> {
     match (workload, kind) {
         (WorkloadKind::Echo, _) => Some(("echo", "field", |_| true)),
         (WorkloadKind::UniqueIds, _) => Some(("id", "field", |_| true)),
-        (WorkloadKind::Broadcast, "read") => Some(("messages", "list", Value::is_array)),
-        (WorkloadKind::GSet, "read") => Some(("value", "list", |it| it.is_array() || it.is_null())),
+        (WorkloadKind::Broadcast, "read") => Some(("messages", "list", is_list)),
+        (WorkloadKind::GSet, "read") => Some(("value", "list", is_list)),
         (WorkloadKind::GCounter | WorkloadKind::PnCounter, "read") => {
             Some(("value", "number", Value::is_number))
         }
         (WorkloadKind::LinKv, "read") => Some(("value", "field", |_| true)),
         _ => None,
     }
+}
+
+/// Go writes a list without items as `null`, and Maelstrom accepts that.
+fn is_list(value: &Value) -> bool {
+    value.is_array() || value.is_null()
 }
 
 pub(super) fn check_forms(check: &mut Check<'_>, workload: WorkloadKind) {
@@ -33,7 +38,6 @@ pub(super) fn check_forms(check: &mut Check<'_>, workload: WorkloadKind) {
             }
             (Some(_), _) => continue,
             (None, _) if operation.error_code().is_some() => continue,
-            (None, _) if kind_of(reply) == "error" => "an error needs a number “code”".to_owned(),
             (None, _) => format!("its type must be “{kind}_ok” or “error”"),
         };
         let (node, reply) = (&operation.node, excerpt(&reply.to_string()));

@@ -52,7 +52,6 @@ fn an_echo_must_be_equal_and_well_formed() {
         (json!({ "type": "echo_ok", "echo": "b" }), Fault::WrongEcho),
         (json!({ "type": "echo_ok" }), Fault::Malformed),
         (json!({ "type": "echo", "echo": "a" }), Fault::Malformed),
-        (json!({ "type": "error" }), Fault::Malformed),
     ] {
         let verdict = checked(Workload::Echo, &[right(), echo(reply)], 0);
         assert_eq!(culprit(&verdict), (fault, Some(1), None));

@@ -126,7 +126,7 @@ fn a_reply_of_another_form_is_named() {
         (send(1, 0).0, json!({ "type": "send_ok", "offset": "0" })),
         poll(0, json!([1, 2])),
         poll(0, json!([[i64::MAX, 1], [u64::MAX, 2]])),
-        (poll(0, json!([])).0, json!({ "type": "poll_ok" })),
+        (poll(0, json!([])).0, json!({ "type": "poll_ok", "msgs": [] })),
         (list, json!({ "type": "list_committed_offsets_ok", "offsets": { "k": null } })),
     ] {
         let verdict = checked(&[wrong, poll(0, json!([]))]);
