@@ -14,7 +14,8 @@ The results, the history, diagrams, the logs of the nodes and a recording are le
 Jepsen's flags for SSH, --leave-db-running and --logging-json are accepted and have no effect.
 
   --workload NAME, -w NAME
-                      echo, unique-ids, broadcast, g-counter or lin-kv (the default)
+                      echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka,
+                      lin-kv (the default), txn-rw-register or txn-list-append
   --bin PROGRAM       a file, or else a program on the path
   --node-count N      how many nodes, named n0, n1, … (5)
   --nodes A,B         the names of the nodes, unless --node-count is given
@@ -28,7 +29,12 @@ Jepsen's flags for SSH, --leave-db-running and --logging-json are accepted and h
   --latency MS        the mean latency between nodes, and of services (0)
   --latency-dist D    constant (the default), uniform or exponential
   --topology T        for broadcast: grid (the default), line, tree2, tree3, tree4 or total
-  --key-count N       for lin-kv: how many keys are in use at a time
+  --key-count N       for lin-kv, kafka and transactions: how many keys are in use at a time
+  --max-writes-per-key N
+                      for kafka and transactions: after how many writes a key is replaced (16)
+  --max-txn-length N  how many reads and writes a transaction has at most (4)
+  --consistency-models A,B
+                      what transactions must satisfy, by Elle's names (strict-serializable)
   --nemesis A,B       faults: partition, kill, pause
   --nemesis-interval S
                       the mean time between the beginnings and ends of a kind of fault (10)

@@ -40,17 +40,48 @@ fn a_test_that_is_not_valid_or_unknown_exits_with_1() {
     let said = test(&store, "-w echo", "nonsense");
     assert!(said.stdout.contains(r"got a \u001b[31mrequest"), "{}", said.stdout);
     assert!(said.code == 1 && said.stdout.ends_with("valid? false\n"), "{}", said.stdout);
-    let said = test(&store, "-w echo --rate 0 --time-limit 0.1", "");
+    let said = test(&store, "-w broadcast --rest 0 --timeout 2", "hang");
     assert!(said.code == 1 && said.stdout.ends_with("valid? unknown\n"), "{}", said.stdout);
     let latest = fs::read_to_string(store.join("latest/results.edn")).expect("it is written");
     assert!(latest.ends_with(":valid? :unknown}\n"), "{latest}");
 }
 
 #[test]
+fn a_test_is_repeated_with_other_seeds_until_it_is_not_valid() {
+    let store = empty_folder("repeated");
+    let seeds = |mistake| {
+        let said = test(&store, "-w echo --test-count 3 --json", mistake);
+        let results =
+            said.stdout.lines().map(|line| line.parse::<serde_json::Value>().expect(line));
+        (said.code, results.filter_map(|it| it["seed"].as_u64()).collect::<Vec<_>>())
+    };
+    assert_eq!((seeds(""), seeds("wrong")), ((0, vec![1, 2, 3]), (1, vec![1])));
+}
+
+#[cfg(unix)]
+#[test]
+fn the_limit_of_open_files_is_raised_as_far_as_the_nodes_need() {
+    let node = r#"read -r line; id=${line#*msg_id\":}; id=${id%%,*}
+        echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":'$id'}}'; read -r line"#;
+    let under = |limit: &str| {
+        let flags = "-w echo --node-count 70 --rate 0 --time-limit 0.01 --init-timeout 60";
+        let script = format!(r#"ulimit {limit} 256; exec "$0" test {flags} --bin sh -- -c "$1""#);
+        let mut shell = std::process::Command::new("sh");
+        shell.args(["-c", &script, env!("CARGO_BIN_EXE_faultline"), node]);
+        shell.current_dir(empty_folder("files")).output().expect("there is a shell")
+    };
+    let raised = under("-Sn");
+    assert!(raised.status.success(), "{raised:?}");
+    let refused = under("-n");
+    let said = String::from_utf8_lossy(&refused.stderr);
+    assert!(said.contains("70 nodes need 296 open files, and the system allows 256"), "{said}");
+}
+
+#[test]
 fn bad_input_exits_with_2() {
     let store = empty_folder("bad");
     for (flags, cause) in [
-        ("-w txn-rw-register", "the workload txn-rw-register is not supported"),
+        ("-w txn", "there is no workload “txn”"),
         ("--node-cuont 3", "there are --node-count"),
         ("--concurrency 9000n", "18000 clients"),
         ("--bin ./no-such-node", "./no-such-node cannot be started"),

@@ -1,9 +1,9 @@
 //! The clients: each asks one node, and one thing at a time. They keep the history.
 
 use crate::address::Address;
-use faultline_foreign::Operation;
+use faultline_foreign::{ClientState, Operation, Plan};
 use serde_json::Value;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// About how much memory the history may take. With that the requests end early.
 const HISTORY_MEMORY_MAX: usize = 1 << 30;
@@ -15,6 +15,11 @@ pub(crate) struct Clients {
     pub(crate) askers: Vec<usize>,
     /// For each client: its last `msg_id`, and the operation for which it waits.
     states: Vec<(u64, Option<usize>)>,
+    /// For each client, what it remembers of the workload.
+    memories: Vec<ClientState>,
+    /// By their time and their client: the requests that follow from replies, and whether each is
+    /// final.
+    follow_ups: BTreeMap<(u64, usize), (Value, bool)>,
     /// Those of the workload that wait for nothing.
     idle: Vec<usize>,
     /// The operations that may still be open, the oldest first.
@@ -31,6 +36,8 @@ impl Clients {
             askers: Vec::new(),
             // Every node gets a final read, also if it has had no client.
             states: vec![(0, None); 1 + count.max(node_names.len())],
+            memories: vec![ClientState::default(); 1 + count.max(node_names.len())],
+            follow_ups: BTreeMap::new(),
             idle: (1..=count).collect(),
             open: VecDeque::new(),
             node_names: node_names.to_vec(),
@@ -66,6 +73,34 @@ impl Clients {
         self.states[client].0
     }
 
+    /// A planned request, as this client makes it.
+    pub(crate) fn prepare(&mut self, client: usize, request: Value) -> Value {
+        self.memories[client].prepare(request)
+    }
+
+    /// What this client asks after the nodes have rested.
+    pub(crate) fn final_request(&mut self, client: usize, plan: &Plan) -> Option<Value> {
+        let acknowledged = self.history.iter().filter(|it| it.result().is_some());
+        self.memories[client].final_request(plan, acknowledged.map(|it| &it.request))
+    }
+
+    /// When the next request that follows from a reply is due.
+    pub(crate) fn next_follow_up_us(&self) -> Option<u64> {
+        self.follow_ups.first_key_value().map(|((time_us, _), _)| *time_us)
+    }
+
+    /// One whose time has come: its client, its body, and whether it is final.
+    pub(crate) fn take_follow_up(&mut self, now_us: u64) -> Option<(usize, Value, bool)> {
+        let due = self.follow_ups.first_entry().filter(|it| it.key().0 <= now_us)?;
+        let ((_, client), (request, is_final)) = due.remove_entry();
+        Some((client, request, is_final))
+    }
+
+    /// How many operations Maelstrom would count: there a commit is a part of the poll before it.
+    pub(crate) fn operation_count(&self) -> usize {
+        self.history.iter().filter(|it| it.kind() != "commit_offsets").count()
+    }
+
     /// Opens an operation; returns its place in the history.
     pub(crate) fn ask(&mut self, client: usize, mut request: Value, now_us: u64) -> usize {
         request["msg_id"] = self.next_msg_id(client).into();
@@ -97,12 +132,18 @@ impl Clients {
         (1..=self.states[client].0).contains(&msg_id)
     }
 
-    pub(crate) fn end(&mut self, place: usize, reply: Option<Value>, now_us: u64) {
+    pub(crate) fn end(&mut self, place: usize, reply: Option<Value>, plan: &Plan, now_us: u64) {
         self.memory += reply.as_ref().map_or(0, memory);
         let (operation, client) = (&mut self.history[place], self.askers[place]);
         (operation.reply, operation.ended_us) = (reply, Some(now_us));
         self.states[client].1 = None;
-        self.idle.push(client);
+        match self.memories[client].after(plan, operation) {
+            Some(next) => {
+                let due = (now_us + next.delay_us, client);
+                self.follow_ups.insert(due, (next.request, operation.is_final));
+            }
+            None => self.idle.push(client),
+        }
         while self.open.front().is_some_and(|it| self.history[*it].ended_us.is_some()) {
             self.open.pop_front();
         }

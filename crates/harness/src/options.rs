@@ -1,13 +1,16 @@
 //! What a test is to do, under the names of Maelstrom's flags.
 
 mod node_names;
+mod values;
 
 use crate::nemesis::FaultKind;
-use faultline_foreign::{Requests, Topology, Workload};
+use faultline_foreign::{ConsistencyModel, Plan, Topology, WorkloadKind};
 use std::ffi::OsString;
 use std::hash::{BuildHasher, RandomState};
-use std::ops::RangeInclusive;
 use std::path::PathBuf;
+use values::{
+    availability, concurrency, distribution, faults, models, none_of, number, seconds, whole,
+};
 
 /// How many nodes a test may have.
 const NODE_COUNT_MAX: u64 = 100;
@@ -16,9 +19,8 @@ const CLIENTS_MAX: u64 = 10_000;
 /// How many seconds any time of a test may last.
 const SECONDS_MAX: u64 = 3_600;
 
-/// Flags of Maelstrom for workloads that are not supported.
-const FLAGS_OF_OTHER_WORKLOADS: [&str; 3] =
-    ["consistency-models", "max-txn-length", "max-writes-per-key"];
+/// How many reads and writes a transaction may have.
+const TXN_LENGTH_MAX: u64 = 1_000;
 /// How often a test may be repeated.
 const TEST_COUNT_MAX: u64 = 10_000;
 
@@ -31,7 +33,7 @@ pub struct Options {
     pub arguments: Vec<OsString>,
     /// The folder in which each test gets one of its own.
     pub store: PathBuf,
-    pub(crate) workload: Workload,
+    pub(crate) workload: WorkloadKind,
     pub(crate) node_names: Vec<String>,
     node_source: NodeSource,
     test_count: u64,
@@ -47,6 +49,9 @@ pub struct Options {
     pub(crate) distribution: Distribution,
     topology: Topology,
     key_count: Option<u64>,
+    max_writes_per_key: Option<u64>,
+    max_txn_length: Option<u64>,
+    consistency_models: Option<Vec<ConsistencyModel>>,
     pub(crate) faults: Vec<FaultKind>,
     pub(crate) fault_interval_us: u64,
     pub(crate) availability_ppm: u32,
@@ -81,7 +86,7 @@ impl Default for Options {
             program: PathBuf::new(),
             arguments: Vec::new(),
             store: "store".into(),
-            workload: Workload::LinKv,
+            workload: WorkloadKind::LinKv,
             node_names: numbered(5),
             node_source: NodeSource::Default,
             test_count: 1,
@@ -94,6 +99,9 @@ impl Default for Options {
             distribution: Distribution::Constant,
             topology: Topology::Grid,
             key_count: None,
+            max_writes_per_key: None,
+            max_txn_length: None,
+            consistency_models: None,
             faults: Vec::new(),
             fault_interval_us: 10_000_000,
             availability_ppm: 0,
@@ -128,7 +136,7 @@ impl Options {
         value: &mut dyn FnMut() -> Result<String, String>,
     ) -> Result<bool, String> {
         match flag {
-            "workload" => self.workload = Workload::named(&value()?)?,
+            "workload" => self.workload = WorkloadKind::named(&value()?)?,
             "node-count" => {
                 self.node_names = numbered(whole(&value()?, 1..=NODE_COUNT_MAX)?);
                 self.node_source = NodeSource::Count;
@@ -147,6 +155,11 @@ impl Options {
                     Topology::named(&name).ok_or_else(|| none_of(&name, &Topology::NAMES))?;
             }
             "key-count" => self.key_count = Some(whole(&value()?, 1..=1_000_000)?),
+            "max-writes-per-key" => {
+                self.max_writes_per_key = Some(whole(&value()?, 1..=1_000_000)?)
+            }
+            "max-txn-length" => self.max_txn_length = Some(whole(&value()?, 1..=TXN_LENGTH_MAX)?),
+            "consistency-models" => self.consistency_models = Some(models(&value()?)?),
             "nemesis" => self.faults = faults(&value()?)?,
             "nemesis-interval" => self.fault_interval_us = seconds(&value()?, 0.01)?,
             "availability" => self.availability_ppm = availability(&value()?)?,
@@ -158,9 +171,6 @@ impl Options {
             "log-stderr" => self.logs_stderr = true,
             "log-net-send" => self.logs_sends = true,
             "log-net-recv" => self.logs_receipts = true,
-            _ if FLAGS_OF_OTHER_WORKLOADS.contains(&flag) => {
-                return Err("it is not supported, nor are kafka and transactions".to_owned());
-            }
             _ => return self.read_idle_flag(flag, value),
         }
         Ok(true)
@@ -215,7 +225,13 @@ impl Options {
                  program as an argument, as in Maelstrom. For the flag write --{flag}."
             ))
         });
-        mistyped.chain(self.idle_flags.iter().cloned()).collect()
+        let has_idle_models =
+            self.consistency_models.is_some() && !self.workload.has_transactions();
+        let idle_models = has_idle_models.then(|| {
+            let workload = self.workload.name();
+            format!("--consistency-models has no effect: {workload} has no transactions.")
+        });
+        mistyped.chain(idle_models).chain(self.idle_flags.iter().cloned()).collect()
     }
 
     pub(crate) fn client_count(&self) -> Result<usize, String> {
@@ -229,78 +245,28 @@ impl Options {
     /// How long a client waits for a reply.
     pub(crate) fn timeout_us(&self) -> u64 {
         self.timeout_us.unwrap_or(match self.workload {
-            Workload::LinKv => (10 * self.latency_us).max(1_000_000),
+            WorkloadKind::LinKv => (10 * self.latency_us).max(1_000_000),
             _ => 5_000_000,
         })
     }
 
-    pub(crate) fn requests(&self, client_count: usize) -> Requests {
-        // As in Maelstrom, a key has two clients for each node.
-        let usual = (client_count / (2 * self.node_names.len())).max(1) as u64;
-        let key_count = self.key_count.unwrap_or(usual);
-        Requests { topology: self.topology, key_count, ..Requests::of(self.workload) }
+    pub(crate) fn plan(&self, client_count: usize) -> Plan {
+        let mut plan = Plan::of(self.workload);
+        if self.workload == WorkloadKind::LinKv {
+            // As in Maelstrom, a key has two clients for each node.
+            plan.key_count = (client_count / (2 * self.node_names.len())).max(1) as u64;
+        }
+        plan.topology = self.topology;
+        plan.key_count = self.key_count.unwrap_or(plan.key_count);
+        plan.max_writes_per_key = self.max_writes_per_key.unwrap_or(plan.max_writes_per_key);
+        plan.max_txn_length = self.max_txn_length.unwrap_or(plan.max_txn_length);
+        if let Some(models) = &self.consistency_models {
+            plan.consistency_models.clone_from(models);
+        }
+        plan
     }
 }
 
 fn numbered(count: u64) -> Vec<String> {
     (0..count).map(|number| format!("n{number}")).collect()
-}
-
-fn number(text: &str, range: RangeInclusive<f64>) -> Result<f64, String> {
-    let number = text.parse().ok().filter(|number| range.contains(number));
-    number.ok_or_else(|| {
-        format!("“{text}” is not a number from {} to {}", range.start(), range.end())
-    })
-}
-
-fn whole(text: &str, range: RangeInclusive<u64>) -> Result<u64, String> {
-    let (low, high) = (range.start(), range.end());
-    let number = text.parse().ok().filter(|number| range.contains(number));
-    number.ok_or_else(|| format!("“{text}” is not a whole number from {low} to {high}"))
-}
-
-fn seconds(text: &str, least: f64) -> Result<u64, String> {
-    let seconds = number(text, least..=SECONDS_MAX as f64).map_err(|it| it + ", in seconds")?;
-    Ok((seconds * 1e6).round() as u64)
-}
-
-fn concurrency(text: &str) -> Result<(u64, bool), String> {
-    let count = whole(text.strip_suffix('n').unwrap_or(text), 1..=CLIENTS_MAX);
-    let wrong = |_| format!("“{text}” is neither a number from 1 to {CLIENTS_MAX} nor like 2n");
-    Ok((count.map_err(wrong)?, text.ends_with('n')))
-}
-
-fn availability(text: &str) -> Result<u32, String> {
-    let fraction = if text == "total" { Ok(1.0) } else { number(text, 0.0..=1.0) };
-    Ok((fraction.map_err(|error| error + ", nor total")? * 1e6).round() as u32)
-}
-
-fn distribution(text: &str) -> Result<Distribution, String> {
-    match text {
-        "constant" => Ok(Distribution::Constant),
-        "uniform" => Ok(Distribution::Uniform),
-        "exponential" => Ok(Distribution::Exponential),
-        _ => Err(none_of(text, &["constant", "uniform", "exponential"])),
-    }
-}
-
-fn faults(text: &str) -> Result<Vec<FaultKind>, String> {
-    let mut faults = Vec::new();
-    for name in text.split(',').map(str::trim) {
-        let fault = match name {
-            "partition" => FaultKind::Partition,
-            "kill" => FaultKind::Kill,
-            "pause" if cfg!(unix) => FaultKind::Pause,
-            "pause" => return Err("pause is not supported on this system".to_owned()),
-            _ => return Err(none_of(name, &["partition", "kill", "pause"])),
-        };
-        if !faults.contains(&fault) {
-            faults.push(fault);
-        }
-    }
-    Ok(faults)
-}
-
-fn none_of(text: &str, known: &[&str]) -> String {
-    format!("“{text}” is not supported; there are {}", known.join(", "))
 }

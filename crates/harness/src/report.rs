@@ -51,6 +51,9 @@ impl Report {
         let findings = &self.verdict.findings;
         for finding in findings.iter().take(FINDINGS_PRINTED) {
             lines.push(format!("At {}: {}", seconds(finding.at_us), indented(&finding.text)));
+            if let Some(evidence) = self.verdict.evidence_of(finding) {
+                lines.push(format!("  {}\n", indented(&evidence.to_text())));
+            }
         }
         if findings.len() > FINDINGS_PRINTED {
             lines.push("More findings are in results.edn.".to_owned());

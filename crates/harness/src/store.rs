@@ -1,5 +1,6 @@
 //! The files of a test, where Maelstrom has its own: `store/WORKLOAD/DATE`, and `store/latest`.
 
+mod evidence;
 mod history;
 mod jepsen_entry;
 mod messages;
@@ -12,8 +13,10 @@ use crate::edn::to_edn;
 use crate::options::Options;
 use crate::report::Report;
 use faultline_foreign::recording::Recording;
+use faultline_foreign::{Evidence, Finding, Verdict};
 use history::History;
 use plots::Plots;
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
@@ -92,9 +95,39 @@ impl Folder {
         self.file("latency-raw.svg", |file| plots.write_latencies(file))?;
         self.file("latency-quantiles.svg", |file| plots.write_quantiles(file))?;
         self.file("rate.svg", |file| plots.write_rates(file))?;
+        self.write_evidence(&report.verdict, &history)?;
         for folder in [self.path.parent().unwrap_or(&self.store), &self.store] {
             let latest = folder.join("latest");
             self.make_latest(folder, &latest).map_err(|error| cannot_write(&latest, &error))?;
+        }
+        Ok(())
+    }
+
+    /// What the findings show, in the folders in which Maelstrom's tutorial looks for it.
+    fn write_evidence(&self, verdict: &Verdict, history: &History<'_>) -> Result<(), String> {
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        for finding in &verdict.findings {
+            match &verdict.evidence_of(finding) {
+                Some(Evidence::Cycle { transactions, edges }) => {
+                    let anomaly = anomaly_of(finding, verdict);
+                    let count = counts.entry(anomaly.clone()).or_default();
+                    self.file(&format!("elle/{anomaly}/{count}.svg"), |file| {
+                        evidence::write_cycle(file, &finding.text, transactions, edges)
+                    })?;
+                    *count += 1;
+                }
+                Some(Evidence::History { key, calls }) => {
+                    // The keys are numbers that our clients have chosen.
+                    self.file(&format!("independent/{key}/linear.svg"), |file| {
+                        evidence::write_register(file, &finding.text, key, calls)
+                    })?;
+                    let places = history.places_of_key(key);
+                    self.file(&format!("independent/{key}/timeline.html"), |file| {
+                        timeline::write(file, history, &places, &verdict.findings)
+                    })?;
+                }
+                _ => {}
+            }
         }
         Ok(())
     }
@@ -105,10 +138,12 @@ impl Folder {
         write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>,
     ) -> Result<(), String> {
         let path = self.path.join(name);
-        let written = File::create(&path).map(BufWriter::new).and_then(|mut file| {
-            write(&mut file)?;
-            file.flush()
-        });
+        let created = fs::create_dir_all(path.parent().unwrap_or(&self.path));
+        let written =
+            created.and_then(|()| File::create(&path)).map(BufWriter::new).and_then(|mut file| {
+                write(&mut file)?;
+                file.flush()
+            });
         written.map_err(|error| cannot_write(&path, &error))
     }
 
@@ -128,6 +163,13 @@ impl Folder {
         }
         copy_folder(&self.path, latest)
     }
+}
+
+/// The anomaly of the verdict that a finding names. Some names begin with others.
+fn anomaly_of(finding: &Finding, verdict: &Verdict) -> String {
+    let anomalies = verdict.figures["workload"]["anomaly-types"].as_array().into_iter().flatten();
+    let named = anomalies.filter_map(|it| it.as_str()).filter(|name| finding.text.contains(name));
+    named.max_by_key(|name| name.len()).unwrap_or("anomaly").to_owned()
 }
 
 fn copy_folder(source: &Path, target: &Path) -> io::Result<()> {

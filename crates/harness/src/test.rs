@@ -19,7 +19,7 @@ use crate::recorder::Recorder;
 use crate::report::Report;
 use crate::store::{Folder, Results, cannot_write};
 use crate::test_log::TestLog;
-use faultline_foreign::{Finding, Requests, Workload};
+use faultline_foreign::{Finding, Plan, WorkloadKind};
 use faultline_kernel::{KeyedRng, RngPurpose};
 use network::Network;
 use serde_json::Value;
@@ -59,7 +59,9 @@ struct Test<'a, 'b> {
     options: &'a Options,
     log: TestLog<'b>,
     guard: Option<&'b Guard>,
-    requests: Requests,
+    plan: Plan,
+    /// How many requests of the plan were made.
+    planned_count: u64,
     clock: Clock,
     rng: KeyedRng,
     nodes: Vec<Node>,
@@ -110,7 +112,7 @@ pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
         report: &report,
         recording: &recording,
         clients: &test.clients,
-        has_registers: options.workload == Workload::LinKv,
+        has_registers: options.workload == WorkloadKind::LinKv,
         fault_periods: &test.fault_periods,
     })?;
     Ok(report)
@@ -130,7 +132,8 @@ impl<'a, 'b> Test<'a, 'b> {
             options,
             log: TestLog::new(console.log, open(folder.test_log())?),
             guard: console.guard,
-            requests: options.requests(client_count),
+            plan: options.plan(client_count),
+            planned_count: 0,
             clock: Clock::start(),
             rng: KeyedRng::new(options.seed, RngPurpose::Choose, &[0]),
             nodes: names.iter().map(node).collect::<Result<_, String>>()?,
@@ -151,7 +154,7 @@ impl<'a, 'b> Test<'a, 'b> {
         self.say(&format!("{what} for {}", seconds(self.options.time_limit_us)));
         self.play_workload()?;
         self.settle()?;
-        if let Some(request) = self.options.workload.final_request() {
+        if self.options.workload.has_final_reads() {
             self.say(&format!("the nodes rest for {}", seconds(self.options.rest_us)));
             let end_us = self.clock.now_us() + self.options.rest_us;
             while self.clock.now_us() < end_us {
@@ -159,8 +162,9 @@ impl<'a, 'b> Test<'a, 'b> {
             }
             self.say("the final reads");
             for client in 1..=self.nodes.len() {
-                let place = self.ask(client, request.clone())?;
-                self.clients.history[place].is_final = true;
+                if let Some(request) = self.clients.final_request(client, &self.plan) {
+                    self.ask(client, request, true)?;
+                }
             }
             self.settle()?;
         }
@@ -177,7 +181,8 @@ impl<'a, 'b> Test<'a, 'b> {
         let start_us = self.clock.now_us();
         let (end_us, mut nemesis) =
             (start_us + time_limit_us, Nemesis::new(self.options, start_us));
-        let has_more = |it: &Self| (it.clients.history.len() as u64) < it.options.request_count;
+        let has_more = |it: &Self| it.planned_count < it.options.request_count;
+        let mut requests = self.plan.requests(seed);
         // With fractions, which high rates need. At the rate 0 the time never comes.
         let mut next_us = if rate > 0.0 { start_us as f64 } else { f64::INFINITY };
         loop {
@@ -196,7 +201,9 @@ impl<'a, 'b> Test<'a, 'b> {
             next_us = next_us.max(now_us.saturating_sub(OVERDUE_US_MAX) as f64);
             while next_us <= now_us as f64 && self.clients.has_idle() && has_more(self) {
                 let client = self.clients.take_idle(|count| self.rng.below(count));
-                self.ask(client, self.requests.nth(seed, self.clients.history.len() as u64))?;
+                let request = self.clients.prepare(client, requests.next_request());
+                self.ask(client, request, false)?;
+                self.planned_count += 1;
                 next_us += fraction(&mut self.rng) * 2e6 / rate;
             }
             let request_us = if self.clients.has_idle() { next_us.ceil() as u64 } else { u64::MAX };
@@ -208,6 +215,7 @@ impl<'a, 'b> Test<'a, 'b> {
     /// Goes on until every node is set up and no client waits.
     fn settle(&mut self) -> Result<(), Stop> {
         while self.clients.next_timeout().is_some()
+            || self.clients.next_follow_up_us().is_some()
             || self.nodes.iter().any(|it| it.setup.is_some())
         {
             self.turn(u64::MAX)?;
@@ -220,6 +228,7 @@ impl<'a, 'b> Test<'a, 'b> {
         self.nodes.iter_mut().filter_map(|node| node.process.as_mut()).for_each(|it| it.flush());
         let timeout_us = self.clients.next_timeout().map_or(u64::MAX, |(_, time)| time);
         let until_us = until_us.min(timeout_us).min(self.network.next_us()).min(self.next_watch_us);
+        let until_us = until_us.min(self.clients.next_follow_up_us().unwrap_or(u64::MAX));
         if let Some(chunk) = self.next_chunk(until_us) {
             self.read(chunk)?;
             // A reply that is there already must not count as late.
@@ -232,6 +241,9 @@ impl<'a, 'b> Test<'a, 'b> {
         let now_us = self.clock.now_us();
         while let Some((place, _)) = self.clients.next_timeout().filter(|it| it.1 <= now_us) {
             self.end_operation(place, None);
+        }
+        while let Some((client, request, is_final)) = self.clients.take_follow_up(now_us) {
+            self.ask(client, request, is_final)?;
         }
         if now_us >= self.next_watch_us {
             self.next_watch_us = now_us + WATCH_INTERVAL_US;
@@ -253,22 +265,22 @@ impl<'a, 'b> Test<'a, 'b> {
         self.chunks.1.recv_timeout(wait).ok()
     }
 
-    fn ask(&mut self, client: usize, request: Value) -> Result<usize, Stop> {
+    fn ask(&mut self, client: usize, request: Value, is_final: bool) -> Result<(), Stop> {
         let now_us = self.clock.now_us();
         let place = self.clients.ask(client, request, now_us);
+        self.clients.history[place].is_final = is_final;
         let (operation, from) = (&self.clients.history[place], Address::Client(client));
-        if self.options.workload == Workload::LinKv {
+        if self.options.workload == WorkloadKind::LinKv {
             self.recorder.operation(now_us, from, operation.register_line(false));
         }
         let (kind, body) = (operation.kind().to_owned(), operation.request.to_string());
-        self.send([from, from, Address::Node(self.clients.node_of(client))], &kind, &body)?;
-        Ok(place)
+        self.send([from, from, Address::Node(self.clients.node_of(client))], &kind, &body)
     }
 
     fn end_operation(&mut self, place: usize, reply: Option<Value>) {
         let now_us = self.clock.now_us();
-        self.clients.end(place, reply, now_us);
-        if self.options.workload == Workload::LinKv {
+        self.clients.end(place, reply, &self.plan, now_us);
+        if self.options.workload == WorkloadKind::LinKv {
             let line = self.clients.history[place].register_line(true);
             self.recorder.operation(now_us, Address::Client(self.clients.askers[place]), line);
         }

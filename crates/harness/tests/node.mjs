@@ -45,6 +45,27 @@ function register({ type, key, value, from, to }) {
   return registers.get(key) === from ? registers.set(key, to) && {} : { type: 'error', code: 22 };
 }
 
+// The logs of kafka and the keys of transactions. Only n0 keeps them, unless the node is wrong.
+const data = {};
+const fromEach = (keys, value) => Object.fromEntries(keys.map((key) => [key, value(key)]));
+const stores = {
+  send: ({ key, msg }) => ({ offset: (data[key] ??= []).push(msg) - 1 }),
+  poll: ({ offsets }) => {
+    const pairs = (key) => (data[key] ?? []).map((msg, offset) => [offset, msg]);
+    const from = (key) => pairs(key).slice(offsets[key], offsets[key] + 3);
+    return { msgs: fromEach(Object.keys(offsets), from) };
+  },
+  commit_offsets: () => ({}),
+  list_committed_offsets: ({ keys }) => ({ offsets: fromEach(keys, () => 0) }),
+  txn: ({ txn }) => ({
+    txn: txn.map(([kind, key, value]) => {
+      if (kind === 'r') return [kind, key, data[key] ?? null];
+      data[key] = kind === 'w' ? value : [...(data[key] ?? []), value];
+      return [kind, key, value];
+    }),
+  }),
+};
+
 function handle(message) {
   const { src, body } = message;
   const reply = (fields) =>
@@ -55,6 +76,10 @@ function handle(message) {
     write(`${me} is up\n`, 2);
     if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
     if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
+    if (mistake === 'unswapped') return send(me, { type: 'init_ok', in_reply_to: 1 }, src);
+    if (mistake === 'to-itself') return send(me, { type: 'init_ok', in_reply_to: 1 });
+    if (mistake === 'quoted-id') return send(src, { type: 'init_ok', in_reply_to: '1' });
+    if (mistake === 'untidy') write(`\n${line(me, { type: 'bulk', pad: '' }).replace('{', '{"x":1,')}`);
     if (mistake === 'chatter' && me === 'n1') {
       for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
       write('enough\n', 2);
@@ -76,6 +101,13 @@ function handle(message) {
     for (const node in body.sums) sums[node] = Math.max(sums[node] ?? 0, body.sums[node]);
   } else if (body.type === 'bulk') {
     write(`bulk ${body.number} of ${body.pad.length}\n`, 2);
+  } else if (body.type in stores) {
+    if (me === 'n0' || mistake === 'wrong') reply(stores[body.type](body));
+    else send('n0', body, src);
+  } else if (mistake === 'refuse') {
+    reply({ type: 'error', code: 11, text: '<b>not now</b>' });
+  } else if (body.type === 'generate' && mistake === 'no-code' && ++ids % 5 === 0) {
+    reply({ type: 'error', text: 'timeout' });
   } else if (body.type === 'echo') {
     reply({ echo: mistake === 'wrong' ? 'hello' : body.echo });
   } else if (body.type === 'generate' && mistake === 'wide') {
@@ -86,16 +118,21 @@ function handle(message) {
   } else if (body.type === 'topology') {
     hasTopology = true;
     write(`neighbours: ${body.topology[me]}\n`, 2);
-    reply({});
+    reply(mistake === 'untidy' ? body.topology : {});
   } else if (body.type === 'broadcast' || body.type === 'add') {
-    if (body.type === 'add') sums[me] = (sums[me] ?? 0) + body.delta;
-    else seen.add(body.message);
+    const share = `${body.delta < 0 ? '-' : '+'}${me}`;
+    if ('delta' in body) sums[share] = (sums[share] ?? 0) + Math.abs(body.delta);
+    else seen.add(body.message ?? body.element);
     const news = { type: 'gossip', seen: [body.message] };
     if (mistake === 'once') others().forEach((to) => send(to, news));
     else if (mistake !== 'wrong') gossip();
-    reply({});
+    reply(mistake === 'untidy' ? { message: body.message } : {});
   } else if (!('key' in body)) {
-    reply({ messages: [...seen], value: Object.values(sums).reduce((a, b) => a + b, 0) });
+    const signed = Object.entries(sums).map(([share, sum]) => (share[0] === '-' ? -sum : sum));
+    // As in Go, an empty list is null.
+    const list = seen.size > 0 ? [...seen] : null;
+    if (hasTopology) reply({ messages: list });
+    else reply({ value: detail === 'set' ? list : signed.reduce((a, b) => a + b, 0) });
   } else if (mistake === 'wrong' || (mistake === 'forward' && me === 'n0')) {
     reply(register(body));
   } else if (mistake === 'forward') {

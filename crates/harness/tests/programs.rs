@@ -1,6 +1,11 @@
 //! Tests of `node.mjs`, right and with mistakes. Times are short where the node is meant to be
 //! silent, and otherwise so long that a busy machine changes nothing.
 
+#[path = "programs/files.rs"]
+mod files;
+#[path = "programs/like_maelstrom.rs"]
+mod like_maelstrom;
+
 use faultline_foreign::recording::{Action, Recording};
 use faultline_foreign::{Fault, Validity};
 use faultline_harness::{Console, Options, Report, run};
@@ -90,10 +95,18 @@ fn every_checker_passes_a_right_node_and_catches_a_wrong_one() {
         ("broadcast", Fault::Lost),
         ("g-counter", Fault::WrongSum),
         ("lin-kv", Fault::NotLinearizable),
+        ("g-set", Fault::Lost),
+        ("pn-counter", Fault::WrongSum),
+        ("kafka", Fault::InconsistentLog),
     ];
     at_once(faults, |(workload, fault)| {
-        test(&format!("workload={workload} availability=total"), "").valid();
-        test(&format!("workload={workload}"), "wrong").finding(fault);
+        let detail = if workload == "g-set" { "set" } else { "" };
+        let flags = format!("workload={workload}");
+        let right =
+            test(&format!("{flags} availability=total"), &format!("right {detail}")).valid();
+        let text = right.report.to_text();
+        assert!(!text.contains("malformed"), "{text}");
+        test(&flags, &format!("wrong {detail}")).finding(fault);
     });
 }
 
@@ -199,10 +212,7 @@ fn ids_keep_all_their_digits() {
 #[test]
 fn a_node_that_misbehaves_is_named_with_its_line() {
     for (mistake, said) in [
-        (
-            "nonsense",
-            "Line 3 of n1's output is not JSON (expected value at line 1 column 1): got a",
-        ),
+        ("nonsense", "Line 3 of n1's output is not JSON: got a"),
         ("no-body", "Line 3 of n1's output has no object “body”"),
         ("not-utf8", "Line 3 of n1's output is not UTF-8"),
         ("stranger", "Line 3 of n1's output has “n7” as dest"),
@@ -230,6 +240,9 @@ fn a_node_that_does_not_answer_init_is_told_why() {
     let mistakes = [
         ("no-newline", "It has not ended this line: {"),
         ("no-in-reply-to", "Line 1 of n0's output goes to a client, but has no msg_id"),
+        ("quoted-id", "has a string as “in_reply_to”"),
+        ("unswapped", "It sent init_ok from c0 to itself: swap src and dest."),
+        ("to-itself", "It sent init_ok to itself: the dest of a reply is the src of its request."),
     ];
     at_once(mistakes, |(mistake, said)| {
         let tested = test("workload=echo node-count=1 init-timeout=3", mistake);
@@ -277,9 +290,14 @@ fn many_short_logs_do_not_move_the_clock() {
 #[test]
 fn what_is_wrong_or_not_supported_is_refused_by_name() {
     for (flag, said) in [
-        ("workload=kafka", "--workload: the workload kafka is not supported"),
-        ("consistency-models=serializable", "--consistency-models: it is not supported"),
-        ("test-count=2", "--test-count: it is not supported"),
+        ("workload=kafak", "--workload: there is no workload “kafak”"),
+        ("consistency-models=serializable,good", "“good” is not a consistency model"),
+        ("test-count=0", "--test-count: “0” is not a whole number from 1"),
+        ("nodes=a,../b", "“../b” cannot name a node"),
+        ("nodes=a,A", "“A” is named twice"),
+        ("node=c1", "is the name of a client or a service"),
+        ("nodes=,", "it names no node"),
+        ("nodes-file=no-such-file", "no-such-file cannot be read"),
         ("nemesis=partition,clock", "--nemesis: “clock” is not supported"),
         ("latency-dist=normal", "there are constant, uniform, exponential"),
         ("topology=ring", "“ring” is not supported"),

@@ -53,6 +53,13 @@ impl<'a> History<'a> {
         self.clients.askers[place]
     }
 
+    /// The places of the operations on a register. Its key is given as JSON.
+    pub(super) fn places_of_key(&self, key: &str) -> Vec<usize> {
+        let key: Value = serde_json::from_str(key).unwrap_or_default();
+        let places = 0..self.operations().len();
+        places.filter(|place| self.operation(*place).request["key"] == key).collect()
+    }
+
     /// An operation with its result, in Jepsen's notation.
     pub(super) fn summary(&self, place: usize) -> String {
         self.entry(place, self.operation(place).ended_us.is_some()).summary()

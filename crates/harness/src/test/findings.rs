@@ -6,8 +6,10 @@ use crate::node::Node;
 use crate::node_log::LOG_BYTES_MAX;
 use faultline_foreign::recording::{TEXT_BYTES_MAX, shortened};
 use faultline_foreign::{
-    Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, Workload, check, excerpt,
+    Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, WorkloadKind, check_plan,
+    excerpt, remarks_on_replies,
 };
+use std::collections::BTreeSet;
 
 /// After how many steps the check of registers gives up.
 const CHECKER_STEPS_MAX: u64 = 100_000_000;
@@ -23,8 +25,10 @@ impl Test<'_, '_> {
             ..Demands::default()
         };
         let server_messages = self.network.server_messages();
-        let mut verdict = check(self.options.workload, history, &demands, server_messages);
-        verdict.figures.insert("net".to_owned(), self.network.figures(history.len()));
+        let mut verdict = check_plan(&self.plan, history, &demands, server_messages);
+        verdict
+            .figures
+            .insert("net".to_owned(), self.network.figures(self.clients.operation_count()));
         if stop.is_some() {
             verdict.findings.retain(|finding| finding.fault != Fault::Undecided);
         }
@@ -52,6 +56,7 @@ impl Test<'_, '_> {
             }
         }
         let mut remarks = std::mem::take(&mut self.remarks);
+        remarks.extend(remarks_on_replies(self.options.workload, &self.clients.history));
         remarks.extend(self.recorder.remarks());
         remarks.extend(self.log.remark());
         remarks.extend(self.nodes.iter().filter_map(remark_on_log));
@@ -82,10 +87,13 @@ impl Test<'_, '_> {
     /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
     /// Each node is blamed once.
     fn demand_replies(&self, verdict: &mut Verdict, is_blamed: &mut [bool]) {
-        let is_echo = self.options.workload == Workload::Echo;
+        let is_echo = self.options.workload == WorkloadKind::Echo;
+        // The final polls of a log are repeated, and one reply to them is enough.
+        let finals = self.clients.history.iter().filter(|it| it.is_final && it.result().is_some());
+        let read_nodes: BTreeSet<&str> = finals.map(|it| it.node.as_str()).collect();
         let is_missing = |it: &Operation| match is_echo {
             true => (it.reply.is_none() || it.error_code().is_some()) && !self.is_excused(it),
-            false => it.is_final && it.result().is_none(),
+            false => it.is_final && !read_nodes.contains(it.node.as_str()),
         };
         let mut count = 0;
         let history = self.clients.history.iter().enumerate();
@@ -144,7 +152,7 @@ impl Test<'_, '_> {
         }
         let wanted = (self.options.rate * self.options.time_limit_us as f64 / 1e6) as usize;
         let wanted = wanted.min(self.options.request_count.try_into().unwrap_or(usize::MAX));
-        let made = self.clients.history.iter().filter(|it| !it.is_final).count();
+        let made = self.planned_count as usize;
         (made + 20 < wanted / 4 * 3).then(|| {
             format!(
                 "The rate asks for {wanted} requests, and {made} were made: the clients waited \

@@ -7,8 +7,10 @@ use crate::launch::line_end_hint;
 use crate::node::{BURST_LINES_MAX, Envelope, LINES_PER_SECOND, Setup};
 use crate::process::{Chunk, Process, Source};
 use faultline_foreign::recording::{Action, TEXT_BYTES_MAX, shortened};
-use faultline_foreign::{Fault, Finding, LINE_BYTES_MAX, Message, excerpt};
-use serde_json::Value;
+use faultline_foreign::{
+    Fault, Finding, LINE_BYTES_MAX, Message, Operation, excerpt, remarks_on_replies,
+};
+use serde_json::{Value, json};
 
 /// How long the last words of a node are waited for.
 const LAST_WORDS_US: u64 = 500_000;
@@ -50,13 +52,33 @@ impl Test<'_, '_> {
             let text = self.nodes[node].about_line(reply.to_string().as_bytes(), &what);
             return Err(self.failure(node, text));
         }
+        if kind == "topology" {
+            self.remark_on_topology_reply(node, reply);
+        }
         if kind == "init"
-            && let Some(request) = self.requests.setup(&self.options.node_names)
+            && let Some(request) = self.plan.setup(&self.options.node_names)
         {
             return self.set_up(node, request);
         }
         self.note_faults();
         Ok(())
+    }
+
+    /// Maelstrom holds this reply to a schema too, although it is no part of the history.
+    fn remark_on_topology_reply(&mut self, node: usize, reply: &Value) {
+        let exchange = Operation {
+            client: self.name(Address::SETUP),
+            node: self.name(Address::Node(node)),
+            request: json!({ "type": "topology" }),
+            asked_us: 0,
+            ended_us: Some(0),
+            reply: Some(reply.clone()),
+            is_final: false,
+        };
+        let remarks = remarks_on_replies(self.options.workload, &[exchange]);
+        if !remarks.is_empty() && self.remarked_flaws.insert("topology") {
+            self.remarks.extend(remarks);
+        }
     }
 
     pub(super) fn read(&mut self, (source, bytes): Chunk) -> Result<(), Stop> {
