@@ -65,6 +65,7 @@ pub fn check_plan(
     demands: &Demands,
     server_messages: u64,
 ) -> Verdict {
+    let remarks = remarks_on_replies(plan.workload, history);
     let history = &reply_flaws::without_omissions(plan.workload, history);
     let mut check = Check { history, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
@@ -80,6 +81,10 @@ pub fn check_plan(
             transactions::check(&mut check, plan, demands)
         }
     };
+    if !remarks.is_empty() {
+        let own = figures["remarks"].as_array().into_iter().flatten().cloned();
+        figures["remarks"] = remarks.into_iter().map(Value::from).chain(own).collect();
+    }
     figures["valid?"] = check.verdict.validity.to_json();
     check.verdict.figures.insert("workload".to_owned(), figures);
     service_level::check(&mut check, demands, server_messages);

@@ -52,6 +52,8 @@ pub(crate) struct Output {
     pub(crate) partial: Vec<u8>,
     /// The number of its last line.
     pub(crate) line_count: u64,
+    /// Whether one of its lines was a message.
+    pub(crate) has_sent: bool,
     /// How many lines it has written beyond what time and messages allow, and when that was.
     excess: (u64, u64),
 }

@@ -71,11 +71,16 @@ function handle(message) {
   const reply = (fields) =>
     send(src, { type: `${body.type}_ok`, ...fields, in_reply_to: body.msg_id });
   if (callbacks.has(body.in_reply_to)) return callbacks.get(body.in_reply_to)(body);
+  if (mistake === 'slow-init' && body.node_id === 'n1' && !message.isLate) {
+    return setTimeout(handle, 1000, { ...message, isLate: true });
+  }
+  if (body.type === 'bulk' && me === '') process.exit(5);
   if (body.type === 'init') {
     [me, all] = [body.node_id, body.node_ids];
     write(`${me} is up\n`, 2);
     if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
     if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
+    if (mistake === 'slow-init') send(others()[0], { type: 'bulk', number: 0, pad: '' });
     if (mistake === 'unswapped') return send(me, { type: 'init_ok', in_reply_to: 1 }, src);
     if (mistake === 'to-itself') return send(me, { type: 'init_ok', in_reply_to: 1 });
     if (mistake === 'quoted-id') return send(src, { type: 'init_ok', in_reply_to: '1' });

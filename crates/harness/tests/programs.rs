@@ -98,6 +98,8 @@ fn every_checker_passes_a_right_node_and_catches_a_wrong_one() {
         ("g-set", Fault::Lost),
         ("pn-counter", Fault::WrongSum),
         ("kafka", Fault::InconsistentLog),
+        ("txn-rw-register", Fault::Anomaly),
+        ("txn-list-append", Fault::Anomaly),
     ];
     at_once(faults, |(workload, fault)| {
         let detail = if workload == "g-set" { "set" } else { "" };

@@ -7,9 +7,8 @@ use crate::node_log::LOG_BYTES_MAX;
 use faultline_foreign::recording::{TEXT_BYTES_MAX, shortened};
 use faultline_foreign::{
     Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, WorkloadKind, check_plan,
-    excerpt, remarks_on_replies,
+    excerpt,
 };
-use std::collections::BTreeSet;
 
 /// After how many steps the check of registers gives up.
 const CHECKER_STEPS_MAX: u64 = 100_000_000;
@@ -56,7 +55,7 @@ impl Test<'_, '_> {
             }
         }
         let mut remarks = std::mem::take(&mut self.remarks);
-        remarks.extend(remarks_on_replies(self.options.workload, &self.clients.history));
+        remarks.extend(take_remarks(&mut verdict));
         remarks.extend(self.recorder.remarks());
         remarks.extend(self.log.remark());
         remarks.extend(self.nodes.iter().filter_map(remark_on_log));
@@ -85,15 +84,12 @@ impl Test<'_, '_> {
     }
 
     /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
-    /// Each node is blamed once.
+    /// The final polls of a log do not: any node may show a message. Each node is blamed once.
     fn demand_replies(&self, verdict: &mut Verdict, is_blamed: &mut [bool]) {
         let is_echo = self.options.workload == WorkloadKind::Echo;
-        // The final polls of a log are repeated, and one reply to them is enough.
-        let finals = self.clients.history.iter().filter(|it| it.is_final && it.result().is_some());
-        let read_nodes: BTreeSet<&str> = finals.map(|it| it.node.as_str()).collect();
         let is_missing = |it: &Operation| match is_echo {
             true => (it.reply.is_none() || it.error_code().is_some()) && !self.is_excused(it),
-            false => it.is_final && !read_nodes.contains(it.node.as_str()),
+            false => it.is_final && it.kind() == "read" && it.result().is_none(),
         };
         let mut count = 0;
         let history = self.clients.history.iter().enumerate();
@@ -170,6 +166,13 @@ impl Test<'_, '_> {
         let (name, time, hints) = (&node.name, seconds(*asked_us), node.hints());
         Some(format!("{name} has not answered any request since that at {time}: {request}{hints}"))
     }
+}
+
+/// The checker leaves its remarks among the figures of the workload.
+fn take_remarks(verdict: &mut Verdict) -> Vec<String> {
+    let figures = verdict.figures.get_mut("workload").and_then(|it| it.as_object_mut());
+    let remarks = figures.and_then(|figures| figures.remove("remarks"));
+    remarks.and_then(|remarks| serde_json::from_value(remarks).ok()).unwrap_or_default()
 }
 
 /// At the rate 0 nothing is asked on purpose, and Maelstrom finds nothing wrong with that.

@@ -21,7 +21,7 @@ pub(super) struct Network {
     pub(super) cut: Vec<[usize; 2]>,
     /// By the time of arrival and the id.
     in_flight: BTreeMap<(u64, u64), Packet>,
-    /// For each node, what has come while it is paused, with its bytes.
+    /// For each node, what has come while it is paused or starting, with its bytes.
     held: Vec<(Vec<Packet>, usize)>,
     services: [Service; 4],
     rng: KeyedRng,
@@ -157,7 +157,7 @@ impl Test<'_, '_> {
         Ok(())
     }
 
-    /// Gives a node what has come while it was paused.
+    /// Gives a node what has come while it was paused or starting.
     pub(super) fn deliver_held(&mut self, node: usize) -> Result<(), Stop> {
         let (packets, _) = std::mem::take(&mut self.network.held[node]);
         packets.into_iter().try_for_each(|packet| self.hand_over(node, &packet))
@@ -195,7 +195,11 @@ impl Test<'_, '_> {
         if is_blocked || self.nodes[node].process.is_none() {
             return Ok(());
         }
-        if !self.nodes[node].is_paused {
+        // A node that starts more slowly than the others would get their messages while it is still
+        // handling `init`. Its first message shows that it knows its name.
+        let is_waking = !self.nodes[node].output.has_sent;
+        let is_early = is_waking && matches!(packet.from, Address::Node(_));
+        if !self.nodes[node].is_paused && !is_early {
             return self.hand_over(node, &packet);
         }
         // The rest is lost, as in the buffer of a socket. Half of the backlog stays free for what

@@ -164,7 +164,11 @@ impl Test<'_, '_> {
         }
         let kind = envelope.kind();
         self.nodes[node].note_reply_to_itself(&envelope, &kind, ends[1].is_client());
-        self.send(ends, &kind, envelope.body.get())
+        self.send(ends, &kind, envelope.body.get())?;
+        if !std::mem::replace(&mut self.nodes[node].output.has_sent, true) {
+            self.deliver_held(node)?;
+        }
+        Ok(())
     }
 
     /// Notes the first line with a flaw that only Maelstrom minds.

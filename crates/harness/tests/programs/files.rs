@@ -53,3 +53,28 @@ fn what_a_node_writes_stays_text() {
     let error = r#":error [:temporarily-unavailable "<b>not now</b>"]"#;
     assert!(tested.file("history.edn").contains(error));
 }
+
+#[test]
+fn an_anomaly_is_printed_and_drawn_if_the_models_forbid_it() {
+    let flags = "workload=txn-rw-register key-count=2 max-txn-length=2";
+    test(&format!("{flags} consistency-models=read-uncommitted,read-committed"), "wrong").valid();
+    let tested = test(flags, "wrong");
+    assert!(tested.report.to_text().contains("\n  T1 → T2 ("), "{}", tested.report.to_text());
+    let results = tested.report.to_json();
+    let anomalies = results["workload"]["anomaly-types"].as_array().expect("they are listed");
+    assert!(!anomalies.is_empty());
+    for anomaly in anomalies.iter().filter_map(|it| it.as_str()) {
+        assert!(tested.file(&format!("elle/{anomaly}/0.svg")).contains(">T1 → T2 ("));
+    }
+    let steps = |line: &str| line.matches("[:r ").count() + line.matches("[:w ").count();
+    assert_eq!(tested.file("history.txt").lines().map(steps).max(), Some(2));
+}
+
+#[test]
+fn a_register_that_is_not_linearizable_is_drawn() {
+    let tested = test("workload=lin-kv", "wrong");
+    assert!(tested.report.to_text().contains("\n  ✗ c"), "{}", tested.report.to_text());
+    let key = &tested.report.to_json()["workload"]["failures"][0];
+    assert!(tested.file(&format!("independent/{key}/linear.svg")).contains("No single copy"));
+    assert!(tested.file(&format!("independent/{key}/timeline.html")).contains("outline:"));
+}

@@ -63,6 +63,12 @@ fn flags_that_mean_nothing_here_are_accepted_with_a_remark() {
 }
 
 #[test]
+fn the_messages_of_other_nodes_wait_until_a_node_has_handled_init() {
+    let tested = test("workload=echo", "slow-init").valid();
+    assert_eq!(tested.file("node-logs/n1.log"), "n1 is up\nbulk 0 of 0\n");
+}
+
+#[test]
 fn an_error_without_a_code_leaves_the_outcome_unknown() {
     assert!(test("workload=unique-ids", "no-code").valid().figure("/stats/info-count") > 0.0);
 }
