@@ -242,9 +242,6 @@ fn a_node_that_does_not_answer_init_is_told_why() {
     let mistakes = [
         ("no-newline", "It has not ended this line: {"),
         ("no-in-reply-to", "Line 1 of n0's output goes to a client, but has no msg_id"),
-        ("quoted-id", "has a string as “in_reply_to”"),
-        ("unswapped", "It sent init_ok from c0 to itself: swap src and dest."),
-        ("to-itself", "It sent init_ok to itself: the dest of a reply is the src of its request."),
     ];
     at_once(mistakes, |(mistake, said)| {
         let tested = test("workload=echo node-count=1 init-timeout=3", mistake);

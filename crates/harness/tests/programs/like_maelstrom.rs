@@ -68,6 +68,26 @@ fn the_messages_of_other_nodes_wait_until_a_node_has_handled_init() {
     assert_eq!(tested.file("node-logs/n1.log"), "n1 is up\nbulk 0 of 0\n");
 }
 
+#[cfg(unix)]
+#[test]
+fn a_reply_that_cannot_reach_its_request_is_explained() {
+    let mistakes = [
+        (["c0", "n0", "1"], "It sent init_ok from c0 to itself: swap src and dest."),
+        (["n0", "n0", "1"], "It sent init_ok to itself: the dest of a reply is the src of its"),
+        (["n0", "c0", r#""1""#], "has a string as “in_reply_to”"),
+    ];
+    at_once(mistakes, |([src, dest, id], said)| {
+        let body = format!(r#"{{"type":"init_ok","in_reply_to":{id}}}"#);
+        let line = format!(r#"{{"src":"{src}","dest":"{dest}","body":{body}}}"#);
+        let mut options =
+            options("workload=echo node-count=1 init-timeout=2").expect("it is sound");
+        options.program = "sh".into();
+        options.arguments = ["-c", r#"echo "$0"; cat >&2"#, &line].map(Into::into).into();
+        let text = quietly(&options).expect("there is a shell").to_text();
+        assert!(text.contains("has not answered init") && text.contains(said), "{text}");
+    });
+}
+
 #[test]
 fn an_error_without_a_code_leaves_the_outcome_unknown() {
     assert!(test("workload=unique-ids", "no-code").valid().figure("/stats/info-count") > 0.0);
