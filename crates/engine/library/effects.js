@@ -1,6 +1,6 @@
 // Records what the program does, for `src/effects.rs`, and finds the line at which it does it.
 
-import { inspect } from "./inspect.js";
+import { errorText, inspect } from "./inspect.js";
 
 /** How stack traces name the program. */
 const PROGRAM = "program.js";
@@ -55,7 +55,7 @@ export function fail(reason, line) {
 
 /** @type {(error: any, line?: number) => never} `line` counts if the error has none. */
 export function failWith(error, line = 0) {
-  const text = error instanceof Error ? String(error) : `Uncaught ${inspect(error)}`;
+  const text = error instanceof Error ? errorText(error) : `Uncaught ${inspect(error)}`;
   return fail(text, lineIn(error) || line);
 }
 

@@ -6,25 +6,25 @@ import { crypto, random } from "./random.js";
 import { console, process, readline } from "./streams.js";
 import { promisedTimers, timers } from "./timers.js";
 
-/** Those of Node, of which they have a part. */
-const BUILT_IN = {
-  crypto, process, readline, timers,
-  "timers/promises": promisedTimers,
-  util: { format, inspect: (/** @type {unknown} */ value) => inspect(value) },
-};
-
 /** @type {Map<string, object>} */
 const modules = new Map([["faultline", node], ["./node", node], ["./node.js", node]]);
-for (const [name, module] of Object.entries(BUILT_IN)) {
-  modules.set(name, module).set(`node:${name}`, module);
-}
 
-/** @type {(name: string) => string} */
-export const noSuchModule = (name) => `There is no module ${inspect(name)} here. A program is ` +
-  `one file, and can use faultline, ${Object.keys(BUILT_IN).join(", ")}.`;
+/** @type {(name: string, module: object) => unknown} Adds a module of Node, or a part of one. */
+export const provide = (name, module) => modules.set(name, module).set(`node:${name}`, module);
+
+export const util = { format, inspect: (/** @type {unknown} */ value) => inspect(value) };
+
+// The files in `optional/` add the others, for the programs that name them.
+for (const [name, module] of Object.entries({ crypto, process, readline, timers, util })) {
+  provide(name, module);
+}
+provide("timers/promises", promisedTimers);
+
+/** @type {(name: string) => string} `src/diagnosis/` adds what to do, if it ends the program. */
+export const noSuchModule = (name) => `There is no module ${inspect(name)} here.`;
 
 /** @type {(name: string) => object} */
-function require(name) {
+export function require(name) {
   const module = modules.get(name);
   if (!module) throw new Error(noSuchModule(name));
   return module;

@@ -22,7 +22,7 @@ export function inspect(value, outer = []) {
 
 /** @type {(value: any, outer: unknown[]) => string} */
 function inspectObject(value, outer) {
-  if (value instanceof Error || value instanceof RegExp) return String(value);
+  if (value instanceof Error || value instanceof RegExp) return errorText(value);
   if (value instanceof Date) return value.toJSON() ?? "Invalid Date";
   if (outer.includes(value)) return "[Circular]";
   const name = Object.getPrototypeOf(value)?.constructor?.name ?? "Object";
@@ -39,6 +39,17 @@ function inspectObject(value, outer) {
   /** @type {(key: string) => string} */
   const field = (key) => `${NAME.test(key) ? key : inner(key)}: ${inner(value[key])}`;
   return listed(name === "Object" ? "{" : `${name} {`, keys, keys.length, field, "}");
+}
+
+/**
+ * QuickJS does not say what is "not a function". `src/diagnosis/` reads that at the position.
+ * @type {(error: any) => string}
+ */
+export function errorText(error) {
+  const text = String(error);
+  if (!text.startsWith("TypeError: not a ")) return text;
+  const position = /program\.js:(\d+:\d+)/.exec(error.stack)?.[1];
+  return position ? `${text} (at ${position})` : text;
 }
 
 /**

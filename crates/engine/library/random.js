@@ -6,7 +6,7 @@ const WARM_UP = 15;
 let [a, b, c, counter] = [0, 0, 0, 0];
 
 /** 32 random bits. */
-function word() {
+export function word() {
   const sum = (a + b + counter) | 0;
   counter = (counter + 1) | 0;
   a = b ^ (b >>> 9);

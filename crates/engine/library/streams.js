@@ -15,7 +15,8 @@ export function receive(line) {
   const body = identity.id === undefined && parsed(line)?.body;
   if (body?.type === "init") [identity.id, identity.ids] = [body.node_id, body.node_ids];
   if (readers.length === 0) fail("The program reads no messages: end it with node.main().", 0);
-  for (const reader of readers) reader(line);
+  // An iterator would take more fuel, here and in `print`.
+  for (let place = 0; place < readers.length; place += 1) readers[place](line);
 }
 
 /** @type {(text: string) => any} */
@@ -33,7 +34,7 @@ export const isObject = (value) =>
 
 /** @type {(text: string) => boolean} One that the node has received is only being logged. */
 function isMessage(text) {
-  const message = text.trimStart().startsWith("{") && parsed(text);
+  const message = (text[0] === "{" || text.trimStart().startsWith("{")) && parsed(text);
   return typeof message?.dest === "string" && isObject(message.body) &&
     (typeof message.src !== "string" || message.src === identity.id);
 }
@@ -41,13 +42,15 @@ function isMessage(text) {
 /** @type {(text: string, line: number) => void} Whole lines of the standard output. */
 function print(text, line) {
   const lines = text.trimEnd().split("\n");
-  if (lines.every(isMessage)) for (const message of lines) record("O", line, message);
-  else log(text, line);
+  if (!lines.every(isMessage)) return log(text, line);
+  for (let place = 0; place < lines.length; place += 1) record("O", line, lines[place]);
 }
 
 /** @type {(write: typeof log) => (...values: unknown[]) => void} */
 const printer = (write) => function printing(...values) {
-  write(format(...values), callerOf(printing));
+  const first = values[0];
+  const isText = values.length === 1 && typeof first === "string";
+  write(isText ? first : format(...values), callerOf(printing));
 };
 
 const [toOutput, toLog] = [printer(print), printer(log)];

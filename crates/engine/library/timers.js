@@ -12,7 +12,7 @@ let lastNumber = 0;
 let repeating;
 
 /** What `setTimeout` returns. As a number it is the timer's. */
-class Timeout {
+export class Timeout {
   /** @param {Function} action @param {unknown} delay @param {unknown[]} values */
   constructor(action, delay, values, repeats = false) {
     if (typeof action !== "function") throw new TypeError("A timer needs a function to call.");

@@ -2,6 +2,7 @@
 
 use crate::abi::{CALLBACKS, Entry};
 use crate::limits::{EFFECT_BYTES_MAX, EFFECTS_MAX, TIMERS_MAX};
+use crate::optional::Needs;
 use crate::quickjs::{Outcome, QuickJs, Value};
 
 /// With more of its stack QuickJS throws an error that a program can catch. A plain recursion
@@ -24,7 +25,9 @@ const LIBRARY: [(&str, &str); 8] = [
 ];
 
 /// The functions of `library/main.js`, which says what they do.
+#[derive(Clone, Copy)]
 pub(crate) struct Library {
+    modules: Value,
     pub(crate) start: Value,
     pub(crate) line: Value,
     pub(crate) timer: Value,
@@ -56,6 +59,7 @@ impl Image {
         let entries = js.property(global, "entries")?;
         let mut entry = |name| js.property(entries, name);
         let library = Library {
+            modules: entry("modules")?,
             start: entry("start")?,
             line: entry("line")?,
             timer: entry("timer")?,
@@ -66,22 +70,38 @@ impl Image {
             trapped: entry("trapped")?,
         };
         let (rejected, handled) = (entry("rejected")?, entry("handled")?);
-        let (configure, modules) = (entry("configure")?, entry("modules")?);
+        let configure = entry("configure")?;
         let limits = format!("[{EFFECTS_MAX},{EFFECT_BYTES_MAX},{TIMERS_MAX}]");
         let arguments = [js.halt()?, js.text(&limits)?];
         js.call(configure, &arguments)?;
-        // `import` finds a module that has been evaluated under its name, and no other.
-        let modules = js.text_from(modules)?;
-        for (name, source) in
-            String::from_utf8_lossy(&modules).lines().filter_map(|line| line.split_once(' '))
-        {
-            js.define_module(name, source)?;
-        }
         js.run_jobs()?;
         js.write_values(CALLBACKS, &[js.undefined, rejected, handled])?;
         js.run(Entry::WatchRejections, &[1])?;
         js.run(Entry::SetStackSize, &[STACK_BYTES])?;
         Ok(Self { memory: js.save()?, undefined: js.undefined, library })
+    }
+
+    /// A copy with what a program needs besides, unless that is nothing. The machine must be a
+    /// fresh copy of this image.
+    pub(crate) fn extended(&self, js: &mut QuickJs, program: &str) -> Outcome<Option<Self>> {
+        let needs = Needs::of(program);
+        if needs.is_empty() {
+            return Ok(None);
+        }
+        js.refuel(FUEL, 0)?;
+        for (name, source) in needs.parts() {
+            js.define_module(&name, &source.replace('\r', ""))?;
+        }
+        // `import` finds a module that has been evaluated under its name, and no other.
+        let modules = js.text_from(self.library.modules)?;
+        let modules = String::from_utf8_lossy(&modules);
+        for (name, source) in modules.lines().filter_map(|line| line.split_once(' ')) {
+            if needs.may_import(name) {
+                js.define_module(name, source)?;
+            }
+        }
+        js.run_jobs()?;
+        Ok(Some(Self { memory: js.save()?, undefined: self.undefined, library: self.library }))
     }
 
     /// Makes a machine what the first one was, whatever it has run.

@@ -1,6 +1,7 @@
 //! Nodes: what a call does in the module, and how it ends at a limit.
 
 use crate::abi::{Entry, MEMORY_BYTES_MAX, cause};
+use crate::diagnosis::Diagnosis;
 use crate::effects::Accounts;
 use crate::image::Image;
 use crate::limits::FUEL_MAX;
@@ -33,11 +34,15 @@ struct Shared {
     image: Image,
     spares: RefCell<Vec<QuickJs>>,
     /// The latest program.
-    compiled: RefCell<Option<Compiled>>,
+    compiled: RefCell<Option<Rc<Compiled>>>,
 }
 
-/// A program's text, and its bytecode.
-type Compiled = (Rc<str>, Rc<[u8]>);
+struct Compiled {
+    program: Rc<str>,
+    bytecode: Vec<u8>,
+    /// What its nodes begin as, if it needs more of the library than all programs get.
+    image: Option<Image>,
+}
 
 impl Host for Engine {
     fn instance(&self) -> Result<Box<dyn Instance>, String> {
@@ -53,7 +58,7 @@ impl Host for Engine {
         };
         shared.image.copy_to(&mut js).map_err(|_| BROKEN)?;
         let (shared, accounts) = (Rc::clone(shared), Accounts::default());
-        Ok(Box::new(Node { js: Some(js), shared, accounts, fuel_used: 0 }))
+        Ok(Box::new(Node { js: Some(js), shared, accounts, diagnosis: None, fuel_used: 0 }))
     }
 }
 
@@ -62,12 +67,17 @@ struct Node {
     js: Option<QuickJs>,
     shared: Rc<Shared>,
     accounts: Accounts,
+    /// From its start.
+    diagnosis: Option<Diagnosis>,
     fuel_used: u32,
 }
 
 impl Instance for Node {
     fn call(&mut self, call: &Call) -> Vec<Effect> {
         let Some(js) = &mut self.js else { return Vec::new() };
+        if let Stimulus::Start { program, .. } = &call.stimulus {
+            self.diagnosis = Some(Diagnosis::new(program));
+        }
         let outcome = self.shared.perform(js, call);
         let fuel = js.fuel();
         self.fuel_used = FUEL_MAX - fuel.unwrap_or(0);
@@ -85,9 +95,14 @@ impl Instance for Node {
                 let reason = limit.unwrap_or_else(|| "The program ended with an error.".to_owned());
                 effects.push(Effect::Fail { reason, line: None });
             }
-            _ => return effects,
+            _ => {}
         }
-        self.release();
+        if let Some(diagnosis) = &self.diagnosis {
+            diagnosis.explain(&mut effects);
+        }
+        if matches!(effects.last(), Some(Effect::Fail { .. })) {
+            self.release();
+        }
         effects
     }
 
@@ -121,13 +136,16 @@ impl Shared {
         js.refuel(FUEL_MAX, call.now_us)?;
         match &call.stimulus {
             Stimulus::Start { program, disk, seed } => {
-                let bytecode = self.bytecode(js, program)?;
+                let compiled = self.compiled(js, program)?;
+                if let Some(image) = &compiled.image {
+                    image.copy_to(js)?;
+                }
                 // A start uses the same fuel whether or not it had to compile.
                 js.refuel(FUEL_MAX, call.now_us)?;
                 let start = (*seed as u32, (seed >> 32) as u32, disk);
                 let start = js.text(&serde_json::to_string(&start).unwrap_or_default())?;
                 js.call(library.start, &[start])?;
-                js.evaluate(&bytecode)?;
+                js.evaluate(&compiled.bytecode)?;
             }
             Stimulus::Line(line) => {
                 let line = js.text(line)?;
@@ -143,12 +161,14 @@ impl Shared {
     }
 
     /// Compiles a program as a script or else as a module, and leaves the machine as it was.
-    fn bytecode(&self, js: &mut QuickJs, program: &Rc<str>) -> Outcome<Rc<[u8]>> {
-        if let Some((_, bytecode)) = self.compiled.borrow().as_ref().filter(|it| it.0 == *program) {
-            return Ok(Rc::clone(bytecode));
+    fn compiled(&self, js: &mut QuickJs, program: &Rc<str>) -> Outcome<Rc<Compiled>> {
+        if let Some(known) = self.compiled.borrow().as_ref().filter(|it| it.program == *program) {
+            return Ok(Rc::clone(known));
         }
         let source = program.trim_start_matches('\u{feff}');
-        let bytecode: Rc<[u8]> = match js.compile(source, Goal::Script) {
+        let image = self.image.extended(js, source)?;
+        js.refuel(FUEL_MAX, 0)?;
+        let bytecode = match js.compile(source, Goal::Script) {
             Err(Stop::Thrown(as_script)) => match js.compile(source, Goal::Module) {
                 Err(Stop::Thrown(as_module)) => js
                     .call(self.image.library.unreadable, &[as_script, as_module])
@@ -156,11 +176,11 @@ impl Shared {
                 compiled => compiled,
             },
             compiled => compiled,
-        }?
-        .into();
+        }?;
         self.image.copy_to(js)?;
-        *self.compiled.borrow_mut() = Some((Rc::clone(program), Rc::clone(&bytecode)));
-        Ok(bytecode)
+        let compiled = Rc::new(Compiled { program: Rc::clone(program), bytecode, image });
+        *self.compiled.borrow_mut() = Some(Rc::clone(&compiled));
+        Ok(compiled)
     }
 
     /// The records of a call that has not come to its end. A trap leaves QuickJS's frames on the

@@ -8,6 +8,7 @@
 //! pins their effects and their fuel.
 
 mod abi;
+mod diagnosis;
 mod effects;
 mod image;
 mod instance;
@@ -15,6 +16,7 @@ mod limits;
 #[cfg_attr(target_family = "wasm", path = "browser.rs")]
 #[cfg_attr(not(target_family = "wasm"), path = "native.rs")]
 mod machine;
+mod optional;
 mod quickjs;
 
 use faultline_foreign::host::Host;

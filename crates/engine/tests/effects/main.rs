@@ -1,6 +1,8 @@
 //! What programs do in the terminal's engine. `tests/bench/engine.test.mjs` holds browsers to the
 //! same golden.
 
+mod explanations;
+mod optional;
 mod player;
 
 use std::fs;
