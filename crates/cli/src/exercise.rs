@@ -75,6 +75,9 @@ fn check(
     if run_file.and_then(path).is_some_and(|it| Some(it) == path(file)) {
         return Err(CliError::bad_input(format!("{file}: it has the program; name another file")));
     }
+    if let Some(remark) = faultline_lab::code::remark(&program) {
+        crate::out::print_to_stderr(remark);
+    }
     let mut check = ExerciseCheck::begin(exercise, &program)?;
     let (result, count) = (finish(&mut check)?, check.runs().len());
     for (number, run) in (1..).zip(&check.runs()[..check.passed()]) {

@@ -53,6 +53,9 @@ pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
     if let Some(difference) = found.difference_to_saved_run()? {
         print_to_stderr(&difference);
     }
+    if let Some(remark) = faultline_lab::code::remark(&found.program) {
+        print_to_stderr(remark);
+    }
     Ok(found)
 }
 

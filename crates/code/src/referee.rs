@@ -149,7 +149,11 @@ impl PropertyChecker<Code> for Referee {
 
     fn explain(&self, property: u8) -> Option<Rc<dyn Detail>> {
         match property {
-            property::KEEPS_RUNNING => Some(self.failures.last()?.2.clone()),
+            property::KEEPS_RUNNING => {
+                let Remark { text, line } = &*self.failures.last()?.2;
+                let place = line.map_or(String::new(), |line| format!("In line {line}: "));
+                Some(Remark::new(&format!("{place}{text}"), *line))
+            }
             _ => Some(Remark::new(&self.culprit()?.text, None)),
         }
     }

@@ -7,7 +7,7 @@ use crate::base::lab::{Session, Time};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use faultline_lab::Error;
-use faultline_lab::code::{Checker, Fault, Finding, Report, Validity, Workload};
+use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, Workload};
 use faultline_lab::settings::SettingRow;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -29,6 +29,8 @@ pub(super) struct Verdict {
     faults: String,
     /// Why the run does not get to its end.
     problem: String,
+    /// What the reader should know about the program, whatever the verdict is.
+    remark: Option<&'static str>,
 }
 
 impl Verdict {
@@ -41,6 +43,7 @@ impl Verdict {
         if self.checker.is_some() || !session.pending() {
             self.problem = self.play(session).err().map(|it| it.to_string()).unwrap_or_default();
             (self.has_ended, self.faults) = (self.checker.is_none(), faults(session));
+            self.remark = code::program(session).and_then(code::remark);
         }
     }
 
@@ -101,6 +104,9 @@ impl Verdict {
                     { for findings.next() }
                 </div>
                 <p class="secondary-text code-faults" hidden={!has_faults}>{ &self.faults }</p>
+                if let Some(remark) = self.remark {
+                    <p class="secondary-text">{ remark }</p>
+                }
                 if self.findings.len() > 1 {
                     <details>
                         <summary>{ words::say("page-code-more-findings", &more) }</summary>

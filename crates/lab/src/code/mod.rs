@@ -49,6 +49,19 @@ pub struct LogEntry {
     pub is_failure: bool,
 }
 
+/// What the reader should know before trusting the verdict on this program: that `./node` is not
+/// their own file. It is no event, because programs for Maelstrom's library must keep their runs.
+#[must_use]
+pub fn remark(program: &str) -> Option<&'static str> {
+    let names = ["'./node'", "\"./node\"", "'./node.js'", "\"./node.js\""];
+    let mut code = program.lines().filter(|line| !line.trim_start().starts_with("//"));
+    code.any(|line| names.iter().any(|name| line.contains(name))).then_some(
+        "The program loads ./node. The simulator reads no files, and gives it Faultline's \
+         library, which has the functions of Maelstrom's node.js. To test a node.js of your own, \
+         paste it into the program. Otherwise write 'faultline' in place of './node'.",
+    )
+}
+
 /// A scenario with this program, the usual knobs and no faults.
 ///
 /// # Errors

@@ -121,6 +121,31 @@ fn an_rpc_may_wait_without_a_limit() {
 }
 
 #[test]
+fn a_program_may_read_lines_and_draw_ids_as_in_node() {
+    let program = "import { createInterface } from 'node:readline/promises';
+import { randomBytes } from 'node:crypto';
+function answer(line) {
+  const { src, dest, body: { type, msg_id } } = JSON.parse(line);
+  const body = { type: `${type}_ok`, in_reply_to: msg_id };
+  if (type === 'generate') body.id = randomBytes(16).toString('hex');
+  console.log(JSON.stringify({ src: dest, dest: src, body }));
+}
+const lines = createInterface({ input: process.stdin });
+lines.once('line', (init) => { answer(init); lines.addListener('line', answer); });";
+    let mistakes = [("randomBytes(16)", "randomBytes(0)", Fault::DuplicateId)];
+    assert_caught("unique-ids", program, CRASH, &mistakes);
+}
+
+#[test]
+fn a_program_that_loads_its_node_file_gets_a_remark() {
+    for name in ["'./node'", "\"./node.js\""] {
+        let remark = code::remark(&ECHO.replace("'faultline'", name));
+        assert!(remark.is_some_and(|it| it.contains("Faultline's library")), "{name}");
+    }
+    assert_eq!(code::remark(&format!("// const node = require('./node');\n{ECHO}")), None);
+}
+
+#[test]
 fn a_finding_has_the_line_that_failed_or_replied() {
     for mistake in ["req.bdy.echo", "'other'"] {
         let found = report("echo", &ECHO.replace("req.body.echo", mistake), "", "");
