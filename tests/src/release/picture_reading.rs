@@ -39,7 +39,7 @@ pub(crate) struct Found {
 }
 
 impl Found {
-    fn add_message(&mut self, kind: &str, from: NodeId, to: NodeId, time: Time) {
+    fn add(&mut self, kind: &str, from: NodeId, to: NodeId, time: Time) {
         self.messages.insert(format!("{kind} {from}>{to} {}", time.0));
     }
 }
@@ -59,8 +59,16 @@ pub(crate) fn found(session: &Session, target: &str, sent: &[Sent], is_strict: b
         }
         _ => nodes_and_clients(&picture, part),
     };
-    for mark in stressed_ways(&picture) {
-        add_messages(&mut found, session, mark, sent);
+    let stressed = stressed_ways(&picture);
+    for mark in &stressed {
+        add_message(&mut found, session, mark, &[mark], sent);
+    }
+    if !is_strict && part.contains('*') && text.is_some() {
+        // Messages that say the same say it once, wherever there is space, and none recedes.
+        for mark in lit_ways(&picture).filter(|mark| texts_of(mark).next().is_none()) {
+            found.owners.extend(owner(mark.subject));
+            add_message(&mut found, session, mark, &stressed, sent);
+        }
     }
     let is_missed = picture.left_out.iter().any(|left_out| left_out.starts_with('→'));
     found.is_part = !is_missed && text.is_some_and(|text| !is_passed_over(&picture, part, text));
@@ -219,9 +227,13 @@ fn stressed_ways(picture: &Picture) -> Vec<&Mark> {
             _ => false,
         })
     };
+    lit_ways(picture).filter(|mark| mark.shapes.iter().any(is_copied)).collect()
+}
+
+/// The messages and links that do not recede.
+fn lit_ways(picture: &Picture) -> impl Iterator<Item = &Mark> {
     let is_way = |mark: &&Mark| matches!(mark.subject, Subject::Link(..) | Subject::Message(_));
-    let ways = picture.marks.iter().filter(is_way).filter(|mark| !mark.is_dimmed);
-    ways.filter(|mark| mark.shapes.iter().any(is_copied)).collect()
+    picture.marks.iter().filter(is_way).filter(|mark| !mark.is_dimmed)
 }
 
 /// The space of each box, text and sign of a mark.
@@ -253,19 +265,20 @@ fn texts_within(mark: &Mark, outline: Rect) -> Vec<String> {
 }
 
 /// The mark of a message in flight names it. That of a past one only has its way and its words, so
-/// it is the latest message on this way that has these words.
-fn add_messages(found: &mut Found, session: &Session, mark: &Mark, sent: &[Sent]) {
+/// it is the latest message on this way that has the words of a mark in `worded`.
+fn add_message(found: &mut Found, session: &Session, mark: &Mark, worded: &[&Mark], sent: &[Sent]) {
     let so_far = &sent[..sent.partition_point(|message| message.time <= session.moment().time)];
     match mark.subject {
         Subject::Message(name) => {
             let way = (name.from, name.to, name.sent_us);
             let mut together = so_far.iter().filter(|it| (it.from, it.to, it.time) == way);
             if let Some(Sent { kind, from, to, time, .. }) = together.nth(name.ordinal.into()) {
-                found.add_message(kind, *from, *to, *time);
+                found.add(kind, *from, *to, *time);
             }
         }
         Subject::Link(from, to) => {
-            let drawn: Vec<String> = texts_of(mark).map(|(_, text)| text).collect();
+            let drawn = worded.iter().flat_map(|mark| texts_of(mark));
+            let drawn: Vec<String> = drawn.map(|(_, text)| text).collect();
             let on_way = so_far.iter().rev().filter(|it| (it.from, it.to) == (from, to));
             let is_drawn = |message: &&Sent| {
                 let words = words_of(session, message);
@@ -273,7 +286,7 @@ fn add_messages(found: &mut Found, session: &Session, mark: &Mark, sent: &[Sent]
                 [words, lost].iter().any(|words| drawn.contains(&words.replace('\u{a0}', " ")))
             };
             if let Some(message) = on_way.filter(|_| !drawn.is_empty()).find(is_drawn) {
-                found.add_message(&message.kind, from, to, message.time);
+                found.add(&message.kind, from, to, message.time);
             }
         }
         _ => {}
@@ -284,6 +297,8 @@ fn add_messages(found: &mut Found, session: &Session, mark: &Mark, sent: &[Sent]
 fn words_of(session: &Session, message: &Sent) -> String {
     let (protocol, names) = (session.protocol(), session.node_names());
     let argument = |value: &Value| -> TextArgument {
+        // Of a field that a message has several times, the first one counts.
+        let value = value.get(0).unwrap_or(value);
         let Some(text) = value.as_str() else {
             return match value {
                 Value::Null => TextArgument::value(protocol, faultline_kernel::Value::Nothing),
