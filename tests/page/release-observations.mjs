@@ -5,9 +5,7 @@
 
 import { openMonitoredPage, serveHost } from "./harness.mjs";
 import { LAB_PANELS, PageUser } from "./page-object.mjs";
-
-/** Fields of messages that may change: sentences, the version, and counts that include notes. */
-const UNCOMPARED_FIELDS = ["title", "sentence", "text", "message", "version", "link", "events"];
+import { comparable, element, frame, work } from "./release-frame-observations.mjs";
 
 const visible = async (locator) => (await locator.filter({ visible: true }).count()) > 0;
 const warns = (page) => visible(page.getByRole("alert"));
@@ -43,12 +41,12 @@ async function address(user, site, { query, fragment, playing }) {
   };
 }
 
-/** The address of a concept, or of the map of all. */
-async function concept({ page }, site, { fragment }) {
+/** The address of a concept, of the map of all, or of a region, which `leadsTo` a concept. */
+async function concept({ page }, site, { fragment, leadsTo = "mapreduce" }) {
   await page.goto(`${site}?autoplay=0#${fragment}`);
   return async () => ({
     depths: await visible(page.getByRole("button", { name: "Deep dive" })),
-    map: await visible(page.locator("a[href$='#c=mapreduce']")),
+    map: await visible(page.locator(`a[href$='#c=${leadsTo}']`)),
     warns: await warns(page),
   });
 }
@@ -115,15 +113,7 @@ async function host({ page }, site, { fragment, requests }, hostPage) {
   };
 }
 
-function comparable(message) {
-  const field = ([key, value]) => {
-    if (key === "features") return [key, Object.fromEntries(value.map((name) => [name, true]))];
-    return [key, UNCOMPARED_FIELDS.includes(key) ? typeof value : value];
-  };
-  return Object.fromEntries(Object.entries(message).map(field));
-}
-
-const KINDS = { address, concept, file, storage, host };
+const KINDS = { address, concept, file, storage, host, frame, work, element };
 
 /** Opens a browser profile. `open` gives a record's input to the page. */
 export async function observer(t, browser, site) {

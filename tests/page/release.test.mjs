@@ -16,6 +16,9 @@ const TESTS = {
   file: "saved files open at their moment",
   storage: "what the browser has kept is used",
   host: "an embedding page gets the same messages",
+  frame: "a frame tells of courses, answers and programs",
+  work: "the courses, the progress and the programs in the browser are used",
+  element: "the element has the same attributes, methods and events",
 };
 
 let browser;
@@ -43,17 +46,32 @@ async function settled(read, recorded) {
 
 const isRecorded = (name) => existsSync(new URL(`${name}/commands.txt`, RELEASES));
 
-for (const release of readdirSync(RELEASES).filter(isRecorded)) {
+/** @param {string} release */
+function recordsOf(release) {
   const lines = readFileSync(new URL(`${release}/page.jsonl`, RELEASES), "utf8").trimEnd();
-  const records = lines.split("\n").map((line) => JSON.parse(line));
-  for (const [kind, sentence] of Object.entries(TESTS)) {
-    test(`${sentence} as in ${release}`, async (t) => {
+  return lines.split("\n").map((line) => ({ ...JSON.parse(line), release }));
+}
+
+const releases = readdirSync(RELEASES).filter(isRecorded);
+const records = releases.flatMap(recordsOf);
+/**
+ * The records of all releases that have the input of this one. The page gets it once.
+ * @param {{ name: string, given: object }} record
+ */
+const withSameInput = ({ name, given }) =>
+  records.filter((other) => other.name === name && isDeepStrictEqual(other.given, given));
+
+for (const release of releases) {
+  const own = records.filter((it) => it.release === release && withSameInput(it)[0] === it);
+  for (const kind of new Set(own.map(({ name }) => name.split("/")[0]))) {
+    test(`${TESTS[kind]} as in ${release}`, async (t) => {
       const { open, pageErrors } = await observer(t, browser, await servePage(t));
-      const own = records.filter(({ name }) => name.startsWith(`${kind}/`));
-      assert.notEqual(own.length, 0);
-      for (const record of own) {
-        const today = await settled(await open(record), record.gives);
-        assert.deepEqual({ [record.name]: today }, { [record.name]: record.gives });
+      for (const record of own.filter(({ name }) => name.startsWith(`${kind}/`))) {
+        const read = await open(record);
+        for (const { release, name, gives } of withSameInput(record)) {
+          const key = `${release}/${name}`;
+          assert.deepEqual({ [key]: await settled(read, gives) }, { [key]: gives });
+        }
       }
       assert.deepEqual(pageErrors, []);
     });

@@ -1,14 +1,18 @@
-// Adds to a release's `page.jsonl` what it lacks, from the page in `dist/`.
+// Adds to a release's `page.jsonl` what it lacks, from the page in `dist/`. A record that an
+// earlier release has already is left out.
 //
 //   node tests/release/recorder/page.mjs COMMIT
 
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { launch, servePage } from "../../page/harness.mjs";
 import { LAB_PANELS, PageUser } from "../../page/page-object.mjs";
 import { observer } from "../../page/release-observations.mjs";
+import { workInputs } from "./page_work.mjs";
 
+const RELEASES = new URL("../", import.meta.url);
+const FOLDER = new URL(`${process.argv[2]}/`, RELEASES);
 /** After this time the page has loaded all that it shows. */
 const SETTLING_MS = 4_000;
 const ECHO = "p=echo&scene=there-and-back";
@@ -94,13 +98,19 @@ async function inputs(t, browser, site) {
     ["storage/all", await stored(t, browser, site)],
     ...Object.entries(CONVERSATIONS)
       .map(([name, [fragment, requests]]) => [`host/${name}`, { fragment, requests }]),
+    ...await workInputs(t, browser, site, FOLDER),
   ];
 }
 
+/** @param {URL} path */
+const linesOf = (path) =>
+  (existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : []);
+
 test("the page is recorded", async (t) => {
-  const path = new URL(`../${process.argv[2]}/page.jsonl`, import.meta.url);
-  const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
-  const known = lines.map((line) => JSON.parse(line).name);
+  const path = new URL("page.jsonl", FOLDER);
+  const known = linesOf(path).map((line) => JSON.parse(line).name);
+  const recorded =
+    readdirSync(RELEASES).flatMap((name) => linesOf(new URL(`${name}/page.jsonl`, RELEASES)));
   const [browser, site] = [await launch(), await servePage(t)];
   t.after(() => browser.close());
   for (const [name, given] of await inputs(t, browser, site)) {
@@ -108,7 +118,8 @@ test("the page is recorded", async (t) => {
     await t.test(name, async (t) => {
       const read = await (await observer(t, browser, site)).open({ name, given });
       await setTimeout(SETTLING_MS);
-      appendFileSync(path, `${JSON.stringify({ name, given, gives: await read() })}\n`);
+      const line = JSON.stringify({ name, given, gives: await read() });
+      if (!recorded.includes(line)) appendFileSync(path, `${line}\n`);
     });
   }
 });

@@ -1,0 +1,156 @@
+// More kinds of records for `release-observations.mjs`: courses and programs in a frame, the work
+// that the browser keeps, and the element. They compare messages and the user's own texts, and no
+// words of the page.
+
+import { inflateSync } from "node:zlib";
+import { moduleScript } from "../../packages/npm/scripts.mjs";
+import { answerOwnStory, solveOwnStory } from "./course-user.mjs";
+
+/** @typedef {{ page: import("playwright-core").Page }} User */
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {(user: User, site: string, given: Fields, hostPage: string) =>
+ *   Promise<() => Promise<Fields>>} Observation */
+
+/** Fields of messages that may change: sentences, the version, and counts that include notes. */
+const UNCOMPARED_FIELDS =
+  ["title", "sentence", "text", "message", "version", "link", "events", "record", "height"];
+/** What a frame sends about the reader's work and its own size. */
+const NEWS = ["answer", "task", "end", "progress", "key", "size"];
+
+/**
+ * A message with only the type of each field that may change.
+ * @param {Fields} message
+ * @returns {Fields}
+ */
+export function comparable(message) {
+  /** @param {[string, any]} entry */
+  const field = ([key, value]) => {
+    if (key === "features") return [key, asKeys(value)];
+    if (["questions", "tasks"].includes(key)) return [key, value.map(comparable)];
+    return [key, UNCOMPARED_FIELDS.includes(key) ? typeof value : value];
+  };
+  return Object.fromEntries(Object.entries(message).map(field));
+}
+
+/**
+ * A list that may grow.
+ * @param {string[]} names
+ */
+const asKeys = (names) => Object.fromEntries(names.map((name) => [name, true]));
+
+/**
+ * A frame after some requests, and with `doesHomework` after its question and its task.
+ * @type {Observation}
+ */
+export async function frame({ page }, site, given, hostPage) {
+  const { fragment, requests = [], doesHomework, asks = [] } = given;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(hostPage);
+  await page.locator("iframe").evaluate((iframe, src) => {
+    Object.assign(iframe, { width: 1200, height: 760, src });
+  }, `${site}?embed=1&autoplay=0#${fragment}`);
+  await page.waitForFunction("received.some((it) => it.type === 'ready')");
+  let id = 0;
+  /** @param {Fields} request */
+  const ask = async (request) => {
+    const message = { app: "faultline", v: 1, id: ++id, ...request };
+    await page.evaluate((message) => frames[0].postMessage(message, "*"), message);
+    const answer = await page.waitForFunction(`received.find((it) => it.id === ${id})`);
+    return comparable({ ...(await answer.jsonValue()), id: 0 });
+  };
+  /** @type {Fields[]} */
+  const replies = [];
+  for (const request of requests) replies.push(await ask(request));
+  if (doesHomework) {
+    await answerOwnStory(page.frames()[1], "It will");
+    await solveOwnStory(page.frames()[1]);
+  }
+  return async () => {
+    /** @type {Fields} */
+    const gives = { replies };
+    for (const type of asks) gives[type] = await ask({ type });
+    /** @type {Fields[]} */
+    const received = await page.evaluate("received");
+    const news = received.filter((message) => NEWS.includes(message.type)).map(comparable);
+    return { ...gives, latest: Object.fromEntries(news.map((message) => [message.type, message])) };
+  };
+}
+
+/**
+ * What the browser has kept of courses, progress and programs. `titles` and `code` are the user's.
+ * @type {Observation}
+ */
+export async function work({ page }, site, { local, course, titles, code }) {
+  await page.goto(`${site}?autoplay=0#map`);
+  await page.evaluate((local) => Object.assign(localStorage, local), local);
+  await page.goto("about:blank");
+  await page.goto(`${site}#courses`);
+  for (const title of titles) await page.getByText(title).first().waitFor();
+  await page.goto(`${site}#p=code`);
+  await page.getByText(code).first().waitFor();
+  await page.goto(`${site}#${course}`);
+  return async () => {
+    const texts = await page.locator("textarea").evaluateAll((all) => all.map((it) => it.value));
+    const packed = /FAULTLINE RECEIPT 1 BEGIN([^]*)FAULTLINE END/.exec(texts.join("\n"))?.[1];
+    if (!packed) return {};
+    const { course, name, results } = JSON.parse(inflateSync(Buffer.from(packed, "base64")));
+    const counts = Object.entries(results).map(([key, { ended, answers, solutions }]) =>
+      [key, [ended, Object.keys(answers ?? {}).length, Object.keys(solutions ?? {}).length]]);
+    return { course, name, results: Object.fromEntries(counts) };
+  };
+}
+
+/**
+ * It runs in the host page, and calls the methods of an element with these attributes.
+ * @param {Fields} given
+ */
+async function useElement({ site, attributes, calls, events }) {
+  const { FaultLineElement, FaultLineError } = await import("./fault-line.js");
+  const lab = new FaultLineElement();
+  globalThis.heard = {};
+  for (const type of events) {
+    addEventListener(`faultline-${type}`, ({ detail }) => { globalThis.heard[type] = detail; });
+  }
+  for (const [name, value] of Object.entries({ site, ...attributes })) {
+    lab.setAttribute(name, value);
+  }
+  document.body.replaceChildren(lab);
+  // The element makes its frame in a microtask.
+  await Promise.resolve();
+  /** @param {Fields} error */
+  const refusal = (error) => ({ refused: error instanceof FaultLineError && error.code });
+  const results = [];
+  for (const [method, ...values] of calls) {
+    const result = await lab[method](...values).catch(refusal);
+    results.push(typeof result === "object" ? result : { gives: typeof result });
+  }
+  const frame = lab.shadowRoot.querySelector("[part=frame]");
+  const { searchParams, hash } = new URL(frame.src);
+  return {
+    isDefined: customElements.get("fault-line") === FaultLineElement,
+    attributes: FaultLineElement.observedAttributes,
+    frame: { options: Object.fromEntries(searchParams), hash, label: frame.title },
+    results,
+  };
+}
+
+/**
+ * The element `<fault-line>`: its attributes, methods, events and errors.
+ * @type {Observation}
+ */
+export async function element({ page }, site, given, hostPage) {
+  await page.route("**/fault-line.js", (route) =>
+    route.fulfill({ contentType: "text/javascript", body: moduleScript() }));
+  await page.route("**/story.json", (route) => route.fulfill({ body: given.file }));
+  await page.goto(hostPage);
+  const { attributes, results, ...others } = await page.evaluate(useElement, { site, ...given });
+  return async () => {
+    const heard = Object.entries(await page.evaluate("heard"));
+    return {
+      ...others,
+      attributes: asKeys(attributes),
+      results: results.map(comparable),
+      events: Object.fromEntries(heard.map(([type, detail]) => [type, comparable(detail)])),
+    };
+  };
+}
