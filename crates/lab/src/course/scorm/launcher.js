@@ -19,6 +19,7 @@
  * @property {number | null} item
  * @property {string} record
  */
+/** @typedef {Record<string, string | number>} Values values of the data model, by their names */
 
 "use strict";
 
@@ -28,6 +29,15 @@ const NO_PLATFORM = "No learning platform was found. Your progress stays in this
 const NOT_SAVED = "The learning platform has not saved your progress. Save a receipt to keep it.";
 const NOT_RESUMED = "Your earlier progress could not be read; a later release may have written it. "
   + "It stays as it is, and the learning platform is told nothing of what you do now.";
+const IN_REVIEW = "The learning platform has opened a finished attempt for review, so nothing that "
+  + "you do now is saved or graded. To go on, start a new attempt, or ask your teacher to reset "
+  + "this one. Save a receipt to keep what you do here.";
+const IN_PREVIEW = "This is a preview, so nothing that you do now is saved or graded. To work on "
+  + "the course, close the preview and enter the activity normally.";
+const OPEN_ELSEWHERE = "You have opened this course in another tab or window, so nothing that you "
+  + "do here is saved. Go on there, or leave this page and enter the activity again.";
+/** How long to wait before saving again what the platform has not saved. */
+const RETRY_MS = 20_000;
 /** The errors of a platform that has a record, and fails to give it: general, and not ready. */
 const READ_ERRORS = ["101", "301"];
 
@@ -42,9 +52,23 @@ const kept = { item: get("cmi.core.lesson_location"), record: get("cmi.suspend_d
 let hasUnreadRecord = READ_ERRORS.includes(String(platform?.LMSGetLastError?.()));
 /** @type {Progress | undefined} */
 let latest;
+const mode = get("cmi.core.lesson_mode");
 /** A student who only looks at a finished attempt changes nothing. */
-const isGraded = !["review", "browse"].includes(get("cmi.core.lesson_mode"));
-let isComplete = ["completed", "passed"].includes(get("cmi.core.lesson_status"));
+let isGraded = !["review", "browse"].includes(mode);
+const firstStatus = get("cmi.core.lesson_status");
+let isComplete = ["completed", "passed"].includes(firstStatus);
+/**
+ * What the platform has last confirmed.
+ * @type {Values}
+ */
+let saved = {
+  "cmi.suspend_data": kept.record,
+  "cmi.core.lesson_location": kept.item,
+  "cmi.core.score.raw": get("cmi.core.score.raw") || 0,
+  "cmi.core.lesson_status": isComplete ? firstStatus : "incomplete",
+};
+/** Whether the platform has failed to save the latest progress. */
+let isUnsaved = false;
 /** Before the frame has the platform's record, its progress may be another student's. */
 let hasResumed = false;
 
@@ -67,7 +91,9 @@ function findApi(view) {
 function connect() {
   const opener = window.opener ?? window.top?.opener;
   const api = findApi(window) ?? (opener ? findApi(opener) : undefined);
-  return api && isTrue(api.LMSInitialize("")) ? api : undefined;
+  if (!api || isTrue(api.LMSInitialize(""))) return api;
+  // A platform also refuses if an earlier load of this page did not finish. Then it still answers.
+  return api.LMSGetValue("cmi.core.lesson_status") ? api : undefined;
 }
 
 /**
@@ -91,15 +117,60 @@ function set(name, value) {
   return isTrue(platform?.LMSSetValue(name, String(value)));
 }
 
+/**
+ * Sets values and commits them, and returns whether the platform has saved them all.
+ * @param {Values} values
+ */
+function commit(values) {
+  try {
+    const results = Object.entries(values).map(([name, value]) => set(name, value));
+    return isTrue(platform?.LMSCommit("")) && !results.includes(false);
+  } catch {
+    // Without a network, Moodle passes on the exception of its request.
+    return false;
+  }
+}
+
 /** @param {string} text */
 function warn(text) {
   /** @type {HTMLElement} */ (document.getElementById("warning")).textContent = text;
 }
 
+/**
+ * Moodle marks an attempt that ends without a status as completed, even a preview, and from then on
+ * opens it only for review. So the attempt gets a status before the course has loaded.
+ */
+function beginAttempt() {
+  if (mode === "review") return warn(IN_REVIEW);
+  const isNew = firstStatus === "not attempted" || (firstStatus === "" && !hasUnreadRecord);
+  if (mode === "browse") {
+    if (isNew) commit({ "cmi.core.lesson_status": "browsed" });
+    return warn(IN_PREVIEW);
+  }
+  if (isNew || firstStatus === "browsed") {
+    commit({ "cmi.core.lesson_status": "incomplete", "cmi.core.exit": "suspend" });
+  }
+  takeOverFromOtherTabs();
+}
+
+/**
+ * A tab reads the record only once, so two tabs would overwrite each other's work. The one that was
+ * opened last has the newest record, and the others stop saving.
+ */
+function takeOverFromOtherTabs() {
+  const tabs = new BroadcastChannel(`faultline ${location.pathname} ${get("cmi.core.student_id")}`);
+  tabs.addEventListener("message", () => {
+    isGraded = false;
+    giveUp.hidden = true;
+    warn(OPEN_ELSEWHERE);
+  });
+  tabs.postMessage("opened");
+}
+
 function keepUnreadRecord() {
   hasUnreadRecord = true;
   giveUp.hidden = !isGraded;
-  warn(NOT_RESUMED);
+  if (isGraded) warn(NOT_RESUMED);
 }
 
 function giveUpUnreadRecord() {
@@ -136,18 +207,29 @@ function report(progress) {
   set("cmi.core.score.min", 0);
   set("cmi.core.score.max", 100);
   const share = max > 0 ? score / max : done / count;
-  const results = [
-    set("cmi.suspend_data", record),
-    set("cmi.core.lesson_location", kept.item),
-    set("cmi.core.score.raw", Math.round(share * 10_000) / 100),
-    set("cmi.core.lesson_status", isComplete ? "completed" : "incomplete"),
-    // Set now, since a browser that is killed gives no chance later.
-    set("cmi.core.exit", "suspend"),
-    set("cmi.core.session_time", sessionTime()),
-    isTrue(platform?.LMSCommit("")),
-  ];
-  if (results.includes(false)) warn(NOT_SAVED);
-  else if (document.getElementById("warning")?.textContent === NOT_SAVED) warn("");
+  save({
+    "cmi.suspend_data": record,
+    "cmi.core.lesson_location": kept.item,
+    "cmi.core.score.raw": Math.round(share * 10_000) / 100,
+    "cmi.core.lesson_status": isComplete ? "completed" : "incomplete",
+  });
+}
+
+/** @param {Values} values */
+function save(values) {
+  // Moodle sends only the values that differ from its last commit, even if that commit failed.
+  // After a commit of the old values, it sends the new ones again.
+  if (isUnsaved) commit(saved);
+  // Set now, since a browser that is killed gives no chance later.
+  const session = { "cmi.core.exit": "suspend", "cmi.core.session_time": sessionTime() };
+  isUnsaved = !commit({ ...values, ...session });
+  if (isUnsaved) return warn(NOT_SAVED);
+  saved = values;
+  if (document.getElementById("warning")?.textContent === NOT_SAVED) warn("");
+}
+
+function saveAgain() {
+  if (isUnsaved && latest && platform) report(latest);
 }
 
 /** As `0000:12:05`. */
@@ -159,6 +241,7 @@ function sessionTime() {
 }
 
 function finish() {
+  saveAgain();
   if (isGraded) {
     set("cmi.core.exit", "suspend");
     set("cmi.core.session_time", sessionTime());
@@ -185,10 +268,13 @@ addEventListener("message", ({ source, data }) => {
   }
 });
 giveUp.addEventListener("click", giveUpUnreadRecord);
+addEventListener("online", saveAgain);
+setInterval(saveAgain, RETRY_MS);
 addEventListener("pagehide", finish);
 // A page that comes back from the browser's history has finished, and must begin again.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
-if (!platform) warn(NO_PLATFORM);
+if (platform) beginAttempt();
+else warn(NO_PLATFORM);
 if (hasUnreadRecord) keepUnreadRecord();
 courseFrame.src = "faultline.html";
