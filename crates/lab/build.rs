@@ -4,6 +4,8 @@
 mod outline;
 #[path = "build/picture_kit.rs"]
 mod picture_kit;
+#[path = "build/released_stories.rs"]
+mod released_stories;
 #[path = "build/words.rs"]
 mod words;
 
@@ -124,7 +126,7 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
         );
         statics += &picture_kit::source(&name, &folder, false);
         let illustrator = (in_chunks && !is_guest).then(|| format!("Illustrator::of::<{this}>()"));
-        statics += &bundle(&name, &name, &scenario_texts(&scenarios, usize::MAX), illustrator);
+        statics += &bundle(&name, &name, &scenario_texts(id, &scenarios, usize::MAX), illustrator);
         let included = match in_chunks {
             false => format!("Some(&{name})"),
             true if id == ids[0] => {
@@ -133,7 +135,7 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
                     "static FIRST_WORDS: LazyLock<MessageTable> = \
                      LazyLock::new(|| table({name}_TEXT));\n"
                 );
-                statics += &bundle("FIRST", &name, &scenario_texts(&scenarios, 1), None);
+                statics += &bundle("FIRST", &name, &scenario_texts(id, &scenarios, 1), None);
                 "Some(&FIRST)".to_owned()
             }
             true => "None".to_owned(),
@@ -191,15 +193,17 @@ fn summaries(protocol: &str, protocols: &Path) -> String {
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }
 
-/// What courses know of them: a line has the name, the title, the digests of the questions, and
-/// those of the tasks, each with `@` and its start.
+/// What courses know of them: a line has the name, the title, the digests of the questions, those
+/// of the tasks, each with `@` and its start, and those of the released editions.
 fn points(protocol: &str, protocols: &Path) -> String {
     let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
         let json = serde_json::to_value(text).expect("a table of TOML can be written as JSON");
         let outline::Outline { questions, tasks } = outline::Outline::of(&json);
         let tasks: Vec<String> = tasks.iter().map(|(id, start)| format!("{id}@{start}")).collect();
         let (questions, tasks) = (questions.join(" "), tasks.join(" "));
-        format!("{protocol}/{id}\t{}\t{questions}\t{tasks}\n", text_of(text, "title"))
+        let editions = released_stories::editions(protocol, id);
+        let editions = editions.iter().map(|it| it.digest).collect::<Vec<_>>().join(" ");
+        format!("{protocol}/{id}\t{}\t{questions}\t{tasks}\t{editions}\n", text_of(text, "title"))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }
@@ -219,18 +223,23 @@ fn unlisted(protocol: &str, protocols: &Path) -> String {
     all.iter().filter(|it| !it.is_listed).map(|it| format!("{protocol}/{}\n", it.id)).collect()
 }
 
-/// The source of the list of scenarios, with the JSON and the summary of the first `count`.
-fn scenario_texts(scenarios: &[ScenarioFile], count: usize) -> String {
+/// The source of the list of scenarios, with the JSON, the summary and the former titles of the
+/// first `count`.
+fn scenario_texts(protocol: &str, scenarios: &[ScenarioFile], count: usize) -> String {
     let entry = |(place, ScenarioFile { id, in_path, is_listed, text }): (usize, &ScenarioFile)| {
         let json = if place < count {
             serde_json::to_string(text).expect("a table of TOML can be written as JSON")
         } else {
             String::new()
         };
+        let title = text_of(text, "title");
+        let editions = released_stories::editions(protocol, id);
+        let titles = editions.iter().map(|edition| edition.title);
+        let former_titles: Vec<&str> = titles.filter(|it| place < count && *it != title).collect();
         format!(
             "BundledScenario {{ id: {id:?}, in_path: {in_path}, is_listed: {is_listed}, \
-             title: {:?}, summary: {:?}, json: {json:?} }},",
-            text_of(text, "title"),
+             title: {title:?}, summary: {:?}, json: {json:?}, \
+             former_titles: &{former_titles:?} }},",
             if place < count { text_of(text, "summary") } else { "" },
         )
     };

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import {
@@ -221,4 +222,15 @@ test("work in a story of a short link counts for its item, also after a reload",
   await link(page, "Short").click();
   await items(page).getByText(/^(Done|Begun)$/).waitFor();
   assert.deepEqual(pageErrors, []);
+});
+
+test("a whole link of an earlier release counts for its story of the library", async (t) => {
+  const file = new URL("../courses/library/whole-links.txt", import.meta.url);
+  const links = readFileSync(file, "utf8");
+  const fragment = /^raft\/learner (.*)$/m.exec(links)?.[1] ?? "";
+  const { told, frame } = await openHost(t, "allow-scripts", fragment);
+  const story = frame.getByRole("region", { name: "Story" });
+  await story.click();
+  while ((await story.locator(".ahead").count()) > 0) await story.press("PageDown");
+  assert.equal((await told("it.type === 'end'")).story, "raft/learner");
 });

@@ -37,6 +37,15 @@ pub(crate) struct BundledScenario {
     pub(crate) summary: &'static str,
     /// Empty until it is loaded: of the first protocol, the page has only the first scenario.
     pub(crate) json: &'static str,
+    /// The other titles that releases have given it. Their links still have them.
+    pub(crate) former_titles: &'static [&'static str],
+}
+
+impl BundledScenario {
+    /// Whether it has this title, or had it in a release.
+    pub(crate) fn is_titled(&self, title: &str) -> bool {
+        self.title == title || self.former_titles.contains(&title)
+    }
 }
 
 /// A protocol of the library.

@@ -7,7 +7,7 @@ use super::outline::{self, Outline, list, of_all, of_keys, of_run, of_text, of_v
 use crate::base::read_json::parse;
 use crate::catalogue::protocol_catalogue;
 use crate::sources::{library, link};
-use crate::{Counting, Scenario, ScheduledInput};
+use crate::{Counting, Scenario};
 use serde_json::Value;
 
 /// The parameters of a link that only name a moment.
@@ -23,7 +23,13 @@ fn own_key(digests: &[u64]) -> String {
     format!("own/{:012x}", of_all(digests) >> 16)
 }
 
-fn written(scenario: &Scenario) -> Value {
+/// The title that goes into the key of a story.
+pub(super) fn known_title(scenario: &Scenario) -> &str {
+    let known_as = &scenario.staging.known_as;
+    if known_as.trim().is_empty() { &scenario.title } else { known_as }
+}
+
+pub(super) fn written(scenario: &Scenario) -> Value {
     serde_json::to_value(scenario).expect("a scenario is JSON")
 }
 
@@ -41,7 +47,8 @@ pub(super) fn unread(mut scenario: Scenario) -> Scenario {
 /// What results need to know of a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct StoryIdentity {
-    /// `own/` and a digest of its title and its run, also if the library has it.
+    /// `own/` and a digest of its run and of the title by which it is known, also if the library
+    /// has it.
     pub(super) own_key: String,
     pub(super) outline: Outline,
     /// For each question the numbers under which its answers are stored: their places in the order
@@ -56,7 +63,8 @@ pub(super) struct StoryIdentity {
 impl StoryIdentity {
     /// What a reader has done in a story makes no difference.
     pub(super) fn of(scenario: &Scenario) -> Self {
-        let value = written(&unread(scenario.clone()));
+        let title = known_title(scenario).to_owned();
+        let value = written(&unread(Scenario { title, ..scenario.clone() }));
         let steps = list(&value, "steps");
         let numbers = |question: &Value| {
             let digests: Vec<(u64, usize)> =
@@ -78,33 +86,6 @@ impl StoryIdentity {
             version: protocol.map_or(scenario.version, |protocol| protocol.about.version),
         }
     }
-}
-
-/// The story of the library that has this title, this run and these steps, and its name.
-pub(super) fn original(scenario: &Scenario) -> Option<(String, Scenario)> {
-    let bundle = protocol_catalogue::entry(&scenario.protocol)?.bundle()?;
-    let listed = bundle.scenarios.iter().filter(|listed| listed.title == scenario.title);
-    let mut stories = listed.filter_map(|it| library::scenario(&scenario.protocol, it.id).ok());
-    let found =
-        stories.find(|it| it.steps == scenario.steps && as_told(it) == as_told(scenario))?;
-    Some((format!("{}/{}", found.protocol, found.library_id), found))
-}
-
-/// A digest of the run and the steps, spelled as a session writes them into a link.
-fn as_told(scenario: &Scenario) -> [u64; 2] {
-    let mut planned = unread(scenario.clone());
-    if let Ok(protocol) = protocol_catalogue::protocol(&scenario.protocol)
-        && let Ok(members) = protocol.members(scenario)
-    {
-        planned.config.retain(|id, _| protocol.has_knob(id));
-        for ScheduledInput { input, .. } in &mut planned.inputs {
-            if let Ok(decoded) = protocol.decode_input(input, members) {
-                *input = protocol.encode_input(&decoded);
-            }
-        }
-    }
-    let value = written(&planned);
-    [of_run(&value, u64::MAX), of_keys(&value, &["steps", "until_us", "branches"])]
 }
 
 /// The name of a parameter of a link.

@@ -3,6 +3,7 @@
 
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
 use super::outline::Outline;
+use super::recognition;
 use crate::base::error::quoted;
 use crate::base::typography::is_same_name;
 use crate::catalogue::protocol_catalogue;
@@ -41,23 +42,35 @@ pub enum ItemKind {
     Exercise,
 }
 
-/// For each story of the library a line with its name, its title, its questions and its tasks.
+/// For each story of the library its name, and the columns of a [`ListedStory`].
 fn listed_stories() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = include_str!(concat!(env!("OUT_DIR"), "/points.txt")).lines();
     lines.filter_map(|line| line.split_once('\t'))
 }
 
+/// What the build script has listed of a story of the library, after its title.
+pub(super) struct ListedStory {
+    pub(super) outline: Outline,
+    /// The [digests](recognition::edition) of how releases have told it.
+    pub(super) editions: Vec<String>,
+}
+
+pub(super) fn listed_story(key: &str) -> Option<ListedStory> {
+    let (_, listed) = listed_stories().find(|(known, _)| *known == key)?;
+    let mut lists = listed.split('\t').skip(1).map(str::split_ascii_whitespace);
+    let task = |text: &str| {
+        let (id, start_us) = text.split_once('@')?;
+        Some((id.to_owned(), start_us.parse().ok()?))
+    };
+    let questions = lists.next()?.map(str::to_owned).collect();
+    let outline = Outline { questions, tasks: lists.next()?.filter_map(task).collect() };
+    Some(ListedStory { outline, editions: lists.next()?.map(str::to_owned).collect() })
+}
+
 impl Outline {
-    /// That of the story of the library with this key, as the build script has listed it.
+    /// That of the story of the library with this key.
     pub(super) fn of_library(key: &str) -> Option<Self> {
-        let (_, listed) = listed_stories().find(|(known, _)| *known == key)?;
-        let mut lists = listed.split('\t').skip(1).map(str::split_ascii_whitespace);
-        let task = |text: &str| {
-            let (id, start_us) = text.split_once('@')?;
-            Some((id.to_owned(), start_us.parse().ok()?))
-        };
-        let questions = lists.next()?.map(str::to_owned).collect();
-        Some(Self { questions, tasks: lists.next()?.filter_map(task).collect() })
+        listed_story(key).map(|listed| listed.outline)
     }
 }
 
@@ -120,19 +133,16 @@ impl Item {
         Ok(Self { outline, own, ..Self::new(ItemKind::Own, own_key, &title) })
     }
 
-    /// For putting a course together: the story of the library if this release has it like that,
-    /// and otherwise [`Self::own`].
+    /// For putting a course together: the story of the library if this release or an earlier one
+    /// has it like that, and otherwise [`Self::own`].
     ///
     /// # Errors
     /// What is wrong with the scenario.
     pub fn story_or_own(scenario: Scenario) -> Result<Self, Error> {
         let item = Self::own(scenario)?;
-        let shown = |it: &Scenario| (it.summary.clone(), it.view, it.staging.clone());
-        let original = item.own_scenario().and_then(|own| {
-            identity::original(own).filter(|(_, original)| shown(original) == shown(own))
-        });
+        let name = item.own_scenario().and_then(recognition::unchanged_original);
         // The scenarios of a guest are in no list, and are carried.
-        Ok(original.and_then(|(name, _)| Self::story(&name).ok()).unwrap_or(item))
+        Ok(name.and_then(|name| Self::story(&name).ok()).unwrap_or(item))
     }
 
     /// What a link opens: a story, a concept, or a scenario, whose
@@ -282,6 +292,13 @@ impl Item {
             ItemKind::Story | ItemKind::Exercise => library::find(&self.key).map(Some),
             ItemKind::Concept | ItemKind::Own => Ok(self.own.as_deref().cloned()),
         }
+    }
+
+    /// The item that the library would have under this name if this were its file.
+    #[cfg(test)]
+    pub(super) fn of_library_file(name: &str, file: &serde_json::Value, story: Scenario) -> Self {
+        let item = Self::new(ItemKind::Own, name.to_owned(), &story.title);
+        Self { outline: Outline::of(file), own: Some(Box::new(story)), ..item }
     }
 
     pub(super) fn own_scenario(&self) -> Option<&Scenario> {

@@ -76,7 +76,12 @@ impl Marking<'_> {
             changed = changed.saturating_sub(usize::from(is_undecided || mark.is_some()));
             marks.push(mark);
         }
-        self.unmatched(changed, "answer", "the story has changed in the question or in its run.");
+        let mut why = "the story has changed in the question or in its run.".to_owned();
+        if self.key.story.library_id.is_empty() {
+            why += " If you have only reworded a question or an answer, put its earlier words \
+                    into its known_as and grade again.";
+        }
+        self.unmatched(changed, "answer", &why);
         self.unmatched(undecided, "answer", "the run is too long to be played until it decides.");
         marks
     }

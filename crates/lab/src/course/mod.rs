@@ -21,9 +21,13 @@ mod marking;
 mod outline;
 mod progress;
 mod receipt;
+mod recognition;
 mod record;
 mod scorm;
 mod story_result;
+
+#[cfg(test)]
+mod library_tests;
 
 pub use crate::session::story::results::Solution;
 pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};

@@ -2,6 +2,9 @@
 //!
 //! It reads the JSON of a scenario and knows nothing else of the crate, because the build script
 //! compiles it too: a course shows how it stands without the protocols of the library's stories.
+//!
+//! A question or an answer that has the key `known_as` is hashed with that in place of its text,
+//! so it can be reworded or translated and keeps its digest.
 
 use serde_json::Value;
 
@@ -66,10 +69,22 @@ fn time(value: &Value) -> u64 {
     value["at_us"].as_u64().unwrap_or(0)
 }
 
-/// Where the lines of a text break makes no difference.
-fn of_words(value: &Value) -> u64 {
-    let words: Vec<&str> = value["text"].as_str().unwrap_or("").split_ascii_whitespace().collect();
+/// A digest of the words by which a question or an answer is known. Where their lines break makes
+/// no difference.
+pub(super) fn of_words(value: &Value) -> u64 {
+    let known_as = value["known_as"].as_str().filter(|words| !words.trim().is_empty());
+    if let Some(digest) = known_as.and_then(written_digest) {
+        return digest;
+    }
+    let text = known_as.or(value["text"].as_str()).unwrap_or("");
+    let words: Vec<&str> = text.split_ascii_whitespace().collect();
     of_text(&words.join(" "))
+}
+
+/// `#` and sixteen hexadecimal digits stand for the words that have this digest.
+fn written_digest(text: &str) -> Option<u64> {
+    let digits = text.trim().strip_prefix('#').filter(|digits| digits.len() == 16)?;
+    u64::from_str_radix(digits, 16).ok()
 }
 
 /// A digest of some entries of an object. A key can be added to the list: as long as a scenario

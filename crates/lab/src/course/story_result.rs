@@ -1,7 +1,7 @@
 //! What a reader has done in the story of one session.
 
-use super::identity::{self, StoryIdentity};
-use super::{Item, Solution};
+use super::identity::StoryIdentity;
+use super::{Item, Solution, recognition};
 use crate::session::story::results::Reading;
 use crate::swarm::SwarmSession;
 use crate::{Question, Scenario, Session};
@@ -93,7 +93,8 @@ impl StoryResult {
             }
         }
         let identity = StoryIdentity::of(scenario);
-        let key = identity::original(scenario).map_or_else(|| identity.own_key.clone(), |it| it.0);
+        let key =
+            recognition::original(scenario).map_or_else(|| identity.own_key.clone(), |it| it.0);
         let (title, ended) = (scenario.title.clone(), reading.has_ended());
         Some(Self { key, title, questions, tasks, ended, identity })
     }

@@ -1,5 +1,6 @@
 //! How a scenario is presented: what its steps point at, the rules of its exercises, what its nodes
-//! are called and where they stand. Nothing of it changes the run.
+//! are called and where they stand, and the words by which stored results know it. Nothing of it
+//! changes the run.
 
 use crate::base::read_json::read;
 use crate::catalogue::protocol_catalogue;
@@ -23,7 +24,7 @@ const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
 pub(crate) const PLACE_MAX: u16 = 1_000;
 
 /// How a scenario is presented. Its files have the keys of this in the steps, in the tables `names`
-/// and `places`, and as `focus` and `premise`.
+/// and `places`, and as `focus`, `premise` and `known_as`.
 ///
 /// What belongs to a step is kept under the step's time, so steps can be added and removed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -36,6 +37,8 @@ pub struct Staging {
     pub(super) places: BTreeMap<String, Value>,
     pub(crate) focus: String,
     pub(super) premise: Vec<String>,
+    /// The title by which courses know the story; empty if that is its own.
+    pub(crate) known_as: String,
 }
 
 /// The time of a step, and how many steps before it have that time too.
@@ -46,9 +49,17 @@ pub(crate) type StepKey = (Time, usize);
 pub(crate) struct StepStaging {
     pub(crate) point: Option<Pointer>,
     pub(crate) task: TaskRules,
+    /// The `known_as` of its question, and then that of each answer. Empty texts stand for those
+    /// that have none, and the list is empty if all are.
+    pub(crate) known_as: Vec<String>,
 }
 
 impl StepStaging {
+    /// Sets `known_as`, so that a step without any equals one that never had any.
+    pub(crate) fn set_known_as(&mut self, all: Vec<String>) {
+        self.known_as = if all.iter().all(String::is_empty) { Vec::new() } else { all };
+    }
+
     /// Leaves out what a step at this time cannot have in a run with so many nodes.
     pub(crate) fn fit(&mut self, at_us: Time, members: usize) {
         self.point = self.point.take().and_then(|point| point.among(members));
@@ -99,6 +110,19 @@ impl Staging {
     /// The same names and places for a run that has no story.
     pub(crate) fn without_steps(&self) -> Self {
         Self { steps: Vec::new(), ..self.clone() }
+    }
+
+    /// Removes what belongs to the steps from this time on.
+    pub(crate) fn drop_steps_from(&mut self, time: Time) {
+        self.steps.retain(|((at_us, _), _)| *at_us < time);
+    }
+
+    /// Removes `known_as` from all questions and answers.
+    pub(crate) fn drop_known_as_of_steps(&mut self) {
+        self.steps.retain_mut(|(_, step)| {
+            step.known_as.clear();
+            step.point.is_some() || step.task != TaskRules::default()
+        });
     }
 
     /// Removes the names and places of nodes that do not exist any more.

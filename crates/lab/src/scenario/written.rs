@@ -6,7 +6,7 @@ use crate::scenario::staging::{Staging, StepStaging};
 use crate::scenario::story::exercise::{Exercise, Goal};
 use crate::scenario::story::pointer::Pointer;
 use crate::scenario::story::task_rules::TaskRules;
-use crate::scenario::story::{Question, Step};
+use crate::scenario::story::{PossibleOutcome, Question, Step};
 use crate::scenario::{Attachment, Branch, Expectation, Network, OpenView, RNG, Scenario, is_zero};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Counting, ScheduledInput, Workload};
@@ -27,6 +27,8 @@ pub(super) struct WrittenScenario {
     library_id: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     title: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    known_as: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     summary: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -90,9 +92,29 @@ pub(crate) struct WrittenStep {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     point: Option<Pointer>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    question: Option<Question>,
+    question: Option<WrittenQuestion>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     exercise: Option<WrittenExercise>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Question", deny_unknown_fields)]
+struct WrittenQuestion {
+    text: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    known_as: String,
+    answers: Vec<WrittenAnswer>,
+    because: String,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "PossibleOutcome", deny_unknown_fields)]
+struct WrittenAnswer {
+    text: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    known_as: String,
+    #[serde(rename = "if", default, skip_serializing_if = "Option::is_none")]
+    condition: Option<Expectation>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -162,6 +184,7 @@ impl From<WrittenScenario> for Scenario {
         let mut staging = Staging::default();
         (staging.names, staging.places) = (written.names, written.places);
         (staging.focus, staging.premise) = (written.focus, written.premise);
+        staging.known_as = written.known_as;
         staging.focus.make_ascii_lowercase();
         let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
         let attachment = Attachment::default();
@@ -177,11 +200,12 @@ impl From<Scenario> for WrittenScenario {
             (take(&mut scenario.staging.names), take(&mut scenario.staging.places));
         let focus = take(&mut scenario.staging.focus);
         let premise = take(&mut scenario.staging.premise);
+        let known_as = take(&mut scenario.staging.known_as);
         let step = |(place, step): (usize, &Step)| {
             WrittenStep::join(step.clone(), scenario.staging_of(place).cloned().unwrap_or_default())
         };
         let steps = scenario.steps.iter().enumerate().map(step).collect();
-        converted!(scenario, steps, names, places, focus, premise)
+        converted!(scenario, steps, names, places, focus, premise, known_as)
     }
 }
 
@@ -189,14 +213,39 @@ impl WrittenStep {
     pub(crate) fn split(self) -> (Step, StepStaging) {
         let Self { at_us, text, point, question, exercise } = self;
         let (exercise, task) = exercise.map(WrittenExercise::split).unzip();
+        let (question, known_as) = question.map(WrittenQuestion::split).unzip();
         let task = task.unwrap_or_default();
-        (Step { at_us, text, question, exercise }, StepStaging { point, task })
+        let mut staging = StepStaging { point, task, known_as: Vec::new() };
+        staging.set_known_as(known_as.unwrap_or_default());
+        (Step { at_us, text, question, exercise }, staging)
     }
 
     pub(crate) fn join(step: Step, staging: StepStaging) -> Self {
         let Step { at_us, text, question, exercise } = step;
         let exercise = exercise.map(|exercise| WrittenExercise::join(exercise, staging.task));
+        let question = question.map(|question| WrittenQuestion::join(question, staging.known_as));
         Self { at_us, text, point: staging.point, question, exercise }
+    }
+}
+
+impl WrittenQuestion {
+    fn split(self) -> (Question, Vec<String>) {
+        let (mut answers, mut all_known_as) = (Vec::new(), vec![self.known_as]);
+        for WrittenAnswer { text, known_as, condition } in self.answers {
+            answers.push(PossibleOutcome { text, condition });
+            all_known_as.push(known_as);
+        }
+        (Question { text: self.text, answers, because: self.because }, all_known_as)
+    }
+
+    fn join(question: Question, all_known_as: Vec<String>) -> Self {
+        let mut all_known_as = all_known_as.into_iter();
+        let mut next = || all_known_as.next().unwrap_or_default();
+        let (known_as, mut answers) = (next(), Vec::new());
+        for PossibleOutcome { text, condition } in question.answers {
+            answers.push(WrittenAnswer { text, known_as: next(), condition });
+        }
+        Self { text: question.text, known_as, answers, because: question.because }
     }
 }
 

@@ -60,7 +60,7 @@ pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {
     };
     let mut entries = protocol_catalogue::entries().iter().skip_while(|it| it.id != protocol);
     let entry = entries.next()?;
-    let mut later = entry.bundle()?.scenarios.iter().skip_while(|it| it.title != title);
+    let mut later = entry.bundle()?.scenarios.iter().skip_while(|it| !it.is_titled(title));
     let this = later.next()?;
     match later.find(|it| it.is_listed && (it.in_path || !this.in_path)) {
         Some(next) => Some(row(entry.id, next.id, next.title, next.summary)),
@@ -183,8 +183,13 @@ pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
     let Ok(original) = scenario(&given.protocol, &given.library_id) else { return false };
     let &Scenario { open_us, golden_us, end, moment, counting, .. } = given;
     let (check, expect) = (given.check.clone(), given.expect.clone());
-    let original =
+    let mut original =
         Scenario { open_us, golden_us, end, moment, counting, check, expect, ..original };
+    if original == *given {
+        return true;
+    }
+    // Links of earlier releases have no `known_as`.
+    original.staging.drop_known_as_of_steps();
     original == *given
 }
 

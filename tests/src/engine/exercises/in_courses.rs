@@ -69,6 +69,16 @@ fn grading_checks_the_program_and_believes_no_claim() {
 }
 
 #[test]
+fn a_receipt_of_commit_4c887e09_for_all_exercises_gets_full_marks() {
+    let course = read(include_str!("../../../courses/library/exercises.toml")).expect("it opens");
+    faultline_lab::code::set_host_of_thread(faultline_engine::host());
+    let mut book = Gradebook::new(course).expect("there is an engine");
+    book.add("receipt.txt", include_bytes!("../../../courses/library/exercises-receipt.txt"));
+    let Grade { score, max, notes, .. } = book.grades().remove(0);
+    assert_eq!((score, max, notes), (6, 6, Vec::new()));
+}
+
+#[test]
 fn a_program_of_another_version_counts_if_it_passes_and_is_not_called_forged() {
     let stored = |text: &str| json!({ "ended": true, "program": { "version": 9, "text": text } });
     let results = json!({ "results": {

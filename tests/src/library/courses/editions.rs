@@ -2,7 +2,7 @@
 
 use super::super::receipts::{course_of, forged, grade, progress_of, receipt};
 use super::super::tasks::{apply, play};
-use super::{STORY, answered, solve, story_from};
+use super::{STORY, answered, read, solve, story_from};
 use crate::support::random_commands::open;
 use faultline_kernel::Span;
 use faultline_lab::Command;
@@ -65,6 +65,31 @@ fn work_stays_when_steps_are_reworded_moved_added_or_removed() {
         let (shown, graded) = outcome(&progress, &[change]);
         assert_eq!((shown, graded.score, &graded.notes), (2, 2, &Vec::new()), "{change:?}");
     }
+}
+
+#[test]
+fn work_stays_when_a_reworded_question_answer_or_title_is_known_by_its_earlier_words() {
+    let progress = work();
+    let known_as = |key: &str, new: &str, old: &str, separator: &str| {
+        (format!("{key} = \"{old}\""), format!("{key} = '{new}'{separator}known_as = '{old}'"))
+    };
+    let changes = [
+        known_as("text", "Gilt es?", "Will n1 commit the write while it is cut off?", "\n"),
+        known_as("text", "Ja", "Yes", ", "),
+        known_as("text", "Nein", "No", ", "),
+        known_as("title", "Hinter der Partition", "A write behind a partition", "\n"),
+    ];
+    let changes = changes.each_ref().map(|(from, to)| (from.as_str(), to.as_str()));
+    let (shown, graded) = outcome(&progress, &changes);
+    assert_eq!((shown, graded.score, &graded.notes), (2, 2, &Vec::new()));
+    // The words do not hide another condition.
+    let other = [&changes[..], &[("value = \"2\"", "value = \"1\"")]].concat();
+    assert_eq!(outcome(&progress, &other).1.items[0].answers, [None]);
+
+    let translated = edition(&changes);
+    let linked = read(&translated.link(None)).expect("it was just written");
+    let story = linked.items()[0].scenario().expect("it opens").expect("it is a story");
+    assert_eq!(edition(&[]).standing(&progress_of(&answered(&story, 1))).score, 1);
 }
 
 #[test]

@@ -5,8 +5,7 @@ use super::values::{add_key, any_of_keys, refer, require, spellings, written};
 use crate::manual::tables::{code_in, names, row, rows_under, set};
 use faultline_lab::scenario::{Branch, Network};
 use faultline_lab::{
-    Expectation, MessageId, Moment, Pointer, PossibleOutcome, Question, Scenario, ScheduledInput,
-    ScopedNetwork,
+    Expectation, MessageId, Moment, Pointer, Scenario, ScheduledInput, ScopedNetwork,
 };
 use faultline_sim::Workload;
 use serde::de::DeserializeOwned;
@@ -35,7 +34,8 @@ const OBJECTS: [Object; 15] = [
                disks:disks inputs:[input] expect:[expectation] steps:[step] captions:[step] \
                branches:[branch] time:time-model slice:time rng:rng branch:number moment:moment \
                end:moment check:text counting:counting scene:text golden:time order:order \
-               names:names places:places focus:text premise:premise program:text engine:positive",
+               names:names places:places focus:text premise:premise program:text engine:positive \
+               known_as:text",
         // `ScenarioFile` takes `order` away.
         read_keys: || keys_of::<Scenario>(&["order"]),
     },
@@ -108,14 +108,14 @@ const OBJECTS: [Object; 15] = [
     Object {
         name: "question",
         section: (STORIES, "Questions"),
-        keys: "text!:text answers!:[answer] because!:text",
-        read_keys: || keys_of::<Question>(&[]),
+        keys: "text!:text answers!:[answer] because!:text known_as:text",
+        read_keys: || expected_by::<Scenario>(r#"{"steps":[{"question":{"?":0}}]}"#),
     },
     Object {
         name: "answer",
         section: (STORIES, "Answers"),
-        keys: "text!:text if:expectation",
-        read_keys: || keys_of::<PossibleOutcome>(&[]),
+        keys: "text!:text if:expectation known_as:text",
+        read_keys: || expected_by::<Scenario>(r#"{"steps":[{"question":{"answers":[{"?":0}]}}]}"#),
     },
     Object {
         name: "exercise",

@@ -1,18 +1,63 @@
-//! The steps of a draft with what they point at and the rules of their exercises. The editor has no
-//! fields for these, so they follow their step through every change.
+//! The steps of a draft with what they point at, the rules of their exercises, and the words by
+//! which their questions are known. The editor has no fields for these, so they follow their step
+//! through every change.
 
 use super::editor::StoryDraft;
 use crate::scenario::staging::{StepKey, StepStaging, key_of};
-use crate::scenario::story::Step;
 use crate::scenario::story::exercise::Goal;
 use crate::scenario::story::task_rules::TaskRules;
+use crate::scenario::story::{Question, Step};
 use crate::scenario::written::WrittenStep;
 use faultline_kernel::Time;
 use serde::{Deserialize, Serialize};
 
 /// What the steps of a draft point at, and the rules of their exercises.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct DraftStaging(Vec<(StepKey, Option<Goal>, StepStaging)>);
+pub struct DraftStaging(Vec<KeptStaging>);
+
+/// The staging of a step, with the goal and the question that it belongs to.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct KeptStaging {
+    key: StepKey,
+    goal: Option<Goal>,
+    question: Option<Question>,
+    staging: StepStaging,
+}
+
+impl KeptStaging {
+    /// The staging of the step as it is now.
+    fn for_step(&self, step: &Step) -> StepStaging {
+        let mut staging = self.staging.clone();
+        // Rules and hints were written for their goal.
+        if self.goal != goal_of(step) {
+            staging.task = TaskRules::default();
+        }
+        let questions = self.question.as_ref().zip(step.question.as_ref());
+        let known_as = questions.map(|(before, now)| self.known_as(before, now));
+        staging.set_known_as(known_as.unwrap_or_default());
+        staging
+    }
+
+    /// If only words have changed in a finished question, it stays known by the earlier ones.
+    fn known_as(&self, before: &Question, now: &Question) -> Vec<String> {
+        let mut known_as = self.staging.known_as.clone();
+        known_as.resize(1 + now.answers.len(), String::new());
+        let [old, new] = [before, now].map(|it| it.answers.iter().map(|answer| &answer.condition));
+        if old.eq(new) && before.decided_at() > Time::ZERO {
+            for (known_as, (old, new)) in known_as.iter_mut().zip(texts(before).zip(texts(now))) {
+                if known_as.is_empty() && old != new {
+                    known_as.clone_from(old);
+                }
+            }
+        }
+        known_as
+    }
+}
+
+/// The text of a question, and then that of each answer.
+fn texts(question: &Question) -> impl Iterator<Item = &String> {
+    [&question.text].into_iter().chain(question.answers.iter().map(|answer| &answer.text))
+}
 
 pub(super) type StagedStep = (Step, StepStaging);
 
@@ -47,18 +92,17 @@ impl StoryDraft {
         self.set_steps(in_order(steps));
     }
 
+    /// An editor calls this after each change to [`Self::steps`]. A question that is reworded from
+    /// now on keeps the answers that students have given; one that was removed is forgotten.
+    pub fn note_change(&mut self) {
+        self.set_steps(self.staged_steps());
+    }
+
     pub(super) fn staged_steps(&self) -> Vec<StagedStep> {
         let staged = |(place, step): (usize, &Step)| {
             let key = key_of(&self.steps, place);
-            let staging = match self.staging.0.iter().find(|known| Some(known.0) == key) {
-                Some((_, goal, staging)) if *goal == goal_of(step) => staging.clone(),
-                // Rules and hints were written for their goal.
-                Some((.., staging)) => {
-                    StepStaging { point: staging.point.clone(), task: TaskRules::default() }
-                }
-                None => StepStaging::default(),
-            };
-            (step.clone(), staging)
+            let kept = self.staging.0.iter().find(|kept| Some(kept.key) == key);
+            (step.clone(), kept.map(|kept| kept.for_step(step)).unwrap_or_default())
         };
         self.steps.iter().enumerate().map(staged).collect()
     }
@@ -66,10 +110,11 @@ impl StoryDraft {
     pub(super) fn set_steps(&mut self, steps: Vec<StagedStep>) {
         (self.steps, self.staging) = Default::default();
         for (place, (step, staging)) in steps.into_iter().enumerate() {
-            let goal = goal_of(&step);
+            let (goal, question) = (goal_of(&step), step.question.clone());
             self.steps.push(step);
-            if staging != StepStaging::default() {
-                self.staging.0.extend(key_of(&self.steps, place).map(|key| (key, goal, staging)));
+            if question.is_some() || staging != StepStaging::default() {
+                let kept = |key| KeptStaging { key, goal, question, staging };
+                self.staging.0.extend(key_of(&self.steps, place).map(kept));
             }
         }
     }
@@ -191,6 +236,30 @@ mod tests {
         draft.steps[2].exercise.as_mut().expect("it has one").goal.all_up = true;
         let other_goal = &shared(&draft, 5)[2];
         assert!(other_goal["exercise"]["hint"].is_null() && other_goal["point"].is_object());
+    }
+
+    #[test]
+    fn a_reworded_question_stays_known_by_its_words_until_it_is_asked_anew() {
+        let leads = json!({ "at_us": 90, "role": "leader", "nodes": 1 });
+        let answers = json!([{ "text": "Yes", "if": leads }, { "text": "No" }]);
+        let asked = json!({ "text": "A leeder?", "answers": answers, "because": "" });
+        let steps = json!([{ "at_us": 10, "text": "One.", "question": asked }]);
+        let mut draft = open(5, &steps).written_story();
+        for (text, answer) in [("A leder?", "No"), ("A leader?", "None")] {
+            let question = draft.steps[0].question.as_mut().expect("it has one");
+            (question.text, question.answers[1].text) = (text.into(), answer.into());
+            draft.note_change();
+        }
+        let known_as = |draft: &StoryDraft| {
+            let question = shared(draft, 5)[0]["question"].take();
+            let parts = [&question, &question["answers"][0], &question["answers"][1]];
+            json!(parts.map(|part| &part["known_as"]))
+        };
+        assert_eq!(known_as(&draft), json!(["A leeder?", null, "No"]));
+        let question = draft.steps[0].question.take();
+        draft.note_change();
+        draft.steps[0].question = question;
+        assert_eq!(known_as(&draft), json!([null, null, null]));
     }
 
     #[test]
