@@ -1,6 +1,7 @@
 //! What the browser remembers for the user. A sandboxed frame has no storage, so all of it is
 //! optional.
 
+use crate::browser::persistence;
 use faultline_lab::DraftStorage;
 use web_sys::Storage;
 
@@ -68,6 +69,14 @@ pub(crate) fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
+/// Stores work of the user, and asks the browser to keep it; `None` if it cannot be stored.
+pub(crate) fn save_work(key: &str, text: &str) -> Option<()> {
+    let storage = local_storage()?;
+    storage.set_item(key, text).ok()?;
+    persistence::request(&storage);
+    Some(())
+}
+
 /// Drafts, one entry for each, which all tabs share. Their keys begin with this text.
 pub(crate) struct StoredDrafts(&'static str);
 
@@ -88,7 +97,7 @@ impl DraftStorage for StoredDrafts {
     }
 
     fn write(&mut self, id: &str, text: &str) -> bool {
-        local_storage().is_some_and(|it| it.set_item(&[self.0, id].concat(), text).is_ok())
+        save_work(&[self.0, id].concat(), text).is_some()
     }
 
     fn remove(&mut self, id: &str) {

@@ -11,6 +11,7 @@ pub(crate) mod live_region;
 pub(crate) mod loader;
 pub(crate) mod mount_page;
 pub(crate) mod page_url;
+pub(crate) mod persistence;
 pub(crate) mod tab_title;
 pub(crate) mod theme;
 pub(crate) mod viewport_observer;

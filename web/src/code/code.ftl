@@ -76,6 +76,7 @@ page-code-too-long = The file is too long: a program has at most { $bytes } byte
 page-code-save = Save as .js
 page-code-open = Open a file
 page-code-starter = Starting code
+page-code-at-risk = This browser may delete your code, for example after a week without a visit. Save a copy under Files.
 page-code-kept = This browser keeps what you type. Other code never replaces it.
 page-code-lines = { $count ->
         [one] 1 line

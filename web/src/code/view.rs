@@ -8,6 +8,7 @@ use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
 use crate::base::words;
+use crate::browser::persistence::UnlessPersistent;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::code::{self, Exercise, Search, Workload};
@@ -47,6 +48,7 @@ impl CodePanel {
                 <Editor text={self.text.clone()} edition={self.edition} visits={self.visits}
                     is_read_only={!props.editable} marks={self.marks(props)}
                     on_change={link.callback(Msg::Typed)} on_run={link.callback(|()| Msg::Run)} />
+                { view_reminder() }
                 <div class="code-results">
                     <div>{ log::view_message(link, props) }</div>
                     { self.checking.view(next, &props.send) }
@@ -219,5 +221,18 @@ pub(super) fn line_button(link: &Scope<CodePanel>, line: u32) -> Html {
             onclick={link.callback(move |_| Msg::GoToLine(line))}>
             { words::say("page-code-line", &[("line", line.to_string().into())]) }
         </button>
+    }
+}
+
+/// That the browser may delete the stored program. It is below the editor, so that no line moves
+/// when it appears at the first keystroke.
+fn view_reminder() -> Html {
+    let is_stored = kept::read(|store| store.open_id().is_some() && store.problem().is_none());
+    html! {
+        if is_stored {
+            <UnlessPersistent>
+                <p class="code-reminder warning">{ words::plain("page-code-at-risk") }</p>
+            </UnlessPersistent>
+        }
     }
 }

@@ -8,6 +8,7 @@ use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url;
+use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::widgets::shared_widgets::close_button;
 use yew::prelude::*;
@@ -86,12 +87,18 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
             </div>
         }
     });
+    let save_copy = words::plain("page-course-save-copy");
     html! {
         <nav class="course-bar" aria-label={words::plain("page-course")}>
             { link_to(open.address(), "course-title", open.title(), send) }
             <small class="warning" hidden={keeper() != Keeper::Tab}>
                 { words::plain("page-course-not-kept") }
             </small>
+            if keeper() == Keeper::Browser && !progress.is_empty() {
+                <UnlessPersistent>
+                    { link_to(open.address(), "course-copy warning", save_copy, send) }
+                </UnlessPersistent>
+            }
             <span class="course-marks" aria-hidden="true">{ for marks }</span>
             <span class="course-position" role="status">
                 { words::say("page-course-position", &place) }

@@ -8,6 +8,7 @@ page-course-previous = Back: { $title }
 page-course-next = Next: { $title }
 page-course-return = Back to the course: { $title }
 page-course-not-kept = Progress is not kept
+page-course-save-copy = Save progress
 page-course-start = Start: { $title }
 page-course-items = Items
 page-course-is-done = Done
@@ -54,6 +55,9 @@ page-course-new = New course
 
 page-progress = Your progress
 page-progress-in-browser = Only this browser has it. A file takes it to another one.
+page-progress-at-risk =
+    This browser may delete your progress, for example after a week without a visit. Save a copy
+    before you leave.
 page-progress-in-host = The site that shows this course keeps it.
 page-progress-in-tab =
     Your progress is not kept here, because the browser does not let this page store it. Save it as
@@ -87,6 +91,9 @@ page-course-grade = Grade receipts
 
 page-course-editor = Put a course together
 page-course-kept = This browser keeps every change.
+page-course-at-risk =
+    This browser may delete the course, for example after a week without a visit. Save a copy with
+    Share.
 page-course-unsaved =
     The browser does not let this page store the course. Share it as a file before you leave.
 page-course-is-copy = Another tab has changed this course, so this one goes on as a copy.

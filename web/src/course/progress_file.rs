@@ -6,6 +6,7 @@ use super::shelf::OpenCourse;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::browser::persistence::UnlessPersistent;
 use crate::concepts::visits;
 use crate::glossary;
 use crate::state::progress::{self, Keeper, keeper, use_progress};
@@ -107,6 +108,11 @@ pub(super) fn ProgressCard(Props { open, send }: &Props) -> Html {
     let content = html! {
         <>
             <p {class}>{ words::plain(kept) }</p>
+            if keeper() == Keeper::Browser && !progress.is_empty() {
+                <UnlessPersistent>
+                    <p class="warning">{ words::plain("page-progress-at-risk") }</p>
+                </UnlessPersistent>
+            }
             <div class="course-buttons" ref={place}>
                 { button("page-progress-save", "", save) }
                 { file_button("page-progress-open", false, open_file) }

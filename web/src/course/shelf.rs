@@ -4,7 +4,7 @@
 use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
 use crate::base::sort::sorted_by_key;
-use crate::browser::browser_storage::local_storage;
+use crate::browser::browser_storage::{local_storage, save_work};
 use faultline_lab::course::{Course, Item};
 use gloo::events::{EventListener, EventListenerOptions};
 use serde::{Deserialize, Serialize};
@@ -206,7 +206,10 @@ impl Shelf {
     /// Writes an entry. If the storage refuses it, this tab keeps a course of the user's own.
     pub(super) fn write(self, id: &str, text: &str) {
         let key = self.key(id);
-        let is_saved = local_storage().is_some_and(|storage| storage.set_item(&key, text).is_ok());
+        let is_saved = match self {
+            Self::Own => save_work(&key, text).is_some(),
+            Self::Opened => local_storage().is_some_and(|it| it.set_item(&key, text).is_ok()),
+        };
         set_unsaved(key, Some(text).filter(|_| !is_saved && self == Self::Own));
     }
 

@@ -7,6 +7,7 @@ page-library-go-on = Go on: { $title }
 page-courses = Courses
 page-courses-about = Follow a course, put one together, set homework and grade it.
 page-drafts = Your drafts
+page-library-at-risk = This browser may delete your progress, for example after a week without a visit. Save a copy under Courses.
 page-drafts-about = The stories that you are writing. Only this browser has them.
 page-drafts-none = There are no drafts.
 page-drafts-untitled = Without a title

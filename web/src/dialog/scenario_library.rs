@@ -8,8 +8,9 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{LibraryRow, library, protocol_title};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
+use crate::browser::persistence::UnlessPersistent;
 use crate::code;
-use crate::state::progress::use_progress;
+use crate::state::progress::{Keeper, keeper, use_progress};
 use faultline_lab::course::Progress;
 use faultline_lab::link::NO_SCENE;
 use std::sync::Once;
@@ -114,11 +115,23 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
     html! {
         <Modal title={words::plain("page-library")} send={props.send.clone()}>
             { view_ways_on(&rows, &progress, &props.send) }
+            { view_reminder(&progress) }
             { for props.editable.then(|| html! { <DraftList send={props.send.clone()} /> }) }
             <nav class="library" aria-label={words::plain("page-library")}>
                 { for rows.chunk_by(|a, b| a.protocol == b.protocol).map(group) }
             </nav>
         </Modal>
+    }
+}
+
+/// That the browser may delete the progress, if there is any.
+fn view_reminder(progress: &Progress) -> Html {
+    html! {
+        if keeper() == Keeper::Browser && !progress.is_empty() {
+            <UnlessPersistent>
+                <p class="warning">{ words::plain("page-library-at-risk") }</p>
+            </UnlessPersistent>
+        }
     }
 }
 

@@ -21,6 +21,7 @@ page-settings-back = Back to the run as it was
 page-write-about = The story waits at each step until its reader goes on. Go to a moment and add a step there.
 page-write-doubt = You have changed the settings since you wrote these steps. Read the story again: what they say may not happen any more.
 page-write-kept = This browser keeps what you write. You find it again under Stories.
+page-write-at-risk = The browser may delete drafts, for example after a week without a visit. Save a copy with “Share it”.
 page-write-copied = This draft was changed in another tab, or was written about another run. Both versions are kept under Stories.
 page-write-refused = Not saved: the storage of this browser is switched off or full.
 page-write-too-many = Not saved: this browser has { $count } drafts already. Delete one under Stories.

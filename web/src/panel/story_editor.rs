@@ -6,6 +6,7 @@ use super::settings::SettingsProps;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::{Command, Time};
 use crate::base::words;
+use crate::browser::persistence::UnlessPersistent;
 use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts;
 use faultline_lab::{
@@ -127,6 +128,7 @@ impl Component for StoryEditor {
         }
         let never = props.lab.read(Session::impossible_condition);
         let redraw = change(&mut self.draft, msg, now, never);
+        self.draft.note_change();
         self.keep(&props.lab) || redraw
     }
 
@@ -198,6 +200,11 @@ impl StoryEditor {
             <>
                 <p class={if self.has_copy { "warning" } else { "secondary-text" }}
                     aria-live="polite" hidden={self.unsaved.is_some()}>{ words::plain(kept) }</p>
+                if self.unsaved.is_none() {
+                    <UnlessPersistent>
+                        <p class="warning">{ words::plain("page-write-at-risk") }</p>
+                    </UnlessPersistent>
+                }
                 <div class="unsaved" role="alert" hidden={self.unsaved.is_none()}>
                     <p>{ self.unsaved.clone() }</p>
                     <button type="button" class="text-button" onclick={share}>

@@ -4,7 +4,9 @@
 //! All tabs share one record in the browser's storage. A tab reads it anew for every change, and
 //! holds on to nothing but what it could not write.
 
-use crate::browser::browser_storage::{StorageKey, load_setting, local_storage, save_setting};
+use crate::browser::browser_storage::{
+    StorageKey, load_setting, local_storage, save_setting, save_work,
+};
 use faultline_lab::course::Progress;
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -82,7 +84,7 @@ impl Record {
 
     fn save(&self, progress: &Progress) -> Option<()> {
         let (storage, key) = local_storage().zip(self.key)?;
-        storage.set_item(key, &progress.to_text()).ok()?;
+        save_work(key, &progress.to_text())?;
         // What the other keys had is in this one now, and must not return once it is forgotten.
         for (other, text) in KEYS.iter().zip(&self.stored.0).filter(|(other, _)| **other != key) {
             if text.as_ref().is_some_and(|text| Progress::from_text(text).is_ok()) {

@@ -8,6 +8,7 @@ use crate::actions::course_place;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::browser::persistence::UnlessPersistent;
 use crate::course::parts::{item_details, item_title, request, typed};
 use crate::course::screen::{Screen, Visit};
 use crate::course::shelf::{OpenCourse, Shelf, StoredItem};
@@ -120,6 +121,11 @@ impl Component for Editor {
                 <div class="course-head">
                     <h1 tabindex="-1">{ words::plain("page-course-editor") }</h1>
                     <p role="status"><span {class}>{ words::plain(kept) }</span></p>
+                    if !Shelf::Own.is_unsaved(id) {
+                        <UnlessPersistent>
+                            <p class="warning">{ words::plain("page-course-at-risk") }</p>
+                        </UnlessPersistent>
+                    }
                     <div class="course-buttons">
                         <button type="button" onclick={link.callback(|_| Msg::Open(true))}>
                             { words::plain("page-course-preview") }
