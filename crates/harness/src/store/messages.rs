@@ -182,6 +182,8 @@ fn label(kind: &str, body: &str) -> String {
     };
     let is_shown = |key: &str| !["type", "msg_id", "in_reply_to"].contains(&key);
     let shown = fields.iter().filter(|(key, _)| is_shown(key));
-    let shown: Vec<String> = shown.map(|(key, value)| format!(" {key} {value}")).collect();
+    let field =
+        |(key, value)| if key == kind { format!(" {value}") } else { format!(" {key} {value}") };
+    let shown: Vec<String> = shown.map(field).collect();
     cut(&format!("{kind}{}", shown.join(",")), 48)
 }
