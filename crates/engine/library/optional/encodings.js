@@ -3,6 +3,9 @@
 /** The functions of QuickJS that are newer than the types with which this file is checked. */
 const Bytes = /** @type {any} */ (Uint8Array);
 
+/** Taken now, because a program may have functions of its own with these names. */
+const { escape, unescape } = globalThis;
+
 /** How many bytes are passed to a function at once. */
 const SLICE = 4096;
 

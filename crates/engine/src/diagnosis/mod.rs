@@ -216,7 +216,8 @@ fn is_of_node(source: &Source, name: &str) -> bool {
 
 /// For the errors that their text and the code of their line explain.
 fn advice_on_line(source: &Source, reason: &str, line: &str) -> Option<String> {
-    if reason.starts_with("SyntaxError: ") && !reason.contains("JSON") && typescript::is_in(line) {
+    let is_unreadable = reason.starts_with("SyntaxError: ") && !reason.contains("JSON");
+    if is_unreadable && (typescript::is_in(line) || typescript::is_declared_in(&source.code)) {
         return Some(format!(
             "This looks like TypeScript, which must be compiled to JavaScript first: run {BUNDLE}, \
              and use program.js."

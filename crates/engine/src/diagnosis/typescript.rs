@@ -21,6 +21,18 @@ const BEFORE_NAME: [&str; 12] = [
 /// JavaScript seldom has one of these as a value.
 const TYPES: [&str; 7] = ["string", "number", "boolean", "any", "unknown", "void", "never"];
 
+/// Whether a program declares a type somewhere. Its strings and comments must be masked.
+pub(super) fn is_declared_in(code: &str) -> bool {
+    code.lines().any(|line| {
+        let tokens = tokens(line);
+        match tokens.strip_prefix(&["export"]).unwrap_or(&tokens) {
+            ["interface" | "enum", _, "{" | "<" | "extends", ..] => true,
+            ["type", name, "=" | "<", ..] => name.starts_with(char::is_uppercase),
+            _ => false,
+        }
+    })
+}
+
 /// Whether a line at which QuickJS has found a syntax error has something of TypeScript.
 /// Its strings and comments must be masked.
 pub(super) fn is_in(line: &str) -> bool {
@@ -37,8 +49,12 @@ pub(super) fn is_in(line: &str) -> bool {
         ["as", name, ..] => !is_import && (is_type(name) || matches!(name, "const" | "{")),
         [":" | "<", name, ..] if TYPES.contains(&name) => true,
         [":" | "<", name, "<" | ">" | "=" | "{" | "|", ..] => is_type(name),
+        ["<", _, "extends", ..] => true,
         ["<", first, ",", second, ">", ..] => is_type(first) && is_type(second),
         [_, ":", name] | [_, ":", name, ";"] if start == 0 => is_type(name),
+        ["function", _, "(", ..] => {
+            tokens[start..].iter().take_while(|it| !matches!(**it, ")" | "{")).any(|it| *it == ":")
+        }
         ["(", name, ":", ..] => is_name(name),
         [",", _, ":", name, ")", ..] => is_type(name),
         [")", ":", "{" | "[", ..] => !tokens.contains(&"?"),
