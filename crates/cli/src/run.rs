@@ -5,7 +5,7 @@ use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::{network_option, run_swarm};
-use faultline_lab::{BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel};
+use faultline_lab::{BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel, code};
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 
@@ -217,6 +217,10 @@ fn report(
     print_to_stderr(&format!("{events} events up to {until} s"));
     for BrokenProperty { property, at, event, text } in broken {
         print_to_stderr(&format!("{property} broke at {at} s in event {event}: {text}"));
+    }
+    let findings = code::report_of_run(recording).map_or(Vec::new(), |report| report.findings);
+    if let Some(evidence) = findings.first().and_then(|finding| finding.evidence.as_ref()) {
+        evidence.to_text().lines().for_each(|line| print_to_stderr(&format!("  {line}")));
     }
     let reached = |expected: &&faultline_lab::scenario::Expectation| expected.at_us <= until;
     let mut scenario = scenario.clone();

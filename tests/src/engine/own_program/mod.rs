@@ -1,7 +1,8 @@
-//! The protocol `code`, with programs in Rust in place of an engine, except in `javascript`.
+//! The protocol `code`, with programs in Rust in place of an engine, except where JavaScript matters.
 
 mod failures;
 mod javascript;
+mod logs_and_sets;
 mod nodes;
 mod sessions;
 mod stored;
