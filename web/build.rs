@@ -18,6 +18,7 @@ fn main() {
     let concepts = [here.join("src/concepts/concepts.ftl")];
     let courses = [here.join("src/course/courses.ftl")];
     let code = [here.join("src/code/code.ftl")];
+    let evidence = [here.join("src/views/evidence/evidence.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),
@@ -27,6 +28,7 @@ fn main() {
         ("concepts", &concepts[..]),
         ("courses", &courses[..]),
         ("code", &code[..]),
+        ("evidence", &evidence[..]),
     ] {
         let messages = words::write(&words::read(files, |_| true));
         let file = out.join(name).with_extension("txt");

@@ -78,6 +78,28 @@ test("a broadcast fails under a partition, is mended, and is sent as a link", as
   assert.deepEqual([user.pageErrors, other.pageErrors], [[], []]);
 });
 
+test("a finding shows its cycle, log or register, and leads to each request", async (t) => {
+  const user = await open(t, await servePage(t), "p=code");
+  const figure = user.scope.locator(".evidence").first();
+  for (const [workload, shown] of [
+    ["txn-list-append", ".transactions .call"], ["kafka", ".log-excerpt .wrong"],
+    ["lin-kv", ".calls .wrong"],
+  ]) {
+    await user.page.goto(`${user.page.url().split("#")[0]}#p=code&scene=${workload}`);
+    await verdict(user, "Correct while nothing fails");
+    await user.press("Find a run that breaks it");
+    await verdict(user, "Wrong in this run");
+    await figure.locator(shown).first().waitFor();
+    const call = figure.getByRole("button").first();
+    const seconds = Number((await call.innerText()).match(/(\d+\.\d+) s/)[1]);
+    await call.click();
+    await user.page.waitForFunction(() => !document.querySelector('[aria-busy="true"]'));
+    assert.equal(await user.seconds(), seconds, workload);
+    assert.deepEqual(await axeViolations(user.page), []);
+  }
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("a program that is dropped on the picture runs, or is told where to go", async (t) => {
   const user = await open(t, await servePage(t), "");
   await drop(user.page, { "gossip.js": GOSSIP });

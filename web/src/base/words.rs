@@ -116,7 +116,9 @@ mod tests {
         let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
-        let later = [&code, &courses, &settings, &lower_view, &dialogs, &handling, &concepts];
+        let evidence = table(include_str!(concat!(env!("OUT_DIR"), "/evidence.txt")));
+        let later =
+            [&code, &evidence, &courses, &settings, &lower_view, &dialogs, &handling, &concepts];
         let all = || WORDS.iter().chain(later.into_iter().flatten());
         // Some ids are put together from a prefix such as `page-theme-` and a name.
         let matches =

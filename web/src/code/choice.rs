@@ -1,33 +1,39 @@
 //! Which program goes with which workload.
 
 use crate::base::lab::{Scenario, Session};
-use faultline_lab::code::{self, Exercise, Workload};
+use faultline_lab::code::{self, Exercise, WorkloadKind};
 use faultline_lab::{Error, library_scenario};
 
-/// The knob that says which faults the search tries.
-const FAULTS: &str = "faults";
+/// The knobs that go with a workload: which faults the search tries, and how many keys are in use.
+const KNOBS_OF_WORKLOAD: [&str; 2] = ["faults", "key_count"];
 
 /// The starting code of a workload.
-pub(super) fn starter(workload: Workload) -> String {
+pub(super) fn starter(workload: WorkloadKind) -> String {
     code::starter(workload).map(|scenario| scenario.program).unwrap_or_default()
 }
 
 /// The starting code of an exercise, or else of a workload.
-pub(super) fn start_of(exercise: Option<Exercise>, workload: Workload) -> String {
+pub(super) fn start_of(exercise: Option<Exercise>, workload: WorkloadKind) -> String {
     exercise.and_then(|it| it.scenario().ok()).map_or_else(|| starter(workload), |it| it.program)
 }
 
 /// The workload and the exercise of a program that is kept under this subject.
-pub(super) fn of_subject(subject: &str) -> (Option<Workload>, Option<Exercise>) {
+pub(super) fn of_subject(subject: &str) -> (Option<WorkloadKind>, Option<Exercise>) {
     let exercise = Exercise::all().find(|it| it.scene() == subject);
-    (exercise.map(Exercise::workload).or_else(|| Workload::named(subject).ok()), exercise)
+    (
+        exercise.map(|it| it.workload().into()).or_else(|| WorkloadKind::named(subject).ok()),
+        exercise,
+    )
 }
 
 /// The run with another workload, and with the kinds of faults that are worth trying for it.
-pub(super) fn with_workload(session: &Session, workload: Workload) -> Result<Scenario, Error> {
+pub(super) fn with_workload(session: &Session, workload: WorkloadKind) -> Result<Scenario, Error> {
     let mut scenario = code::with_workload(session, workload)?;
-    scenario.config.remove(FAULTS);
-    scenario.config.extend(code::starter(workload)?.config.remove_entry(FAULTS));
+    let mut usual = code::starter(workload)?.config;
+    for knob in KNOBS_OF_WORKLOAD {
+        scenario.config.remove(knob);
+        scenario.config.extend(usual.remove_entry(knob));
+    }
     Ok(scenario)
 }
 
@@ -38,14 +44,24 @@ pub(super) fn is_of_library(session: &Session) -> bool {
     library_scenario(&run.protocol, &run.library_id).is_ok_and(is_same)
 }
 
-/// Whether a program names, in quotes, the request that only this workload has.
-pub(super) fn is_written_for(program: &str, workload: Workload) -> bool {
-    let request = match workload {
-        Workload::Echo => "echo",
-        Workload::UniqueIds => "generate",
-        Workload::Broadcast => "broadcast",
-        Workload::GCounter => "add",
-        Workload::LinKv => "cas",
-    };
-    program.split(['\'', '"', '`']).any(|part| part == request)
+/// Whether a program names what only this workload has: a request in quotes, and for workloads that
+/// share their requests a field or a step. The two counters cannot be told apart.
+pub(super) fn is_written_for(program: &str, workload: WorkloadKind) -> bool {
+    let quotes = |word: &str| program.split(['\'', '"', '`']).any(|part| part == word);
+    let has_sets = program.contains("element") && !program.contains("delta");
+    match workload {
+        WorkloadKind::Echo => quotes("echo"),
+        WorkloadKind::UniqueIds => quotes("generate"),
+        WorkloadKind::Broadcast => quotes("broadcast"),
+        WorkloadKind::GCounter | WorkloadKind::PnCounter => quotes("add") && !has_sets,
+        WorkloadKind::GSet => quotes("add") && has_sets,
+        // Programs for logs and transactions send it to the service of that name.
+        WorkloadKind::LinKv => {
+            quotes("cas") && !quotes("txn") && !program.contains("commit_offsets")
+        }
+        WorkloadKind::Kafka => program.contains("commit_offsets"),
+        WorkloadKind::TxnRwRegister => quotes("txn") && quotes("w"),
+        WorkloadKind::TxnListAppend => quotes("txn") && !quotes("w"),
+        _ => false,
+    }
 }

@@ -11,7 +11,7 @@ use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::words;
 use crate::opening::local_files;
-use faultline_lab::code::{self, Exercise, Finding, Workload};
+use faultline_lab::code::{self, Exercise, Finding, WorkloadKind};
 use faultline_lab::{Error, Moment};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -30,7 +30,7 @@ pub(super) struct CodePanel {
     pub(super) edition: u32,
     /// The program of the run, and its workload.
     pub(super) running: Rc<str>,
-    pub(super) workload: Option<Workload>,
+    pub(super) workload: Option<WorkloadKind>,
     /// The exercise that the run belongs to, and its check.
     pub(super) exercise: Option<Exercise>,
     pub(super) checking: Checking,
@@ -91,7 +91,7 @@ pub(super) enum Msg {
     Visit(Visit),
     /// Puts the cursor on a line of the program that runs.
     GoToLine(u32),
-    ChooseWorkload(Workload),
+    ChooseWorkload(WorkloadKind),
     ChooseNodes(u64),
     Expand(bool),
     ShowFiles(bool),
@@ -119,9 +119,9 @@ impl Component for CodePanel {
             panel.drops = Some(files::listen_for_drops(ctx.link()));
             panel.open_own_code(ctx);
         }
-        let is_ours = |it: Workload| *choice::starter(it) == *panel.running;
+        let is_ours = |it: WorkloadKind| *choice::starter(it) == *panel.running;
         panel.is_foreign = kept::read(|store| store.open_id().is_none())
-            && !Workload::ALL.into_iter().any(is_ours)
+            && !WorkloadKind::ALL.iter().copied().any(is_ours)
             && !ctx.props().lab.read(choice::is_of_library);
         panel
     }
@@ -215,8 +215,8 @@ impl CodePanel {
         self.text != self.running
     }
 
-    pub(super) fn workload(&self) -> Workload {
-        self.workload.unwrap_or(Workload::Broadcast)
+    pub(super) fn workload(&self) -> WorkloadKind {
+        self.workload.unwrap_or(WorkloadKind::Broadcast)
     }
 
     /// What the program is kept under.
@@ -239,7 +239,7 @@ impl CodePanel {
             }
             let had_changes = self.has_changes();
             self.running = code::program(session).unwrap_or_default().into();
-            (self.workload, self.exercise) = (code::workload(session), Exercise::of(session));
+            (self.workload, self.exercise) = (code::workload_kind(session), Exercise::of(session));
             (self.verdict, self.goal, self.led_to) = (Verdict::default(), None, None);
             if !matches!(self.search, Searching::Asked) {
                 self.search = Searching::Idle;
@@ -252,7 +252,7 @@ impl CodePanel {
     }
 
     /// Plays the text of the editor from the start, under the same faults.
-    fn run(&mut self, ctx: &Context<Self>, workload: Option<Workload>) {
+    fn run(&mut self, ctx: &Context<Self>, workload: Option<WorkloadKind>) {
         let scenario = ctx.props().lab.read(|session| match workload {
             Some(other) if self.exercise.is_none() && Some(other) != self.workload => {
                 choice::with_workload(session, other)

@@ -6,8 +6,9 @@ use super::search::WORK_MS;
 use crate::base::lab::{Session, Time};
 use crate::base::words;
 use crate::browser::clock::now_ms;
+use crate::views::evidence::EvidenceFigure;
 use faultline_lab::Error;
-use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, Workload};
+use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, WorkloadKind};
 use faultline_lab::settings::SettingRow;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -76,7 +77,7 @@ impl Verdict {
     }
 
     /// The verdict in words.
-    pub(super) fn view(&self, link: &Scope<CodePanel>, workload: Workload) -> Html {
+    pub(super) fn view(&self, link: &Scope<CodePanel>, workload: WorkloadKind) -> Html {
         let has_faults = !self.faults.is_empty();
         let has_failed = self.first().is_some_and(|it| it.fault == Fault::Failed);
         let (class, word) = match self.validity {
@@ -87,8 +88,12 @@ impl Verdict {
             None if self.is_at_work() => ("", "page-code-checking"),
             Some(Validity::Unknown) | None => ("unknown", "page-code-unknown"),
         };
-        let mut findings =
-            self.findings.iter().map(|(it, cause)| view_finding(link, it, cause.as_deref()));
+        let view = |(finding, cause): &(Finding, Option<String>)| {
+            view_finding(link, finding, cause.as_deref())
+        };
+        let with_evidence = |it: &(Finding, Option<String>)| {
+            html! { <>{ view(it) }{ for view_evidence(link, &it.0, false) }</> }
+        };
         let more = [("count", self.findings.len().saturating_sub(1).into())];
         html! {
             <div class={classes!("code-verdict", class)} aria-busy={self.is_at_work().to_string()}>
@@ -101,8 +106,9 @@ impl Verdict {
                         </p>
                     }
                     <p hidden={self.problem.is_empty()}>{ &self.problem }</p>
-                    { for findings.next() }
+                    { for self.findings.first().map(view) }
                 </div>
+                <div>{ for self.first().and_then(|it| view_evidence(link, it, true)) }</div>
                 <p class="secondary-text code-faults" hidden={!has_faults}>{ &self.faults }</p>
                 if let Some(remark) = self.remark {
                     <p class="secondary-text">{ remark }</p>
@@ -110,7 +116,7 @@ impl Verdict {
                 if self.findings.len() > 1 {
                     <details>
                         <summary>{ words::say("page-code-more-findings", &more) }</summary>
-                        { for findings }
+                        { for self.findings[1..].iter().map(with_evidence) }
                     </details>
                 }
             </div>
@@ -176,4 +182,14 @@ fn view_finding(link: &Scope<CodePanel>, finding: &Finding, cause: Option<&str>)
             </p>
         </div>
     }
+}
+
+/// What a finding shows. It is outside the status, which a screen reader reads out at once.
+fn view_evidence(link: &Scope<CodePanel>, finding: &Finding, is_open: bool) -> Option<Html> {
+    let (evidence, ends) = (finding.evidence.clone()?, finding.call_ends.clone());
+    let visit = link.batch_callback(move |call: usize| {
+        let (event, moment) = (*ends.get(call)?)?;
+        Some(Msg::Visit(Visit { event, moment, node: None, line: None, explains: false }))
+    });
+    Some(html! { <EvidenceFigure {evidence} {is_open} {visit} /> })
 }

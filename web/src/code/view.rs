@@ -11,7 +11,7 @@ use crate::base::words;
 use crate::browser::persistence::UnlessPersistent;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::code::{self, Exercise, Search, Workload};
+use faultline_lab::code::{self, Exercise, Search, WorkloadKind};
 use faultline_lab::settings::{Setting, SettingRow};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -82,9 +82,9 @@ impl CodePanel {
     fn view_choices(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let workload = link.batch_callback(|event: Event| {
-            Workload::ALL.get(chosen(&event)?).copied().map(Msg::ChooseWorkload)
+            WorkloadKind::ALL.get(chosen(&event)?).copied().map(Msg::ChooseWorkload)
         });
-        let option = |it: &Workload| {
+        let option = |it: &WorkloadKind| {
             html! { <option selected={Some(*it) == self.workload}>{ it.name() }</option> }
         };
         let mut rows = ctx.props().lab.read(Session::knob_settings).into_iter().flatten();
@@ -96,7 +96,7 @@ impl CodePanel {
                     <label>
                         { words::plain("page-code-workload") }
                         <select key={self.workload().name()} onchange={workload}>
-                            { for Workload::ALL.iter().map(option) }
+                            { for WorkloadKind::ALL.iter().map(option) }
                         </select>
                     </label>
                     { for nodes.map(|row| view_nodes(link, &row)) }

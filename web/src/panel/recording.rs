@@ -3,8 +3,9 @@
 
 use super::Props;
 use crate::actions::user_actions::{LowerView, UserAction};
-use crate::base::lab::Command;
+use crate::base::lab::{Command, Time};
 use crate::base::words;
+use crate::views::evidence::EvidenceFigure;
 use faultline_lab::recording::{self, Validity};
 use yew::prelude::*;
 
@@ -28,11 +29,21 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
         };
         html! { <p {class}>{ words::plain(id) }</p> }
     });
-    let findings = summary.findings.iter().map(|(time, text)| {
+    let findings = summary.findings.iter().zip(&summary.evidence).enumerate();
+    let findings = findings.map(|(place, ((time, text), evidence))| {
         let go_there = UserAction::Do(Command::RunTo(*time));
         let onclick = props.send.reform(move |_: MouseEvent| go_there.clone());
+        let figure = evidence.clone().map(|evidence| {
+            let ends: Vec<Time> = evidence.calls().iter().map(|it| Time(it.ended_us)).collect();
+            let visit =
+                props.send.reform(move |call: usize| UserAction::Do(Command::RunTo(ends[call])));
+            html! { <EvidenceFigure {evidence} is_open={place == 0} {visit} /> }
+        });
         html! {
-            <li><button type="button" class="text-button" {onclick}>{ text }</button></li>
+            <li>
+                <button type="button" class="text-button" {onclick}>{ text }</button>
+                { for figure }
+            </li>
         }
     });
     let title = words::plain("recording-title");

@@ -1,8 +1,9 @@
 //! The second view of a run, below the graph. All of it is one chunk, behind `lower_view.rs`.
-//! It never knows the stage above it or the panels beside it.
+//! `evidence/` is another: the figure below a finding. Neither knows the stage above it or the panels beside it.
 
 mod client_view;
 mod comparison;
+pub(crate) mod evidence;
 mod log_view;
 pub(crate) mod lower_view;
 mod metric_chart;

@@ -4,7 +4,7 @@ use super::CodePanel;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
 use crate::state::progress;
-use faultline_lab::code::Workload;
+use faultline_lab::code::WorkloadKind;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,18 +18,20 @@ impl CodePanel {
         let is_framed = host_results::host().is_some();
         // The plain link leads to this workload, and stands for all of them.
         let is_any =
-            !is_framed && self.exercise.is_none() && self.workload() == Workload::Broadcast;
-        let fits = |it: &str| it == self.subject() || is_any && Workload::named(it).is_ok();
+            !is_framed && self.exercise.is_none() && self.workload() == WorkloadKind::Broadcast;
+        let fits = |it: &str| it == self.subject() || is_any && WorkloadKind::named(it).is_ok();
         // Progress may have come from another browser, with the program that has passed.
         let passed = || Some((self.subject(), progress::current().program(self.exercise?)?.into()));
         match is_start.then(|| kept::open_latest(fits).or_else(passed)).flatten() {
             Some((_, text)) if is_framed => self.text = text.into(),
-            Some((subject, text)) => self.replace_text(ctx, text, Workload::named(&subject).ok()),
+            Some((subject, text)) => {
+                self.replace_text(ctx, text, WorkloadKind::named(&subject).ok())
+            }
             None => self.text = kept::open_for(&self.running).map_or(self.text.clone(), Rc::from),
         }
     }
 
-    pub(super) fn choose_workload(&mut self, ctx: &Context<Self>, workload: Workload) {
+    pub(super) fn choose_workload(&mut self, ctx: &Context<Self>, workload: WorkloadKind) {
         if choice::is_written_for(&self.text, workload) {
             return self.run(ctx, Some(workload));
         }
@@ -40,7 +42,7 @@ impl CodePanel {
     }
 
     pub(super) fn open_file(&mut self, ctx: &Context<Self>, text: String) {
-        let mut workloads = [self.workload()].into_iter().chain(Workload::ALL);
+        let mut workloads = [self.workload()].into_iter().chain(WorkloadKind::ALL.iter().copied());
         let workload = workloads.find(|it| choice::is_written_for(&text, *it));
         kept::begin_anew();
         self.replace_text(ctx, text, workload);
@@ -67,7 +69,7 @@ impl CodePanel {
         &mut self,
         ctx: &Context<Self>,
         text: String,
-        workload: Option<Workload>,
+        workload: Option<WorkloadKind>,
     ) {
         (self.text, self.shows_files, self.is_foreign) = (text.into(), false, false);
         self.edition += 1;
