@@ -135,6 +135,17 @@ mod tests {
     }
 
     #[test]
+    fn every_workload_has_its_task_its_requests_and_what_holds() {
+        let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
+        for workload in faultline_lab::code::WorkloadKind::NAMES {
+            for prefix in ["page-code-task-", "page-code-requests-", "page-code-holds-"] {
+                let id = [prefix, workload].concat();
+                assert!(code.iter().any(|(known, _)| *known == id), "there is no text {id}");
+            }
+        }
+    }
+
+    #[test]
     fn a_speed_has_at_most_one_decimal() {
         let speeds = [0.02, 0.96, 2.54, 100.0].map(super::speed);
         assert_eq!(speeds, ["1/50×", "1×", "2.5×", "100×"]);

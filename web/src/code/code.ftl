@@ -8,6 +8,11 @@ page-code-task-unique-ids = Every node runs this program. No two answers to gene
 page-code-task-broadcast = Every node runs this program. A message that one node has accepted must reach all of them.
 page-code-task-g-counter = Every node runs this program. In the end each must read the sum of all that was added.
 page-code-task-lin-kv = Every node runs this program. Together they must answer read, write and cas as a single copy would.
+page-code-task-g-set = Every node runs this program. An element that one node has accepted must reach all of them.
+page-code-task-pn-counter = Every node runs this program. In the end each must read the sum of all that was added or subtracted.
+page-code-task-kafka = Every node runs this program. Together they must give each message its own offset, and skip none in a poll.
+page-code-task-txn-rw-register = Every node runs this program. Together they must run transactions on registers without anomalies.
+page-code-task-txn-list-append = Every node runs this program. Together they must run transactions on lists without anomalies.
 
 page-code-editor = The program of every node. Ctrl+Enter runs it. Escape and then Tab leaves the editor.
 page-code-editor-loading = Loading the editor …

@@ -41,8 +41,8 @@ fn view_cycle(transactions: &[Call], edges: &[Edge], visit: &Callback<usize>) ->
     let is_closed = closes(edges) && edges.len() == transactions.len();
     let view_edge = |edge: &Edge| {
         let shape = match () {
-            () if edge.to == edge.from + 1 => "down",
-            () if is_closed => "back",
+            () if edge.to == edge.from + 1 => "to-next",
+            () if is_closed => "to-first",
             () => "elsewhere",
         };
         let arguments = [
@@ -65,7 +65,7 @@ fn view_cycle(transactions: &[Call], edges: &[Edge], visit: &Callback<usize>) ->
                     onclick={visit.reform(move |_: MouseEvent| place)}>
                     <strong class="name">{ name }</strong>
                     <span class="who">{ who(call) }</span>
-                    <span class="steps">
+                    <span class="reads-and-writes">
                         { for call.text.lines().map(|step| html! { <span>{ step }</span> }) }
                     </span>
                 </button>
@@ -86,8 +86,9 @@ fn view_log(entries: &[LogEntry]) -> Html {
     let cell = |(place, entry): (usize, &LogEntry)| {
         let before = place.checked_sub(1).map(|before| entries[before].offset);
         let is_after_gap = before.is_some_and(|before| entry.offset.abs_diff(before) > 1);
+        let is_wrong = entry.problem.is_some();
         html! {
-            <li class={classes!(entry.problem.as_ref().map(|_| "wrong"), is_after_gap.then_some("after-gap"))}>
+            <li class={classes!(is_wrong.then_some("wrong"), is_after_gap.then_some("after-gap"))}>
                 <span class="visually-hidden">{ &offset }</span>
                 <span class="offset">{ entry.offset }</span>
                 <span class="visually-hidden">{ &message }</span>
@@ -115,15 +116,17 @@ fn view_history(calls: &[Call], visit: &Callback<usize>) -> Html {
             Status::Unknown => 100,
             _ => percent(moments.iter().filter(|it| **it <= call.ended_us).count()),
         };
-        // The page's content security policy allows no attribute `style`.
-        let (x, width) = (format!("{from}%"), format!("{}%", until - from));
+        // A gap shows that one call has ended before the next began.
+        let (x, width) = (format!("{from}%"), format!("{}%", (until - from).max(2) - 1));
         html! {
             <li>
                 <button type="button" class={call_classes(call)}
                     onclick={visit.reform(move |_: MouseEvent| place)}>
                     <span class="what">{ &call.text }</span>
                     <span class="who">{ who(call) }</span>
-                    <svg height="8" aria-hidden="true"><rect {x} {width} y="1" height="6" rx="3" /></svg>
+                    <svg height="8" aria-hidden="true">
+                        <rect {x} {width} y="1" height="6" rx="3" />
+                    </svg>
                 </button>
             </li>
         }
