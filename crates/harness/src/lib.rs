@@ -11,6 +11,7 @@ mod clock;
 mod guard;
 mod launch;
 mod process;
+mod program_file;
 mod address;
 mod node_log;
 mod test_log;

@@ -1,11 +1,10 @@
 //! The process of a node, with all that it starts, and its pipes.
 
-use crate::launch;
 use crate::options::Options;
+use crate::{launch, program_file};
 #[cfg(unix)]
 use nix::sys::signal::{Signal, killpg};
 use std::io::{self, ErrorKind, Read, Write};
-use std::path::Path;
 use std::process::{Child, ChildStdin, Command, ExitStatus, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -15,6 +14,10 @@ use std::time::Duration;
 
 /// How many bytes are read from a pipe at once.
 const CHUNK_BYTES: usize = 1 << 16;
+/// Keeps Ctrl-C from a node, as its own process group does on Unix. Otherwise Windows would end
+/// the node before the test can end what the node has started.
+#[cfg(windows)]
+const NEW_PROCESS_GROUP: u32 = 0x200;
 
 /// Which pipe something was read from.
 #[derive(Clone, Copy)]
@@ -48,9 +51,7 @@ impl Process {
         source: Source,
         chunks: &SyncSender<Chunk>,
     ) -> Result<Self, String> {
-        // Maelstrom takes a bare name for a file in this folder.
-        let file = Path::new(".").join(&options.program);
-        let mut command = Command::new(if file.is_file() { &file } else { &options.program });
+        let mut command = Command::new(program_file::find(&options.program));
         command.args(&options.arguments);
         Self::spawn(command, source, chunks).map_err(|error| {
             let why = launch::explain(&options.program, &error);
@@ -61,6 +62,8 @@ impl Process {
     fn spawn(mut command: Command, source: Source, chunks: &SyncSender<Chunk>) -> io::Result<Self> {
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        #[cfg(windows)]
+        std::os::windows::process::CommandExt::creation_flags(&mut command, NEW_PROCESS_GROUP);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn()?;
         let (stdin, outputs) = (child.stdin.take(), child.stdout.take().zip(child.stderr.take()));
@@ -132,7 +135,8 @@ impl Process {
         #[cfg(windows)]
         if !self.has_ended {
             let system = std::env::var_os("SystemRoot").unwrap_or_else(|| r"C:\Windows".into());
-            let mut tree = Command::new(Path::new(&system).join(r"System32\taskkill.exe"));
+            let mut tree =
+                Command::new(std::path::Path::new(&system).join(r"System32\taskkill.exe"));
             let _ = tree.args(["/T", "/F", "/PID", &self.child.id().to_string()]).output();
         }
         if self.child.kill().is_ok() {
