@@ -11,7 +11,7 @@ use serde_json::json;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::ops::ControlFlow;
-use std::path::{Path, PathBuf};
+use std::path::{Path, PathBuf, is_separator};
 
 const HELP: &str = "\
 faultline grade COURSE FOLDER [options]
@@ -119,7 +119,10 @@ fn files_in(folders: &[PathBuf], book: &mut Gradebook) -> Result<Vec<Found>, Cli
         let (name, path) = (path.display().to_string(), path.clone());
         match about.is_dir() {
             true if folders.len() == 1 => waiting.push(Found { name: String::new(), path }),
-            true => waiting.push(Found { name: format!("{}/", name.trim_end_matches('/')), path }),
+            true => {
+                let name = format!("{}/", name.trim_end_matches(is_separator));
+                waiting.push(Found { name, path });
+            }
             false => files.push(Found { name, path }),
         }
     }
