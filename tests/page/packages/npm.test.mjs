@@ -67,7 +67,7 @@ test("the npm package", async (t) => {
   });
 
   await t.test("runs a program in JavaScript", async () => {
-    await page.goto(`${site}faultline/#p=code`);
+    await page.goto(`${site}faultline/index.html#p=code`);
     await assertProgramRuns(page);
   });
 
