@@ -17,9 +17,10 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 7] = [
+const BENCHMARKS: [Benchmark; 8] = [
     ("native", native),
     ("growth", growth),
+    ("checkers", checkers),
     ("real-time", real_time),
     ("traces", traces),
     ("node", node),
@@ -56,6 +57,14 @@ fn native() -> Result<()> {
 /// What ten times the virtual time costs, in every protocol.
 fn growth() -> Result<()> {
     run_native("growth")
+}
+
+/// What ten times the history costs, in the checkers of Maelstrom's workloads. It is an example of
+/// their own crate, so that it needs no optimised build of the others.
+fn checkers() -> Result<()> {
+    let mut cargo = shell::command("cargo");
+    cargo.args(["run", "--quiet", "--release", "--package", "faultline-foreign"]);
+    run_or_fail("the benchmark checkers", cargo.args(["--example", "checkers"]))
 }
 
 /// `faultline test` beside a plain harness in Python.

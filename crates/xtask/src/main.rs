@@ -69,7 +69,7 @@ cargo xtask <command>
   setup                  install what is missing, and nothing else
 
 Stages of test: tidy format lint no-std unit release protocol wasm page browser.
-Benchmarks: native growth real-time traces node chromium page.
+Benchmarks: native growth checkers real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.
 ";

@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 pub(super) struct CycleSearch<'a> {
     graph: &'a Graph,
     kind: CycleKind,
-    /// The component of each state. For G-single they are those of G-nonadjacent, which includes it.
+    /// The component of each state. G-single uses those of G-nonadjacent, which includes it.
     components: Vec<Option<u32>>,
     /// The states that no search has started from yet, the latest first.
     starts: Vec<usize>,

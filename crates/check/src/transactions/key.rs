@@ -1,4 +1,4 @@
-//! The reads and writes of one key. Everything but the search for cycles looks at one key at a time.
+//! The reads and writes of one key. All but the search for cycles looks at one key at a time.
 
 use super::history::{MicroOp, Outcome, Place, Transaction};
 use std::collections::BTreeMap;

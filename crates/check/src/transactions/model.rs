@@ -135,7 +135,8 @@ impl ConsistencyModel {
         let found = known.find(|(known, _)| known.eq_ignore_ascii_case(name));
         found.map(|(_, model)| model).ok_or_else(|| {
             let name: String = name.chars().take(QUOTED_CHARS_MAX).collect();
-            format!("“{name}” is not a consistency model. Use one of {}.", Self::NAMES.join(", "))
+            let names = Self::NAMES.join(", ");
+            format!("“{name}” is not a consistency model. Use one of {names}.")
         })
     }
 

@@ -84,7 +84,8 @@ fn bad_value(history: &History<'_>, anomaly: &Anomaly) -> (&'static str, String)
     let (title, read, flaw) = match *anomaly {
         Anomaly::AbortedRead { read, write } => {
             let flaw = format!(
-                "but the transaction at {} that {wrote} {} has failed, so nobody may see its writes",
+                "but the transaction at {} that {wrote} {} has failed, so its writes must \
+                 stay invisible",
                 history.node(write),
                 history.written(write),
             );
