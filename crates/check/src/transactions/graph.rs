@@ -57,14 +57,22 @@ impl Edge {
 }
 
 impl Graph {
-    pub(super) fn new(vertices: Vec<Vertex>, mut edges: Vec<Edge>) -> Self {
-        edges.sort_by_key(|edge| (edge.from, edge.kind));
+    /// The edges are sorted by counting, which takes linear time.
+    pub(super) fn new(vertices: Vec<Vertex>, unsorted: &[Edge]) -> Self {
         let mut first_edges = vec![0; vertices.len() + 1];
-        for edge in &edges {
+        for edge in unsorted {
             first_edges[edge.from as usize + 1] += 1;
         }
         for vertex in 0..vertices.len() {
             first_edges[vertex + 1] += first_edges[vertex];
+        }
+        let (mut edges, mut free) = (unsorted.to_vec(), first_edges.clone());
+        for edge in unsorted {
+            edges[free[edge.from as usize]] = *edge;
+            free[edge.from as usize] += 1;
+        }
+        for bounds in first_edges.windows(2) {
+            edges[bounds[0]..bounds[1]].sort_by_key(|edge| edge.kind);
         }
         Self { vertices, edges, first_edges }
     }
@@ -100,9 +108,14 @@ impl Graph {
                 ..*edge
             };
             let is_inside = |edge: &&Edge| components[edge.to as usize] == components[part[0]];
-            let edges = part.iter().flat_map(|vertex| self.edges_from(*vertex)).filter(is_inside);
+            let edge_count = part.iter().map(|vertex| self.edges_from(*vertex).len()).sum();
+            let (mut edges, mut first_edges) = (Vec::with_capacity(edge_count), vec![0]);
+            for vertex in &part {
+                edges.extend(self.edges_from(*vertex).iter().filter(is_inside).map(renumber));
+                first_edges.push(edges.len());
+            }
             let vertices = part.iter().map(|vertex| self.vertices[*vertex]).collect();
-            Self::new(vertices, edges.map(renumber).collect())
+            Self { vertices, edges, first_edges }
         })
     }
 

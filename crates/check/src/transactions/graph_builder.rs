@@ -22,7 +22,9 @@ impl<'a> GraphBuilder<'a> {
         for (rank, &index) in by_start.iter().enumerate() {
             vertices[index] = Vertex { transaction: Some(index as u32), rank: rank as u32 };
         }
-        Self { history, by_start, vertices, edges: Vec::new() }
+        // About as many as a usual history has, so that the memory does not grow in leaps.
+        let edges = Vec::with_capacity(history.iter().map(|it| 4 + 2 * it.ops.len()).sum());
+        Self { history, by_start, vertices, edges }
     }
 
     /// Adds a dependency between reads and writes, unless both are in one transaction.
@@ -137,6 +139,6 @@ impl<'a> GraphBuilder<'a> {
     }
 
     pub(super) fn finish(self) -> Graph {
-        Graph::new(self.vertices, self.edges)
+        Graph::new(self.vertices, &self.edges)
     }
 }

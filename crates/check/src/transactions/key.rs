@@ -43,7 +43,7 @@ pub(super) struct Write {
 
 /// All accesses, sorted by key and then by place.
 pub(super) fn accesses(history: &[Transaction]) -> Vec<Access<'_>> {
-    let mut accesses = Vec::new();
+    let mut accesses = Vec::with_capacity(history.iter().map(|it| it.ops.len()).sum());
     for (transaction, Transaction { outcome, ops, .. }) in history.iter().enumerate() {
         for (index, op) in ops.iter().enumerate() {
             if *outcome == Outcome::Committed || matches!(op, MicroOp::Write { .. }) {

@@ -26,8 +26,8 @@ impl<'a> History<'a> {
     pub(super) fn read(check: &mut Check<'a>, data_type: DataType) -> Option<Self> {
         let mut history = Self {
             operations: check.history,
-            transactions: Vec::new(),
-            places: Vec::new(),
+            transactions: Vec::with_capacity(check.history.len()),
+            places: Vec::with_capacity(check.history.len()),
             steps: StepReader::new(data_type),
             altered: Vec::new(),
         };
