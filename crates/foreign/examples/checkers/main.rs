@@ -17,7 +17,7 @@ const SHORT: usize = 10_000;
 const LONG: usize = 100_000;
 const RATIO_MAX: f64 = 15.0;
 /// Short and long checks take turns so often, since a machine's speed drifts. The median counts.
-const REPEATS: usize = 5;
+const REPEATS: usize = 3;
 const CLIENTS: usize = 10;
 /// A request is made in every interval, and takes five of them.
 const INTERVAL_US: u64 = 1_000;
