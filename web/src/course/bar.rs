@@ -96,7 +96,7 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
             </small>
             if keeper() == Keeper::Browser && !progress.is_empty() {
                 <UnlessPersistent>
-                    { link_to(open.address(), "course-copy warning", save_copy, send) }
+                    { link_to(open.address(), "course-copy", save_copy, send) }
                 </UnlessPersistent>
             }
             <span class="course-marks" aria-hidden="true">{ for marks }</span>
