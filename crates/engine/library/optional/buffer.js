@@ -138,7 +138,7 @@ export class Buffer extends Bytes {
 }
 
 /**
- * Copies as many bytes as there is room for, and says how many.
+ * Copies as many bytes as fit, and says how many.
  * @type {(target: any, bytes: Uint8Array, offset: number) => number}
  */
 function put(target, bytes, offset) {
