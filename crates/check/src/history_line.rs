@@ -127,20 +127,33 @@ pub(crate) fn parse_line(number: u32, text: &str) -> Result<Option<HistoryLine>,
     }
     match serde_json::from_str(text) {
         Ok(line) => Ok(Some(line)),
-        Err(_) if is_from_nemesis(text) => Ok(None),
-        Err(wrong) => Err(error(wrong.column(), message_without_position(&wrong))),
+        Err(wrong) => match serde_json::from_str::<Value>(text) {
+            Ok(line) if matches!(line["process"].as_str(), Some("nemesis" | ":nemesis")) => {
+                Ok(None)
+            }
+            Ok(line) => Err(error(wrong.column(), what_is_wrong(&line).to_owned())),
+            Err(wrong) if wrong.is_eof() => {
+                Err(error(wrong.column(), "the JSON stops before its end".to_owned()))
+            }
+            Err(wrong) => {
+                let what = "this is not JSON; check the commas, quotes and brackets there";
+                Err(error(wrong.column(), what.to_owned()))
+            }
+        },
     }
 }
 
-fn is_from_nemesis(text: &str) -> bool {
-    let line: Result<Value, _> = serde_json::from_str(text);
-    line.is_ok_and(|line| matches!(line["process"].as_str(), Some("nemesis" | ":nemesis")))
-}
-
-/// The message of serde without its position: within one line that is always line 1.
-fn message_without_position(error: &serde_json::Error) -> String {
-    let message = error.to_string();
-    message.rsplit_once(" at line ").map_or(message.clone(), |(what, _)| what.to_owned())
+/// Why some JSON is no line of a history.
+fn what_is_wrong(line: &Value) -> &'static str {
+    if !line["process"].is_u64() {
+        "“process” must be a whole number from 0"
+    } else if LineKind::deserialize(&line["type"]).is_err() {
+        "“type” must be invoke, ok, fail or info"
+    } else if Option::<OpFunction>::deserialize(&line["f"]).is_err() {
+        "“f” must be read, write, cas, get, put or append"
+    } else {
+        "the line has one of its keys twice"
+    }
 }
 
 /// From this number on, not every whole number is a 64-bit float.

@@ -101,7 +101,7 @@ fn lines_of_the_nemesis_are_skipped_and_other_names_of_processes_refused() {
     assert_eq!(wrong_lines(Model::Register, &lines), Some(6));
     let named = json!({ "process": "client", "type": "invoke", "f": "read" }).to_string();
     let error = History::read(Model::Register, &named).expect_err("a process has a number");
-    assert!(error.to_string().contains("invalid type: string \"client\""), "{error}");
+    assert!(error.to_string().contains("“process” must be a whole number"), "{error}");
 }
 
 #[test]
