@@ -180,7 +180,7 @@ impl Verdict {
     }
 
     /// Adds a finding with what it shows. That is only worked out if the finding is kept.
-    pub(crate) fn add_showing(&mut self, finding: Finding, evidence: impl FnOnce() -> Evidence) {
+    pub fn add_showing(&mut self, finding: Finding, evidence: impl FnOnce() -> Evidence) {
         self.add(finding.clone());
         if !self.findings.contains(&finding) {
             return;

@@ -1,5 +1,5 @@
 //! Reads what other tools have written, and makes recordings of it: logs of ShiViz and GoVector,
-//! histories of Jepsen, and spans of OpenTelemetry, Jaeger and Zipkin.
+//! histories of Jepsen and Maelstrom, and spans of OpenTelemetry, Jaeger and Zipkin.
 //!
 //! It **never** knows the simulator or a file: a text is all it sees.
 
@@ -7,18 +7,20 @@
 
 pub mod history_file;
 mod histories;
+mod recognition;
+mod recording_file;
 mod shiviz;
 mod spans;
+mod text;
 
+pub use faultline_foreign::ConsistencyModel;
 pub use faultline_foreign::recording::BYTES_MAX;
 use faultline_foreign::recording::{Class, NAME_BYTES_MAX, NODES_MAX, Node, Recording, shortened};
+use recognition::{Format, format_of, head};
 use std::collections::BTreeMap;
 
 /// How the error begins if a log has vector clocks in a form that is not known.
 pub const NEEDS_EXPRESSION: &str = "this log needs its ShiViz expression";
-
-/// How many bytes at the beginning of a text tell its format.
-const HEAD_BYTES: usize = 256 << 10;
 
 /// What the user says about a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -30,6 +32,14 @@ pub struct Options {
     /// Which run of a log, or which trace among spans, from 1. Without it, the first run or all
     /// traces.
     pub run: Option<usize>,
+}
+
+/// What the user says about the check of a history. Begin with [`Default::default`].
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct CheckOptions {
+    /// The models that transactions must satisfy. Without any, Maelstrom's default.
+    pub consistency_models: Vec<ConsistencyModel>,
 }
 
 /// A trace that was read.
@@ -44,19 +54,45 @@ pub struct Imported {
     pub runs: usize,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Format {
-    Recording,
-    Spans,
-    History,
-    Log,
+/// The bytes of a file without the part of a letter of UTF-8 in which they may end. The file of a
+/// running program can end anywhere.
+#[must_use]
+pub fn without_cut_letter(bytes: &[u8]) -> &[u8] {
+    match str::from_utf8(bytes) {
+        Err(error) if error.error_len().is_none() => &bytes[..error.valid_up_to()],
+        _ => bytes,
+    }
 }
 
 /// Whether a text seems to be a recording or a trace. A scenario with something like a vector clock
 /// in its texts does too, so a caller that takes both has to rule that out.
 #[must_use]
 pub fn recognise(text: &str) -> bool {
-    format_of(text).is_some()
+    format_of(&text::cleaned(head(text)), text).is_some()
+}
+
+/// Names a trace or a recording in a few words, such as `a history`; `None` if the text is neither.
+#[must_use]
+pub fn describe(text: &str) -> Option<&'static str> {
+    Some(match format_of(&text::cleaned(head(text)), text)? {
+        Format::Recording => "a recording",
+        Format::Spans => "a trace of spans",
+        Format::History => "a history",
+        Format::Log => "a log with vector clocks",
+    })
+}
+
+/// Whether a text seems to be a history of clients.
+#[must_use]
+pub fn is_history(text: &str) -> bool {
+    format_of(&text::cleaned(head(text)), text) == Some(Format::History)
+}
+
+/// If a text is an output that nothing reads again, such as the results of a test: a message that
+/// says so, and what to do in its place.
+#[must_use]
+pub fn describe_output(text: &str) -> Option<&'static str> {
+    recognition::describe(&text::cleaned(head(text)))
 }
 
 /// Reads a trace in any of the formats, or the file of a recording.
@@ -64,61 +100,55 @@ pub fn recognise(text: &str) -> bool {
 /// # Errors
 /// What is wrong, and where.
 pub fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
+    import_with(text, title, options, &CheckOptions::default())
+}
+
+/// As [`import`], with options for the check of a history.
+///
+/// # Errors
+/// What is wrong, and where.
+pub fn import_with(
+    text: &str,
+    title: &str,
+    options: &Options,
+    check_options: &CheckOptions,
+) -> Result<Imported, String> {
     if text.len() > BYTES_MAX {
         return Err(format!("a trace has at most {BYTES_MAX} bytes"));
     }
-    let text = text.trim_start_matches('\u{feff}');
-    let format = if options.expression.is_some() { Some(Format::Log) } else { format_of(text) };
-    let imported = match format {
+    let text = &*text::cleaned(text);
+    let format = options.expression.as_ref().map(|_| Format::Log);
+    let mut has_used_models = false;
+    let mut imported = match format.or_else(|| format_of(head(text), text)) {
         Some(Format::Log) => shiviz::import(text, title, options)?,
         Some(Format::Spans) => spans::import(text, title, options.run)?,
-        Some(Format::History) => histories::import(text, title)?,
+        Some(Format::History) => {
+            let imported;
+            (imported, has_used_models) = histories::import(text, title, check_options)?;
+            imported
+        }
         Some(Format::Recording) => {
-            let recording = Recording::from_json(text)?;
+            let recording = recording_file::read(text)?;
             Imported { events: recording.events.len(), recording, runs: 1 }
         }
         None if text.trim().is_empty() => return Err("the file is empty".to_owned()),
         None => {
-            return Err("this is no trace that can be read: a log with vector clocks (ShiViz, \
-                        GoVector), a history of Jepsen, or spans of OpenTelemetry, Jaeger or \
-                        Zipkin as JSON"
-                .to_owned());
+            let other = "this is no trace that can be read: a log with vector clocks (ShiViz, \
+                         GoVector), a history of Jepsen or Maelstrom, or spans of OpenTelemetry, \
+                         Jaeger or Zipkin as JSON or as a console exporter prints them";
+            return Err(describe_output(text).unwrap_or(other).to_owned());
         }
     };
     chosen_run(options.run, imported.runs)?;
+    let remarks = &mut imported.recording.remarks;
+    let has_idle_models = !check_options.consistency_models.is_empty() && !has_used_models;
+    if has_idle_models && remarks.len() < faultline_foreign::FINDINGS_MAX {
+        let remark = "The consistency models have no effect: they apply only to a history of \
+                      transactions.";
+        remarks.push(remark.to_owned());
+    }
     imported.recording.check().map_err(|what| format!("its recording is too large: {what}"))?;
     Ok(imported)
-}
-
-fn format_of(text: &str) -> Option<Format> {
-    let head = text[..text.floor_char_boundary(HEAD_BYTES)].trim_start_matches('\u{feff}');
-    let start = head.trim_start();
-    let first = start.strip_prefix('[').map_or(start, |rest| rest.trim_start_matches(is_opening));
-    let is_json = first.strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with('"'));
-    let has_key = |key: &str| {
-        let quoted = format!("\"{key}\"");
-        let is_key = |at: usize| head[at + quoted.len()..].trim_start().starts_with(':');
-        head.match_indices(&quoted).any(|(at, _)| is_key(at))
-    };
-    let has_kinds = [":invoke", "\"invoke\""].iter().any(|kind| head.contains(kind));
-    if is_json && has_key("protocol") && has_key("seed") && has_key("format") {
-        None
-    } else if is_json
-        && (has_key("recording") || (has_key("at_us") && has_key("node")))
-        && text.contains("\"recording\"")
-    {
-        Some(Format::Recording)
-    } else if is_json && spans::KEYS.iter().any(|key| has_key(key)) {
-        Some(Format::Spans)
-    } else if has_kinds && (has_key("process") || !is_json) && history_file::is_history(head) {
-        Some(Format::History)
-    } else {
-        (!is_json && shiviz::is_log(head)).then_some(Format::Log)
-    }
-}
-
-fn is_opening(letter: char) -> bool {
-    letter == '[' || letter.is_whitespace()
 }
 
 /// The place of the run that the user has chosen among so many.
@@ -137,13 +167,17 @@ struct Nodes {
 }
 
 impl Nodes {
+    fn has(&self, name: &str) -> bool {
+        self.places.contains_key(name)
+    }
+
     /// The place of the node with this name, which is added if it is new.
     fn place(&mut self, name: &str, class: Class) -> Result<u32, String> {
         if let Some(place) = self.places.get(name) {
             return Ok(*place);
         }
         if self.list.len() == NODES_MAX {
-            return Err(format!("there are more than {NODES_MAX} nodes"));
+            return Err(format!("there are more than {NODES_MAX} nodes, the limit of a recording"));
         }
         let place = self.list.len() as u32;
         self.places.insert(name.to_owned(), place);

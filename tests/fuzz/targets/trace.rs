@@ -2,9 +2,11 @@
 
 #![no_main]
 
-use faultline_traces::{Options, import};
+use faultline_traces::{Options, describe, describe_output, import, recognise};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
+    assert_eq!(describe(text).is_some(), recognise(text));
+    assert!(describe_output(text).is_none() || !recognise(text));
     match import(text, "fuzz", &Options::default()) {
         Ok(imported) => {
             let again = import(&imported.recording.to_json(), "fuzz", &Options::default());

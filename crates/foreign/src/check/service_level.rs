@@ -45,7 +45,12 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u
 
 fn why_not(operation: &Operation) -> String {
     let Operation { node, client, reply, .. } = operation;
+    // A history of Jepsen names no nodes, so the client stands for its node.
     match reply {
+        Some(reply) if node == client => {
+            format!("The reply to {client} is {}.", excerpt(&reply.to_string()))
+        }
+        None if node == client => format!("There was no reply to {client}."),
         Some(reply) => format!("{node} answers {client} with {}.", excerpt(&reply.to_string())),
         None => format!("{client} has had no reply from {node}."),
     }

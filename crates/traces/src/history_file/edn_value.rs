@@ -20,6 +20,27 @@ pub(super) fn read(form: &str) -> Result<Value, String> {
     to_json(&edn, DEPTH_MAX)
 }
 
+/// A value that [`read`] has given, as a node would have sent it: a keyword is a text, a set is a
+/// list, and a map is an object.
+pub(crate) fn plain(value: &Value) -> Value {
+    let field = |pair: &Value| match plain(&pair[0]) {
+        Value::String(key) => (key, plain(&pair[1])),
+        key => (key.to_string(), plain(&pair[1])),
+    };
+    match value {
+        Value::Array(items) => items.iter().map(plain).collect(),
+        Value::Object(fields) => match fields.iter().next() {
+            Some((kind, Value::Array(pairs))) if kind == "map" => {
+                Value::Object(pairs.iter().map(field).collect())
+            }
+            Some((kind, tagged)) if kind == "tagged" => plain(&tagged[1]),
+            Some((_, inside)) => plain(inside),
+            None => Value::Null,
+        },
+        _ => value.clone(),
+    }
+}
+
 /// The form without what the parser does not take: the suffix of `3N` and `3M`, and rare escapes.
 /// Also bounds the prefixes that it would stack up.
 fn plain_edn(form: &str) -> Result<String, String> {

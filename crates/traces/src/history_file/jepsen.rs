@@ -1,10 +1,10 @@
 //! Histories as Jepsen writes them: `history.edn`, `history.txt` and the lines of its log.
 
 use super::edn_forms::Forms;
+use super::written::{Details, Written, plain_name};
 use super::{Entry, HistoryFile, LineCounter, completions, edn_value, error};
-use faultline_check::{HistoryError, HistoryLine, LineKind, OpFunction};
-use serde::de::DeserializeOwned;
-use serde_json::Value;
+use faultline_check::{HistoryError, OpFunction};
+use faultline_foreign::excerpt;
 
 /// What Jepsen logs when the clients of a test begin.
 const TEST_BEGINS: &str = "Relative time begins now";
@@ -19,6 +19,11 @@ struct Fields<'t> {
     value: Option<&'t str>,
     error: Option<&'t str>,
     time: Option<&'t str>,
+    node: Option<&'t str>,
+    reply: Option<&'t str>,
+    offsets: Option<&'t str>,
+    is_final: Option<&'t str>,
+    rewinds: Option<&'t str>,
 }
 
 /// Reads maps or records: one after the other, or in one list or vector.
@@ -29,11 +34,8 @@ pub(super) fn read_edn(text: &str, file: &mut HistoryFile) -> Result<(), History
     while forms.has_form().map_err(|what| error(lines.line_of(forms.rest), what))? {
         let first_line = lines.line_of(forms.rest);
         let fields = read_map(&mut forms).map_err(|what| error(first_line, what))?;
-        let content = fields.content().map_err(|what| error(first_line, what))?;
-        file.push(lines.line_of(forms.rest), content)?;
-        if let Some(entry) = file.entries.last_mut().filter(|entry| entry.number == file.count) {
-            entry.time_ns = fields.time.and_then(|time| time.parse().ok());
-        }
+        let written = fields.written().map_err(|what| error(first_line, what))?;
+        file.push([first_line, lines.line_of(forms.rest)], written)?;
     }
     let closed = list.map_or(Ok(()), |closing| forms.leave(closing));
     closed
@@ -53,7 +55,7 @@ fn read_map<'t>(forms: &mut Forms<'t>) -> Result<Fields<'t>, String> {
     while let Some(name) = forms.form()? {
         let Some(value) = forms.form()? else {
             forms.leave(closing)?;
-            return Err(format!("“{name}” has no value"));
+            return Err(format!("“{}” has no value", excerpt(name)));
         };
         let field = match name {
             ":process" => &mut fields.process,
@@ -62,13 +64,16 @@ fn read_map<'t>(forms: &mut Forms<'t>) -> Result<Fields<'t>, String> {
             ":key" => &mut fields.key,
             ":value" => &mut fields.value,
             ":error" => &mut fields.error,
-            ":time" => {
-                fields.time = Some(value);
-                continue;
-            }
+            ":time" => &mut fields.time,
+            ":node" => &mut fields.node,
+            ":reply" => &mut fields.reply,
+            ":offsets" => &mut fields.offsets,
+            ":final?" => &mut fields.is_final,
+            ":seek-to-beginning?" => &mut fields.rewinds,
             _ => continue,
         };
-        if field.replace(value).is_some() {
+        let decides = matches!(name, ":process" | ":type" | ":f" | ":key" | ":value" | ":error");
+        if field.replace(value).is_some() && decides {
             return Err(format!("the entry has “{name}” twice"));
         }
     }
@@ -89,13 +94,16 @@ pub(super) fn read_log(text: &str, file: &mut HistoryFile) -> Result<(), History
             if text.contains(TEST_BEGINS) && !file.entries.is_empty() {
                 second_test.get_or_insert(line);
             }
+            if !text.trim().is_empty() {
+                file.rest.other_lines.add(line as usize);
+            }
             continue;
         };
         if let Some(line) = second_test {
             return Err(error(line, "a second test begins here; check each test's log alone"));
         }
-        let content = fields.add_logged_value(rest).and_then(|()| fields.content());
-        file.push(line, content.map_err(|what| error(line, what))?)?;
+        let written = fields.add_logged_value(rest).and_then(|()| fields.written());
+        file.push([line; 2], written.map_err(|what| error(line, what))?)?;
     }
     Ok(())
 }
@@ -141,49 +149,37 @@ impl<'t> Fields<'t> {
         Ok(())
     }
 
-    /// The entry; `None` if it is the nemesis's, or a remark of another process that is no client.
-    fn content(&self) -> Result<Option<HistoryLine>, String> {
-        let process = self.process.ok_or("“:process” is missing")?;
-        if matches!(process, ":nemesis" | "\"nemesis\"") {
-            return Ok(None);
-        }
-        let kind = self.kind.ok_or("“:type” is missing")?;
-        let kind = named(kind).ok_or_else(|| {
-            format!("“{kind}” is none of the types :invoke, :ok, :fail and :info")
-        })?;
-        if kind == LineKind::Info && process.starts_with(':') {
-            return Ok(None);
-        }
-        let process = process
-            .parse()
-            .map_err(|_| format!("the process “{process}” is neither a number nor :nemesis"))?;
-        let function = self.function.filter(|name| *name != "nil").map(|name| {
-            named(name).ok_or_else(|| {
-                format!("“{name}” is none of :read, :write, :cas, :get, :put and :append")
-            })
-        });
-        let function = function.transpose()?;
+    fn written(&self) -> Result<Written, String> {
+        let given = |form: Option<&'t str>| form.filter(|form| *form != "nil");
         let read = |name: &str, form: Option<&str>| {
             let value = form.map(edn_value::read).transpose();
             value.map_err(|what| format!("the {name} cannot be read: {what}"))
         };
-        let has_value = matches!(kind, LineKind::Invoke | LineKind::Ok);
-        Ok(Some(HistoryLine {
-            process,
-            kind,
+        let function = given(self.function).map(plain_name).unwrap_or_default();
+        let kind = self.kind.map(plain_name).unwrap_or_default();
+        let is_of_client = self.process.is_none_or(|name| plain_name(name) != "nemesis");
+        let value = self.value.filter(|_| is_of_client && matches!(&*kind, "invoke" | "ok"));
+        let value = match (read("value", value), value) {
+            // An id may be a number of any size, and is only compared.
+            (Err(_), Some(id)) if function == "generate" => Some(id.into()),
+            (value, _) => value?,
+        };
+        let says = |name: &str| self.reply.is_some_and(|reply| reply.starts_with(name));
+        let details = Details {
             function,
-            key: read("key", self.key)?.filter(|key| !key.is_null()),
-            value: read("value", self.value.filter(|_| has_value))?,
-            // Only whether there is one matters.
-            error: self.error.filter(|error| *error != "nil").map(|_| Value::Bool(true)),
-        }))
+            time_ns: self.time.and_then(|time| time.parse().ok()),
+            error: given(self.error).map(excerpt),
+            client: None,
+            node: given(self.node).map(|name| excerpt(name.trim_matches(['"', ':']))),
+            is_final: self.is_final == Some("true"),
+            is_mismatch: says("[:precondition-failed") || says("[:key-does-not-exist"),
+            offsets: read("offsets", self.offsets).ok().flatten().map(Box::new),
+            rewinds: self.rewinds == Some("true"),
+        };
+        let key = read("key", self.key.filter(|_| is_of_client))?;
+        let [process, kind] = [self.process, self.kind].map(|form| form.map(str::to_owned));
+        Ok(Written { process, kind, key, value, details })
     }
-}
-
-/// A type or an operation, from a keyword or a text.
-fn named<T: DeserializeOwned>(form: &str) -> Option<T> {
-    let name = form.strip_prefix(':').unwrap_or_else(|| form.trim_matches('"'));
-    serde_json::from_value(name.into()).ok()
 }
 
 /// In Jepsen the `ok` of a write or a `cas` says what was written, and its call may leave that open

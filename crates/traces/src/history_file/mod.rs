@@ -1,16 +1,22 @@
 //! Reads a file with a history: JSON, EDN as Jepsen writes it, or a log of Jepsen.
 
+mod doubts;
 mod edn_forms;
 mod edn_value;
 mod jepsen;
 mod json;
 mod pairs;
+mod written;
 
+pub use doubts::Doubt;
+pub(crate) use edn_value::plain;
 pub use pairs::PairEvidence;
 
+use crate::text::{CUT_OFF, LeftOut, cleaned, counted, mended_json};
 use faultline_check::{History, HistoryError, HistoryLine, LineKind, Model, OpFunction};
 use serde_json::Value;
 use std::collections::BTreeMap;
+use written::Details;
 
 /// How a file is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -48,34 +54,43 @@ pub struct Interpretation {
 }
 
 /// The entries of a file, before they are given a meaning.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct HistoryFile {
     format: HistoryFormat,
     /// Those of clients.
     entries: Vec<Entry>,
     /// How many entries there are, with those of the nemesis.
     count: u32,
+    /// Whether other operations than those on registers are refused.
+    is_for_registers: bool,
+    /// Whether no entry names its process. All have the process 0 then.
+    pub(crate) lacks_processes: bool,
+    /// The numbers that processes with names are given, and the other way round.
+    named_processes: BTreeMap<String, u64>,
+    process_names: BTreeMap<u64, String>,
+    rest: Rest,
+}
+
+/// What a file has beside the entries of its clients.
+#[derive(Clone, Debug, Default)]
+struct Rest {
+    /// How many entries are the nemesis's.
+    faults: usize,
+    /// The lines of a log that are no entries.
+    other_lines: LeftOut,
+    /// The line in which the file is cut off.
+    cut_line: Option<u32>,
 }
 
 /// A client invokes an operation, or learns how it ended.
 #[derive(Clone, Debug)]
-struct Entry {
+pub(crate) struct Entry {
     /// Its place among all entries, from 1. In JSON lines each line counts as one.
-    number: u32,
-    /// The line in which it ends.
-    line: u32,
-    /// Its time, if it is EDN that has one.
-    time_ns: Option<u64>,
-    content: HistoryLine,
-}
-
-/// An entry of a client with its meaning.
-pub(crate) struct TimedLine {
-    /// Its place among all entries, from 1.
     pub(crate) number: u32,
-    line: u32,
-    pub(crate) time_ns: Option<u64>,
+    /// The line in which it ends.
+    pub(crate) line: u32,
     pub(crate) content: HistoryLine,
+    pub(crate) details: Details,
 }
 
 /// Whether a text begins as a history in one of the formats does.
@@ -103,7 +118,7 @@ impl HistoryFormat {
         {
             Some(Self::Edn)
         } else if in_braces.is_some() || first.is_empty() || first.starts_with(']') {
-            let is_indented = start.lines().next().is_some_and(|line| line.trim_end() == "{");
+            let is_indented = start.lines().next().is_some_and(|line| !line.contains('}'));
             Some(if in_list.is_some() || is_indented { Self::Json } else { Self::JsonLines })
         } else {
             jepsen::is_log(text).then_some(Self::JepsenLog)
@@ -112,30 +127,85 @@ impl HistoryFormat {
 }
 
 impl HistoryFile {
-    /// Reads a text in any of the formats.
+    /// Reads the history of registers or of a key-value store, in any of the formats.
     ///
     /// # Errors
     /// What is wrong and in which line.
     pub fn read(text: &str) -> Result<Self, HistoryError> {
+        let (file, outcome) = Self::read_until_error(&cleaned(text), true);
+        outcome.map(|()| file)
+    }
+
+    /// Reads a cleaned text with any operations, and does without a last entry that is cut off.
+    pub(crate) fn read_any(text: &str) -> Result<Self, HistoryError> {
+        let (mut file, outcome) = Self::read_until_error(text, false);
+        if let Err(error) = outcome {
+            // A quote that is not closed seems to cut the file off too, but entries follow it.
+            let mut later = text.lines().skip(error.line as usize);
+            let is_last = !later.any(|it| it.contains(":invoke") || it.contains("\"invoke\""));
+            if !error.what.ends_with(CUT_OFF) || !is_last || file.entries.is_empty() {
+                return Err(error);
+            }
+            file.rest.cut_line = Some(error.line);
+        }
+        Ok(file)
+    }
+
+    fn read_until_error(text: &str, is_for_registers: bool) -> (Self, Result<(), HistoryError>) {
         let known = HistoryFormat::of(text);
         let format = known.unwrap_or(HistoryFormat::JsonLines);
-        let mut file = Self { format, entries: Vec::new(), count: 0 };
-        let read = match format {
-            HistoryFormat::JsonLines => json::read_lines(text, &mut file),
-            HistoryFormat::Json => json::read_objects(text, &mut file),
+        let mut file = Self {
+            format,
+            entries: Vec::new(),
+            count: 0,
+            is_for_registers,
+            lacks_processes: false,
+            named_processes: BTreeMap::new(),
+            process_names: BTreeMap::new(),
+            rest: Rest::default(),
+        };
+        let mut outcome = match format {
+            HistoryFormat::JsonLines => json::read_lines(&mended_json(text), &mut file),
+            HistoryFormat::Json => json::read_objects(&mended_json(text), &mut file),
             HistoryFormat::Edn => jepsen::read_edn(text, &mut file),
             HistoryFormat::JepsenLog => jepsen::read_log(text, &mut file),
         };
-        read.map_err(|mut error| {
-            if known.is_none() {
-                error.what.push_str("; a history is JSON, EDN or a log of Jepsen");
-            }
-            error
-        })?;
-        if format.is_from_jepsen() {
+        if let (Err(error), None) = (&mut outcome, known) {
+            error.what.push_str("; a history is JSON, EDN or a log of Jepsen");
+        }
+        if format.is_from_jepsen() && !file.lacks_processes {
             jepsen::take_values_from_completions(&mut file.entries);
         }
-        Ok(file)
+        (file, outcome)
+    }
+
+    /// The entries of its clients, as they are written.
+    pub(crate) fn entries(&self) -> &[Entry] {
+        &self.entries
+    }
+
+    /// Whether its end is missing.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        self.rest.cut_line.is_some()
+    }
+
+    /// A sentence about each part of the file that is not among its entries.
+    pub(crate) fn remarks(&self) -> impl Iterator<Item = String> {
+        let Rest { faults, other_lines, cut_line } = self.rest;
+        let cut = cut_line.map(|line| {
+            format!(
+                "The file is cut off in line {line}, perhaps because it was still being written. \
+                 Only the whole entries before that are drawn and checked."
+            )
+        });
+        let faults = (faults > 0).then(|| {
+            let count = counted(faults, "line");
+            format!(
+                "What the nemesis does ({count}) is left out, because a history has no servers on \
+                 which to draw its faults."
+            )
+        });
+        [cut, faults, other_lines.remark("there is no operation")].into_iter().flatten()
     }
 
     /// How the file is written.
@@ -154,10 +224,12 @@ impl HistoryFile {
     #[must_use]
     pub fn has_failed_cas(&self) -> bool {
         completions(&self.entries).into_iter().any(|(call, end)| {
+            let is_mismatch = self.entries[end].details.is_mismatch;
             let (call, end) = (&self.entries[call].content, &self.entries[end].content);
             call.function == Some(OpFunction::Cas)
                 && end.kind == LineKind::Fail
                 && end.error.is_none()
+                && !is_mismatch
         })
     }
 
@@ -205,28 +277,34 @@ impl HistoryFile {
             Some(value) => History::with_initial(meaning.model, value.clone())?,
             None => History::new(meaning.model),
         };
-        for TimedLine { number, line, content, .. } in self.lines(meaning)? {
+        for Entry { number, line, content, .. } in self.lines(meaning)? {
+            let process = content.process;
             history.skip_to(number - 1);
-            history.push_from_line(line, content)?;
+            history.push_from_line(line, content).map_err(|mut error| {
+                if let Some(name) = self.process_names.get(&process) {
+                    error.what = error.what.replace(&process.to_string(), name);
+                }
+                error
+            })?;
         }
         history.skip_to(self.count);
         Ok(history)
     }
 
     /// The entries of its clients under an interpretation.
-    pub(crate) fn lines(&self, meaning: &Interpretation) -> Result<Vec<TimedLine>, HistoryError> {
+    pub(crate) fn lines(&self, meaning: &Interpretation) -> Result<Vec<Entry>, HistoryError> {
         let mut entries = self.entries.clone();
         if meaning.pairs_have_keys {
             pairs::split(&mut entries)?;
         }
-        let line = |Entry { number, line, time_ns, mut content }| {
-            if meaning.failed_cas == FailedCas::Nothing && content.kind == LineKind::Fail {
+        for Entry { content, details, .. } in &mut entries {
+            let says_nothing = meaning.failed_cas == FailedCas::Nothing && !details.is_mismatch;
+            if says_nothing && content.kind == LineKind::Fail {
                 // A failure with an error says nothing about the value.
                 content.error.get_or_insert(Value::Bool(true));
             }
-            TimedLine { number, line, time_ns, content }
-        };
-        Ok(entries.into_iter().map(line).collect())
+        }
+        Ok(entries)
     }
 
     /// How many lines the first so many entries take, and whether the next begins in the last.
@@ -239,17 +317,6 @@ impl HistoryFile {
             }
             _ => (entries, false),
         }
-    }
-
-    /// Adds the entry that ends in this line; `None` is one that no client made.
-    fn push(&mut self, line: u32, content: Option<HistoryLine>) -> Result<(), HistoryError> {
-        self.count += 1;
-        let Some(content) = content else { return Ok(()) };
-        if self.count > History::LINES_MAX {
-            return Err(error(line, format!("a history has at most {} lines", History::LINES_MAX)));
-        }
-        self.entries.push(Entry { number: self.count, line, time_ns: None, content });
-        Ok(())
     }
 }
 

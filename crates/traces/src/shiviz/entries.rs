@@ -2,6 +2,7 @@
 
 use super::Part;
 use crate::Nodes;
+use crate::text::LeftOut;
 use faultline_foreign::excerpt;
 use faultline_foreign::recording::{Class, EVENTS_MAX};
 use regex_lite::Regex;
@@ -15,6 +16,8 @@ const ENTRY_LINES_MAX: usize = 16;
 const PASSES_MAX: usize = 4 * ENTRY_LINES_MAX;
 /// How many bytes a log may have that needs an expression.
 const MATCHED_BYTES_MAX: usize = 32 << 20;
+/// The text of the first entry that GoVector writes for a host.
+const GOVECTOR_FIRST_TEXT: &str = "Initialization Complete";
 
 /// An entry of a log.
 pub(super) struct Entry<'t> {
@@ -39,50 +42,108 @@ impl Entry<'_> {
 pub(super) struct Entries<'t> {
     pub(super) hosts: Nodes,
     pub(super) list: Vec<Entry<'t>>,
-    /// How many lines that are not empty belong to no entry.
-    pub(super) skipped_lines: usize,
+    /// The lines that are not empty and belong to no entry.
+    pub(super) skipped_lines: LeftOut,
+    /// The first of those that has a host and a clock which lacks that host, and its host.
+    pub(super) first_without_own_count: Option<(usize, &'t str)>,
 }
 
 /// The host and the clock of a line such as `a {"a":1}`, which may begin with a time.
 pub(super) fn clock_line(line: &str) -> Option<(&str, &str)> {
-    let (before, clock) = line.trim_end().split_at_checked(line.find(" {")?)?;
-    let (time, host) = before.trim().rsplit_once(' ').unwrap_or(("", before.trim()));
-    let is_time = time.bytes().all(|byte| byte.is_ascii_digit());
-    let names_host = || clock.split('"').skip(1).step_by(2).any(|name| name == host);
-    (is_time && clock.ends_with('}') && names_host()).then_some((host, clock))
+    let (before, clock) = before_clock(line)?;
+    let is_named = |host: &&str| clock.split('"').skip(1).step_by(2).any(|name| name == *host);
+    [without_time(before), before].into_iter().find(is_named).map(|host| (host, clock))
+}
+
+/// What stands before the braces with which a line ends, and the braces.
+fn before_clock(line: &str) -> Option<(&str, &str)> {
+    let (before, clock) = line.trim_end().split_at(line.find(" {").or_else(|| line.find("\t{"))?);
+    clock.ends_with('}').then_some((before.trim(), clock))
+}
+
+fn without_time(text: &str) -> &str {
+    match text.split_once([' ', '\t']) {
+        Some((time, rest)) if is_time(time) => rest.trim_start(),
+        _ => text,
+    }
+}
+
+fn is_time(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// What is wrong with a clock that lacks its own host.
+pub(super) fn no_own_count(host: &str) -> String {
+    let host = excerpt(host);
+    format!(
+        "the clock of the host “{host}” has no count for “{host}”; a host counts its own events \
+         from 1, under the name that stands before its clock"
+    )
+}
+
+/// Whether each text stands before its clock. Both forms alternate between the two, so only the
+/// ends of a log tell them apart, and a title may stand above it.
+fn has_text_first(log: &str) -> bool {
+    let lines = || log.lines().map(str::trim);
+    let is_clock = |line: &str| clock_line(line).is_some();
+    let is_title =
+        |line: &str| ["#", "//", "==", "--", "$ ", "```"].iter().any(|it| line.starts_with(it));
+    let above = lines().take_while(|line| !is_clock(line)).last().unwrap_or_default();
+    let below = lines().skip_while(|line| !is_clock(line)).nth(1).unwrap_or_default();
+    let ends_with_clock = lines().rfind(|line| !line.is_empty()).is_some_and(is_clock);
+    let begins_with_clock = lines().find(|line| !line.is_empty()).is_some_and(is_clock);
+    let has_title = above.is_empty() || is_title(above) || below == GOVECTOR_FIRST_TEXT;
+    !begins_with_clock && (ends_with_clock || !has_title)
 }
 
 impl<'t> Entries<'t> {
-    /// Entries of two lines. Unless it is known whether the text comes first, the first line tells.
-    pub(super) fn in_lines(run: Part<'t>, is_text_first: Option<bool>) -> Result<Self, String> {
-        let begins_with_clock = run.text.trim_start().lines().next().and_then(clock_line).is_some();
-        let is_text_first = is_text_first.unwrap_or(!begins_with_clock);
-        let (mut entries, mut before) = (Self::default(), "");
-        let mut lines = (run.line..).zip(run.text.lines()).peekable();
+    /// Adds entries of two lines.
+    pub(super) fn add_lines(
+        &mut self,
+        part: Part<'t>,
+        is_text_first: Option<bool>,
+    ) -> Result<(), String> {
+        let is_text_first = is_text_first.unwrap_or_else(|| has_text_first(part.text));
+        let mut before = None;
+        let mut lines = (part.line..).zip(part.text.lines()).peekable();
         while let Some((number, line)) = lines.next() {
             let Some((host, clock)) = clock_line(line) else {
-                entries.skipped_lines += usize::from(!before.trim().is_empty());
-                before = line;
+                self.skip(before.replace((number, line)));
                 continue;
             };
             let text = match is_text_first {
-                true => std::mem::take(&mut before),
-                false => lines.next_if(|it| clock_line(it.1).is_none()).map_or("", |it| it.1),
+                true => before.take(),
+                false => lines.next_if(|it| clock_line(it.1).is_none()),
             };
-            entries.push(host, clock, text, number)?;
+            self.push(host, clock, text.map_or("", |it| it.1), number)?;
         }
-        entries.skipped_lines += usize::from(!before.trim().is_empty());
-        Ok(entries)
+        // Above a heading GoVector writes a time without a host.
+        self.skip(before.filter(|(_, line)| !is_time(line.trim())));
+        Ok(())
     }
 
-    /// The entries that an expression finds.
-    pub(super) fn matched(run: Part<'t>, expression: &Regex) -> Result<Self, String> {
-        let Part { text, mut line, .. } = run;
+    /// Notes a line that belongs to no entry.
+    fn skip(&mut self, line: Option<(usize, &'t str)>) {
+        let Some((number, line)) = line.filter(|(_, line)| !line.trim().is_empty()) else { return };
+        self.skipped_lines.add(number);
+        if let Some((before, clock)) = before_clock(line)
+            && let host = without_time(before)
+            && !host.is_empty()
+            && !host.contains(' ')
+            && serde_json::from_str::<BTreeMap<String, u64>>(clock).is_ok()
+        {
+            self.first_without_own_count.get_or_insert((number, host));
+        }
+    }
+
+    /// Adds the entries that an expression finds.
+    pub(super) fn add_matched(&mut self, part: Part<'t>, expression: &Regex) -> Result<(), String> {
+        let Part { text, mut line, .. } = part;
         if text.len() > MATCHED_BYTES_MAX {
             let what = "a log with an expression of its own";
             return Err(format!("{what} has at most {MATCHED_BYTES_MAX} bytes"));
         }
-        let (mut entries, mut at, mut seen) = (Self::default(), 0, 0);
+        let (mut at, mut seen) = (0, 0);
         while at < text.len() {
             let middle = after_lines(text, at);
             let end = after_lines(text, middle);
@@ -95,17 +156,19 @@ impl<'t> Entries<'t> {
             let span = span.filter(|span| span.start < middle && !span.is_empty());
             let skipped = &text[at..span.as_ref().map_or(middle, |span| span.start)];
             let whole_lines = skipped.split_inclusive('\n').filter(|it| it.ends_with('\n'));
-            entries.skipped_lines += whole_lines.filter(|it| !it.trim().is_empty()).count();
+            for (number, _) in (line..).zip(whole_lines).filter(|it| !it.1.trim().is_empty()) {
+                self.skipped_lines.add(number);
+            }
             if let (Some(groups), Some(_)) = (&found, &span) {
                 let group = |name| groups.name(name).map_or("", |it| it.as_str());
                 let number = line + skipped.matches('\n').count();
-                entries.push(group("host"), group("clock"), group("event"), number)?;
+                self.push(group("host"), group("clock"), group("event"), number)?;
             }
             let next = span.map_or(middle, |span| span.end);
             line += text[at..next].matches('\n').count();
             at = next;
         }
-        Ok(entries)
+        Ok(())
     }
 
     fn push(&mut self, host: &str, clock: &str, text: &'t str, line: usize) -> Result<(), String> {
@@ -120,7 +183,7 @@ impl<'t> Entries<'t> {
             in_line(format!("{} is no vector clock such as {{\"a\":1}}", excerpt(clock.trim())))
         })?;
         let Some(number) = counts.get(host).copied().filter(|count| *count > 0) else {
-            return Err(in_line(format!("the clock has no count for “{}”", excerpt(host))));
+            return Err(in_line(no_own_count(host)));
         };
         let mut place = |name: &str| self.hosts.place(name, Class::Server).map_err(in_line);
         let host = place(host)?;

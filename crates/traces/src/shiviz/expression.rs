@@ -28,10 +28,26 @@ pub(super) fn compile(source: &str, log_bytes: usize) -> Result<Regex, String> {
     let mut builder = RegexBuilder::new(&translate(source));
     let refuse = |why: String| format!("the expression {} cannot be used: {why}", excerpt(source));
     let built = builder.multi_line(true).size_limit(COMPILED_BYTES_MAX).build();
-    built.map_err(|error| refuse(error.to_string()))?;
+    built.map_err(|error| refuse(problem(source, &error.to_string()).to_owned()))?;
     let allowed = (WORK_MAX / (log_bytes as u64 + 1)).min(COMPILED_BYTES_MAX as u64);
     let built = builder.size_limit(allowed as usize).build();
     built.map_err(|_| refuse(format!("it would take too long in a log of {log_bytes} bytes")))
+}
+
+/// Why an expression was not compiled. The engine tells its errors apart only by their texts.
+fn problem(source: &str, error: &str) -> &'static str {
+    if ["(?=", "(?!", "(?<=", "(?<!"].iter().any(|it| source.contains(it)) {
+        "it looks ahead or behind, which is not supported; match that text instead"
+    } else if error.contains("backreference") || source.contains(r"\k<") {
+        "it refers back to a group, which is not supported; repeat the pattern of that group"
+    } else if error.contains("limit") || error.contains("nesting") {
+        "it is too large; use * or + in place of large counts"
+    } else if error.contains("duplicate") {
+        "two of its groups have the same name"
+    } else {
+        "it is no regular expression; check that its brackets are closed, and put a backslash \
+         before signs such as ( [ * + ? that stand for themselves"
+    }
 }
 
 /// Escapes what JavaScript takes literally: a brace that counts nothing, and some signs in a class.

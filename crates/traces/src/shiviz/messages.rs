@@ -4,6 +4,7 @@
 //! unless another such sender already knew of that count.
 
 use super::entries::{Entries, Entry};
+use super::omissions;
 use faultline_foreign::recording::{
     Action, EVENTS_MAX, Event, Recording, TEXT_BYTES_MAX, shortened,
 };
@@ -13,21 +14,21 @@ const STEP_US: u64 = 10_000;
 /// How many bytes the texts of all messages may have.
 const SENT_BYTES_MAX: u64 = 64 << 20;
 
-pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<(), String> {
-    let Entries { hosts, mut list, skipped_lines } = entries;
-    list.sort_by_key(own_position);
-    let mut missing = 0;
+pub(super) fn record(mut entries: Entries<'_>, recording: &mut Recording) -> Result<(), String> {
+    entries.list.sort_by_key(own_position);
+    let omitted = omissions::remarks(&entries);
+    let Entries { hosts, list, .. } = entries;
     for (place, entry) in list.iter().enumerate() {
         let (host, count) = own_position(entry);
         let before = previous(&list, place).map(|before| &list[before]);
         if let Some(before) = before.filter(|before| before.number == count) {
             let (name, lines) = (&hosts.list[host as usize].name, (before.line, entry.line));
             return Err(format!(
-                "lines {} and {} are both event {count} of “{name}”; has the log several runs?",
+                "lines {} and {} are both event {count} of “{name}”; if the log has several runs, \
+                 put a line such as “=== second run ===” between them",
                 lines.0, lines.1
             ));
         }
-        missing += usize::from(before.map_or(0, |before| before.number) + 1 < count);
     }
     let first_of = |host| list.partition_point(|it| (it.host as usize) < host);
     let firsts: Vec<usize> = (0..hosts.list.len()).map(first_of).collect();
@@ -47,8 +48,7 @@ pub(super) fn record(entries: Entries<'_>, recording: &mut Recording) -> Result<
     recording.nodes = hosts.list;
     let remarks = &mut recording.remarks;
     remarks.push("Vector clocks show no message that was lost, or that brought no news.".into());
-    remarks.extend((missing > 0).then(|| format!("Gaps in the counts of the hosts: {missing}.")));
-    remarks.extend((skipped_lines > 0).then(|| format!("Lines of no entry: {skipped_lines}.")));
+    remarks.extend(omitted);
     Ok(())
 }
 

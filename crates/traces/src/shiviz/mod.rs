@@ -3,13 +3,13 @@
 mod entries;
 mod expression;
 mod messages;
+mod omissions;
+mod runs;
 
 use crate::{Imported, NEEDS_EXPRESSION, Options, chosen_run};
 use entries::Entries;
 use faultline_foreign::excerpt;
 use faultline_foreign::recording::Recording;
-use regex_lite::Regex;
-use std::borrow::Cow;
 
 /// The expressions of GoVector and of ShiViz. Their logs are read line by line, which is quicker.
 const USUAL: [&str; 3] = [
@@ -28,8 +28,13 @@ struct Part<'t> {
     heading: &'t str,
 }
 
-/// Whether the beginning of a text has an expression, or a vector clock.
+/// Whether the beginning of a text has an expression, or a line with a host and its clock.
 pub(crate) fn is_log(head: &str) -> bool {
+    head.contains("(?<clock>") || head.lines().any(|line| entries::clock_line(line).is_some())
+}
+
+/// Whether the beginning of a text has something like a vector clock, in any place.
+pub(crate) fn has_clock(head: &str) -> bool {
     let is_clock = |rest: &str| {
         let clock = rest.split_once('}').map_or("", |(inside, _)| inside);
         let is_entry = |entry: &str| {
@@ -38,41 +43,49 @@ pub(crate) fn is_log(head: &str) -> bool {
         };
         clock.split(',').all(is_entry)
     };
-    head.contains("(?<clock>")
-        || head.lines().any(|line| entries::clock_line(line).is_some())
-        || head.split('{').skip(1).any(is_clock)
+    head.split('{').skip(1).any(is_clock)
 }
 
 pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
-    let text = match text.contains('\r') {
-        true => Cow::from(text.replace("\r\n", "\n").replace('\r', "\n")),
-        false => Cow::from(text),
-    };
-    let (own_expression, own_delimiter, log) = split_header(&text);
+    let (own_expression, own_delimiter, log) = split_header(text);
     let source = options.expression.as_deref().or(own_expression);
     let expression = source.filter(|it| !USUAL.contains(it));
     let expression = expression.map(|it| expression::for_entries(it, text.len())).transpose()?;
     let delimiter = options.delimiter.as_deref().or(own_delimiter);
     let delimiter = delimiter.map(|it| expression::compile(it, text.len()));
-    let runs = split_runs(log, delimiter.transpose()?.as_ref());
-    let run = runs[chosen_run(options.run, runs.len())?];
-    let entries = match &expression {
-        Some(expression) => Entries::matched(run, expression)?,
-        None => Entries::in_lines(run, source.map(|source| source == USUAL[2]))?,
-    };
+    let runs = runs::split(log, delimiter.transpose()?.as_ref());
+    let run = &runs[chosen_run(options.run, runs.len())?];
+    let mut entries = Entries::default();
+    for part in run {
+        match &expression {
+            Some(expression) => entries.add_matched(*part, expression)?,
+            None => entries.add_lines(*part, source.map(|source| source == USUAL[2]))?,
+        }
+    }
     if entries.list.is_empty() {
-        return Err(match source {
-            Some(source) => format!("the expression {} matches no entry", excerpt(source)),
-            None => format!("{NEEDS_EXPRESSION}, with the groups host, clock and event"),
+        return Err(match (source, entries.first_without_own_count) {
+            (_, Some((line, host))) => format!("line {line}: {}", entries::no_own_count(host)),
+            (Some(source), None) => format!("the expression {} matches no entry", excerpt(source)),
+            (None, None) => format!(
+                "{NEEDS_EXPRESSION}, with the groups host, clock and event; put it into the first \
+                 line of the file"
+            ),
         });
     }
     let mut recording = Recording::new(title, "shiviz");
     recording.is_timed = false;
     if runs.len() > 1 {
         let (number, count) = (options.run.unwrap_or(1), runs.len());
-        let heading = excerpt(run.heading.trim_matches(['=', ' ']));
+        let heading = excerpt(run[0].heading.trim_matches(['=', ' ']));
         let heading = if heading.is_empty() { heading } else { format!(": {heading}") };
         recording.remarks.push(format!("This is run {number} of {count} in the log{heading}."));
+    }
+    if run.len() > 1 {
+        let count = run.len();
+        recording.remarks.push(format!(
+            "{count} sections of the log are joined into one run, because each is the log of \
+             another host."
+        ));
     }
     let events = entries.list.len();
     messages::record(entries, &mut recording)?;
@@ -95,24 +108,4 @@ fn split_header(text: &str) -> (Option<&str>, Option<&str>, Part<'_>) {
     let is_delimiter = second.contains("(?<trace>") || second.starts_with('^');
     let log = if is_delimiter { after } else { rest };
     (Some(first.trim()), is_delimiter.then(|| second.trim()), from(text.len() - log.len()))
-}
-
-/// The parts between delimiters that have a brace, as a clock does; at least one part.
-fn split_runs<'t>(log: Part<'t>, delimiter: Option<&Regex>) -> Vec<Part<'t>> {
-    let is_delimiter = |line: &str| match delimiter {
-        Some(delimiter) => delimiter.is_match(line),
-        None => line.starts_with("=== ") && line.ends_with(" ==="),
-    };
-    let (mut runs, mut open, mut start, mut at) = (Vec::new(), log, 0, 0);
-    for (number, line) in (log.line..).zip(log.text.split_inclusive('\n')) {
-        if is_delimiter(line.trim_end()) {
-            runs.push(Part { text: &log.text[start..at], ..open });
-            open = Part { line: number + 1, heading: line.trim(), ..log };
-            start = at + line.len();
-        }
-        at += line.len();
-    }
-    runs.push(Part { text: &log.text[start..], ..open });
-    runs.retain(|run| run.text.contains('{'));
-    if runs.is_empty() { vec![log] } else { runs }
 }

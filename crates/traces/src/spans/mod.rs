@@ -1,28 +1,39 @@
 //! Spans. A node is a service, and a span whose parent belongs to another service is a call: a
 //! request and its reply, or one message if its sender does not wait.
 
+mod console;
+mod documents;
 mod formats;
+mod javascript;
+mod printed;
+mod selection;
 mod tree;
+mod values;
+mod writer;
 
-use crate::{Imported, Nodes, chosen_run};
-use faultline_foreign::recording::{
-    Action, Class, Event, NAME_BYTES_MAX, Recording, TEXT_BYTES_MAX, TIME_US_MAX, shortened,
-};
-use serde_json::{Deserializer, Value};
-use std::collections::BTreeSet;
-use tree::{Placed, Tree};
+use crate::Imported;
+use crate::text::{counted, mended_json};
+use faultline_foreign::recording::Recording;
+use formats::Found;
+use std::borrow::Cow;
 
-/// Keys of which every file of spans has one.
-pub(crate) const KEYS: [&str; 5] =
-    ["traceId", "traceID", "trace_id", "resourceSpans", "resource_spans"];
+/// Keys of which all spans in JSON have one.
+const KEYS: [&str; 7] =
+    ["traceId", "traceID", "TraceID", "TraceId", "trace_id", "resourceSpans", "resource_spans"];
+/// Java's first console exporter, which prints no times.
+const JAVA_EXPORTER: &str = "LoggingSpanExporter";
 
 /// A span, in any format.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Span {
-    trace: String,
-    id: String,
-    /// Empty if it has none.
+    id: SpanId,
+    /// A span of the same trace; empty if it has none.
     parent: String,
+    /// Other spans that have led to it, such as those that sent the messages that it handles.
+    links: Vec<SpanId>,
     service: String,
+    /// What it calls or is called by, as far as it says so itself; otherwise empty.
+    peer: String,
     name: String,
     role: Role,
     start_us: Option<u64>,
@@ -32,8 +43,14 @@ struct Span {
     notes: Vec<(u64, String)>,
 }
 
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SpanId {
+    trace: String,
+    span: String,
+}
+
 /// The part of a span in a call.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     Client,
     Server,
@@ -42,101 +59,90 @@ enum Role {
     Other,
 }
 
+/// Whether the beginning of a text has spans.
+pub(crate) fn are_in(head: &str) -> bool {
+    KEYS.iter().any(|key| crate::recognition::has_key(head, key))
+        || head.contains("traceId: '")
+        || head.contains(JAVA_EXPORTER)
+        || printed::is_in(&without_container_names(head))
+}
+
 pub(crate) fn import(text: &str, title: &str, run: Option<usize>) -> Result<Imported, String> {
-    let mut found = formats::Found::default();
-    for document in Deserializer::from_str(text).into_iter::<Value>() {
-        found.add(&document.map_err(|error| format!("the JSON is damaged: {error}"))?)?;
-    }
-    let mut spans = found.spans;
+    let (Found { mut spans, source, .. }, remarks) =
+        find(&mended_json(&without_container_names(text)))?;
     if spans.iter().all(|span| span.start_us.is_none()) {
-        return Err("the file has no span with a time".to_owned());
+        return Err(format!(
+            "the file has {}, but no start time that can be read; export the spans again with \
+             their times, as the JSON of OTLP, Jaeger or Zipkin",
+            counted(spans.len(), "span")
+        ));
     }
-    let mut seen = BTreeSet::new();
-    let traces = spans.iter().map(|span| &span.trace).filter(|trace| seen.insert(*trace));
-    let traces: Vec<String> = traces.cloned().collect();
-    let mut recording = Recording::new(title, found.source);
-    if let Some(number) = run {
-        let trace = &traces[chosen_run(run, traces.len())?];
-        spans.retain(|span| span.trace == *trace);
-        recording.remarks.push(format!("This is trace {number} of {} in the file.", traces.len()));
+    let mut recording = Recording::new(title, source);
+    let traces = selection::traces(&spans);
+    let chosen = match run {
+        Some(number) => Some(selection::keep_trace(&mut spans, &traces, number)?),
+        None => selection::keep_one_day(&mut spans),
+    };
+    recording.remarks.extend(chosen.into_iter().chain(remarks));
+    recording.remarks.extend(selection::drop_copies(&mut spans));
+    let unnamed = spans.iter().filter(|span| is_unnamed(&span.service)).count();
+    if unnamed > 0 {
+        recording.remarks.push(format!(
+            "Spans whose service has no name, so that different services may be drawn as one: \
+             {unnamed}. The variable OTEL_SERVICE_NAME gives a program its name."
+        ));
     }
-    let tree = Tree::of(&spans);
-    let times = tree.placed.iter().flat_map(|it| [it.start_us, it.end_us]);
-    let (first, last) = (times.clone().min().unwrap_or(0), times.max().unwrap_or(0));
-    if last - first >= i128::from(TIME_US_MAX) - 2 {
-        return Err("the spans cover more than a day; choose one trace as the run".to_owned());
-    }
-    // The first request may leave a microsecond before the first span.
-    let mut writer = Writer { recording, nodes: Nodes::default(), zero_us: first - 1 };
-    let mut order: Vec<usize> = (0..spans.len()).collect();
-    order.sort_by_key(|place| tree.placed[*place].start_us);
-    order.into_iter().try_for_each(|place| writer.add(&spans, &tree, place))?;
-    let Writer { mut recording, nodes, .. } = writer;
-    recording.nodes = nodes.list;
-    recording.events.sort_by_key(|event| event.at_us);
-    recording.remarks.extend(tree.remarks());
+    writer::write(&spans, &mut recording)?;
     Ok(Imported { recording, events: spans.len(), runs: traces.len() })
 }
 
-/// Writes the events of spans into a recording.
-struct Writer {
-    recording: Recording,
-    nodes: Nodes,
-    zero_us: i128,
-}
-
-impl Writer {
-    fn add(&mut self, spans: &[Span], tree: &Tree, place: usize) -> Result<(), String> {
-        let (span, placed) = (&spans[place], &tree.placed[place]);
-        let node = self.nodes.place(&span.service, Class::Server)?;
-        let end = if span.has_failed { "fails after" } else { "takes" };
-        self.log(
-            placed.start_us,
-            node,
-            &format!("{} {end} {}", span.name, length(span.duration_us)),
-        );
-        for (time_us, text) in &span.notes {
-            let time_us = i128::from(*time_us) + placed.shift_us;
-            self.log(time_us.clamp(placed.start_us, placed.end_us), node, text);
-        }
-        let Some(parent) = placed.parent.filter(|it| spans[*it].service != span.service) else {
-            return Ok(());
-        };
-        let caller = self.nodes.place(&spans[parent].service, Class::Server)?;
-        let Placed { start_us, end_us, children, .. } = tree.placed[parent];
-        // Only a span that stands for this one call tells when it left, and when the reply came.
-        let is_call = children == 1 || matches!(spans[parent].role, Role::Client | Role::Producer);
-        let is_call = is_call && spans[parent].role != Role::Server;
-        let sent_us = if is_call { start_us } else { placed.start_us - 1 };
-        self.send([caller, node], &span.name, [sent_us, placed.start_us]);
-        if tree::is_awaited(&spans[parent], span) {
-            let back_us = if is_call { end_us } else { placed.end_us };
-            let kind = if span.has_failed { "error" } else { "reply" };
-            self.send([node, caller], kind, [placed.end_us, back_us.max(placed.end_us + 1)]);
-        }
-        Ok(())
+/// The spans of a text, of which there is one at least, and remarks about the rest of it.
+fn find(text: &str) -> Result<(Found, Vec<String>), String> {
+    let mut found = Found::default();
+    let mut take = |document: &serde_json::Value| {
+        let before = found.spans.len();
+        found.add(document).map(|()| found.spans.len() > before)
+    };
+    let mut rest = documents::read(text, &mut take)?;
+    let mut partial = 0;
+    for object in printed::read(&rest.loose_lines, &mut rest.other_lines) {
+        partial += usize::from(!take(&object)?);
     }
-
-    fn log(&mut self, time_us: i128, node: u32, text: &str) {
-        let action = Action::Log { node, text: shortened(text.trim(), TEXT_BYTES_MAX) };
-        self.recording.events.push(Event { at_us: self.time(time_us), action });
-    }
-
-    fn send(&mut self, [node, to]: [u32; 2], kind: &str, [sent_us, arrives_us]: [i128; 2]) {
-        let kind = shortened(if kind.is_empty() { "request" } else { kind }, NAME_BYTES_MAX);
-        let arrives_us = Some(self.time(arrives_us));
-        let action = Action::Send { node, to, kind, text: String::new(), arrives_us };
-        self.recording.events.push(Event { at_us: self.time(sent_us), action });
-    }
-
-    fn time(&self, time_us: i128) -> u64 {
-        u64::try_from(time_us - self.zero_us).expect("all spans lie within a day after it")
+    let mut remarks: Vec<String> = rest.remarks().collect();
+    partial += found.other_items;
+    remarks.extend((partial > 0).then(|| {
+        format!(
+            "Records that are left out, because they lack the id or the times of a span: {partial}."
+        )
+    }));
+    match rest.first_problem {
+        _ if !found.spans.is_empty() => Ok((found, remarks)),
+        _ if text.contains(JAVA_EXPORTER) => Err(format!(
+            "Java's {JAVA_EXPORTER} prints neither times nor parents; run the program again with \
+             OTEL_TRACES_EXPORTER=logging-otlp"
+        )),
+        Some(problem) => Err(problem),
+        None => Err("the file names traces, but has no span with an id and its times; \
+                     export the spans as the JSON of OTLP, Jaeger or Zipkin"
+            .to_owned()),
     }
 }
 
-fn length(duration_us: u64) -> String {
-    match duration_us {
-        ..10_000 => format!("{duration_us} µs"),
-        _ => format!("{} ms", duration_us / 1_000),
+/// OpenTelemetry's libraries have a name of their own for a service that has none.
+fn is_unnamed(service: &str) -> bool {
+    service == values::UNKNOWN_SERVICE || service.starts_with("unknown_service")
+}
+
+/// `docker compose logs` begins each line with the name of its container and a bar.
+fn without_container_names(text: &str) -> Cow<'_, str> {
+    fn after_name(line: &str) -> Option<&str> {
+        let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
+        let rest = line.strip_prefix(is_of_name)?.trim_start_matches(is_of_name);
+        let rest = rest.strip_prefix(' ')?.trim_start_matches(' ').strip_prefix('|')?;
+        Some(rest.strip_prefix(' ').unwrap_or(rest))
+    }
+    match text.lines().any(|line| after_name(line).is_some()) {
+        true => text.split_inclusive('\n').map(|line| after_name(line).unwrap_or(line)).collect(),
+        false => text.into(),
     }
 }

@@ -17,7 +17,10 @@ pub(super) struct Placed {
 /// The spans of a file, in their order.
 pub(super) struct Tree {
     pub(super) placed: Vec<Placed>,
+    /// The places of the spans, each after its parent.
+    pub(super) order: Vec<usize>,
     orphans: usize,
+    untimed: usize,
     moved: usize,
 }
 
@@ -34,7 +37,9 @@ impl Tree {
             parent.iter().for_each(|parent| children[*parent].push(child));
         }
         let first_us = spans.iter().filter_map(|span| span.start_us).min().unwrap_or(0);
-        let mut tree = Self { placed: vec![Placed::default(); spans.len()], orphans: 0, moved: 0 };
+        let placed = vec![Placed::default(); spans.len()];
+        let untimed = spans.iter().filter(|span| span.start_us.is_none()).count();
+        let mut tree = Self { placed, order: Vec::new(), orphans: 0, untimed, moved: 0 };
         let (mut is_placed, mut is_passed) = (vec![false; spans.len()], vec![false; spans.len()]);
         for mut root in 0..spans.len() {
             // A circle of parents is broken where this way meets itself.
@@ -55,6 +60,10 @@ impl Tree {
     pub(super) fn remarks(&self) -> impl Iterator<Item = String> {
         let counted = [
             (self.orphans, "Spans whose parents are not in the file"),
+            (
+                self.untimed,
+                "Spans that have no start time, and are drawn where their parents begin",
+            ),
             (self.moved, "Calls that were moved, because a clock put them before their callers"),
         ];
         counted.into_iter().filter(|it| it.0 > 0).map(|(count, what)| format!("{what}: {count}."))
@@ -82,6 +91,7 @@ impl Tree {
         let shift_us = own_us.map_or(0, |own_us| start_us - own_us);
         let end_us = start_us + duration_us;
         self.placed[place] = Placed { parent, children: 0, shift_us, start_us, end_us };
+        self.order.push(place);
     }
 }
 
@@ -90,8 +100,8 @@ impl Tree {
 fn parents(spans: &[Span]) -> Vec<Option<usize>> {
     let (mut by_id, mut by_service, mut clients) =
         (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-    for (place, span) in spans.iter().enumerate().filter(|(_, span)| !span.id.is_empty()) {
-        let id = (&span.trace, &span.id);
+    for (place, span) in spans.iter().enumerate().filter(|(_, span)| !span.id.span.is_empty()) {
+        let id = (&span.id.trace, &span.id.span);
         by_service.entry((id, &span.service)).or_insert(place);
         match span.role {
             Role::Server | Role::Consumer => *by_id.entry(id).or_default() = place,
@@ -103,8 +113,8 @@ fn parents(spans: &[Span]) -> Vec<Option<usize>> {
     }
     let parent = |span: &Span| {
         let is_called = matches!(span.role, Role::Server | Role::Consumer);
-        let client = clients.get(&(&span.trace, &span.id)).filter(|_| is_called);
-        let id = (&span.trace, &span.parent);
+        let client = clients.get(&(&span.id.trace, &span.id.span)).filter(|_| is_called);
+        let id = (&span.id.trace, &span.parent);
         client.or_else(|| by_service.get(&(id, &span.service))).or_else(|| by_id.get(&id)).copied()
     };
     spans.iter().map(parent).collect()

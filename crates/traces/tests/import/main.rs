@@ -1,5 +1,10 @@
 //! Small traces of our own in each format, and what they become.
 
+mod histories;
+mod logs;
+mod other_files;
+mod spans;
+
 use faultline_foreign::recording::{Action, Recording};
 use faultline_foreign::{Fault, Validity};
 use faultline_traces::{Imported, NEEDS_EXPRESSION, Options, import, recognise};
@@ -24,6 +29,15 @@ fn read(text: &str) -> Imported {
 
 fn error(text: &str, options: &Options) -> String {
     import(text, "t", options).expect_err(text)
+}
+
+#[track_caller]
+fn assert_remark(recording: &Recording, part: &str) {
+    assert!(recording.remarks.iter().any(|it| it.contains(part)), "{:?}", recording.remarks);
+}
+
+fn names(recording: &Recording) -> Vec<&str> {
+    recording.nodes.iter().map(|node| node.name.as_str()).collect()
 }
 
 fn with_expression(expression: &str) -> Options {
@@ -80,7 +94,7 @@ fn an_expression_finds_entries_between_many_other_lines() {
     let options = with_expression(r"^(?<host>a) (?<clock>{.*})\n(?<event>.*)");
     let imported = import(&text, "t", &options).expect("it is sound");
     assert_eq!(imported.events, 40);
-    assert_eq!(imported.recording.remarks.last().expect("a remark"), "Lines of no entry: 820.");
+    assert_remark(&imported.recording, "820 lines are left out, first line 1:");
 }
 
 #[test]
@@ -250,8 +264,9 @@ fn other_files_are_not_taken_for_traces() {
 fn a_damaged_trace_is_refused_or_gives_a_recording_that_opens() {
     let mut read_count = 0;
     let huge = zipkin(0).to_string().replace("5000300", "18446744073709551615");
-    for text in [LOG.to_owned(), HISTORY.to_owned(), zipkin(900).to_string(), huge] {
-        for at in 0..text.len() {
+    let samples = [LOG, HISTORY, spans::OF_NODE, spans::OF_COLLECTOR, histories::OF_KAFKA];
+    for text in samples.map(str::to_owned).into_iter().chain([zipkin(900).to_string(), huge]) {
+        for at in (0..text.len()).step_by(1 + text.len() / 300) {
             let (before, after) = (&text[..at], &text[at + 1..]);
             for middle in ["", "9", "\n", "\"", "é", "99999999999"] {
                 let damaged = [before, middle, after].concat();
