@@ -6,7 +6,7 @@ use crate::browser::chunk::chunk;
 use crate::opening::scenario_loading::Loading;
 use crate::opening::{local_files, traces};
 use faultline_lab::course::FileKind;
-use faultline_lab::{Scenario, ScenarioFile};
+use faultline_lab::{Scenario, ScenarioFile, decode_text};
 
 /// What the page wants to know about the bytes of a file.
 pub(crate) struct ScenarioFilesChunk {
@@ -32,9 +32,14 @@ fn scenario(bytes: &[u8]) -> Result<Scenario, String> {
     ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()).map_err(|error| {
         match local_files::is_program(&local_files::last_name()) {
             true => "it is a program: open “Your own code”, and drop it there".to_owned(),
-            false => error.to_string(),
+            false => output_in(bytes).map_or_else(|| error.to_string(), str::to_owned),
         }
     })
+}
+
+/// What to do instead, if the file has results or another output that nothing reads again.
+fn output_in(bytes: &[u8]) -> Option<&'static str> {
+    faultline_traces::describe_output(&decode_text(bytes).ok()?)
 }
 
 chunk!(

@@ -29,7 +29,7 @@ chunk!(traces, crate::opening::traces::TRACES, crate::opening::traces::TracesChu
 /// `None` if there is none.
 pub(super) fn load(source: &Source) -> Option<Loading<'static>> {
     let text = match source {
-        Source::File(bytes) => decode_text(bytes)
+        Source::File(bytes) => decode_text(faultline_traces::without_cut_letter(bytes))
             .ok()
             .filter(|it| faultline_traces::recognise(it) && !FileKind::is_own(bytes)),
         _ => loader::recording(),

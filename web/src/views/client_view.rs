@@ -36,6 +36,8 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
         }
         Linearizability::Undecided => words::plain("page-client-view-undecided"),
     };
+    let about_others = props.lab.read(recording::about_operations);
+    let verdict = about_others.filter(|_| !operations.is_empty()).unwrap_or(verdict);
     let is_broken = matches!(linearizability, Linearizability::Broken(_));
     let rows = rows(props, &operations);
     let has_long_names = rows.iter().any(|row| row.0.len() > "n100".len());

@@ -64,6 +64,8 @@ recording-summary = { $source ->
 }.
 recording-valid = Valid: the check has found nothing wrong.
 recording-invalid = Not valid.
+recording-invalid-operations = Not valid. A reply that shows a fault is marked in red.
+recording-unchecked = Faultline has not checked these operations.
 recording-undecided = The check could not decide.
 recording-untimed = Its times were not measured. They only give the order.
 recording-many-faults = It has too many faults to draw them all. Messages still arrive as they did.

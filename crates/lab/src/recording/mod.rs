@@ -102,6 +102,20 @@ pub fn client_operations(
     Some(operations::shown(&script, session.moment().time, most))
 }
 
+/// What the clients' view says in place of linearizability, if the session plays a history whose
+/// operations are not on registers.
+#[must_use]
+pub fn about_operations(session: &Session) -> Option<String> {
+    let script = script_of(session.opened_scenario())?;
+    let id = match script.recording.verdict.as_ref().map(|verdict| verdict.validity) {
+        Some(Validity::Valid) => "recording-valid",
+        Some(Validity::Invalid) => "recording-invalid-operations",
+        Some(Validity::Unknown) => "recording-undecided",
+        None => "recording-unchecked",
+    };
+    script.operations.has_other_kinds.then(|| say(id, &[]))
+}
+
 /// The file of the recording of a session, if it plays one.
 #[must_use]
 pub fn to_json(session: &Session) -> Option<String> {

@@ -7,6 +7,7 @@ use crate::analysis::client_operations::{
 };
 use crate::catalogue::words::say;
 use crate::check::OpFunction;
+use faultline_code::one_line;
 use faultline_foreign::recording::shortened;
 use faultline_foreign::{Fault, Validity};
 use faultline_kernel::{NodeId, Time};
@@ -22,6 +23,8 @@ pub(super) struct Operations {
     all: Vec<Operation>,
     /// For each member, the one that it has open.
     open: Vec<Option<u32>>,
+    /// Whether some are not on registers, so that linearizability says nothing about them.
+    pub(super) has_other_kinds: bool,
 }
 
 struct Operation {
@@ -30,6 +33,8 @@ struct Operation {
     key: String,
     is_read: bool,
     call: String,
+    /// For an operation that is not on a register: its label once it has ended.
+    ended_label: Option<String>,
     /// When and how it ends, and what it has read.
     end: Option<(Time, OperationResult, Option<String>)>,
 }
@@ -51,14 +56,19 @@ impl Operations {
                     _ => OpFunction::Read,
                 };
                 let key = &key_of(line);
-                let call = label(Some(function), Some(key), line.get("value"));
+                let own_label = line["label"].as_str().map(one_line);
+                let is_read = function == OpFunction::Read && own_label.is_none();
+                self.has_other_kinds |= own_label.is_some();
+                let call = own_label
+                    .unwrap_or_else(|| label(Some(function), Some(key), line.get("value")));
                 let place = self.all.len() as u32;
                 self.all.push(Operation {
                     client,
                     from: Time(at_us),
                     key: shortened(&short(key), LABEL_BYTES_MAX),
-                    is_read: function == OpFunction::Read,
+                    is_read,
                     call: shortened(&call, LABEL_BYTES_MAX),
+                    ended_label: None,
                     end: None,
                 });
                 self.open[client.index()] = Some(place);
@@ -73,12 +83,15 @@ impl Operations {
         let has_read = operation.is_read && result == OperationResult::Done;
         let read = has_read.then(|| shortened(&short(&line["value"]), LABEL_BYTES_MAX));
         operation.end = Some((Time(at_us), result, read));
+        let own_label = line["label"].as_str();
+        operation.ended_label = own_label.map(|it| shortened(&one_line(it), 2 * LABEL_BYTES_MAX));
         Some(Deed::End(place))
     }
 
     /// An operation in a few letters, with what it has read if it has ended.
     pub(super) fn label(&self, place: u32, has_ended: bool) -> String {
         match &self.all[place as usize] {
+            Operation { ended_label: Some(label), .. } if has_ended => label.clone(),
             Operation { call, end: Some((.., Some(read))), .. } if has_ended => {
                 [call, " → ", read].concat()
             }
@@ -117,11 +130,16 @@ pub(super) fn shown(
     most: usize,
 ) -> (Vec<ClientOperation>, Linearizability) {
     let (all, verdict) = (&script.operations.all, script.recording.verdict.as_ref());
-    let mut findings = verdict.into_iter().flat_map(|verdict| &verdict.findings);
-    let wrong_at = findings.find(|it| it.fault == Fault::NotLinearizable).map(|it| Time(it.at_us));
+    let findings = || verdict.into_iter().flat_map(|verdict| &verdict.findings);
+    let wrong_at =
+        findings().find(|it| it.fault == Fault::NotLinearizable).map(|it| Time(it.at_us));
     let count = all.partition_point(|operation| operation.from <= now);
+    let shows_fault = |time: Time| match script.operations.has_other_kinds {
+        true => findings().any(|it| it.fault != Fault::Undecided && it.at_us == time.0),
+        false => Some(time) == wrong_at,
+    };
     let is_culprit =
-        |it: &Operation| it.end.as_ref().is_some_and(|end| Some(end.0) == wrong_at && end.0 <= now);
+        |it: &Operation| it.end.as_ref().is_some_and(|end| shows_fault(end.0) && end.0 <= now);
     let operation = |place: usize| {
         let Operation { client, from, end, .. } = &all[place];
         let end = end.as_ref().filter(|end| end.0 <= now);
