@@ -1,10 +1,11 @@
 //! `faultline course`, and how commands find the course that they are given.
 
+use crate::file_kind::{self, Kind};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{page, scenario_source};
 use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, scorm_package};
-use faultline_lab::{Error, Scenario, ScenarioFile, link, nearest_first};
+use faultline_lab::{Error, Scenario, link, nearest_first};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -68,16 +69,20 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 /// Finds a course: a file, a link, or the id of a ready one.
 pub(crate) fn find(name: &str) -> Result<Course, CliError> {
     if scenario_source::is_file(name) {
-        let read = |bytes: Vec<u8>| Ok(CourseFile::from_bytes(&bytes)?.course()?);
-        let course = scenario_source::read_bytes(name, ScenarioFile::BYTES_MAX).and_then(read);
-        return course.map_err(|error| scenario_source::in_file(name, error));
+        let read = |bytes: &[u8]| Ok(CourseFile::from_bytes(bytes)?.course()?);
+        return file_kind::read_small(name, &[Kind::Course], read);
     }
     if name.contains(['#', '=']) {
+        if link::is_in(name) && !link::is_course(name) {
+            let advice = Kind::Scenario.describe();
+            return Err(CliError::bad_input(format!("the link leads to no course: {advice}")));
+        }
         return Ok(CourseFile::from_link(name)?.course()?);
     }
     let ready = CourseFile::from_link(&format!("course={}", name.replace([' ', '&'], "-")));
     ready.and_then(|file| file.course()).map_err(|error| {
-        CliError::bad_input(format!("there is no file “{name}”, and among the ready ones {error}"))
+        let unknown = format!("there is no file “{name}”, and among the ready ones {error}");
+        file_kind::advice_for_folder(name).unwrap_or(CliError::BadInput(unknown))
     })
 }
 
@@ -85,9 +90,7 @@ pub(crate) fn find(name: &str) -> Result<Course, CliError> {
 pub(crate) fn find_course_or_scenario(name: &str) -> Result<CourseOrScenario, CliError> {
     let scenario = |scenario| CourseOrScenario::Scenario(Box::new(scenario));
     if scenario_source::is_file(name) {
-        let bytes = scenario_source::read_bytes(name, ScenarioFile::BYTES_MAX);
-        let found = bytes.and_then(|bytes| course_or_scenario_in(&bytes));
-        found.map_err(|error| scenario_source::in_file(name, error))
+        file_kind::read_small(name, &[Kind::Course, Kind::Scenario], course_or_scenario_in)
     } else if link::is_course(name) {
         course_of(CourseFile::from_link(name))
     } else {

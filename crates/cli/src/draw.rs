@@ -1,21 +1,27 @@
 //! `faultline draw`.
 
+use crate::course::CourseOrScenario;
+use crate::file_kind::Kind;
 use crate::network_option;
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
+use crate::shown::Shown;
 use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_stage};
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
+use faultline_lab::{Scenario, Time, recording};
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 
 const HELP: &str = "\
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 
-Draws a moment of a scenario as SVG.
+Draws a moment of a scenario as SVG. It also draws a trace that faultline import reads, a recording,
+or the folder of a test.
 
-  --at 1.2s           the moment (10s, 1.5s, 250ms, 300us)
+  --at 1.2s           the moment (10s, 1.5s, 250ms, 300us); without it a recording is drawn at its
+                      first finding, or else at its end
   --view graph        nodes, messages and clients, and the protocol's figure (this is the default)
   --view spacetime    a line for each node, time to the right, messages as arrows; a cross marks a
                       lost message or a crash, a crown a new leader, a diamond a decision, a ring a
@@ -57,7 +63,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a scenario", "draw"))?;
-    let at = at.ok_or_else(|| CliError::bad_input("the moment is missing; write --at 1.2s"))?;
+    let (scenario, at) = subject(&name, at, seed, &changes)?;
     let file =
         file.ok_or_else(|| CliError::bad_input("the file is missing; write -o picture.svg"))?;
     if from.is_some() && view != PictureKind::SpaceTime {
@@ -66,11 +72,6 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if (size.is_some() || theme != Theme::Light) && view != PictureKind::Graph {
         return Err(CliError::bad_input("--size and --dark need --view graph"));
     }
-    let mut scenario = scenario_source::scenario(&name)?;
-    changes.apply_to(&mut scenario)?;
-    scenario.seed = seed.unwrap_or(scenario.seed);
-    scenario.check()?;
-    scenario_source::not_a_swarm(&scenario)?;
     let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
         PictureKind::Graph => draw_stage(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
@@ -93,6 +94,38 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
     }
     Ok(ExitStatus::Success)
+}
+
+/// What is drawn, and at which moment.
+fn subject(
+    name: &str,
+    at: Option<Time>,
+    seed: Option<u64>,
+    changes: &ScenarioChanges,
+) -> Result<(Scenario, Time), CliError> {
+    let mut scenario = match Shown::find(name)? {
+        Shown::Other(CourseOrScenario::Scenario(found)) => scenario_source::shown_branch(*found)?,
+        Shown::Other(CourseOrScenario::Course(..)) => {
+            return Err(scenario_source::in_file(name, Kind::Course.advice()));
+        }
+        Shown::Recording(_) if seed.is_some() || !changes.is_empty() => {
+            return Err(CliError::bad_input(
+                "a recording cannot be changed; leave out --seed, --set and --network",
+            ));
+        }
+        Shown::Recording(found) => {
+            found.remarks.iter().for_each(|remark| print_to_stderr(remark));
+            let scenario = recording::scenario(found)?;
+            let at = at.or(scenario.open_us).unwrap_or(Time::ZERO);
+            return Ok((scenario, at));
+        }
+    };
+    let at = at.ok_or_else(|| CliError::bad_input("the moment is missing; write --at 1.2s"))?;
+    changes.apply_to(&mut scenario)?;
+    scenario.seed = seed.unwrap_or(scenario.seed);
+    scenario.check()?;
+    scenario_source::not_a_swarm(&scenario)?;
+    Ok((scenario, at))
 }
 
 fn read_size(text: &str) -> Result<Point, CliError> {

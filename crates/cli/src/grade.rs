@@ -1,6 +1,7 @@
 //! `faultline grade`.
 
 use crate::course::{self, COURSE_HELP, counted};
+use crate::file_kind::Kind;
 use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::parallel;
@@ -8,6 +9,7 @@ use crate::progress::{Count, Progress};
 use faultline_lab::course::{FileKind, Gradebook, Receipt, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::ops::ControlFlow;
@@ -86,7 +88,21 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         (None, false) => out.write(&book.to_csv().replace("\r\n", "\n"))?,
     }
     out.end(ExitStatus::Success)?;
+    name_other_files(&found, &book);
     Ok(summarise(&book))
+}
+
+/// Says what a file is that could not be graded, if another command reads it.
+fn name_other_files(files: &[Found], book: &Gradebook) {
+    let refused: BTreeSet<&str> = book.refused().iter().map(|it| it.file.as_str()).collect();
+    for Found { name, path } in files.iter().filter(|it| refused.contains(it.name.as_str())) {
+        let kind = read(path).ok().and_then(|bytes| Kind::of(&bytes));
+        if let Some(kind) =
+            kind.filter(|it| it.is_trace() || matches!(it, Kind::Scenario | Kind::Course))
+        {
+            print_to_stderr(&format!("{name}: {}", kind.describe()));
+        }
+    }
 }
 
 /// Adds the files to the book in their order, however many threads grade them.

@@ -1,9 +1,13 @@
 //! `faultline import`.
 
+use crate::course::counted;
+use crate::file_kind::{self, Kind};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::scenario_source;
-use faultline_traces::{BYTES_MAX, Imported, NEEDS_EXPRESSION, Options};
+use faultline_lab::decode_text;
+use faultline_traces::{
+    BYTES_MAX, CheckOptions, ConsistencyModel, Imported, NEEDS_EXPRESSION, Options,
+};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::fs;
@@ -12,8 +16,9 @@ use std::path::Path;
 const HELP: &str = "\
 faultline import FILE [options]
 
-Reads a trace, and says what it has: a log of ShiViz or GoVector, a history of Jepsen, or spans of
-OpenTelemetry, Jaeger or Zipkin. The format is recognised; - is the standard input.
+Reads a trace, and says what it has: a log of ShiViz or GoVector, a history of Jepsen, Maelstrom or
+faultline test with its verdict, or spans of OpenTelemetry, Jaeger or Zipkin. The format is
+recognised. FILE may also be a recording, the folder of a test, or - for the standard input.
 faultline open shows a trace, or its recording, in the browser.
 
   --out FILE, -o FILE write its recording; - is the standard output
@@ -22,12 +27,19 @@ faultline open shows a trace, or its recording, in the browser.
   --delimiter REGEX   for a log: the lines between its runs
   --run N             which run of a log, or which trace among spans, from 1; without it the first
                       run, or all traces
+  --consistency-models MODELS
+                      for a history of transactions: the models that it must satisfy, joined by
+                      commas, such as read-committed; without it strict-serializable
 
 Exit code: 0 it was read, whatever its verdict; 2 bad input.
 ";
 
+/// For how many findings the operations that show them are printed.
+const EVIDENCE_PRINTED: usize = 3;
+
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut file, mut is_json, mut options) = (None, None, false, Options::default());
+    let mut check_options = CheckOptions::default();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
@@ -35,6 +47,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("json") => is_json = true,
             Arg::Long("expression") => options.expression = Some(text(parser)?),
             Arg::Long("delimiter") => options.delimiter = Some(text(parser)?),
+            Arg::Long("consistency-models") => {
+                check_options.consistency_models.extend(read_models(&text(parser)?)?);
+            }
             Arg::Long("run") => {
                 options.run = Some(number(parser, "--run")?.try_into().unwrap_or(usize::MAX));
             }
@@ -43,12 +58,18 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a file", "import"))?;
-    let imported = import(&name, &scenario_source::read(&name, BYTES_MAX)?, &options)?;
+    let name = match file_kind::run_in_folder(&name) {
+        // The recording of a test has its verdict already, so other models need its history.
+        Some(run) if check_options.consistency_models.is_empty() => run,
+        run => file_kind::history_in_folder(&name).or(run).unwrap_or(name),
+    };
+    let read = |bytes: &[u8]| import(&name, bytes, &options, &check_options);
+    let imported = file_kind::read(&name, BYTES_MAX, Kind::is_trace, read)?;
     let summary = if is_json { counts(&imported) } else { in_words(&imported) };
     match file.as_deref() {
         Some("-") => {
             print_to_stderr(&summary);
-            out.line(&imported.recording.to_json())?;
+            out.line(&file_of(&imported)?)?;
             return Ok(ExitStatus::Success);
         }
         Some(file)
@@ -58,7 +79,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
                 "{file}: the recording would replace its trace"
             )));
         }
-        Some(file) => fs::write(file, imported.recording.to_json())
+        Some(file) => fs::write(file, file_of(&imported)?)
             .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
         None => {}
     }
@@ -66,17 +87,41 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     Ok(ExitStatus::Success)
 }
 
-/// Reads the text of the file with this name.
-pub(crate) fn import(name: &str, text: &str, options: &Options) -> Result<Imported, CliError> {
+/// Reads the content of the file with this name.
+pub(crate) fn import(
+    name: &str,
+    bytes: &[u8],
+    options: &Options,
+    check_options: &CheckOptions,
+) -> Result<Imported, CliError> {
     let title = Path::new(name).file_name().filter(|_| name != "-");
     let title = title.map_or("Trace".into(), |title| title.to_string_lossy());
-    faultline_traces::import(text, &title, options).map_err(|error| {
+    let text = decode_text(faultline_traces::without_cut_letter(bytes))?;
+    faultline_traces::import_with(&text, &title, options, check_options).map_err(|error| {
         let hint = match error.starts_with(NEEDS_EXPRESSION) {
             true => "\nfaultline import also takes it after --expression.",
             false => "",
         };
-        CliError::bad_input(format!("{name}: {error}{hint}"))
+        CliError::bad_input(format!("{error}{hint}"))
     })
+}
+
+/// The file of its recording, unless that would be too long to be opened again.
+fn file_of(imported: &Imported) -> Result<String, CliError> {
+    let json = imported.recording.to_json();
+    // The standard output adds a line end.
+    match json.len() < BYTES_MAX {
+        true => Ok(json),
+        false => Err(CliError::bad_input(format!(
+            "the recording would have more than {BYTES_MAX} bytes, and could not be opened again; \
+             import a part of the trace, or one of its runs with --run"
+        ))),
+    }
+}
+
+fn read_models(names: &str) -> Result<Vec<ConsistencyModel>, CliError> {
+    let models: Result<_, String> = names.split(',').map(ConsistencyModel::named).collect();
+    models.map_err(|error| CliError::bad_input(format!("--consistency-models: {error}")))
 }
 
 fn counts(imported: &Imported) -> String {
@@ -95,21 +140,24 @@ fn counts(imported: &Imported) -> String {
 
 fn in_words(imported: &Imported) -> String {
     let recording = &imported.recording;
-    let count =
-        |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
     let mut lines = vec![format!(
         "{}: {}, {}, {}",
         recording.source,
-        count(recording.nodes.len(), "node"),
-        count(imported.events, "event"),
-        count(recording.message_count(), "message")
+        counted(recording.nodes.len(), "node"),
+        counted(imported.events, "event"),
+        counted(recording.message_count(), "message")
     )];
     lines.extend(recording.remarks.iter().cloned());
     if imported.runs > 1 {
         lines.push(format!("--run chooses one of the {} in the file.", imported.runs));
     }
     if let Some(verdict) = &recording.verdict {
-        lines.extend(verdict.findings.iter().map(|finding| finding.text.clone()));
+        for (place, finding) in verdict.findings.iter().enumerate() {
+            lines.push(finding.text.clone());
+            let evidence = verdict.evidence_of(finding).filter(|_| place < EVIDENCE_PRINTED);
+            let text = evidence.map(|evidence| evidence.to_text()).unwrap_or_default();
+            lines.extend(text.lines().map(|line| format!("  {line}")));
+        }
         let validity = verdict.validity.to_json().to_string();
         lines.push(format!("valid? {}", validity.trim_matches('"')));
     }

@@ -12,6 +12,7 @@ mod check;
 mod course;
 mod draw;
 mod exercise;
+mod file_kind;
 mod grade;
 mod import;
 mod linearize;
@@ -28,6 +29,7 @@ mod row_output;
 mod run;
 pub mod scenario_source;
 mod serve;
+mod shown;
 mod story;
 mod run_swarm;
 mod sweep;
@@ -56,7 +58,7 @@ faultline sweep SCENARIO --seeds 1..100 --metrics a,b,c [options]
 faultline linearize --model register|kv FILE
                                          check whether a history is linearizable
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
-                                         draw a moment of a scenario
+                                         draw a moment of a scenario, a recording or a trace
 faultline link encode SCENARIO           turn a scenario into a link
 faultline link decode LINK               turn a link into a scenario file
 faultline serve [--port N]               serve the page on this machine

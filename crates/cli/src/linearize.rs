@@ -1,20 +1,23 @@
 //! `faultline linearize`.
 
-use crate::history_file::{FailedCas, HistoryFile, HistoryFormat, Interpretation, PairEvidence};
+use crate::file_kind::{self, Kind};
+use crate::history_file::{
+    Doubt, FailedCas, HistoryFile, HistoryFormat, Interpretation, PairEvidence,
+};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
-use crate::scenario_source;
-use faultline_lab::check::{CheckResult, History, Model, Verdict, check, check_with_progress};
+use faultline_lab::check::{CheckResult, History, Model, Verdict, check_with_progress};
+use faultline_lab::decode_text;
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
-use std::mem::discriminant;
 
 const HELP: &str = "\
 faultline linearize --model register|kv FILE
 
 Checks whether a history is linearizable: whether each operation can have taken effect at one
 instant between its call and its response, as if there were a single copy of the data. If not, it
-prints how many lines of the history are enough to show that. FILE may be -, the standard input.
+prints how many lines of the history are enough to show that. FILE may be -, the standard input,
+or the folder of a test. faultline import checks the histories of other workloads.
 
 The file has a JSON object in each line, or all of them in one list:
   {\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"key\":\"x\",\"value\":1}
@@ -85,9 +88,6 @@ struct CheckedFile<'a> {
     steps_max: u64,
 }
 
-/// An option on which a verdict rests, and a sentence that says how.
-type Dependence = (&'static str, String);
-
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut model, mut steps, mut json) = (None, None, DEFAULT_STEPS, false);
     let mut choices = Choices::default();
@@ -108,13 +108,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         CliError::bad_input("the model is missing; write --model register or --model kv")
     })?;
     let name = name.ok_or_else(|| CliError::missing("a file", "linearize"))?;
+    let name = file_kind::history_in_folder(&name).unwrap_or(name);
     let in_file = |what: String| CliError::bad_input(format!("{name}: {what}"));
-    let file = HistoryFile::read(&scenario_source::read(&name, HISTORY_BYTES_MAX)?)
-        .map_err(|error| in_file(error.to_string()))?;
+    let read = |bytes: &[u8]| {
+        HistoryFile::read(&decode_text(bytes)?).map_err(|it| CliError::bad_input(it.to_string()))
+    };
+    let file = file_kind::read(&name, HISTORY_BYTES_MAX, |kind| kind == Kind::History, read)?;
     let checked = CheckedFile::new(&file, model, &choices, steps).map_err(in_file)?;
-    let dependences = checked.dependences(&choices).map_err(in_file)?;
+    let doubts = checked.doubts(&choices).map_err(in_file)?;
     out.line(&match json {
-        true => checked.as_json(&dependences).to_string(),
+        true => checked.as_json(&doubts).to_string(),
         false => checked.in_words(),
     })?;
     let exit = out.end(match checked.result.verdict {
@@ -122,13 +125,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         Verdict::NotLinearizable { .. } => ExitStatus::Broken,
         Verdict::Unknown => ExitStatus::Undecided,
     })?;
-    dependences.iter().for_each(|(_, sentence)| print_to_stderr(sentence));
-    if let Verdict::NotLinearizable { lines, .. } = checked.result.verdict
-        && file.format().is_from_jepsen()
-        && file.reads_null_at(lines, &checked.meaning)
-    {
-        print_to_stderr("the last of them reads nil, which Knossos would accept at any time");
-    }
+    doubts.iter().for_each(|doubt| print_to_stderr(&doubt.text));
     Ok(exit)
 }
 
@@ -158,81 +155,21 @@ impl<'a> CheckedFile<'a> {
         Ok(Self { file, meaning, operations, result, steps_max })
     }
 
-    /// The options under which the verdict would be the opposite. The error says that the file is
-    /// too ambiguous for a verdict.
-    fn dependences(&self, choices: &Choices) -> Result<Vec<Dependence>, String> {
-        let mut found = Vec::from_iter(self.dependence_on_failed_cas());
-        if !matches!(self.result.verdict, Verdict::NotLinearizable { .. }) {
-            return Ok(found);
-        }
-        let is_right = |other| self.verdict_under(&other) == Some(Verdict::Linearizable);
-        let evidence = self.file.pair_evidence();
-        if choices.pairs_have_keys.is_none()
-            && !self.meaning.pairs_have_keys
-            && evidence != PairEvidence::None
-        {
-            let other = Interpretation { pairs_have_keys: true, ..self.meaning.clone() };
-            let sentence = |is: &str| {
-                format!(
-                    "every value is a list of two: as one value each (--pairs values) the history \
-                     is not linearizable, as pairs [key value] (--pairs keys) it {is}"
-                )
-            };
-            let sentence = match self.verdict_under(&other) {
-                Some(Verdict::Linearizable) => Some(sentence("is")),
-                Some(Verdict::Unknown) => Some(sentence("may be")),
-                Some(Verdict::NotLinearizable { .. }) | None => None,
-            };
-            match sentence {
-                Some(sentence) if evidence == PairEvidence::Ambiguous => return Err(sentence),
-                sentence => found.extend(sentence.map(|sentence| ("--pairs", sentence))),
-            }
-        }
-        // Many tests of Jepsen set their register to 0 before the history begins.
-        if choices.initial.is_none()
-            && self.file.format().is_from_jepsen()
-            && self.meaning.model == Model::Register
-            && is_right(Interpretation { initial: Some(json!(0)), ..self.meaning.clone() })
-        {
-            let sentence = "this verdict takes a register to hold nil at first; with --initial 0 \
-                            the history is linearizable";
-            found.push(("--initial", sentence.into()));
-        }
-        Ok(found)
-    }
-
-    fn dependence_on_failed_cas(&self) -> Option<Dependence> {
-        // A mismatch only adds conditions, so no other verdict can change.
-        let (failed_cas, rule, option, opposite) =
-            match (self.meaning.failed_cas, &self.result.verdict) {
-                (FailedCas::Mismatch, Verdict::NotLinearizable { .. }) => {
-                    (FailedCas::Nothing, "to have found another value", "nothing", "")
-                }
-                (FailedCas::Nothing, Verdict::Linearizable) => {
-                    (FailedCas::Mismatch, "to say nothing about the value", "mismatch", "not ")
-                }
-                _ => return None,
-            };
-        if !self.file.has_failed_cas() {
-            return None;
-        }
-        let is = match self.verdict_under(&Interpretation { failed_cas, ..self.meaning.clone() })? {
-            Verdict::Unknown => format!("may {opposite}be"),
-            other if discriminant(&other) == discriminant(&self.result.verdict) => return None,
-            _ => format!("is {opposite}").trim_end().to_owned(),
-        };
-        let sentence = format!(
-            "this verdict takes a failed cas {rule}; with --failed-cas {option} the history {is} \
-             linearizable"
-        );
-        Some(("--failed-cas", sentence))
-    }
-
-    /// The verdict under another interpretation; `None` if the file does not allow that one.
-    fn verdict_under(&self, meaning: &Interpretation) -> Option<Verdict> {
+    /// Why the verdict might be another one. The error says that the file is too ambiguous for a
+    /// verdict.
+    fn doubts(&self, choices: &Choices) -> Result<Vec<Doubt>, String> {
         let steps = self.result.steps.saturating_mul(SECOND_CHECK_FACTOR);
         let steps = steps.max(SECOND_CHECK_STEPS_MIN).min(self.steps_max);
-        Some(check(&self.file.history(meaning).ok()?, steps).verdict)
+        let pairs = choices.pairs_have_keys.map(|_| "--pairs");
+        let chosen =
+            Vec::from_iter(pairs.into_iter().chain(choices.initial.as_ref().map(|_| "--initial")));
+        let doubts = self.file.doubts(&self.meaning, &self.result.verdict, steps, &chosen);
+        match doubts.iter().find(|doubt| doubt.option == Some("--pairs")) {
+            Some(doubt) if self.file.pair_evidence() == PairEvidence::Ambiguous => {
+                Err(doubt.text.clone())
+            }
+            _ => Ok(doubts),
+        }
     }
 
     fn in_words(&self) -> String {
@@ -252,7 +189,7 @@ impl<'a> CheckedFile<'a> {
         }
     }
 
-    fn as_json(&self, dependences: &[Dependence]) -> Value {
+    fn as_json(&self, doubts: &[Doubt]) -> Value {
         let mut told = match &self.result.verdict {
             Verdict::Linearizable => json!({ "verdict": "linearizable" }),
             Verdict::NotLinearizable { lines: entries, shortest, key } => {
@@ -269,8 +206,9 @@ impl<'a> CheckedFile<'a> {
         };
         told["operations"] = self.operations.into();
         told["steps"] = self.result.steps.into();
-        if !dependences.is_empty() {
-            told["depends_on"] = dependences.iter().map(|(option, _)| *option).collect();
+        let options: Vec<&str> = doubts.iter().filter_map(|doubt| doubt.option).collect();
+        if !options.is_empty() {
+            told["depends_on"] = options.into();
         }
         told
     }

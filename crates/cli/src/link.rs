@@ -1,19 +1,21 @@
 //! `faultline link`.
 
 use crate::course::{CourseOrScenario, find_course_or_scenario};
+use crate::file_kind::{self, Kind};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::scenario_source;
 use faultline_lab::course::CourseFile;
 use faultline_lab::scenario::JSON_BYTES_MAX;
-use faultline_lab::{Scenario, link};
+use faultline_lab::{Scenario, decode_text, link};
 use lexopt::{Arg, Parser, ValueExt};
+use std::path::Path;
 
 const HELP: &str = "\
 faultline link encode SCENARIO     print a scenario as the end of a link: #s1=…
 faultline link decode LINK         print the scenario in a link, as JSON
 
 Append the output of encode to the address of the page. decode takes a link, or the part after its
-#, and prints a file that every command reads; - reads the link from the standard input.
+#, and prints a file that every command reads. The link may be in a file; - is the standard input.
 Both take a course too, which decode prints as TOML.
 
 Exit code: 0 success, 2 bad input.
@@ -52,7 +54,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
         "decode" => {
             let name = name.ok_or_else(|| missing("a link"))?;
-            let text = if name == "-" { scenario_source::read("-", JSON_BYTES_MAX)? } else { name };
+            let is_file = scenario_source::is_file(&name) || Path::new(&name).is_dir();
+            let text = if is_file { link_in_file(&name)? } else { name };
             match link::is_course(&text) {
                 true => out.write(&CourseFile::from_link(&text)?.course()?.to_toml())?,
                 false => out.line(&to_pretty_json(&scenario_source::from_link(&text)?))?,
@@ -65,6 +68,30 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     Ok(ExitStatus::Success)
+}
+
+/// The text of a file, unless that is one of ours that has no link.
+fn link_in_file(name: &str) -> Result<String, CliError> {
+    let read = |bytes: &[u8]| {
+        let text = decode_text(bytes)?;
+        match Kind::of(bytes) {
+            Some(Kind::Scenario | Kind::Course) if link::is_in(&text) || link::is_course(&text) => {
+                Ok(text)
+            }
+            Some(Kind::Scenario | Kind::Course) => {
+                Err(CliError::bad_input("this file has no link; faultline link encode makes one"))
+            }
+            Some(Kind::Output(_)) if link::is_in(&text) => Ok(text),
+            Some(other) => Err(other.advice()),
+            None => Ok(text),
+        }
+    };
+    file_kind::read(
+        name,
+        JSON_BYTES_MAX,
+        |kind| matches!(kind, Kind::Scenario | Kind::Course),
+        read,
+    )
 }
 
 fn to_pretty_json(scenario: &Scenario) -> String {

@@ -1,16 +1,15 @@
 //! `faultline open`.
 
-use crate::course::{CourseOrScenario, course_or_scenario_in, find_course_or_scenario};
+use crate::course::CourseOrScenario;
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::{import, page, scenario_source, serve};
-use faultline_lab::course::FileKind;
-use faultline_lab::{Scenario, decode_text, link, single_file};
+use crate::shown::Shown;
+use crate::{page, scenario_source, serve};
+use faultline_lab::{Scenario, link, single_file};
 use faultline_site::Server;
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
 use std::io::Write;
-use std::path::Path;
 use std::process::{Command, Stdio};
 
 const HELP: &str = "\
@@ -18,8 +17,8 @@ faultline open SCENARIO [options]
 
 Shows a scenario, a course or a concept in the browser: serves the page on this machine, prints the
 address and opens it. The variable BROWSER may name the browser's program.
-It also shows a trace that faultline import reads, a recording, or the folder of a test, such as
-store/latest.
+It also shows a trace that faultline import reads, a recording, or the folder of a test of
+Faultline or Maelstrom, such as store/latest.
 
   --out FILE, -o FILE write one HTML file that has the whole page and opens this, from disk and
                       without a network, and serve nothing; - is the standard output
@@ -94,28 +93,16 @@ impl Opening {
             let is_id = !id.is_empty() && id.chars().all(|it| it.is_alphanumeric() || it == '-');
             name.contains(['#', '=']) && (is_id || fragment == "map")
         };
-        let of_test = Path::new(name).join("recording.json");
         match link::clean(name).ok().filter(is_concept) {
             Some(fragment) => Ok(Self { fragment, ..Self::default() }),
-            None if !name.is_empty() && of_test.is_file() => {
-                Self::of_file(&of_test.to_string_lossy())
-            }
-            None if scenario_source::is_file(name) => Self::of_file(name),
-            None => Self::of_found(find_course_or_scenario(name)?),
+            None => match Shown::find(name)? {
+                Shown::Other(found) => Self::of_found(found),
+                Shown::Recording(recording) => {
+                    let (fragment, json) = ("p=recording".to_owned(), Some(recording.to_json()));
+                    Ok(Self { fragment, title: recording.title, too_long: None, recording: json })
+                }
+            },
         }
-    }
-
-    fn of_file(name: &str) -> Result<Self, CliError> {
-        let in_file = |error| scenario_source::in_file(name, error);
-        let bytes =
-            scenario_source::read_bytes(name, faultline_traces::BYTES_MAX).map_err(in_file)?;
-        let is_trace = |it: &String| faultline_traces::recognise(it) && !FileKind::is_own(&bytes);
-        let Some(text) = decode_text(&bytes).ok().filter(is_trace) else {
-            return Self::of_found(course_or_scenario_in(&bytes).map_err(in_file)?);
-        };
-        let recording = import::import(name, &text, &Default::default())?.recording;
-        let (fragment, json) = ("p=recording".to_owned(), Some(recording.to_json()));
-        Ok(Self { fragment, title: recording.title, too_long: None, recording: json })
     }
 
     fn of_found(found: CourseOrScenario) -> Result<Self, CliError> {

@@ -1,5 +1,6 @@
 //! Finds the scenario that a command is given: a file, an id of the library, or a link.
 
+use crate::file_kind::{self, Kind};
 use crate::network_option::NetworkOption;
 use crate::option_values::{set, text};
 use crate::out::{CliError, print_to_stderr, shorten_lines};
@@ -38,6 +39,11 @@ impl ScenarioChanges {
         Ok(())
     }
 
+    /// Whether neither option was given.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.knobs.is_empty() && self.networks.is_empty()
+    }
+
     /// Changes the scenario.
     pub(crate) fn apply_to(&self, scenario: &mut Scenario) -> Result<(), CliError> {
         self.knobs.iter().try_for_each(|knob| set(scenario, knob))?;
@@ -48,7 +54,11 @@ impl ScenarioChanges {
 
 /// Finds a scenario. If it has branches, the one that is shown becomes its trunk.
 pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
-    let found = scenario_with_branches(name)?;
+    shown_branch(scenario_with_branches(name)?)
+}
+
+/// A scenario with the branch that is shown as its trunk.
+pub(crate) fn shown_branch(found: Scenario) -> Result<Scenario, CliError> {
     let found = if found.branch == 0 { found } else { found.current_branch()? };
     if let Some(difference) = found.difference_to_saved_run()? {
         print_to_stderr(&difference);
@@ -63,14 +73,17 @@ pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
 pub(crate) fn scenario_with_branches(name: &str) -> Result<Scenario, CliError> {
     let is_link = name.contains(['#', '=', '&']) || name.contains("://") || link::is_in(name);
     if is_file(name) {
-        let bytes = read_bytes(name, ScenarioFile::BYTES_MAX);
-        bytes.and_then(|bytes| from_bytes(&bytes)).map_err(|error| in_file(name, error))
+        file_kind::read_small(name, &[Kind::Scenario], from_bytes)
     } else if name.split_once('&').is_some_and(|(id, _)| faultline_lab::find_scenario(id).is_ok()) {
         from_link(&format!("p={name}"))
-    } else if is_link {
+    } else if is_link && link::is_course(name) {
+        Err(Kind::Course.advice())
+    } else if is_link && !Path::new(name).is_dir() {
         from_link(name)
     } else {
-        faultline_lab::find_scenario(name).map_err(|error| unknown(name, &error))
+        let not_found =
+            |error| file_kind::advice_for_folder(name).unwrap_or_else(|| unknown(name, &error));
+        faultline_lab::find_scenario(name).map_err(not_found)
     }
 }
 
@@ -135,25 +148,26 @@ pub(crate) fn in_file(name: &str, error: CliError) -> CliError {
     }
 }
 
-/// Reads a text of at most `bytes_max` bytes; `-` is the standard input.
+/// Reads a program of at most `bytes_max` bytes; `-` is the standard input.
 pub(crate) fn read(name: &str, bytes_max: usize) -> Result<String, CliError> {
-    let text = read_bytes(name, bytes_max).and_then(|it| Ok(faultline_lab::decode_text(&it)?));
-    text.map_err(|error| in_file(name, error))
+    // A program may look like anything, so here the name of the file counts too.
+    let may_be_program = name == "-" || name.ends_with("js") || name.ends_with(".ts");
+    let read = |bytes: &[u8]| match Kind::of(bytes).filter(|_| !may_be_program) {
+        Some(kind) => Err(kind.advice()),
+        None => Ok(faultline_lab::decode_text(bytes)?),
+    };
+    file_kind::read(name, bytes_max, |_| may_be_program, read)
 }
 
-/// Reads a file of at most `bytes_max` bytes; `-` is the standard input.
-pub(crate) fn read_bytes(name: &str, bytes_max: usize) -> Result<Vec<u8>, CliError> {
-    let mut bytes = Vec::new();
-    let limit = bytes_max as u64 + 1;
+/// Reads so many bytes of a file, or all that it has; `-` is the standard input.
+pub(crate) fn read_up_to(name: &str, bytes_max: usize) -> Result<Vec<u8>, CliError> {
+    let (mut bytes, limit) = (Vec::new(), bytes_max as u64);
     let outcome = match name {
         "-" => std::io::stdin().lock().take(limit).read_to_end(&mut bytes),
         _ => File::open(name).and_then(|file| file.take(limit).read_to_end(&mut bytes)),
     };
     outcome.map_err(|error| CliError::bad_input(format!("cannot be read: {error}")))?;
-    match bytes.len() <= bytes_max {
-        true => Ok(bytes),
-        false => Err(CliError::bad_input(format!("it has more than {bytes_max} bytes"))),
-    }
+    Ok(bytes)
 }
 
 /// Reads TOML. The key `order` is the place of a scenario in the library, and no part of it.

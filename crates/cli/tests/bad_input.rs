@@ -110,10 +110,10 @@ fn wrong_arguments_of_draw_linearize_and_link_are_refused() {
 fn a_history_is_refused_with_the_line() {
     let read = r#"{"process":0,"type":"invoke","f":"read"}"#;
     let cases = [
-        ("nonsense", "line 1, column 2"),
+        ("nonsense", "line 1, column 1: this is no entry"),
         (r#"{"process":0,"type":"invoke"}"#, "line 1: “f” is missing"),
-        (r#"{"process":-1,"type":"invoke","f":"read"}"#, "line 1, column 13"),
-        (r#"{"process":0,"type":"begin","f":"read"}"#, "unknown variant `begin`"),
+        (r#"{"process":-1,"type":"invoke","f":"read"}"#, "line 1: the process “-1” is neither"),
+        (r#"{"process":0,"type":"begin","f":"read"}"#, "“begin” is none of the types"),
         (r#"{"process":0,"type":"ok","value":1}"#, "has no operation open"),
         (r#"{"process":0,"type":"invoke","f":"write"}"#, "“value” is missing"),
         (r#"{"process":0,"type":"invoke","f":"cas","value":1}"#, "[expected, new]"),

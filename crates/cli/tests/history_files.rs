@@ -212,7 +212,7 @@ fn a_damaged_file_is_refused_with_its_line_and_cause() {
         (format!("[{read}]\n[{read}]"), "line 2: something follows"),
         (format!(";\n{read}\n\n{read}"), "line 4: process 0 calls while its read of line 2"),
         (format!("{read} 7"), "an entry is a map"),
-        (read.replace(":read", ":txn"), "“:txn” is none of :read"),
+        (read.replace(":read", ":txn"), "“txn” is none of read"),
         (read.replace(":f", ":type"), "“:type” twice"),
         (write("99999999999999999999"), "a number is malformed or too large"),
         (write(&"[".repeat(100_000)), "more than 500 brackets"),
@@ -220,7 +220,7 @@ fn a_damaged_file_is_refused_with_its_line_and_cause() {
         (write(&("#a ".repeat(100_000) + "1")), "nested more than 100"),
         (format!("[{object},\n"), "line 2: the list is not closed"),
         (format!("[{object}\n{object}]"), "line 2: a comma is missing"),
-        (format!("[{object},\n{{\"process\":}}]"), "line 2: expected value"),
+        (format!("[{object},\n{{\"process\":}}]"), "line 2: the JSON is damaged at “}]”"),
         ("0 :invoke :write [1".into(), "line 1: the text ends within a form"),
         (
             "0 :invoke :read nil\nRelative time begins now\n1 :invoke :read nil".into(),

@@ -73,3 +73,161 @@ fn the_page_for_the_folder_of_a_test_carries_its_recording_as_text() {
     assert!(html.contains(r#""fragment":"p=recording""#), "{html}");
     assert!(html.contains(r#""text":"\u003c/script>""#), "{html}");
 }
+
+/// Runs a short test of this workload, and gives the folder of its files.
+fn store_of(workload: &str) -> String {
+    const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../harness/tests/node.mjs");
+    let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("reopened-{workload}"));
+    let store = store.display().to_string();
+    let _ = fs::remove_dir_all(&store);
+    let flags = "--node-count 1 --concurrency 2n --request-count 300 --rate 5000 --timeout 30 \
+                 --rest 0 --seed 1 --bin node";
+    let mut arguments = vec!["test", "-w", workload, "--store", &store];
+    arguments.extend(flags.split(' ').chain(["--", NODE]));
+    let said = faultline(&arguments);
+    assert_eq!(said.code, 0, "{}{}", said.stdout, said.stderr);
+    format!("{store}/latest")
+}
+
+#[test]
+fn the_files_of_a_test_open_again_with_a_lane_for_each_client() {
+    for workload in ["lin-kv", "broadcast"] {
+        let test = store_of(workload);
+        for file in ["history.jsonl", "history.edn", "history.txt", "recording.json", "", ".."] {
+            let said = faultline(&["import", &format!("{test}/{file}")]);
+            assert!(
+                said.stdout.ends_with("valid? true\n"),
+                "{file}: {}{}",
+                said.stdout,
+                said.stderr
+            );
+            assert!(!file.starts_with("history") || said.stdout.starts_with("jepsen: 2 nodes"));
+        }
+        let said = faultline(&["linearize", "--model", "register", &test]);
+        assert!(
+            said.code == 0 || said.stderr.contains("faultline import checks"),
+            "{}",
+            said.stderr
+        );
+        assert_eq!(said.code == 0, workload == "lin-kv");
+        assert!(faultline(&["draw", &test, "-o", "-"]).stdout.starts_with("<svg"));
+        assert!(faultline(&["run", &test]).stderr.contains("this is the folder of a test"));
+        for file in ["results.edn", "results.json", "jepsen.log"] {
+            let said = faultline(&["import", &format!("{test}/{file}")]);
+            assert!(said.stderr.contains("these are the results of a test"), "{}", said.stderr);
+        }
+    }
+}
+
+#[test]
+fn a_trace_is_drawn_at_its_end_or_at_a_moment() {
+    for options in [&[][..], &["--view", "spacetime"], &["--at", "15ms", "--view", "log"]] {
+        let said = faultline(&[&["draw", LOG, "-o", "-"], options].concat());
+        assert!(
+            said.code == 0 && said.stdout.contains("order.log"),
+            "{options:?}: {}",
+            said.stderr
+        );
+    }
+    let said = faultline(&["draw", LOG, "--seed", "2", "-o", "-"]);
+    assert!(said.code == 2 && said.stderr.contains("a recording cannot be changed"));
+}
+
+#[test]
+fn every_command_reads_a_file_of_ours_or_names_the_command_that_does() {
+    let stored = |path: &str| {
+        fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)).expect(path)
+    };
+    let printed = |line: &str| faultline(&Vec::from_iter(line.split(' '))).stdout.into_bytes();
+    // A file, what it is called, and the commands that read it.
+    let files = [
+        (stored("examples/partition.toml"), "faultline run plays it", "run draw open link"),
+        (b"#p=echo".to_vec(), "faultline run plays it", "run draw open link"),
+        (stored("tests/courses/course.toml"), "faultline course lists it", "course open link"),
+        (stored("tests/courses/link.txt"), "faultline course lists it", "course open link"),
+        (stored("tests/courses/receipts/ann.txt"), "receipt; faultline grade", ""),
+        (stored("tests/courses/progress.txt"), "saved progress; drop it on the page", ""),
+        (
+            stored("examples/stale-read.jsonl"),
+            "a history; faultline import",
+            "import linearize draw open",
+        ),
+        (stored("examples/order.log"), "vector clocks; faultline import", "import draw open"),
+        (
+            faultline(&["import", LOG, "-o", "-"]).stdout.into(),
+            "a recording; faultline import",
+            "import draw open",
+        ),
+        (printed("sweep echo --seeds 1 --metrics events"), "the rows of faultline sweep", ""),
+        (printed("check echo --seeds 1 --json"), "the result of faultline check", ""),
+        (printed("run echo --log ndjson"), "events that faultline run has printed", ""),
+        (printed("draw echo --at 1ms -o -"), "a picture; open it in a browser", ""),
+    ];
+    let commands = [
+        "run - --log none",
+        "draw - --at 1ms -o -",
+        "open - -o -",
+        "link encode -",
+        "course -",
+        "import -",
+        "linearize --model register -",
+    ];
+    for (bytes, called, readers) in files {
+        for command in commands.map(|line| Vec::from_iter(line.split(' '))) {
+            if !readers.contains(command[0]) {
+                let said = faultline_with(&command, &bytes);
+                assert!(
+                    said.code == 2 && said.stderr.contains(called),
+                    "{command:?} {called}: {}",
+                    said.stderr
+                );
+            } else if command[0] != "open" {
+                let said = faultline_with(&command, &bytes);
+                assert_ne!(said.code, 2, "{command:?} {called}: {}", said.stderr);
+            }
+        }
+    }
+    assert!(faultline(&["import", "raft"]).stderr.contains("a scenario; faultline run"));
+    assert!(
+        faultline(&["grade", "introduction", LOG]).stderr.contains("faultline import reads it")
+    );
+    assert!(faultline(&["exercise", "echo", LOG]).stderr.contains("faultline import reads it"));
+}
+
+#[test]
+fn import_and_linearize_give_the_same_explanation() {
+    let history = b"0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read nil\n";
+    let reason = faultline_with(&["linearize", "--model", "register", "-"], history).stderr;
+    assert!(reason.contains("Knossos"), "{reason}");
+    let imported = faultline_with(&["import", "-"], history).stdout;
+    assert!(imported.to_lowercase().contains(&reason.trim().to_lowercase()), "{imported}");
+}
+
+#[test]
+fn the_consistency_models_of_transactions_can_be_chosen() {
+    let history = b"0 :invoke :txn [[:w 1 2]]\n0 :ok :txn [[:w 1 2]]\n\
+                    1 :invoke :txn [[:r 1 nil]]\n1 :ok :txn [[:r 1 nil]]\n";
+    let import = |options: &[&str]| faultline_with(&[&["import", "-"], options].concat(), history);
+    assert!(import(&[]).stdout.ends_with("valid? false\n"));
+    let weak = import(&["--consistency-models", "read-committed, serializable"]).stdout;
+    assert!(weak.ends_with("models read-committed, serializable.\nvalid? true\n"), "{weak}");
+    assert!(import(&["--consistency-models", "strict"]).stderr.contains("not a consistency model"));
+}
+
+#[test]
+fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
+    use faultline_lab::{OperationResult, Session, recording};
+    let history =
+        "0 :invoke :broadcast 5\n0 :ok :broadcast 5\n1 :invoke :read nil\n1 :ok :read []\n";
+    let imported =
+        faultline_traces::import(history, "t", &Default::default()).expect("it is sound");
+    let opened = recording::scenario(imported.recording).and_then(Session::open);
+    let mut session = opened.expect("it opens");
+    while session.work(100_000) {}
+    let (operations, _) = recording::client_operations(&session, 9).expect("it is a recording");
+    let shown = Vec::from_iter(operations.iter().map(|it| (it.label.as_str(), it.result)));
+    let wanted =
+        [("broadcast 5", OperationResult::Done), ("read → []", OperationResult::Contradicts)];
+    assert_eq!(shown, wanted);
+    assert!(recording::about_operations(&session).is_some_and(|it| it.starts_with("Not valid.")));
+}
