@@ -71,6 +71,7 @@ pub(super) fn read(lines: &[(usize, &str)], others: &mut LeftOut) -> Vec<Value> 
     let (mut spans, mut open, mut service) = (Vec::new(), None::<OpenSpan>, "");
     for &(number, written) in lines {
         let line = written.trim();
+        let is_other = !(has_spans && is_of_exporter(written));
         if is_first_line(line) {
             spans.extend(open.take().map(OpenSpan::finish));
             let mut span = OpenSpan::default();
@@ -79,7 +80,7 @@ pub(super) fn read(lines: &[(usize, &str)], others: &mut LeftOut) -> Vec<Value> 
                 span.fields.insert("service.name".to_owned(), service.into());
             }
             open = Some(span);
-        } else if !(has_spans && is_of_exporter(written)) && !matches!(line, "" | ",") {
+        } else if is_other && !matches!(line, "" | ",") {
             others.add(number);
             continue;
         } else if line.starts_with("LogRecord") || line.starts_with("Metric") {
