@@ -51,7 +51,9 @@ async function storedWork(t, browser, site) {
   await page.getByRole("textbox", { name: /^The program of every node/ }).click();
   await page.keyboard.press("Control+Home");
   await page.keyboard.insertText(`// ${CODE_MARK}\n`);
-  await page.waitForFunction((mark) => Object.values(localStorage).join().includes(mark), CODE_MARK);
+  /** @param {string} mark */
+  const isStored = (mark) => Object.values(localStorage).join().includes(mark);
+  await page.waitForFunction(isStored, CODE_MARK);
   const local = await page.evaluate(() => ({ ...localStorage }));
   return { local, course, titles: [COURSE.title, OWN_COURSE_TITLE], code: CODE_MARK };
 }

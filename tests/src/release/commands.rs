@@ -21,7 +21,7 @@ const SENTENCE_KEYS: [&str; 12] = [
     "summary", "text", "title",
 ];
 
-/// Keys of a scenario that the library may change: how it is shown, and a program with its comments.
+/// Keys of a scenario that the library may change: how it is shown, and its program.
 const PRESENTATION_KEYS: [&str; 5] = ["focus", "names", "places", "premise", "program"];
 
 /// How a call ended.
