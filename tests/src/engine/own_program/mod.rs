@@ -6,6 +6,7 @@ mod logs_and_sets;
 mod nodes;
 mod sessions;
 mod stored;
+mod transactions;
 mod verdicts;
 
 use faultline_lab::code::{self, Report};
