@@ -117,7 +117,7 @@ pub struct LogEntry {
 #[derive(Serialize, Deserialize)]
 struct Attached {
     operation: Option<usize>,
-    /// The finding's text begins with this. Whoever weighs a finding may add to it.
+    /// The finding's text begins with this. The referee of a run may add to it.
     finding: String,
     #[serde(flatten)]
     evidence: Evidence,

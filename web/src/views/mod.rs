@@ -1,5 +1,6 @@
 //! The second view of a run, below the graph. All of it is one chunk, behind `lower_view.rs`.
-//! `evidence/` is another: the figure below a finding. Neither knows the stage above it or the panels beside it.
+//! `evidence/` is another: the figure below a finding.
+//! Neither knows the stage above it or the panels beside it.
 
 mod client_view;
 mod comparison;

@@ -1,5 +1,6 @@
 //! Logs, as in Maelstrom's `kafka`. All sends and polls must agree on the message at each offset,
-//! a client that polls on sees every message once and in order, and no acknowledged message is lost.
+//! a client that polls on sees every message once and in order, and no acknowledged message is
+//! lost.
 //!
 //! The errors and their names are those of `jepsen.tests.kafka` in Jepsen 0.3.7. Like it, this
 //! does not check the committed offsets.

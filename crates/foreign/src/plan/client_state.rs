@@ -94,7 +94,7 @@ impl ClientState {
         self.offsets = keys.map(offset).collect();
     }
 
-    /// Moves past what a poll has returned, and gives the highest offset of each key that has moved.
+    /// Moves past what a poll has returned, and gives the highest new offset of each key.
     fn advance(&mut self, poll: &Operation) -> BTreeMap<String, i64> {
         let mut processed = BTreeMap::new();
         for (key, offset, message) in poll.polled() {

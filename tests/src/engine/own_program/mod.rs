@@ -1,4 +1,4 @@
-//! The protocol `code`, with programs in Rust in place of an engine, except where JavaScript matters.
+//! The protocol `code`, with programs in Rust in place of an engine, unless JavaScript matters.
 
 mod failures;
 mod javascript;

@@ -149,7 +149,9 @@ impl<'a> Rules<'a, '_> {
 
 /// The last message of each key that each client has polled from each node, with the poll.
 #[derive(Default)]
-struct Positions<'a>(BTreeMap<(&'a str, &'a str), BTreeMap<&'a str, (usize, Entry)>>);
+struct Positions<'a>(BTreeMap<(&'a str, &'a str), LastByKey<'a>>);
+
+type LastByKey<'a> = BTreeMap<&'a str, (usize, Entry)>;
 
 impl<'a> Positions<'a> {
     /// Forgets the keys in which the client does not go on from its last message. A history of
