@@ -12,7 +12,7 @@ const OWN_LANES_MAX: usize = 16;
 /// The clients of a history.
 pub(super) struct Lanes {
     pub(super) nodes: Vec<Node>,
-    /// For each call, its lane; `None` if there is no room for it.
+    /// For each call, its lane; `None` if there is no space for it.
     pub(super) of_calls: Vec<Option<u32>>,
     pub(super) remarks: Vec<String>,
 }

@@ -56,11 +56,11 @@ pub(super) fn record(file: &HistoryFile, recording: &mut Recording) -> Result<()
     match &order.verdict {
         Order::Linearizable => {
             recording.remarks.extend(doubts);
-            if let Some((text, fault)) = without_success(&timeline) {
-                match fault {
-                    Some(fault) => verdict.add(at_end(fault, text, recording)),
-                    None => recording.remarks.push(text),
-                }
+            // Our own test is not valid then, whereas Knossos accepts such a history.
+            let is_own = entries[0].details.node.is_some() && !file.is_cut_off();
+            match without_success(&timeline) {
+                Some(text) if is_own => verdict.add(at_end(Fault::Unavailable, text, recording)),
+                text => recording.remarks.extend(text),
             }
         }
         Order::Unknown => {
@@ -90,10 +90,8 @@ fn at_end(fault: Fault, text: String, recording: &Recording) -> Finding {
     Finding { fault, text, at_us, node: None, operation: None, contradicts: None }
 }
 
-/// A sentence if some kind of operation has never succeeded, and the fault that this is. The history
-/// of our own test is not valid then, like that test. Any other is undecided if nothing at all has
-/// succeeded.
-fn without_success(timeline: &Timeline<'_>) -> Option<(String, Option<Fault>)> {
+/// A sentence if some kind of operation has never succeeded.
+fn without_success(timeline: &Timeline<'_>) -> Option<String> {
     let is_served = |call: &&Call<'_>| {
         let end = call.end.map(|end| &end.entry.content);
         let is_mismatch = end.is_some_and(|it| it.kind == LineKind::Fail && it.error.is_none());
@@ -103,14 +101,7 @@ fn without_success(timeline: &Timeline<'_>) -> Option<(String, Option<Fault>)> {
         timeline.calls.iter().filter(is_served).map(Call::function).collect();
     let unserved = timeline.calls.iter().find(|call| !served.contains(call.function()))?;
     let name = if served.is_empty() { "operation" } else { unserved.function() };
-    let text = format!("The history is linearizable, but no {name} in it has succeeded.");
-    let is_own = unserved.entry.details.node.is_some() && !timeline.file.is_cut_off();
-    let fault = if is_own {
-        Some(Fault::Unavailable)
-    } else {
-        served.is_empty().then_some(Fault::Undecided)
-    };
-    Some((text, fault))
+    Some(format!("The history is linearizable, but no {name} in it has succeeded."))
 }
 
 fn sentence(doubt: &Doubt) -> String {

@@ -1,5 +1,5 @@
 //! Histories of Maelstrom's other workloads. Their entries become the requests and replies that
-//! they stand for, and the checker of `faultline test` judges those.
+//! they stand for, and the checker of `faultline test` checks those.
 
 mod bodies;
 mod final_reads;
@@ -135,7 +135,7 @@ fn recognise(
     };
     let workload = workload(timeline, &functions).ok_or_else(unknown)?;
     let (mut places, mut operations) = (Vec::new(), Vec::new());
-    // A client of kafka that crashes only makes room for another process.
+    // A client of kafka that crashes is only replaced by another process.
     for (place, call) in timeline.calls.iter().enumerate().filter(|it| it.1.function() != "crash") {
         let (request, reply) = bodies::of(timeline, call, workload).ok_or_else(|| {
             let (line, name) = (call.entry.line, workload.name());

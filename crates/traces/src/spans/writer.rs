@@ -21,7 +21,7 @@ enum Note {
     LinkBackwards,
     PeerWithoutSpans,
     PeerWithoutName,
-    PeerWithoutRoom,
+    PeerWithoutSpace,
 }
 
 impl Note {
@@ -41,8 +41,8 @@ impl Note {
                 "Calls and messages that are not drawn, because their receiver has no span in the \
                  file and the sender does not name it"
             }
-            Self::PeerWithoutRoom => {
-                "Calls and messages that are not drawn, because the recording has no room for \
+            Self::PeerWithoutSpace => {
+                "Calls and messages that are not drawn, because the recording has no space for \
                  another node"
             }
         }
@@ -186,20 +186,20 @@ impl Writer<'_> {
             true => self.receivers[place] || (placed.parent.is_some() && span.role == Role::Server),
             false => self.senders[place],
         };
-        let has_room = self.nodes.list.len() < NODES_MAX || self.nodes.has(&span.peer);
+        let has_space = self.nodes.list.len() < NODES_MAX || self.nodes.has(&span.peer);
         if is_drawn {
             // Its message is there already.
         } else if span.peer.is_empty() || span.peer == span.service {
             if matches!(span.role, Role::Client | Role::Producer) && placed.children == 0 {
                 self.note(Note::PeerWithoutName);
             }
-        } else if has_room {
+        } else if has_space {
             let ends = [self.node_of(place)?, self.nodes.place(&span.peer, Class::Server)?];
             self.exchange_with_peer(span, placed, ends);
             self.senders[place] |= !is_receiver;
             self.note(Note::PeerWithoutSpans);
         } else {
-            self.note(Note::PeerWithoutRoom);
+            self.note(Note::PeerWithoutSpace);
         }
         if let Some(parent) = placed.parent {
             self.senders[parent] |= self.senders[place];

@@ -163,8 +163,10 @@ fn a_history_without_a_checker_is_drawn_and_says_why_it_has_no_verdict() {
 fn the_history_of_a_test_has_a_lane_for_each_client_and_its_times() {
     let entry = |place: u64, is_end: bool| {
         let line = json!({
-            "process": place, "client": place % 10 + 1, "node": "n0", "f": "write", "key": 0, "value": 1,
-            "type": if is_end { "ok" } else { "invoke" }, "time_us": 100 + place * 10 + u64::from(is_end),
+            "process": place, "client": place % 10 + 1, "node": "n0", "f": "write", "key": 0,
+            "value": 1,
+            "type": if is_end { "ok" } else { "invoke" },
+            "time_us": 100 + place * 10 + u64::from(is_end),
         });
         format!("{line}\n")
     };
@@ -240,7 +242,9 @@ fn replies_that_maelstrom_writes_as_failures_count_only_in_our_own_history() {
     let own = failed("[0 [3 4]], :reply [:precondition-failed \"no\"]");
     assert_eq!(validity(&own), Some(Validity::Invalid));
     let dead = in_turn(&[["write", "3", "3"]]).replace(":ok", ":info");
-    assert_eq!(verdict(&dead).validity, Validity::Unknown);
+    assert_eq!(verdict(&dead).validity, Validity::Valid);
+    assert_remark(&read(&dead).recording, "no operation in it has succeeded");
+    assert_eq!(verdict(&dead.replace('}', ", :node \"n0\"}")).validity, Validity::Invalid);
 }
 
 #[test]

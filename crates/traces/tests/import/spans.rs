@@ -97,7 +97,8 @@ fn nanos(ms: u64) -> u64 {
 fn of_python(it: &Side) -> String {
     let span = json!({
         "name": it.name, "context": { "trace_id": "0xa1", "span_id": format!("0x{}", it.id) },
-        "kind": format!("SpanKind.{}", it.kind.to_uppercase()), "parent_id": format!("0x{}", it.parent),
+        "kind": format!("SpanKind.{}", it.kind.to_uppercase()),
+        "parent_id": format!("0x{}", it.parent),
         "start_time": date(it.start_ms), "end_time": date(it.end_ms), "attributes": { "rate": 0.5 },
         "resource": { "attributes": { "service.name": it.service } },
     });
@@ -109,7 +110,8 @@ fn of_go(it: &Side) -> String {
         "Name": it.name, "SpanContext": { "TraceID": "a1", "SpanID": it.id },
         "Parent": { "TraceID": "a1", "SpanID": it.parent },
         "SpanKind": if it.kind == "Server" { 2 } else { 3 }, "Links": null,
-        "StartTime": format!("2024-03-01T06:30:00.{:03}-05:30", it.start_ms), "EndTime": date(it.end_ms),
+        "StartTime": format!("2024-03-01T06:30:00.{:03}-05:30", it.start_ms),
+        "EndTime": date(it.end_ms),
         "Resource": [{ "Key": "service.name", "Value": { "Type": "STRING", "Value": it.service } }],
     });
     format!("{span}\n")
@@ -117,8 +119,10 @@ fn of_go(it: &Side) -> String {
 
 fn of_php(it: &Side) -> String {
     let span = json!([{
-        "name": it.name, "context": { "trace_id": "a1", "span_id": it.id }, "parent_span_id": it.parent,
-        "kind": format!("KIND_{}", it.kind.to_uppercase()), "resource": { "service.name": it.service },
+        "name": it.name, "context": { "trace_id": "a1", "span_id": it.id },
+        "parent_span_id": it.parent,
+        "kind": format!("KIND_{}", it.kind.to_uppercase()),
+        "resource": { "service.name": it.service },
         "start": nanos(it.start_ms), "end": nanos(it.end_ms),
     }]);
     format!("{span:#}\n")
@@ -149,7 +153,8 @@ fn of_rust(Side { service, name, kind, id, parent, start_ms, end_ms }: &Side) ->
         "Spans\nResource\n\t ->  service.name=String(Static(\"{service}\"))\nSpan #0\n\
          \tInstrumentation Scope\n\t\tName : \"library\"\n\n\tName : {name}\n\tTraceId : a1\n\
          \tSpanId : {id}\n\tParentSpanId: {parent}\n\tKind : {kind}\n\
-         \tStart time: 2024-03-01 12:00:00.00{start_ms}\n\tEnd time: 2024-03-01 12:00:00.00{end_ms}\n"
+         \tStart time: 2024-03-01 12:00:00.00{start_ms}\n\
+         \tEnd time: 2024-03-01 12:00:00.00{end_ms}\n"
     )
 }
 
@@ -169,7 +174,8 @@ fn of_ruby(Side { service, name, kind, id, parent, start_ms, end_ms }: &Side) ->
         "#<struct OpenTelemetry::SDK::Trace::SpanData\n name=\"{name}\",\n kind=:{},\n \
          parent_span_id=\"{parent}\",\n start_timestamp={},\n end_timestamp={},\n resource=\n  \
          #<Resource\n   @attributes=\n    {{\"service.name\"=>\"{service}\"}}>,\n \
-         instrumentation_scope=#<struct name=\"library\">,\n span_id=\"{id}\",\n trace_id=\"a1\">\n",
+         instrumentation_scope=#<struct name=\"library\">,\n span_id=\"{id}\",\n \
+         trace_id=\"a1\">\n",
         kind.to_lowercase(),
         nanos(*start_ms),
         nanos(*end_ms)
@@ -258,7 +264,8 @@ fn otlp(
 }
 
 fn links(ids: &[&str]) -> Value {
-    json!({ "links": ids.iter().map(|id| json!({ "traceId": id, "spanId": id })).collect::<Value>() })
+    let links: Value = ids.iter().map(|id| json!({ "traceId": id, "spanId": id })).collect();
+    json!({ "links": links })
 }
 
 #[test]
@@ -311,14 +318,15 @@ fn a_database_or_a_broker_without_spans_is_a_node() {
     }
     let client = |id: &str, parent: &str, remote: &str| {
         json!({
-            "traceId": "a", "id": id, "parentId": parent, "kind": "CLIENT", "timestamp": 5, "duration": 9,
+            "traceId": "a", "id": id, "parentId": parent, "kind": "CLIENT", "timestamp": 5,
+            "duration": 9,
             "localEndpoint": { "serviceName": "web" }, "remoteEndpoint": { "serviceName": remote },
         })
     };
     let nested = read(&json!([client("1", "", "pool"), client("2", "1", "postgres")]).to_string());
     assert_eq!(names(&nested.recording), ["web", "postgres"]);
     let many: Value = (1..=300).map(|n| client(&n.to_string(), "", &format!("db{n}"))).collect();
-    assert_remark(&read(&many.to_string()).recording, "no room for another node: 45");
+    assert_remark(&read(&many.to_string()).recording, "no space for another node: 45");
 }
 
 #[test]
