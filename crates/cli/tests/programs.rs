@@ -62,7 +62,8 @@ fn a_test_is_repeated_with_other_seeds_until_it_is_not_valid() {
 #[test]
 fn the_limit_of_open_files_is_raised_as_far_as_the_nodes_need() {
     let node = r#"read -r line; id=${line#*msg_id\":}; id=${id%%,*}
-        echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":'$id'}}'; read -r line"#;
+        echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":'$id'}}'
+        read -r line"#;
     let under = |limit: &str| {
         let flags = "-w echo --node-count 70 --rate 0 --time-limit 0.01 --init-timeout 60";
         let script = format!(r#"ulimit {limit} 256; exec "$0" test {flags} --bin sh -- -c "$1""#);

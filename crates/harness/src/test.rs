@@ -35,10 +35,10 @@ const WATCH_INTERVAL_US: u64 = 20_000;
 /// How long the test looks for output before it sleeps: a quick node answers in less time than a
 /// thread takes to wake.
 const AWAKE_US: u64 = 100;
-/// If giving way to other threads takes longer than this, the machine is busy. It then costs a whole
-/// time slice for each message, whereas a thread that sleeps is woken at once.
+/// If giving way to other threads takes longer than this, the machine is busy. It then costs a
+/// whole time slice for each message, whereas a thread that sleeps is woken at once.
 const YIELD_US_MAX: u64 = 2_000;
-/// For how many times as long as that has taken the test then only sleeps.
+/// After such a wait the test stops giving way, for this many times the length of the wait.
 const SLEEP_FACTOR: u64 = 100;
 /// Requests that are overdue by more than this are not made up for.
 const OVERDUE_US_MAX: u64 = 250_000;

@@ -81,7 +81,9 @@ function handle(message) {
     if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
     if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
     if (mistake === 'slow-init') send(others()[0], { type: 'bulk', number: 0, pad: '' });
-    if (mistake === 'untidy') write(`\n${line(me, { type: 'bulk', pad: '' }).replace('{', '{"x":1,')}`);
+    if (mistake === 'untidy') {
+      write(`\n${line(me, { type: 'bulk', pad: '' }).replace('{', '{"x":1,')}`);
+    }
     if (mistake === 'chatter' && me === 'n1') {
       for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
       write('enough\n', 2);

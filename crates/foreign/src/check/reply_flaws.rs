@@ -62,9 +62,10 @@ fn omissions(workload: WorkloadKind, history: &[Operation]) -> Vec<usize> {
         let Some((reply, field)) = operation.result().zip(result_field(workload, kind)) else {
             continue;
         };
-        // Go also writes a map without entries as `null`.
-        let is_map = matches!(field, "msgs" | "offsets");
-        if reply.get(field).is_some_and(|result| !(is_map && result.is_null())) {
+        // Go also writes a map without entries as `null`. That is a result only where a list or any
+        // value belongs.
+        let refuses_null = workload == WorkloadKind::Kafka || is_counter(workload);
+        if reply.get(field).is_some_and(|result| !(refuses_null && result.is_null())) {
             sound_kinds.insert(kind);
         } else if kind != "echo" && !(operation.is_final && kind == "read") {
             omissions.push(place);
@@ -89,6 +90,10 @@ fn result_field(workload: WorkloadKind, kind: &str) -> Option<&'static str> {
     })
 }
 
+fn is_counter(workload: WorkloadKind) -> bool {
+    matches!(workload, WorkloadKind::GCounter | WorkloadKind::PnCounter)
+}
+
 fn other_field(workload: WorkloadKind, operation: &Operation) -> Option<&str> {
     let result = result_field(workload, operation.kind());
     let mut fields = operation.result()?.as_object()?.keys().map(String::as_str);
@@ -97,13 +102,12 @@ fn other_field(workload: WorkloadKind, operation: &Operation) -> Option<&str> {
 
 fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<Flaw> {
     let reply = operation.result()?;
-    let is_counter = matches!(workload, WorkloadKind::GCounter | WorkloadKind::PnCounter);
     if other_field(workload, operation).is_some() {
         Some(Flaw::OtherField)
     } else if reply.get("msg_id").is_some_and(|id| !id.is_i64() && !id.is_u64()) {
         Some(Flaw::MsgIdIsNoInteger)
     } else {
-        (is_counter && reply["value"].is_f64()).then_some(Flaw::CountIsNoInteger)
+        (is_counter(workload) && reply["value"].is_f64()).then_some(Flaw::CountIsNoInteger)
     }
 }
 
@@ -212,6 +216,13 @@ mod tests {
             let (verdict, remarks) = checked(WorkloadKind::Broadcast, &exchanges);
             assert_eq!((verdict.findings[0].fault, remarks.len()), (Fault::Malformed, 0));
         }
+    }
+
+    #[test]
+    fn a_count_that_is_null_at_times_is_left_out() {
+        let count = |value| read(json!({ "type": "read_ok", "value": value }));
+        let (verdict, _) = checked(WorkloadKind::GCounter, &[count(Value::Null), count(json!(0))]);
+        assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
     }
 
     #[test]

@@ -84,7 +84,7 @@ impl<'a> History<'a> {
             let Operation { node, request, reply, is_final, .. } = operation;
             let line = if self.has_registers {
                 let mut line = operation.register_line(is_end);
-                // One that has given up may still have its operation open, so it goes on as another.
+                // A client that gave up may have an open operation, so each gets its own process.
                 (line["process"], line["client"]) = (place.into(), process.into());
                 (line["node"], line["time_us"]) = (node.as_str().into(), time_us.into());
                 serde_json::to_vec(&line)?
