@@ -35,11 +35,6 @@ const WATCH_INTERVAL_US: u64 = 20_000;
 /// How long the test looks for output before it sleeps: a quick node answers in less time than a
 /// thread takes to wake.
 const AWAKE_US: u64 = 100;
-/// If giving way to other threads takes longer than this, the machine is busy. It then costs a
-/// whole time slice for each message, whereas a thread that sleeps is woken at once.
-const YIELD_US_MAX: u64 = 2_000;
-/// After such a wait the test stops giving way, for this many times the length of the wait.
-const SLEEP_FACTOR: u64 = 100;
 /// Requests that are overdue by more than this are not made up for.
 const OVERDUE_US_MAX: u64 = 250_000;
 
@@ -77,8 +72,6 @@ struct Test<'a, 'b> {
     /// From when to when there was any fault.
     fault_periods: Vec<[u64; 2]>,
     next_watch_us: u64,
-    /// Until then the test does not stay awake for output.
-    busy_until_us: u64,
     remarks: Vec<String>,
     /// The flaws of lines on which there is a remark.
     remarked_flaws: BTreeSet<&'static str>,
@@ -150,7 +143,6 @@ impl<'a, 'b> Test<'a, 'b> {
             recorder: Recorder::new(names),
             fault_periods: Vec::new(),
             next_watch_us: 0,
-            busy_until_us: 0,
             remarks: options.remarks(),
             remarked_flaws: BTreeSet::new(),
         })
@@ -261,19 +253,13 @@ impl<'a, 'b> Test<'a, 'b> {
     }
 
     /// What a node writes next, unless this time comes first.
-    fn next_chunk(&mut self, until_us: u64) -> Option<Chunk> {
-        let mut now_us = self.clock.elapsed_us();
-        let awake_until_us = until_us.min(now_us + AWAKE_US);
-        while (self.busy_until_us..awake_until_us).contains(&now_us) {
+    fn next_chunk(&self, until_us: u64) -> Option<Chunk> {
+        let awake_until_us = until_us.min(self.clock.elapsed_us() + AWAKE_US);
+        while self.clock.elapsed_us() < awake_until_us {
             if let Ok(chunk) = self.chunks.1.try_recv() {
                 return Some(chunk);
             }
             std::thread::yield_now();
-            let away_us = self.clock.elapsed_us() - now_us;
-            now_us += away_us;
-            if away_us > YIELD_US_MAX {
-                self.busy_until_us = now_us + SLEEP_FACTOR * away_us;
-            }
         }
         let wait = Duration::from_micros(until_us.saturating_sub(self.clock.elapsed_us()));
         self.chunks.1.recv_timeout(wait).ok()
