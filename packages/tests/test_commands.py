@@ -87,6 +87,11 @@ class Commands(unittest.TestCase):
         self.assertGreater(json.loads(counts)["messages"], 0)
         self.assertTrue((self.folder / "order.json").is_file())
 
+    def test_a_course_is_checked_against_the_concepts_of_the_page(self) -> None:
+        for concept, code in (("quorum", 0), ("qourum", 2)):
+            (self.folder / "course.toml").write_text(f"title = 'T'\nitems = ['{concept}']", "utf-8")
+            self.faultline("course", "course.toml", code=code)
+
     def test_the_page_is_served(self) -> None:
         # The wheel's command is a launcher on Windows, whose server would outlive it.
         if os.name == "nt" and NAMED == "faultline":
@@ -98,9 +103,9 @@ class Commands(unittest.TestCase):
                 address = urlsplit(server.stdout.readline().decode())
                 self.assertEqual(address.hostname, "127.0.0.1")
                 connection = HTTPConnection(address.netloc)
-                connection.request("GET", "/concepts/map.json")
+                connection.request("GET", "/")
                 with connection.getresponse() as response:
-                    self.assertIn("concepts", json.load(response))
+                    self.assertIn(b'name="page-program"', response.read())
             finally:
                 server.kill()
 

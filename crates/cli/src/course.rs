@@ -115,7 +115,10 @@ fn course_of(file: Result<CourseFile, Error>) -> Result<CourseOrScenario, CliErr
 /// Only the page knows the concepts, so a program without it cannot check them.
 fn check_concepts(course: &Course) -> Result<(), CliError> {
     let map = page::site().ok().and_then(|site| {
-        serde_json::from_slice::<serde_json::Value>(&site.read("concepts/map.json")?).ok()
+        // In a built site the folder has a hash in its name.
+        let is_map = |name: &String| name.starts_with("concepts") && name.ends_with("/map.json");
+        let name = site.names().ok()?.into_iter().find(is_map)?;
+        serde_json::from_slice::<serde_json::Value>(&site.read(&name)?).ok()
     });
     let Some(concepts) = map.as_ref().and_then(|map| map["concepts"].as_array()) else {
         return Ok(());

@@ -135,7 +135,7 @@ fn a_program_with_the_page_writes_packages_and_checks_concepts() {
         &[
             ("index.html", ""),
             ("faultline.html", page),
-            ("concepts/map.json", map),
+            ("concepts-0c3ff8c12fff98d9/map.json", map),
             ("t.toml", typo),
         ],
     );
