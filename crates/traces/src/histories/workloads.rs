@@ -18,6 +18,8 @@ use std::collections::BTreeSet;
 const LABEL_BYTES_MAX: usize = 200;
 /// How many operations a remark names.
 const NAMED_MAX: usize = 8;
+/// How many of the checker's remarks a recording repeats. The verdict's figures have them all.
+const CHECKER_REMARKS_MAX: usize = 4;
 
 /// Draws and checks a history, and gives its workload if it has one.
 pub(super) fn record(
@@ -59,6 +61,11 @@ pub(super) fn record(
         demand_successes(&operations, &mut verdict);
     }
     recording.remarks.extend(missing_replies(&operations));
+    if workload.has_transactions() {
+        let remarks = verdict.figures["workload"]["remarks"].as_array().into_iter().flatten();
+        let remarks = remarks.filter_map(Value::as_str).take(CHECKER_REMARKS_MAX);
+        recording.remarks.extend(remarks.map(str::to_owned));
+    }
     super::point_at_lanes(&mut verdict, &lanes, |place| places[place]);
     recording.verdict = Some(verdict);
     Ok(Some(workload))
@@ -113,12 +120,16 @@ fn line(timeline: &Timeline<'_>, call: &Call<'_>, end: Option<&Entry>) -> Value 
 fn recognise(
     timeline: &Timeline<'_>,
 ) -> Result<(WorkloadKind, Vec<usize>, Vec<Operation>), String> {
-    if timeline.file.lacks_processes && !timeline.lacks_calls {
+    let functions: BTreeSet<&str> = timeline.calls.iter().map(Call::function).collect();
+    let workload = workload(timeline, &functions);
+    // The example of Elle's paper names no process, but runs one transaction at a time.
+    let is_in_turn = workload.is_some_and(WorkloadKind::has_transactions)
+        && timeline.calls.is_sorted_by(|one, next| one.end.is_some_and(|it| it.at_us < next.at_us));
+    if timeline.file.lacks_processes && !timeline.lacks_calls && !is_in_turn {
         return Err("its entries name no process, so it is only a guess which reply belongs to \
                     which call"
             .to_owned());
     }
-    let functions: BTreeSet<&str> = timeline.calls.iter().map(Call::function).collect();
     let unknown = || {
         if functions.iter().eq(&["read"]) {
             return "it has only reads, and they do not tell its workload".to_owned();
@@ -133,7 +144,7 @@ fn recognise(
             names.collect::<Vec<_>>().join(", ")
         )
     };
-    let workload = workload(timeline, &functions).ok_or_else(unknown)?;
+    let workload = workload.ok_or_else(unknown)?;
     let (mut places, mut operations) = (Vec::new(), Vec::new());
     // A client of kafka that crashes is only replaced by another process.
     for (place, call) in timeline.calls.iter().enumerate().filter(|it| it.1.function() != "crash") {

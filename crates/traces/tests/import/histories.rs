@@ -31,6 +31,22 @@ fn verdict(text: &str) -> Verdict {
 }
 
 #[test]
+fn transactions_without_processes_are_checked_unless_they_overlap() {
+    let entry = |kind: &str, value: &str| format!("{{:type :{kind}, :value {value}}}\n");
+    let [append, appended] = ["invoke", "ok"].map(|kind| entry(kind, "[[:append 1 2]]"));
+    let [asked, missed] = ["invoke", "ok"].map(|kind| entry(kind, "[[:r 1 nil]]"));
+    assert_eq!(verdict(&format!("{append}{appended}{asked}{missed}")).validity, Validity::Invalid);
+    assert!(read(&format!("{append}{asked}{appended}{missed}")).recording.verdict.is_none());
+}
+
+#[test]
+fn what_the_checker_of_transactions_tolerates_is_remarked_on() {
+    let write = ["txn", "[[:w 1 2]]", "[[:w 1 2]]"];
+    let recording = read(&in_turn(&[write, ["txn", "[[:r 1 nil]]", "[[:r 1 7]]"]])).recording;
+    assert_remark(&recording, "no transaction wrote 7 to that key");
+}
+
+#[test]
 fn a_history_of_each_workload_gets_the_verdict_of_its_checker() {
     let (send, poll) = (r#"[[:send "a" 7]]"#, "[[:poll]]");
     // The last result is right as it stands, and wrong if it is the one after the list.
