@@ -47,7 +47,8 @@ impl Server {
                 json!({})
             }
             ("read", WorkloadKind::PnCounter) => {
-                json!({ "value": if self.behaviour == Behaviour::Forgetful { 0 } else { self.sum } })
+                let sum = if self.behaviour == Behaviour::Forgetful { 0 } else { self.sum };
+                json!({ "value": sum })
             }
             ("add", _) => {
                 self.write(copy, "", &request["element"]);
