@@ -303,7 +303,10 @@ fn a_reference_of_jaeger_to_another_trace_is_a_message() {
 
 #[test]
 fn a_database_or_a_broker_without_spans_is_a_node() {
-    let with = |key: &str, value: &str| json!({ "attributes": [{ "key": key, "value": { "stringValue": value } }] });
+    let with = |key: &str, value: &str| {
+        let attribute = json!({ "key": key, "value": { "stringValue": value } });
+        json!({ "attributes": [attribute] })
+    };
     let (query, answer) = ("web>redis orders 1..2", "redis>web reply 2000..2001");
     for (kind, attribute, wanted) in [
         (3, with("db.system", "redis"), &[query, answer][..]),
