@@ -218,10 +218,7 @@ fn report(
     for BrokenProperty { property, at, event, text } in broken {
         print_to_stderr(&format!("{property} broke at {at} s in event {event}: {text}"));
     }
-    let findings = code::report_of_run(recording).map_or(Vec::new(), |report| report.findings);
-    if let Some(evidence) = findings.first().and_then(|finding| finding.evidence.as_ref()) {
-        evidence.to_text().lines().for_each(|line| print_to_stderr(&format!("  {line}")));
-    }
+    code::report_of_run(recording).iter().for_each(print_details);
     let reached = |expected: &&faultline_lab::scenario::Expectation| expected.at_us <= until;
     let mut scenario = scenario.clone();
     scenario.expect = scenario.expect.iter().filter(reached).cloned().collect();
@@ -237,6 +234,14 @@ fn report(
         (true, Some(_)) => ExitStatus::Undecided,
         (true, None) => ExitStatus::Success,
     }
+}
+
+/// What the first finding about a program shows, and the remarks of the checker.
+fn print_details(report: &code::Report) {
+    if let Some(evidence) = report.findings.first().and_then(|it| it.evidence.as_ref()) {
+        evidence.to_text().lines().for_each(|line| print_to_stderr(&format!("  {line}")));
+    }
+    report.remarks.iter().for_each(|remark| print_to_stderr(&format!("Note: {remark}")));
 }
 
 fn write_history(recording: &HeadlessRun, name: &str, out: &mut Out) -> Result<(), CliError> {

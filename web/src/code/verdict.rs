@@ -32,6 +32,8 @@ pub(super) struct Verdict {
     problem: String,
     /// What the reader should know about the program, whatever the verdict is.
     remark: Option<&'static str>,
+    /// The same about its replies.
+    reply_remarks: Vec<String>,
 }
 
 impl Verdict {
@@ -54,13 +56,14 @@ impl Verdict {
         while matches!(outcome, Ok(None)) && now_ms() - began < WORK_MS {
             outcome = checker.step();
         }
-        if let Some(Report { is_final, validity, findings, .. }) = checker.report() {
+        if let Some(Report { is_final, validity, findings, remarks, .. }) = checker.report() {
             let with_cause = |it: Finding| {
                 let cause = (it.fault == Fault::Failed).then(|| checker.cause(it.event));
                 (it, cause.flatten())
             };
             self.findings = distinct(findings).into_iter().map(with_cause).collect();
             self.validity = is_final.then_some(validity);
+            self.reply_remarks = remarks;
         }
         self.checker = outcome?.is_none().then_some(checker);
         Ok(())
@@ -94,6 +97,7 @@ impl Verdict {
         let with_evidence = |it: &(Finding, Option<String>)| {
             html! { <>{ view(it) }{ for view_evidence(link, &it.0, false) }</> }
         };
+        let remarks = self.remark.into_iter().chain(self.reply_remarks.iter().map(String::as_str));
         let more = [("count", self.findings.len().saturating_sub(1).into())];
         html! {
             <div class={classes!("code-verdict", class)} aria-busy={self.is_at_work().to_string()}>
@@ -110,9 +114,7 @@ impl Verdict {
                 </div>
                 <div>{ for self.first().and_then(|it| view_evidence(link, it, true)) }</div>
                 <p class="secondary-text code-faults" hidden={!has_faults}>{ &self.faults }</p>
-                if let Some(remark) = self.remark {
-                    <p class="secondary-text">{ remark }</p>
-                }
+                { for remarks.map(|remark| html! { <p class="secondary-text">{ remark }</p> }) }
                 if self.findings.len() > 1 {
                     <details>
                         <summary>{ words::say("page-code-more-findings", &more) }</summary>

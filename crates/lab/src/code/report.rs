@@ -28,6 +28,8 @@ pub struct Report {
     pub summary: String,
     /// What went wrong, the earliest first, and what is undecided last.
     pub findings: Vec<Finding>,
+    /// What does not decide the result, such as a reply that Maelstrom would object to.
+    pub remarks: Vec<String>,
     /// Maelstrom's `stats`, `availability` and `workload`, and `server-messages`.
     pub figures: Map<String, Value>,
 }
@@ -168,11 +170,14 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
         (None, Some(_)) => passed(config.workload(), history),
         (None, None) => "The test has not ended yet.".to_owned(),
     };
+    let remarks = judgement.and_then(|it| it.verdict.figures["workload"]["remarks"].as_array());
+    let remarks = remarks.into_iter().flatten().filter_map(Value::as_str).map(str::to_owned);
     Some(Report {
         is_final: judgement.is_some(),
         validity: judgement.map_or(so_far, |judgement| judgement.verdict.validity),
         summary,
         findings,
+        remarks: remarks.collect(),
         figures: judgement.map(|it| it.verdict.figures.clone()).unwrap_or_default(),
     })
 }

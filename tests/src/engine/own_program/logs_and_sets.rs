@@ -111,6 +111,14 @@ fn a_set_must_outlast_a_partition() {
 }
 
 #[test]
+fn a_reply_that_maelstrom_would_refuse_passes_with_a_remark() {
+    let chatty = replaced(SET, "type: 'add_ok'", "type: 'add_ok', size: all.size");
+    let found = report("g-set", &chatty, "", "time_limit_ms = 1000");
+    assert_eq!(found.validity, Validity::Valid, "{}", found.summary);
+    assert!(found.remarks.len() == 1 && found.remarks[0].contains("size"), "{:?}", found.remarks);
+}
+
+#[test]
 fn a_counter_that_keeps_the_largest_total_cannot_go_down() {
     let right = report("pn-counter", COUNTER, PARTITION, "");
     assert_eq!(right.validity, Validity::Valid, "{}", right.summary);
