@@ -71,7 +71,8 @@ class Commands(unittest.TestCase):
 
     def test_processes_are_tested_and_the_latest_test_replaces_the_one_before(self) -> None:
         (self.folder / "echo.py").write_text(ECHO_NODE, "utf-8")
-        test = ["test", "-w", "echo", "--time-limit=1", "--json", "--bin", sys.executable]
+        test = ["test", "-w", "echo", "--time-limit=1", "--rate=50", "--json"]
+        test += ["--bin", sys.executable]
         for count in (2, 1):
             results = json.loads(self.faultline(*test, f"--node-count={count}", "echo.py"))
             self.assertIs(results["valid?"], True)
