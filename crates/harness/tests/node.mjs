@@ -66,6 +66,27 @@ const stores = {
   }),
 };
 
+function start({ src, body }, reply) {
+  [me, all] = [body.node_id, body.node_ids];
+  write(`${me} is up\n`, 2);
+  if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
+  if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
+  if (mistake === 'slow-init') send(others()[0], { type: 'bulk', number: 0, pad: '' });
+  if (mistake === 'untidy') {
+    write(`\n${line(me, { type: 'bulk', pad: '' }).replace('{', '{"x":1,')}`);
+  }
+  if (mistake === 'chatter' && me === 'n1') {
+    for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
+    write('enough\n', 2);
+  }
+  if (mistake === 'short-logs') write('y\n'.repeat(3_000_000), 2);
+  for (let number = 0; mistake === 'large' && me === 'n1' && number < 3; number++) {
+    send('n0', { type: 'bulk', number, pad: 'x'.repeat(300_000) });
+  }
+  reply({});
+  if (mistake === 'bulk' && me === 'n0') hang();
+}
+
 function handle(message) {
   const { src, body } = message;
   const reply = (fields) =>
@@ -75,27 +96,7 @@ function handle(message) {
     return setTimeout(handle, 1000, { ...message, isLate: true });
   }
   if (body.type === 'bulk' && me === '') process.exit(5);
-  if (body.type === 'init') {
-    [me, all] = [body.node_id, body.node_ids];
-    write(`${me} is up\n`, 2);
-    if (mistake === 'no-newline') return write(line(src, { type: 'init_ok' }).trim());
-    if (mistake === 'no-in-reply-to') return send(src, { type: 'init_ok' });
-    if (mistake === 'slow-init') send(others()[0], { type: 'bulk', number: 0, pad: '' });
-    if (mistake === 'untidy') {
-      write(`\n${line(me, { type: 'bulk', pad: '' }).replace('{', '{"x":1,')}`);
-    }
-    if (mistake === 'chatter' && me === 'n1') {
-      for (let i = 0; i < 600; i++) write(`${'x'.repeat(65535)}\n`, 2);
-      write('enough\n', 2);
-    }
-    if (mistake === 'short-logs') write('y\n'.repeat(3_000_000), 2);
-    for (let number = 0; mistake === 'large' && me === 'n1' && number < 3; number++) {
-      send('n0', { type: 'bulk', number, pad: 'x'.repeat(300_000) });
-    }
-    reply({});
-    if (mistake === 'bulk' && me === 'n0') hang();
-    return;
-  }
+  if (body.type === 'init') return start(message, reply);
   if (src.startsWith('c') && me === 'n1' && ++count === 2 && accidents[mistake]) {
     return accidents[mistake](message);
   }
