@@ -1,4 +1,5 @@
-//! Makes the engine's module, `engine.wasm`, of the QuickJS of a pinned package.
+//! Makes the engine's module of the QuickJS of a pinned package, and writes it to `engine.bin`: as
+//! WebAssembly for a browser, and as machine code for any other target.
 //!
 //! Where the package cannot be had the module is empty, and the engine says so when it is used.
 
@@ -6,12 +7,18 @@
 mod abi;
 #[path = "build/glue.rs"]
 mod glue;
+#[cfg(feature = "native")]
+#[path = "build/machine_code.rs"]
+mod machine_code;
 #[path = "build/metering.rs"]
 mod metering;
 #[path = "build/package.rs"]
 mod package;
 #[path = "build/rewrite.rs"]
 mod rewrite;
+#[cfg(feature = "native")]
+#[path = "src/wasmtime_config.rs"]
+mod wasmtime_config;
 
 use sha2::{Digest, Sha256};
 use std::path::PathBuf;
@@ -20,8 +27,7 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-/// Of the module that is made. Another module may use other fuel, and so change stored runs. It is
-/// also why `src/native.rs` need not validate the module: browsers do that in the tests.
+/// Of the module that is made. Another module may use other fuel, and so change stored runs.
 const MODULE_SHA256: &str = "33e0fba4fed1ad1863e9c8d0326ed33bdd1cd85d4222b230dc0adf7719417097";
 
 fn main() -> ExitCode {
@@ -45,7 +51,22 @@ fn write_module() -> Result<()> {
     if !module.is_empty() && found != MODULE_SHA256 {
         return Err(format!("the engine's module has changed: its SHA-256 is {found}").into());
     }
-    Ok(fs::write(out.join("engine.wasm"), module)?)
+    Ok(fs::write(out.join("engine.bin"), for_target(module)?)?)
+}
+
+fn for_target(module: Vec<u8>) -> Result<Vec<u8>> {
+    let is_browser = env::var("CARGO_CFG_TARGET_FAMILY").is_ok_and(|it| it.contains("wasm"));
+    if is_browser || module.is_empty() {
+        return Ok(module);
+    }
+    // Clippy links no program, so it need not wait for the compiler.
+    if cfg!(clippy) {
+        return Ok(Vec::new());
+    }
+    #[cfg(feature = "native")]
+    return machine_code::of(&module);
+    #[cfg(not(feature = "native"))]
+    Ok(Vec::new())
 }
 
 fn sha256(bytes: &[u8]) -> String {

@@ -1,4 +1,4 @@
-// Programs do in Chromium what they do in the terminal's interpreter, with the same fuel.
+// Programs do in Chromium what they do in the terminal, with the same fuel.
 // `FAULTLINE_MODULE` is the folder with the module, as for `same-logs.test.mjs`.
 
 import assert from "node:assert/strict";

@@ -199,6 +199,20 @@ fn the_seeds_after_the_first_failure_do_not_count_on_any_number_of_cores() {
     assert_eq!(report("1..200"), on_one);
 }
 
+/// Clusters and grading servers set such a limit, and runtimes of WebAssembly usually exceed it.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_chatty_program_runs_within_a_limit_on_virtual_memory() {
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/bench/chatty_program.toml");
+    let script = r#"ulimit -v 1000000 && exec "$0" run "$1" --until 1s"#;
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", script, env!("CARGO_BIN_EXE_faultline"), scenario]);
+    let ended = shell.output().expect("there is a shell");
+    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+    let log = String::from_utf8_lossy(&ended.stdout);
+    assert_eq!(log.matches(r#" sends {"type":"gossip""#).count(), 5 * 50);
+}
+
 #[test]
 fn a_link_brings_back_the_scenario() {
     let link = faultline(&["link", "encode", SCENARIO]);

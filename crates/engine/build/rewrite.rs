@@ -2,7 +2,7 @@
 //!
 //! Each import becomes a function of the module, at the same index, so no call is renumbered.
 
-use crate::abi::{ARGUMENTS, MEMORY_BYTES_MAX, PAGE_BYTES};
+use crate::abi::{ARGUMENTS, MEMORY_BYTES_MAX, PAGE_BYTES, RESCUE_PAGES};
 use crate::glue::{self, STACK_TOP};
 use crate::{Result, metering};
 use std::collections::BTreeMap;
@@ -11,9 +11,6 @@ use wasm_encoder::{
     MemorySection, MemoryType, Module, RawSection, SectionId, ValType,
 };
 use wasmparser::{ExternalKind, FuncType, FunctionBody, Parser, Payload, TypeRef};
-
-/// Memory beyond the limit, in which the library can still say where a program was.
-const RESCUE_PAGES: u32 = 128;
 
 /// What is read of QuickJS's module.
 #[derive(Default)]

@@ -12,6 +12,10 @@ pub(crate) const PAGE_BYTES: u32 = 1 << 16;
 /// How much memory a node may have, with the megabyte of its stack.
 pub(crate) const MEMORY_BYTES_MAX: u32 = 16 << 20;
 
+/// Memory beyond the limit, in which the library can still say where a program was.
+#[cfg(not(target_family = "wasm"))]
+pub(crate) const RESCUE_PAGES: u32 = 128;
+
 /// The address of three values: `undefined`, the function that is told of a rejected promise, and
 /// the one that is told when such a promise gets a handler. The stack ends far above it.
 pub(crate) const CALLBACKS: u32 = 1024;

@@ -1,17 +1,14 @@
-//! The module in wasmi, an interpreter of WebAssembly.
+//! The module as the machine code that the build has made of it, in Wasmtime's runtime.
 
 use crate::abi::ARGUMENTS;
+use crate::wasmtime_config;
 use std::sync::OnceLock;
-use wasmi::{Config, Engine, Instance, Memory, Module, Store, TypedFunc};
-
-/// More than the module allows itself, which must be what stops a program.
-const FRAMES_MAX: usize = 20_000;
-const STACK_BYTES_MAX: usize = 64 << 20;
+use wasmtime::{Engine, Instance, Memory, Module, Store, TypedFunc};
 
 /// The entry and its arguments.
 type Arguments = (u32, u32, u32, u32, u32, u32, u32);
 
-/// An instance of the module.
+/// An instance of the module. It runs on the stack of its thread, and takes less than 1 MiB of it.
 pub(crate) struct Machine {
     store: Store<()>,
     memory: Memory,
@@ -20,12 +17,12 @@ pub(crate) struct Machine {
 
 impl Machine {
     pub(crate) fn new() -> Result<Self, String> {
-        static COMPILED: OnceLock<Result<Module, String>> = OnceLock::new();
-        let module = COMPILED.get_or_init(compile).as_ref()?;
+        static LOADED: OnceLock<Result<Module, String>> = OnceLock::new();
+        let module = LOADED.get_or_init(load).as_ref()?;
         let mut store = Store::new(module.engine(), ());
-        let instance = Instance::new(&mut store, module, &[]).map_err(|it| it.to_string())?;
-        let run = instance.get_typed_func(&store, "run").map_err(|it| it.to_string())?;
-        let memory = instance.get_memory(&store, "memory").ok_or("the engine has no memory")?;
+        let instance = Instance::new(&mut store, module, &[]).map_err(refusal)?;
+        let run = instance.get_typed_func(&mut store, "run").map_err(refusal)?;
+        let memory = instance.get_memory(&mut store, "memory").ok_or("the engine has no memory")?;
         Ok(Self { store, memory, run })
     }
 
@@ -43,12 +40,15 @@ impl Machine {
     }
 }
 
-#[expect(unsafe_code, reason = "the module is known, and wasmi's validator takes long to compile")]
-fn compile() -> Result<Module, String> {
-    let mut config = Config::default();
-    config.set_max_recursion_depth(FRAMES_MAX).set_max_stack_height(STACK_BYTES_MAX);
-    let bytes = crate::module()?;
-    // SAFETY: the module must be valid. The build accepts it only with one checksum, and the tests
-    // have a browser validate the module that has this checksum.
-    unsafe { Module::new_unchecked(&Engine::new(&config), bytes) }.map_err(|it| it.to_string())
+#[expect(unsafe_code, reason = "machine code cannot be validated")]
+fn load() -> Result<Module, String> {
+    let code = crate::module()?;
+    let engine = Engine::new(&wasmtime_config::config()).map_err(refusal)?;
+    // SAFETY: the bytes must be what Wasmtime has compiled. They come from `build/machine_code.rs`,
+    // and are a part of this program.
+    unsafe { Module::deserialize(&engine, code) }.map_err(refusal)
+}
+
+fn refusal(error: wasmtime::Error) -> String {
+    format!("the system did not start the engine for JavaScript: {error:#}")
 }

@@ -51,7 +51,9 @@ pub(crate) fn benchmark_names() -> Vec<&'static str> {
 
 /// The native benchmarks.
 fn native() -> Result<()> {
-    ["native", "longest_swarm_call", "grading"].into_iter().try_for_each(run_native)
+    ["native", "longest_swarm_call", "grading", "chatty_program"]
+        .into_iter()
+        .try_for_each(run_native)
 }
 
 /// What ten times the virtual time costs, in every protocol.

@@ -167,9 +167,14 @@ fn format() -> Result<TestCounts> {
     run_check(shell::command("cargo").args(["fmt", "--all", "--check"]))
 }
 
+/// The engine's build script needs Cranelift, which takes minutes to compile. Clippy shares it with
+/// the unit tests if these, which it depends on, are compiled as the profile `test` has them.
+const OPTIMISED_BELOW_CRANELIFT: [&str; 3] = ["memchr", "serde", "serde_core"];
+
 fn lint() -> Result<TestCounts> {
-    let mut count = run_check(shell::command("cargo").args([
-        "clippy",
+    let as_in_tests = OPTIMISED_BELOW_CRANELIFT
+        .map(|package| format!("--config=profile.dev.package.{package}.opt-level=2"));
+    let mut count = run_check(shell::command("cargo").arg("clippy").args(as_in_tests).args([
         "--quiet",
         "--workspace",
         "--all-targets",

@@ -14,14 +14,16 @@ fn played(host: &dyn faultline_foreign::host::Host, case: &str) -> String {
 }
 
 /// One host plays all cases, so most run in the memory of a program that has failed.
+fn all_cases_played() -> String {
+    let host = faultline_engine::host();
+    player::cases().map(|(name, case)| format!("=== {name}\n{}\n", played(&*host, case))).collect()
+}
+
 #[test]
 fn every_case_has_the_effects_and_the_fuel_of_the_golden() {
-    let host = faultline_engine::host();
-    let mut all = String::new();
-    for (name, case) in player::cases() {
-        let effects = played(&*host, case);
-        all += &format!("=== {name}\n{effects}\n");
-    }
+    // The cases have the deepest recursions, and this is all the stack that the engine asks for.
+    let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(all_cases_played);
+    let all = thread.expect("a thread starts").join().expect("the cases can be played");
     if std::env::var_os("FAULTLINE_UPDATE").is_some() {
         fs::write(GOLDEN, &all).expect("the golden can be written");
     }

@@ -29,10 +29,11 @@ pub(super) fn text() -> Result<String> {
     let mit_terms = &mit[mit.find("Permission is").context("LICENSE-MIT has no terms")?..];
     // By their words, since copies differ in how their lines are broken.
     let mut licences: BTreeMap<String, (Vec<String>, String)> = BTreeMap::new();
-    for package in linked_crates()? {
+    let crates = linked_crates()?;
+    for package in &crates {
         let field = |name: &str| package[name].as_str().unwrap_or_default();
         let name = format!("{} {} ({})", field("name"), field("version"), field("license"));
-        let mut texts = texts_beside(Path::new(field("manifest_path")))?;
+        let mut texts = texts_of(package, &crates)?;
         if texts.is_empty() {
             ensure!(field("license").contains("MIT"), "{name} comes without its licence");
             let authors = package["authors"].as_array().into_iter().flatten();
@@ -82,6 +83,17 @@ fn linked_crates() -> Result<Vec<Value>> {
 fn name_and_version(line: &str) -> Option<(&str, &str)> {
     let mut words = line.split_whitespace();
     words.next().zip(words.next()?.strip_prefix('v'))
+}
+
+/// Some crates of Wasmtime come without a file, and have the licence of the one named `wasmtime`.
+fn texts_of(package: &Value, all: &[Value]) -> Result<Vec<String>> {
+    let texts = |it: &Value| texts_beside(Path::new(it["manifest_path"].as_str().unwrap_or("")));
+    let own = texts(package)?;
+    let wasmtime = all.iter().find(|it| it["name"] == "wasmtime");
+    match wasmtime.filter(|it| own.is_empty() && it["license"] == package["license"]) {
+        Some(wasmtime) => texts(wasmtime),
+        None => Ok(own),
+    }
 }
 
 fn texts_beside(manifest: &Path) -> Result<Vec<String>> {
