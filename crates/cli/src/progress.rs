@@ -21,7 +21,7 @@ struct Pace {
 const IN_TERMINAL: Pace =
     Pace { first: Duration::from_millis(500), then: Duration::from_millis(200) };
 const IN_PIPE: Pace = Pace { first: Duration::from_secs(10), then: Duration::from_secs(10) };
-/// Whoever asks for many runs expects them to take a while, and soon wants to see them begin.
+/// A user who asks for many runs soon wants to see that they have begun.
 const COUNTING_IN_PIPE: Pace = Pace { first: Duration::from_secs(2), ..IN_PIPE };
 
 /// A pipe also gets a line for each tenth of the items, if that is at least [`ITEMS_PER_LINE_MIN`].

@@ -79,19 +79,19 @@ impl Gradebook {
     /// The slow half of [`Self::add`]. It changes nothing, so several threads can grade at once.
     #[must_use]
     pub fn grade(&self, file: &str, bytes: &[u8]) -> GradedFile {
-        let grade = self.check_room().and_then(|()| self.grade_of(file, bytes));
+        let grade = self.check_limit().and_then(|()| self.grade_of(file, bytes));
         GradedFile { file: file.to_owned(), grade }
     }
 
     /// The quick half of [`Self::add`], for a file that this gradebook has [graded](Self::grade).
     pub fn add_graded(&mut self, graded: GradedFile) {
-        match self.check_room().and(graded.grade) {
+        match self.check_limit().and(graded.grade) {
             Ok(grade) => self.grades.push(grade),
             Err(reason) => self.refuse(&graded.file, &reason),
         }
     }
 
-    fn check_room(&self) -> Result<(), String> {
+    fn check_limit(&self) -> Result<(), String> {
         match self.grades.len() < RECEIPTS_MAX {
             true => Ok(()),
             false => Err(format!("{RECEIPTS_MAX} receipts are graded at most")),
