@@ -131,7 +131,11 @@ pub fn import_with(
             let recording = recording_file::read(text)?;
             Imported { events: recording.events.len(), recording, runs: 1 }
         }
-        None if text.trim().is_empty() => return Err("the file is empty".to_owned()),
+        None if text.trim().is_empty() => {
+            let empty = "the file is empty. If it is the history of a test in which no client \
+                         asked anything, open the folder of that test instead";
+            return Err(empty.to_owned());
+        }
         None => {
             let other = "this is no trace that can be read: a log with vector clocks (ShiViz, \
                          GoVector), a history of Jepsen or Maelstrom, or spans of OpenTelemetry, \

@@ -7,6 +7,7 @@
 mod error_position;
 mod punctuation;
 mod spelling;
+mod syntax_words;
 pub(crate) mod values;
 
 pub(crate) use spelling::key as plain_key;
@@ -194,26 +195,24 @@ fn has_key_of_protocol(text: &str) -> bool {
     }
 }
 
-/// Adds the line to an error that ends as in `at line 3 column 11`.
+/// Rewords an error that ends as in `at line 3 column 11`, and adds the line.
 fn json_error(text: &str, error: Error) -> Error {
-    let line = error.message().rsplit(' ').nth(2).and_then(|line| line.parse::<usize>().ok());
-    match line.and_then(|line| text.lines().nth(line.checked_sub(1)?)) {
-        Some(written) => Error::new(format!("{error}: {}", quoted(written.trim()))),
-        None => error,
-    }
+    let Some((what, place)) = error.message().rsplit_once(" at line ") else { return error };
+    let what = syntax_words::plain(syntax_words::JSON, what);
+    let line = place.split(' ').next().and_then(|line| line.parse::<usize>().ok());
+    let written = line.and_then(|line| text.lines().nth(line.checked_sub(1)?));
+    let written = written.map_or(String::new(), |it| format!(": {}", quoted(it.trim())));
+    Error::new(format!("{what}, at line {place}{written}"))
 }
 
 fn toml_error(text: &str, error: &toml::de::Error) -> Error {
+    let message = syntax_words::plain(syntax_words::TOML, error.message());
     if let Some(span) = error.span() {
         let (line, column) = error_position::line_and_column(text, span.start);
         let written = text.lines().nth(line - 1).unwrap_or_default().trim();
         let written = quoted(written);
-        return Error::new(format!("line {line}, column {column}: {}: {written}", error.message()));
+        return Error::new(format!("line {line}, column {column}: {message}: {written}"));
     }
-    let message = match error.message() {
-        "recursion limit" => "a key has too many parts",
-        other => other,
-    };
     Error::new(format!("line {}: {message}", line_of(text, error)))
 }
 
