@@ -57,7 +57,8 @@ pub(super) fn record(file: &HistoryFile, recording: &mut Recording) -> Result<()
         Order::Linearizable => {
             recording.remarks.extend(doubts);
             // Our own test is not valid then, whereas Knossos accepts such a history.
-            let is_own = entries[0].details.node.is_some() && !file.is_cut_off();
+            // Only our JSON names clients; other tools name nodes too.
+            let is_own = entries[0].details.client.is_some() && !file.is_cut_off();
             match without_success(&timeline) {
                 Some(text) if is_own => verdict.add(at_end(Fault::Unavailable, text, recording)),
                 text => recording.remarks.extend(text),
@@ -85,7 +86,7 @@ pub(super) fn record(file: &HistoryFile, recording: &mut Recording) -> Result<()
     Ok(())
 }
 
-fn at_end(fault: Fault, text: String, recording: &Recording) -> Finding {
+pub(super) fn at_end(fault: Fault, text: String, recording: &Recording) -> Finding {
     let at_us = recording.events.last().map_or(0, |event| event.at_us);
     Finding { fault, text, at_us, node: None, operation: None, contradicts: None }
 }

@@ -60,6 +60,12 @@ pub(super) fn record(
     if !file.is_cut_off() {
         demand_successes(&operations, &mut verdict);
     }
+    let has_sessions = plan.consistency_models.iter().any(|it| it.name().contains("session"));
+    if timeline.lacks_calls && has_sessions && workload.has_transactions() {
+        let text = "The history has no invocations, so the order of each client's transactions is \
+                    not checked, although the consistency model demands it.";
+        verdict.add(super::registers::at_end(Fault::Undecided, text.to_owned(), recording));
+    }
     recording.remarks.extend(missing_replies(&operations));
     if workload.has_transactions() {
         let remarks = verdict.figures["workload"]["remarks"].as_array().into_iter().flatten();

@@ -23,9 +23,12 @@ pub(super) fn read(form: &str) -> Result<Value, String> {
 /// A value that [`read`] has given, as a node would have sent it: a keyword is a text, a set is a
 /// list, and a map is an object.
 pub(crate) fn plain(value: &Value) -> Value {
-    let field = |pair: &Value| match plain(&pair[0]) {
-        Value::String(key) => (key, plain(&pair[1])),
-        key => (key.to_string(), plain(&pair[1])),
+    // A key that is a collection stays as it is: a map in a key in a key would double in length
+    // with each level, because the text of each is escaped again.
+    let field = |pair: &Value| {
+        let name = pair[0].as_object().and_then(|kinds| kinds.values().next());
+        let name = name.unwrap_or(&pair[0]).as_str();
+        (name.map_or_else(|| pair[0].to_string(), str::to_owned), plain(&pair[1]))
     };
     match value {
         Value::Array(items) => items.iter().map(plain).collect(),

@@ -93,6 +93,14 @@ pub(crate) struct Entry {
     pub(crate) details: Details,
 }
 
+/// Whether a line has an entry of its own, and does not only continue one.
+fn begins_entry(line: &str) -> bool {
+    let has =
+        |kind: &&str| line.contains(&format!(":{kind}")) || line.contains(&format!("\"{kind}\""));
+    has(&"invoke")
+        || line.trim_start().starts_with(['{', '#']) && ["ok", "fail", "info"].iter().any(has)
+}
+
 /// Whether a text begins as a history in one of the formats does.
 pub(crate) fn is_history(text: &str) -> bool {
     HistoryFormat::of(text).is_some()
@@ -142,7 +150,7 @@ impl HistoryFile {
         if let Err(error) = outcome {
             // A quote that is not closed seems to cut the file off too, but entries follow it.
             let mut later = text.lines().skip(error.line as usize);
-            let is_last = !later.any(|it| it.contains(":invoke") || it.contains("\"invoke\""));
+            let is_last = !later.any(begins_entry);
             if !error.what.ends_with(CUT_OFF) || !is_last || file.entries.is_empty() {
                 return Err(error);
             }

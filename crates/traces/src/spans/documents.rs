@@ -108,8 +108,10 @@ fn begins_document(text: &str) -> bool {
     let in_list = |text| str::strip_prefix(text, '[').map_or(text, str::trim_start);
     let inside = in_list(in_list(text)).strip_prefix('{').map(str::trim_start);
     // Ruby prints a map with an arrow after each key.
-    let is_of_ruby =
-        |it: &str| it.splitn(3, '"').nth(2).is_some_and(|it| it.trim_start().starts_with("=>"));
+    let is_of_ruby = |it: &str| {
+        let after_key = it.strip_prefix('"').and_then(|key| key.split_once('"'));
+        after_key.is_some_and(|(_, rest)| rest.trim_start().starts_with("=>"))
+    };
     inside.is_some_and(|it| it.is_empty() || (it.starts_with(['"', '\'', '“']) && !is_of_ruby(it)))
         || javascript::begins(text)
 }

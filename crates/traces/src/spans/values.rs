@@ -103,14 +103,31 @@ pub(super) fn date_us(date: &str) -> Option<u64> {
     u64::try_from(as_utc.as_micros()).ok()?.checked_add_signed(-offset)
 }
 
-/// The microseconds of a length of time that is written as `5000ns`, `0.25s` or `00:00:00.25`.
+/// The microseconds of a length of time that is written as `5000ns`, `1m0.25s` or `00:00:00.25`.
 pub(super) fn length_us(length: &str) -> Option<u64> {
-    if let Ok(length) = humantime::parse_duration(length) {
-        return length.as_micros().try_into().ok();
+    if length.contains(':') {
+        let add = |seconds: f64, part: &str| Some(seconds * 60.0 + part.parse::<f64>().ok()?);
+        return Some((length.split(':').try_fold(0.0, add)? * 1e6).round() as u64);
     }
-    let add = |seconds: f64, part: &str| Some(seconds * 60.0 + part.parse::<f64>().ok()?);
-    let seconds = length.contains(':').then(|| length.split(':').try_fold(0.0, add))??;
-    Some((seconds * 1e6).round() as u64)
+    // `humantime::parse_duration` panics when the sum is just too large.
+    let (mut rest, mut total_us) = (length.trim(), None);
+    while !rest.is_empty() {
+        let (number, after) = rest.split_at(rest.find(char::is_alphabetic)?);
+        let unit_end = after.find(|it: char| !it.is_alphabetic()).unwrap_or(after.len());
+        let (unit, after) = after.split_at(unit_end);
+        let unit_us = match unit {
+            "ns" => 1e-3,
+            "us" | "µs" | "μs" => 1.0,
+            "ms" => 1e3,
+            "s" => 1e6,
+            "m" => 6e7,
+            "h" => 3.6e9,
+            _ => return None,
+        };
+        *total_us.get_or_insert(0.0) += number.trim().parse::<f64>().ok()? * unit_us;
+        rest = after;
+    }
+    total_us.map(|it: f64| it.round() as u64)
 }
 
 /// The database, broker or server at the other end of a span, as its attributes name it; empty if
@@ -146,4 +163,25 @@ pub(super) fn peer(attributes: &Value, role: Role) -> String {
         }
     };
     name.unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::length_us;
+
+    #[test]
+    fn a_length_of_time_has_any_units_and_never_overflows() {
+        for (length, expected) in [
+            ("5000ns", Some(5)),
+            ("1.5µs", Some(2)),
+            ("1m 0.25s", Some(60_250_000)),
+            ("00:00:00.25", Some(250_000)),
+            ("18446744073709551615s 1000ms", Some(u64::MAX)),
+            ("5", None),
+            ("5 weeks", None),
+            ("", None),
+        ] {
+            assert_eq!(length_us(length), expected, "{length}");
+        }
+    }
 }

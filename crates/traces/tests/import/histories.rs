@@ -260,7 +260,13 @@ fn replies_that_maelstrom_writes_as_failures_count_only_in_our_own_history() {
     let dead = in_turn(&[["write", "3", "3"]]).replace(":ok", ":info");
     assert_eq!(verdict(&dead).validity, Validity::Valid);
     assert_remark(&read(&dead).recording, "no operation in it has succeeded");
-    assert_eq!(verdict(&dead.replace('}', ", :node \"n0\"}")).validity, Validity::Invalid);
+    let own_line = |kind: &str, time_us: u64| {
+        json!({
+            "process": 1, "type": kind, "f": "write", "value": 3, "node": "n0", "time_us": time_us,
+        })
+    };
+    let own_dead = format!("{}\n{}\n", own_line("invoke", 1), own_line("info", 2));
+    assert_eq!(verdict(&own_dead).validity, Validity::Invalid);
 }
 
 #[test]
@@ -271,4 +277,39 @@ fn a_long_value_is_checked_whole_and_shown_cut() {
     assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Invalid));
     assert_eq!(verdict(&in_turn(&[["echo", &one, &other]])).validity, Validity::Invalid);
     assert_remark(&read(HISTORY).recording, "What the nemesis does (1 line) is left out");
+}
+
+#[test]
+fn a_damaged_line_before_other_results_is_not_taken_for_the_end() {
+    let read_of =
+        |value: u8| format!("{{:process 1, :type :ok, :f :txn, :value [[:r :x [{value}]]]}}\n");
+    let append = "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n";
+    let damaged = [append, &read_of(1).replace('}', ""), &read_of(9)].concat();
+    assert!(error(&damaged, &Options::default()).contains("line 2"));
+}
+
+#[test]
+fn maps_that_are_keys_of_maps_do_not_grow_with_each_level() {
+    let nested = (0..40).fold("\"a\"".to_owned(), |key, _| format!("{{{key} 1}}"));
+    let recording = read(&HISTORY.replace(":value 1,", &format!(":value {nested},"))).recording;
+    assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Valid));
+}
+
+#[test]
+fn a_history_of_another_tool_that_names_nodes_keeps_the_verdict_of_knossos() {
+    let unsure = HISTORY.replace(":ok, :f :write", ":info, :f :write");
+    let recording = read(&unsure.replace(", :time", ", :node \"n1\", :time")).recording;
+    assert_remark(&recording, "no write in it has succeeded");
+    assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Valid));
+}
+
+#[test]
+fn without_invocations_a_model_of_sessions_is_undecided() {
+    let text = "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n\
+                {:process 0, :type :ok, :f :txn, :value [[:r :x nil]]}\n\
+                {:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n";
+    let mut options = CheckOptions::default();
+    options.consistency_models.push(ConsistencyModel::StrongSessionSerializable);
+    let recording = import_with(text, "t", &Options::default(), &options).expect(text).recording;
+    assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Unknown));
 }
