@@ -12,7 +12,9 @@ use crate::client::Asked;
 use crate::message::Remark;
 use crate::protocol_info::property;
 use crate::{Code, Config, Member, Node};
-use faultline_foreign::{Fault, Finding, Operation, Validity, Verdict, check_plan, excerpt};
+use faultline_foreign::{
+    Fault, Finding, Operation, Validity, Verdict, check_plan, excerpt, without_omissions,
+};
 use faultline_kernel::{ClusterState, Detail, NodeId, PropertyChecker, Span, Time, Violations};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -104,7 +106,9 @@ impl Referee {
         asked.sort_by_key(|it| (it.at, it.number));
         let history: Vec<_> = asked.iter().map(|it| it.operation(cluster.config)).collect();
         let is_ignored = asked.iter().map(|it| self.ignored.contains(&it.number)).collect();
-        let case = Case { cluster, history: &history, is_ignored };
+        // A reply without its result must not count as a success.
+        let checked = without_omissions(config.workload(), &history);
+        let case = Case { cluster, history: &checked, is_ignored };
         let found = check_plan(&config.plan(), &history, &config.demands, self.server_messages);
         let mut verdict = Verdict { figures: found.figures, ..Verdict::default() };
         let availability = case.availability();

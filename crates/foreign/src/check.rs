@@ -11,7 +11,7 @@ mod service_level;
 mod tests;
 mod transactions;
 
-pub use reply_flaws::remarks_on_replies;
+pub use reply_flaws::{remarks_on_replies, without_omissions};
 
 use crate::evidence::Evidence;
 use crate::operation::Operation;
@@ -66,7 +66,7 @@ pub fn check_plan(
     server_messages: u64,
 ) -> Verdict {
     let remarks = remarks_on_replies(plan.workload, history);
-    let history = &reply_flaws::without_omissions(plan.workload, history);
+    let history = &without_omissions(plan.workload, history);
     let mut check = Check { history, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
     let mut figures = match plan.workload {

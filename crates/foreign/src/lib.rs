@@ -19,7 +19,7 @@ pub mod evidence;
 mod check;
 pub mod recording;
 
-pub use check::{Demands, check, check_plan, remarks_on_replies};
+pub use check::{Demands, check, check_plan, remarks_on_replies, without_omissions};
 pub use evidence::Evidence;
 pub use faultline_check::transactions::ConsistencyModel;
 pub use message::{LINE_BYTES_MAX, Message, error_body, error_code, excerpt};

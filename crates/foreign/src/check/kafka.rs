@@ -42,10 +42,17 @@ pub(super) fn check(check: &mut Check<'_>) -> Value {
         errors.dedup_by_key(|error| error.culprit);
         errors.iter().take(FINDINGS_PER_TYPE).for_each(|error| error.report(check, &logs));
     }
-    json!({
+    let mut figures = json!({
         "key-count": logs.by_key.len(),
         "message-count": logs.by_key.values().map(|log| log.entries.len()).sum::<usize>(),
         "error-types": by_type.keys().collect::<Vec<_>>(),
         "error-counts": counts,
-    })
+    });
+    let mut lists = check.of_kind("list_committed_offsets").peekable();
+    if lists.peek().is_some() && lists.all(|(_, list)| list.result().is_none()) {
+        let remark = "No list_committed_offsets has succeeded. As in Maelstrom, that does not \
+                      decide the test.";
+        figures["remarks"] = json!([remark]);
+    }
+    figures
 }

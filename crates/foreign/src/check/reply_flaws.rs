@@ -40,10 +40,8 @@ pub fn remarks_on_replies(workload: WorkloadKind, history: &[Operation]) -> Vec<
 }
 
 /// The history as it is checked: the outcome of a reply that leaves out its result is unknown.
-pub(super) fn without_omissions(
-    workload: WorkloadKind,
-    history: &[Operation],
-) -> Cow<'_, [Operation]> {
+#[must_use]
+pub fn without_omissions(workload: WorkloadKind, history: &[Operation]) -> Cow<'_, [Operation]> {
     let mut checked = Cow::Borrowed(history);
     for place in omissions(workload, history) {
         let field = result_field(workload, history[place].kind()).unwrap_or_default();
@@ -57,6 +55,8 @@ pub(super) fn without_omissions(
 /// an empty list. They stay malformed if no reply of their type has it, or if the verdict needs it.
 fn omissions(workload: WorkloadKind, history: &[Operation]) -> Vec<usize> {
     let (mut omissions, mut sound_kinds) = (Vec::new(), BTreeSet::new());
+    // It is asked for seldom, and its result is often empty, so every reply may lack it.
+    sound_kinds.insert("list_committed_offsets");
     for (place, operation) in history.iter().enumerate() {
         let kind = operation.kind();
         let Some((reply, field)) = operation.result().zip(result_field(workload, kind)) else {

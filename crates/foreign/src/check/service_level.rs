@@ -18,7 +18,8 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u
         check.report(Fault::Undecided, "No client has asked for anything.".to_owned());
     }
     for (kind, operations) in &by_kind {
-        if !operations.iter().any(|it| it.is_served()) {
+        // Maelstrom passes a log whose committed offsets are never listed; it gets a remark.
+        if *kind != "list_committed_offsets" && !operations.iter().any(|it| it.is_served()) {
             works = false;
             let first = history.iter().position(|it| it.kind() == *kind).unwrap_or(0);
             let text = format!("No {kind} has succeeded. {}", why_not(&history[first]));

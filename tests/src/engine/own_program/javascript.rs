@@ -88,6 +88,13 @@ fn ids_must_differ_between_nodes_and_after_a_crash() {
 }
 
 #[test]
+fn a_reply_without_its_id_is_no_success() {
+    let some = UNIQUE_IDS.replace("id: `", "id: node.nodeId() === 'n0' ? undefined : `");
+    let found = report("unique-ids", &some, "", "availability_percent = 100");
+    assert_eq!(found.findings[0].fault, Fault::Unavailable, "{}", found.summary);
+}
+
+#[test]
 fn a_broadcast_must_outlast_a_partition_and_invent_nothing() {
     let mistakes = [
         ("node.retryRPC", "node.send", Fault::Lost),

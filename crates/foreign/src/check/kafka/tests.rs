@@ -133,3 +133,14 @@ fn a_reply_of_another_form_is_named() {
         assert!(verdict.findings.iter().any(|it| it.fault == Fault::Malformed), "{verdict:?}");
     }
 }
+
+#[test]
+fn a_rare_question_about_committed_offsets_that_fails_or_is_empty_only_gets_a_remark() {
+    let list = json!({ "type": "list_committed_offsets", "keys": ["k"] });
+    for reply in [error_body(11, "unavailable"), json!({ "type": "list_committed_offsets_ok" })] {
+        let verdict = checked(&[send(1, 0), (list.clone(), reply), poll(0, json!([[0, 1]]))]);
+        assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
+        let remarks = verdict.figures["workload"]["remarks"].to_string();
+        assert!(remarks.contains("No list_committed_offsets has succeeded"), "{remarks}");
+    }
+}
