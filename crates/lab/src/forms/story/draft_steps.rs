@@ -22,6 +22,9 @@ struct KeptStaging {
     goal: Option<Goal>,
     question: Option<Question>,
     staging: StepStaging,
+    /// The places of the answers that were added in the editor. What is typed into them is no
+    /// rewording, because no student has seen them.
+    added_answers: Vec<usize>,
 }
 
 impl KeptStaging {
@@ -40,18 +43,51 @@ impl KeptStaging {
 
     /// If only words have changed in a finished question, it stays known by the earlier ones.
     fn known_as(&self, before: &Question, now: &Question) -> Vec<String> {
-        let mut known_as = self.staging.known_as.clone();
-        known_as.resize(1 + now.answers.len(), String::new());
+        // The question's own text comes first, so an answer's place is one more.
+        let answers = earlier_places(before, now).map(|place| Some(1 + place?));
+        let kept = |place: Option<usize>| self.staging.known_as.get(place?).cloned();
+        let places = [Some(0)].into_iter().chain(answers);
+        let mut known_as: Vec<String> = places.map(|it| kept(it).unwrap_or_default()).collect();
         let [old, new] = [before, now].map(|it| it.answers.iter().map(|answer| &answer.condition));
         if old.eq(new) && before.decided_at() > Time::ZERO {
-            for (known_as, (old, new)) in known_as.iter_mut().zip(texts(before).zip(texts(now))) {
-                if known_as.is_empty() && old != new {
-                    known_as.clone_from(old);
+            for (place, (old, new)) in texts(before).zip(texts(now)).enumerate() {
+                let is_added = self.added_answers.iter().any(|answer| 1 + answer == place);
+                if known_as[place].is_empty() && old != new && !is_added {
+                    known_as[place].clone_from(old);
                 }
+            }
+        }
+        // Words that another answer has now, as when "Yes" and "No" are swapped, mean that one.
+        for (place, words) in known_as.iter_mut().skip(1).enumerate() {
+            if now.answers.iter().enumerate().any(|(other, it)| other != place && it.text == *words)
+            {
+                words.clear();
             }
         }
         known_as
     }
+
+    /// The places of the added answers in the step as it is now.
+    fn added_answers_in(&self, step: &Step) -> Vec<usize> {
+        let questions = self.question.as_ref().zip(step.question.as_ref());
+        let places = questions.into_iter().flat_map(|(before, now)| earlier_places(before, now));
+        let is_added =
+            |earlier: Option<usize>| earlier.is_none_or(|it| self.added_answers.contains(&it));
+        places
+            .enumerate()
+            .filter(|(_, earlier)| is_added(*earlier))
+            .map(|(place, _)| place)
+            .collect()
+    }
+}
+
+/// Where each answer was before one change: that either edits answers, or adds or removes some.
+fn earlier_places(before: &Question, now: &Question) -> impl Iterator<Item = Option<usize>> {
+    let is_edit = before.answers.len() == now.answers.len();
+    now.answers.iter().enumerate().map(move |(place, answer)| match is_edit {
+        true => Some(place),
+        false => before.answers.iter().position(|earlier| earlier == answer),
+    })
 }
 
 /// The text of a question, and then that of each answer.
@@ -95,16 +131,28 @@ impl StoryDraft {
     /// An editor calls this after each change to [`Self::steps`]. A question that is reworded from
     /// now on keeps the answers that students have given; one that was removed is forgotten.
     pub fn note_change(&mut self) {
+        let added = |(place, step): (usize, &Step)| {
+            self.kept(place).map(|kept| (kept.key, kept.added_answers_in(step)))
+        };
+        let added: Vec<_> = self.steps.iter().enumerate().filter_map(added).collect();
         self.set_steps(self.staged_steps());
+        for (key, answers) in added {
+            if let Some(kept) = self.staging.0.iter_mut().find(|kept| kept.key == key) {
+                kept.added_answers = answers;
+            }
+        }
     }
 
     pub(super) fn staged_steps(&self) -> Vec<StagedStep> {
         let staged = |(place, step): (usize, &Step)| {
-            let key = key_of(&self.steps, place);
-            let kept = self.staging.0.iter().find(|kept| Some(kept.key) == key);
-            (step.clone(), kept.map(|kept| kept.for_step(step)).unwrap_or_default())
+            (step.clone(), self.kept(place).map(|kept| kept.for_step(step)).unwrap_or_default())
         };
         self.steps.iter().enumerate().map(staged).collect()
+    }
+
+    fn kept(&self, place: usize) -> Option<&KeptStaging> {
+        let key = key_of(&self.steps, place)?;
+        self.staging.0.iter().find(|kept| kept.key == key)
     }
 
     pub(super) fn set_steps(&mut self, steps: Vec<StagedStep>) {
@@ -113,7 +161,8 @@ impl StoryDraft {
             let (goal, question) = (goal_of(&step), step.question.clone());
             self.steps.push(step);
             if question.is_some() || staging != StepStaging::default() {
-                let kept = |key| KeptStaging { key, goal, question, staging };
+                let kept =
+                    |key| KeptStaging { key, goal, question, staging, added_answers: Vec::new() };
                 self.staging.0.extend(key_of(&self.steps, place).map(kept));
             }
         }
@@ -260,6 +309,41 @@ mod tests {
         draft.note_change();
         draft.steps[0].question = question;
         assert_eq!(known_as(&draft), json!([null, null, null]));
+    }
+
+    #[test]
+    fn answers_that_are_moved_typed_anew_or_swapped_take_no_words_that_are_not_theirs() {
+        let leaders = |count: u32| json!({ "at_us": 90, "role": "leader", "nodes": count });
+        let answers = json!([
+            { "text": "Two", "if": leaders(2) },
+            { "text": "One", "if": leaders(1), "known_as": "A single one" },
+            { "text": "None" },
+        ]);
+        let asked = json!({ "text": "How many lead?", "answers": answers, "because": "" });
+        let steps = json!([{ "at_us": 10, "text": "One.", "question": asked }]);
+        let change = |draft: &mut StoryDraft, change: &dyn Fn(&mut Question)| {
+            change(draft.steps[0].question.as_mut().expect("it has one"));
+            draft.note_change();
+        };
+        let known_as = |draft: &StoryDraft| {
+            let answers = shared(draft, 5)[0]["question"]["answers"].take();
+            json!([0, 1, 2].map(|place| &answers[place]["known_as"]))
+        };
+
+        let mut draft = open(5, &steps).written_story();
+        let mut first = draft.steps[0].question.as_ref().expect("it has one").answers[0].clone();
+        first.text.clear();
+        change(&mut draft, &|question| drop(question.answers.remove(0)));
+        change(&mut draft, &|question| question.answers.insert(1, first.clone()));
+        for typed in ["T", "Tw", "Two"] {
+            change(&mut draft, &|question| question.answers[1].text = typed.into());
+        }
+        assert_eq!(known_as(&draft), json!(["A single one", null, null]));
+
+        let mut draft = open(5, &steps).written_story();
+        change(&mut draft, &|question| question.answers[0].text = "None".into());
+        change(&mut draft, &|question| question.answers[2].text = "Two".into());
+        assert_eq!(known_as(&draft), json!([null, "A single one", null]));
     }
 
     #[test]
