@@ -4,10 +4,10 @@
 //! it after seven days of use without a visit to the site.
 
 use gloo::events::EventListener;
-use js_sys::Reflect;
+use js_sys::{Promise, Reflect};
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 /// Under this key the storage has the time of the last request, in milliseconds.
@@ -19,13 +19,14 @@ const ASK_AGAIN_MS: f64 = 7.0 * 24.0 * 3_600_000.0;
 const GRANTED_EVENT: &str = "faultline-persistence-granted";
 
 // Both throw where the browser has no `navigator.storage`, as on a site without HTTPS.
+// They are not declared `async`, because then `catch` would only catch a rejected promise.
 #[wasm_bindgen(js_namespace = ["navigator", "storage"])]
 extern "C" {
     #[wasm_bindgen(catch)]
-    async fn persist() -> Result<JsValue, JsValue>;
+    fn persist() -> Result<Promise, JsValue>;
 
     #[wasm_bindgen(catch)]
-    async fn persisted() -> Result<JsValue, JsValue>;
+    fn persisted() -> Result<Promise, JsValue>;
 }
 
 thread_local! {
@@ -47,7 +48,7 @@ pub(crate) fn request(storage: &web_sys::Storage) {
     // If the storage is full, the next visit asks again.
     let _ = storage.set_item(ASKED_KEY, &(now_ms as u64).to_string());
     spawn_local(async {
-        if is_true(persist().await) {
+        if is_true(persist()).await {
             IS_GRANTED.set(Some(true));
             let event = Event::new(GRANTED_EVENT).expect("any name makes an event");
             // Nothing cancels it.
@@ -67,8 +68,9 @@ fn may_prompt() -> bool {
     !is_frame && was_touched.ok().and_then(|it| it.as_bool()).unwrap_or(true)
 }
 
-fn is_true(answer: Result<JsValue, JsValue>) -> bool {
-    answer.is_ok_and(|answer| answer.is_truthy())
+async fn is_true(answer: Result<Promise, JsValue>) -> bool {
+    let Ok(answer) = answer else { return false };
+    JsFuture::from(answer).await.is_ok_and(|answer| answer.is_truthy())
 }
 
 /// What a reminder is given.
@@ -84,7 +86,7 @@ pub(crate) fn UnlessPersistent(Props { children }: &Props) -> Html {
     use_effect_with((), move |()| {
         let on_answer = redraw.clone();
         spawn_local(async move {
-            let is_granted = is_true(persisted().await);
+            let is_granted = is_true(persisted()).await;
             // A request may have been granted meanwhile.
             IS_GRANTED.set(Some(is_granted || IS_GRANTED.get() == Some(true)));
             on_answer.force_update();
