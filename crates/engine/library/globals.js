@@ -12,7 +12,14 @@ const modules = new Map([["faultline", node], ["./node", node], ["./node.js", no
 /** @type {(name: string, module: object) => unknown} Adds a module of Node, or a part of one. */
 export const provide = (name, module) => modules.set(name, module).set(`node:${name}`, module);
 
-export const util = { format, inspect: (/** @type {unknown} */ value) => inspect(value) };
+/** @type {(text: string) => string} Without the mark of `errorText`: a program may send it. */
+const plain = (text) =>
+  text.includes(" (at ") ? text.replace(/(TypeError: not a \w+) \(at \d+:\d+\)/g, "$1") : text;
+
+export const util = {
+  format: (/** @type {unknown[]} */ ...values) => plain(format(...values)),
+  inspect: (/** @type {unknown} */ value) => plain(inspect(value)),
+};
 
 // The files in `optional/` add the others, for the programs that name them.
 for (const [name, module] of Object.entries({ crypto, process, readline, timers, util })) {

@@ -125,6 +125,10 @@ fn an_ordinary_mistake_gets_no_advice() {
         ("const a = { type: 'type A', seen: Set, b c };", "SyntaxError: Unexpected identifier 'c'"),
         ("if (a < B.length) { type = = 1; }", "SyntaxError: unexpected token in expression: '='"),
         ("const node = require('./node'), a = {};\na.b();", "TypeError: a.b is not a function"),
+        (
+            "try { ({}).a(); } catch (error) { throw require('util').inspect(error).length; }",
+            "Uncaught 25",
+        ),
         ("const path = [];\npath.last();", "TypeError: path.last is not a function"),
         ("const a = {};\na.b.c;", "TypeError: cannot read property 'c' of undefined"),
     ] {
