@@ -19,6 +19,8 @@ const WIDTH_MIN: f64 = 0.6;
 /// The width of a letter, and that of the list until it has been drawn, in pixels.
 const LETTER_WIDTH: f64 = 8.0;
 const WIDTH_FIRST: i32 = 240;
+/// How far a label may reach beyond the ends of its row, in pixels. A transaction's can be long.
+const OVERHANG_MAX: f64 = 100.0;
 
 /// The view.
 #[component]
@@ -109,12 +111,12 @@ fn in_words(operation: &&ClientOperation) -> String {
 
 /// Whether there is space for the label of each operation beside the one before.
 fn labels_that_fit(operations: &[&ClientOperation], scale: &Scale, width: f64) -> Vec<bool> {
-    let mut free_from = f64::NEG_INFINITY;
+    let mut free_from = -OVERHANG_MAX;
     let fits = |operation: &&ClientOperation| {
         let until = operation.until.map_or(100.0, |until| scale.percent(until));
         let middle = (scale.percent(operation.from) + until) / 200.0 * width;
         let half = operation.label.chars().count() as f64 * LETTER_WIDTH / 2.0;
-        let fits = middle - half >= free_from;
+        let fits = middle - half >= free_from && middle + half <= width + OVERHANG_MAX;
         if fits {
             free_from = middle + half;
         }
