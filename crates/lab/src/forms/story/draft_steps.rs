@@ -225,6 +225,7 @@ impl From<StoryDraft> for WrittenDraft {
 
 #[cfg(test)]
 mod tests {
+    use crate::scenario::story::Question;
     use crate::{Scenario, Session, StoryDraft, Time};
     use serde_json::{Value, json};
 
