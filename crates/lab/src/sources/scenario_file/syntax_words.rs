@@ -54,7 +54,7 @@ mod tests {
             ("protocol = \"raft\"\nprotocol = \"echo\"\n", "is there twice"),
             ("protocol = \"raft\"\n[config\n", "must end with ]"),
         ] {
-            let error = ScenarioFile::from_bytes(text.as_bytes()).err().expect(text).to_string();
+            let error = ScenarioFile::from_bytes(text.as_bytes()).expect_err(text).to_string();
             assert!(error.contains(advice) && error.contains("line 2"), "{text}: {error}");
         }
     }
