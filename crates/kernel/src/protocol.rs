@@ -27,6 +27,9 @@ pub trait Protocol: Sized + 'static {
     const METRICS: &'static [Metric] = &[];
     /// Its metrics in a swarm.
     const SWARM_METRICS: &'static [SwarmMetric] = &[];
+    /// The ids of its views, the usual one first: [`crate::Choice::NAMES`] of the enum that
+    /// [`Self::illustrate`] reads with [`Illustrated::view`].
+    const VIEWS: &'static [&'static str] = &[];
     /// The configuration: the members of the cluster, and the knobs with their units and bounds.
     type Config: ProtocolConfig + Clone;
     /// The memory of a node. A crash loses it.

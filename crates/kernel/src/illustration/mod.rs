@@ -9,8 +9,10 @@ mod grid;
 mod key_ring;
 mod lanes;
 mod moment;
+mod noted;
 mod phrase;
 mod tree;
+mod view_subject;
 
 pub use card::{Card, Content, Row};
 pub use chart::{Bars, Chart, Histogram, Series};
@@ -18,8 +20,10 @@ pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
+pub use noted::Noted;
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
 pub use tree::{Branch, Tree};
+pub use view_subject::{DecisiveEvent, ViewSubject};
 
 use crate::{NodeId, Time};
 use alloc::vec::Vec;
@@ -27,7 +31,7 @@ use alloc::vec::Vec;
 /// What the picture of a moment shows beside messages, clients and faults.
 ///
 /// Nothing may jump during a run. So the structure, the kind and place of the figure, the names and
-/// the number of rows of each card follow from the configuration and the focus alone.
+/// the number of rows of each card follow from the configuration, the view and its subject alone.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Illustration {
@@ -56,12 +60,26 @@ pub struct Illustration {
     pub figure_place: FigurePlace,
     /// Whether a step shows clients only if it points at them.
     pub has_quiet_clients: bool,
-    /// The width and height of a stage on which all of it has space. On a larger one the picture is
-    /// magnified, up to one and a half times.
+    /// How much it has in it, which decides how far it is magnified on a large stage.
+    pub density: Option<Density>,
+    /// The width and height of a stage on which all of it has space, for a picture without a
+    /// `density`. One that has neither is never magnified.
     pub stage_needed: Option<[u16; 2]>,
     /// When and where a client was answered that had asked for less than the properties promise.
     /// What the checker reports there is not drawn as a violation, so the picture has to say it.
     pub unpromised: Vec<(Time, NodeId)>,
+}
+
+/// How much a picture has in it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Density {
+    /// A few nodes with little on their cards.
+    Sparse,
+    /// A few nodes and a figure.
+    Medium,
+    /// As much as the stage of a laptop holds.
+    Dense,
 }
 
 /// How the nodes stand. On a tall stage, what leads from left to right leads downwards.

@@ -1,6 +1,9 @@
 //! What a protocol gets to see when it is asked for its picture.
 
-use crate::{MessageView, NodeId, NodeSpec, NodeStorage, Note, Protocol, Time, Value};
+use super::{Noted, ViewSubject};
+use crate::{
+    Choice, MessageView, NodeId, NodeSpec, NodeStorage, Note, NoteKind, Protocol, Time, Value,
+};
 use alloc::vec::Vec;
 
 /// A moment of a run, as [`Protocol::illustrate`] sees it.
@@ -20,9 +23,10 @@ pub struct Illustrated<'a, P: Protocol> {
     pub clocks: &'a [Time],
     /// What has happened so far.
     pub past: &'a dyn Past,
-    /// Which of the protocol's pictures is wanted: one that has a name `picture-focus-…` in its
-    /// texts. Anything else, and the empty text, ask for the usual one.
+    /// The id of the view that is wanted; [`Illustrated::view`] reads it.
     pub focus: &'a str,
+    /// What that view is about.
+    pub subject: ViewSubject,
 }
 
 /// A message with its sender and its receiver.
@@ -41,7 +45,40 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
         in_flight: Vec<InFlight<'a, P>>,
         (members, now, clocks, past, focus): Surroundings<'a>,
     ) -> Self {
-        Self { config, members, storages, in_flight, now, clocks, past, focus }
+        let subject = past.subject();
+        Self { config, members, storages, in_flight, now, clocks, past, focus, subject }
+    }
+
+    /// The view that is wanted. The first of the enum is the usual one, which an empty or unknown
+    /// id asks for.
+    #[must_use]
+    pub fn view<V: Choice>(&self) -> V {
+        let mut numbered = (0..).zip(V::NAMES);
+        V::from_number(numbered.find(|(_, id)| **id == self.focus).map_or(0, |(number, _)| number))
+    }
+
+    /// The ids of all nodes, in the order of members.
+    #[must_use]
+    pub fn node_ids(&self) -> Vec<NodeId> {
+        self.members.iter().map(|member| member.id).collect()
+    }
+
+    /// The memory of a node, unless it is down or does not exist.
+    #[must_use]
+    pub fn memory(&self, node: NodeId) -> Option<&'a P::Node> {
+        self.storages.get(node.index())?.node.as_ref()
+    }
+
+    /// [`Past::notes`], with arguments that are read by their names.
+    #[must_use]
+    pub fn notes(&self, kinds: &[u8]) -> Vec<Noted> {
+        named(self.past.notes(kinds), P::INFO.notes)
+    }
+
+    /// [`Past::notes_made_known`], likewise.
+    #[must_use]
+    pub fn notes_made_known(&self, kinds: &[u8]) -> Vec<Noted> {
+        named(self.past.notes_made_known(kinds), P::INFO.notes)
     }
 
     /// Each node with its memory, unless it is down, and its disk.
@@ -49,6 +86,10 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
         let all = self.members.iter().zip(self.storages);
         all.map(|(member, storage)| (member, storage.node.as_ref(), &storage.disk))
     }
+}
+
+fn named(notes: Vec<PastNote>, kinds: &'static [NoteKind]) -> Vec<Noted> {
+    notes.into_iter().map(|note| Noted::new(note, kinds)).collect()
 }
 
 /// What no node remembers, such as who told whom. Each list begins with the oldest, and of
@@ -74,6 +115,11 @@ pub trait Past {
     /// They are found by a replay, so a picture asks for few.
     fn carried(&self, _node: NodeId, _time: Time) -> MessageView {
         MessageView::new()
+    }
+
+    /// What the reader cares about after all this.
+    fn subject(&self) -> ViewSubject {
+        ViewSubject::default()
     }
 }
 
