@@ -11,6 +11,7 @@ mod injected_bugs;
 mod picture_contents;
 mod pictures;
 mod pictures_of_any_run;
+mod pictures_of_variants;
 mod protocol_declarations;
 mod receipts;
 mod stories;

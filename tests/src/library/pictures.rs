@@ -8,7 +8,7 @@ use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject
 use faultline_lab::{Command, Pointer, Scenario, Session, words};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
-const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
+pub(super) const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
 const TEXT_SIZE_MIN: f32 = 12.0;
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = (Subject, &Shape)> {
@@ -34,7 +34,7 @@ pub(super) fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
 }
 
 /// Texts that are cut off, too small, unwritten, or under a later text or box.
-fn text_flaws(picture: &Picture) -> Vec<String> {
+pub(super) fn text_flaws(picture: &Picture) -> Vec<String> {
     let stage = Rect::at(Point::default(), picture.size);
     let shapes: Vec<&Shape> = shapes(picture).map(|(_, shape)| shape).collect();
     let mut flaws = Vec::new();
@@ -59,7 +59,7 @@ fn text_flaws(picture: &Picture) -> Vec<String> {
 }
 
 /// Boxes outside the stage, and links through a node that they do not join.
-fn shape_flaws(picture: &Picture) -> Vec<String> {
+pub(super) fn shape_flaws(picture: &Picture) -> Vec<String> {
     let (stage, outlines) = (Rect::at(Point::default(), picture.size), outlines(picture));
     let mut flaws = Vec::new();
     for (subject, shape) in shapes(picture) {

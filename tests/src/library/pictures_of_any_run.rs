@@ -1,5 +1,5 @@
-//! Whatever the knobs and the faults, a run has a picture: with every node at a fixed place under a
-//! name of its own, and with words for all that it says.
+//! Whatever the knobs and the faults, a run has a picture: with every node under a name of its own,
+//! at a fixed place while the subject stays, and with words for all that it says.
 
 use super::pictures::{go_to, outlines, texts};
 use crate::parallel::for_each_on_all_cores;
@@ -21,6 +21,18 @@ fn is_finite(shape: &Shape) -> bool {
     }
 }
 
+/// The run as a story about its last node, whose subject no fault changes.
+fn with_fixed_subject(scenario: &Scenario) -> Option<Session> {
+    let last = format!("n{}", Session::open(scenario.clone()).ok()?.nodes());
+    let mut written = serde_json::to_value(scenario).expect("a scenario is JSON");
+    written["subject"] = serde_json::json!([last]);
+    written["steps"] = serde_json::json!([{ "at_us": 0, "text": "It begins." }]);
+    let story = Scenario::from_value(&written).expect("it is sound");
+    let mut session = Session::open(story).expect("it opens");
+    session.tell_story();
+    Some(session)
+}
+
 fn check(id: &str, mut session: Session, times_ms: &[u64]) {
     check_focus(id, &mut session, times_ms);
     for (focus, _) in session.focuses().into_iter().filter(|it| !it.0.is_empty()) {
@@ -34,13 +46,17 @@ fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
     let names = session.node_names();
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
     let first = STAGES.map(|size| outlines(&session.picture(size)));
+    let first_subject = session.subject();
     for time in times_ms {
         go_to(session, Time(time * 1_000));
+        assert!(!session.has_story() || session.subject() == first_subject, "{id}");
         for (size, first) in STAGES.iter().zip(&first) {
             let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
             assert_eq!(first.len(), names.len(), "{id}: a node is missing");
-            let places = outlines(&picture).into_iter().zip(first);
-            assert!(places.into_iter().all(|(now, first)| now.1 == first.1), "{id}: a node moves");
+            let places = outlines(&picture);
+            assert_eq!(places.len(), names.len(), "{id}: a node is missing");
+            let stays = places.iter().zip(first).all(|(now, first)| now.1 == first.1);
+            assert!(stays || !session.has_story(), "{id}: a node moves");
             let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
             assert_eq!(shapes.find(|shape| !is_finite(shape)), None, "{id}");
             let table = session.figure_table().concat();
@@ -61,14 +77,17 @@ fn every_protocol_has_a_picture_with_each_knob_at_its_ends_and_under_extreme_fau
         for (knob, value) in knobs.iter().flat_map(|it| [(it.id, it.min), (it.id, it.max)]) {
             let config = [(knob.to_owned(), value)].into();
             // Some ends contradict the defaults of other knobs.
-            if let Ok(session) = Session::open(Scenario { config, ..plain.clone() }) {
+            if let Some(session) = with_fixed_subject(&Scenario { config, ..plain.clone() }) {
                 check(&format!("{} with {knob} = {value}", about.id), session, &[60]);
             }
         }
         for seed in 0..iterations("FAULTLINE_PICTURE_SEEDS", 4) {
             let run = ExtremeRun::of(&plain, seed).expect("the scenario is sound");
-            let session = Session::open(run.scenario).expect("so is this one");
-            check(&format!("{}, seed {seed}", about.id), session, &[150, 700, 1_600]);
+            let id = format!("{}, seed {seed}", about.id);
+            let story = with_fixed_subject(&run.scenario).expect("so is this one");
+            check(&id, story, &[150, 700, 1_600]);
+            let session = Session::open(run.scenario).expect("it opens");
+            check(&format!("{id}, without a story"), session, &[1_600]);
         }
     });
 }

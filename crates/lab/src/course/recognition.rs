@@ -8,8 +8,10 @@ use crate::sources::library;
 use crate::{Scenario, ScheduledInput};
 
 /// The keys of a scenario that say how its story is told and shown.
-const TELLING_KEYS: [&str; 9] =
-    ["title", "known_as", "summary", "view", "focus", "premise", "names", "places", "steps"];
+const TELLING_KEYS: [&str; 10] = [
+    "title", "known_as", "summary", "view", "focus", "subject", "premise", "names", "places",
+    "steps",
+];
 
 /// The story of the library in which work on this scenario counts, and its name. It has or had this
 /// title, and [is the same story](is_same_story).

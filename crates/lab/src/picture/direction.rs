@@ -6,6 +6,8 @@ use super::arrangement::{Arrangement, Detail, padding};
 use super::geometry::{Point, Rect};
 use super::node_contents::NodeContents;
 use super::pointing::band_height;
+use crate::base::sort::sorted_by_key;
+use crate::run::view_subject::SubjectHints;
 use crate::scenario::staging::PLACE_MAX;
 use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
@@ -28,6 +30,9 @@ pub(crate) struct Direction<'a> {
     /// Whether the run answers a question between two steps. The pointer is then that of the nearer
     /// one: it chooses what is shown, but its outlines and words are about another moment.
     pub(super) is_at_answer: bool,
+    /// Whether the reader has not intervened in a story that is told.
+    is_untouched: bool,
+    selected: Option<NodeId>,
 }
 
 impl<'a> Direction<'a> {
@@ -39,7 +44,33 @@ impl<'a> Direction<'a> {
         let pointer = step.or(near).and_then(|step| scenario.pointer(step));
         let is_ahead = |time| scenario.steps.last().is_some_and(|last| time <= last.at_us);
         let is_followed = pointer.is_some() || (is_told && time.is_some_and(is_ahead));
-        Self { scenario, is_told, is_followed, pointer, is_at_answer: near.is_some() }
+        let (is_at_answer, is_untouched) = (near.is_some(), time.is_some());
+        Self { scenario, is_told, is_followed, pointer, is_at_answer, is_untouched, selected: None }
+    }
+
+    /// The same for a reader who has selected this node.
+    pub(crate) fn with_selection(self, selected: Option<NodeId>) -> Self {
+        Self { selected, ..self }
+    }
+
+    /// The view, and what the scenario and the reader say about its subject.
+    pub(crate) fn view_and_hints(self) -> (&'a str, SubjectHints) {
+        let (view, named) = self.scenario.view_and_subject();
+        let nodes_of = |pointer: &'a Pointer| pointer.targets().flat_map(|(part, _)| part.nodes());
+        let steps = (0..self.scenario.steps.len()).filter(|_| self.is_told);
+        let mentions = steps.filter_map(|step| self.scenario.pointer(step)).flat_map(nodes_of);
+        let pointed = by_frequency(mentions);
+        let has_subject = !(named.is_empty() && pointed.is_empty());
+        let hints = SubjectHints {
+            selected: self.selected,
+            pointed_now: self.pointer.into_iter().flat_map(nodes_of).next(),
+            follows_story: self.has_story()
+                && self.is_untouched
+                && (has_subject || self.is_followed),
+            named,
+            pointed,
+        };
+        (view, hints)
     }
 
     /// A small stage keeps a band at its lower edge free throughout a story that has words, so that
@@ -57,10 +88,6 @@ impl<'a> Direction<'a> {
     /// Whether a story is told, whose reader needs no ids.
     pub(super) fn has_story(self) -> bool {
         self.is_told && !self.scenario.steps.is_empty()
-    }
-
-    pub(super) fn focus(self) -> &'a str {
-        self.scenario.staging.focus()
     }
 
     /// The place that a story which is told gives to a node.
@@ -125,6 +152,19 @@ impl<'a> Direction<'a> {
         }
         whole.is_some()
     }
+}
+
+/// These nodes, each once: the most frequent first, and of equally frequent ones the earlier.
+fn by_frequency(mentions: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    let mut counts: Vec<(NodeId, u64)> = Vec::new();
+    for node in mentions {
+        match counts.iter_mut().find(|(known, _)| *known == node) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((node, 1)),
+        }
+    }
+    let sorted = sorted_by_key(&counts, |(_, count)| [u64::MAX - count, 0, 0]);
+    sorted.into_iter().map(|(node, _)| node).collect()
 }
 
 /// If a question is answered at this time, its step or the next one, whichever is nearer.

@@ -6,7 +6,7 @@ use super::flights::{Fate, Flight};
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
 use super::pointing::Pointing;
-use super::shapes::{Colour, Paint, Subject};
+use super::shapes::{Colour, Mark, Paint, Shape, Subject};
 use crate::catalogue::words::say;
 use faultline_kernel::ExchangeRole;
 
@@ -132,7 +132,13 @@ pub(super) fn draw_words(canvas: &mut Canvas, flights: &[Flight], step: &Pointin
                     && (is_dot_hidden || !is_at_step)
                     && let Some(place) = marks.iter().rposition(|it| it.subject == flight.subject)
                 {
-                    dot = Some(marks.remove(place)).filter(|_| !is_dot_hidden);
+                    // It comes to the front with its words, where it must not cover any others.
+                    let covers = |shape: &Shape| match shape {
+                        Shape::Box(dot, ..) => canvas.taken.iter().any(|it| it.gap_to(*dot) < 0.0),
+                        _ => false,
+                    };
+                    let is_kept = |dot: &Mark| !is_dot_hidden && !dot.shapes.iter().any(covers);
+                    dot = Some(marks.remove(place)).filter(is_kept);
                 }
                 // A moving message is one mark, also if its words stand beside it.
                 match dot {

@@ -53,7 +53,7 @@ use crate::base::scene::{Scene, SceneNode};
 use crate::run::scenario_run::ScenarioRun;
 use arrangement::{Arrangement, Detail};
 use canvas::{Align, Canvas};
-use faultline_kernel::illustration::FigurePlace;
+use faultline_kernel::illustration::{Density, FigurePlace, Illustration};
 use figure::FigureStage;
 use node_contents::NodeContents;
 use pointing::Pointing;
@@ -80,13 +80,13 @@ pub(crate) fn lay_out(
     direction: Direction<'_>,
 ) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
-    let mut run = ViewOfRun::new(play, scene, direction.focus());
+    let mut run = ViewOfRun::new(play, scene, direction);
     run.violation = violations.iter().copied().rfind(|event| {
         play.run.log().get(*event).is_some_and(|it| run.is_promised(it.time, it.node_id()))
     });
     run.direction = Some(direction);
     let line = if direction.scenario.has_premise() { premise::HEIGHT } else { 0.0 };
-    let times = run.illustration.stage_needed.map_or(1.0, |[wide, high]| {
+    let times = stage_needed(&run.illustration).map_or(1.0, |[wide, high]| {
         let times = (size.x / f32::from(wide.max(1))).min(size.y / (f32::from(high.max(1)) + line));
         // Sixteenths keep the sizes of fonts exact.
         (times.clamp(1.0, MAGNIFIED_MAX) * 16.0).floor() / 16.0
@@ -98,6 +98,16 @@ pub(crate) fn lay_out(
     }
     picture.size = size;
     picture
+}
+
+/// The width and height of the smallest stage on which all of a picture has space.
+fn stage_needed(illustration: &Illustration) -> Option<[u16; 2]> {
+    match illustration.density {
+        Some(Density::Sparse) => Some([720, 390]),
+        Some(Density::Medium) => Some([800, 436]),
+        Some(_) => Some([860, 490]),
+        None => illustration.stage_needed,
+    }
 }
 
 /// `band` is the height that stays free for the words of steps.
@@ -169,8 +179,12 @@ fn draw(run: &ViewOfRun<'_>, size: Point, band: f32, direction: Direction<'_>) -
 }
 
 /// The figure of a scene as a table, whose first row has the headings. Empty if there is none.
-pub(crate) fn figure_table(play: &ScenarioRun, scene: &Scene, focus: &str) -> Vec<Vec<String>> {
-    let run = ViewOfRun::new(play, scene, focus);
+pub(crate) fn figure_table(
+    play: &ScenarioRun,
+    scene: &Scene,
+    direction: Direction<'_>,
+) -> Vec<Vec<String>> {
+    let run = ViewOfRun::new(play, scene, direction);
     run.figure().map(|figure| figure.table(&run)).unwrap_or_default()
 }
 

@@ -9,6 +9,7 @@ use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::ScenarioRun;
+use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Phrase, Sign, Tint};
 use faultline_kernel::{NodeId, ProtocolInfo, Time, Value};
 use std::any::Any;
@@ -27,11 +28,15 @@ pub(crate) struct ViewOfRun<'a> {
 }
 
 impl<'a> ViewOfRun<'a> {
-    pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, focus: &'a str) -> Self {
-        let (about, past) = (play.protocol.about, PastOfRun { play, events: scene.moment.events });
+    pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, direction: Direction<'a>) -> Self {
+        let (about, events) = (play.protocol.about, scene.moment.events);
+        let (focus, hints) = direction.view_and_hints();
+        let subject = view_subject::of(play, events, &hints);
+        let past = PastOfRun { play, events, subject: &subject };
         let bundle = protocol_catalogue::entry(about.id).and_then(LoadableProtocol::bundle);
         let by = bundle.and_then(|bundle| bundle.illustrator);
-        let illustration = play.run.view().illustrate_by(by, scene.moment.time, &past, focus);
+        let mut illustration = play.run.view().illustrate_by(by, scene.moment.time, &past, focus);
+        view_subject::bring_into(&mut illustration, &subject);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
         Self { about, play, scene, illustration, violation: None, direction: None, focus, kit }
     }

@@ -3,7 +3,8 @@
 use crate::base::panels_and_rows::{EventRow, MarkLevel};
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::{NodeId, Value};
+use crate::run::view_subject;
+use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Input, Record};
 use std::any::Any;
 
@@ -157,11 +158,7 @@ impl EventFormatter<'_> {
 
     /// The nodes whose states contradict the property.
     pub(crate) fn witnesses(&self, violation: &Record) -> Vec<NodeId> {
-        let second = match self.play.run.log().note(violation).map(|note| note.args[1]) {
-            Some(Value::Node(node)) => Some(node),
-            _ => None,
-        };
-        violation.node_id().into_iter().chain(second).collect()
+        view_subject::witnesses(self.play, violation)
     }
 }
 

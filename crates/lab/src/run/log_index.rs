@@ -4,11 +4,13 @@ use crate::run::past_messages::PastMessages;
 use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Log};
 
-/// The lists of events: one for each kind of note, then these kinds, and then one for the
-/// deliveries at each node.
+/// The lists of events: one for each kind of note, then these kinds, the milestones, and then one
+/// for the deliveries at each node.
 const NOTE_KINDS: usize = 256;
-const OTHER_KINDS: [EventKind; 3] = [EventKind::Input, EventKind::Request, EventKind::Answer];
-const DELIVERIES: usize = NOTE_KINDS + OTHER_KINDS.len();
+const OTHER_KINDS: [EventKind; 4] =
+    [EventKind::Input, EventKind::Request, EventKind::Answer, EventKind::Broken];
+const MILESTONES: usize = NOTE_KINDS + OTHER_KINDS.len();
+const DELIVERIES: usize = MILESTONES + 1;
 
 /// An index of a log. It is made when a picture first needs it, and then grows with the log.
 #[derive(Default)]
@@ -41,6 +43,9 @@ impl LogIndex {
         }
         for (event, record) in (known..).zip(log.iter_from(known)) {
             self.first_sends.push(u32::MAX);
+            if record.kind() == EventKind::Note && record.mark().is_some() {
+                self.lists[MILESTONES].push(event);
+            }
             if let Some(list) = list_of(record.kind(), record.subkind()) {
                 self.lists[list].push(event);
             } else if record.kind() == EventKind::Deliver {
@@ -59,6 +64,11 @@ impl LogIndex {
     /// The events of a kind before `end`. Only notes are told apart by their subkinds.
     pub(crate) fn events(&self, kind: EventKind, subkind: u8, end: u32) -> &[u32] {
         list_of(kind, subkind).map_or(&[], |list| self.before(list, end))
+    }
+
+    /// The notes before `end` that are marked on the timeline.
+    pub(crate) fn milestones(&self, end: u32) -> &[u32] {
+        self.before(MILESTONES, end)
     }
 
     /// The deliveries at a node before `end`.

@@ -21,3 +21,4 @@ pub(crate) mod scene_builder;
 pub(crate) mod scene_clients;
 pub(crate) mod space_time;
 pub(crate) mod stored_values;
+pub(crate) mod view_subject;

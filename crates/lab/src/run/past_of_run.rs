@@ -3,7 +3,7 @@
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest};
+use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, ViewSubject};
 use faultline_kernel::{MessageView, NodeId, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
 
@@ -15,13 +15,15 @@ const ARRIVALS_MAX: usize = 512;
 pub(crate) struct PastOfRun<'a> {
     pub(crate) play: &'a ScenarioRun,
     pub(crate) events: u32,
+    pub(crate) subject: &'a ViewSubject,
 }
 
 impl ScenarioRun {
     /// The sentence for this event, if its property broke in an answer that was promised less.
     pub(crate) fn unpromised(&self, broken: &Record) -> Option<&'static str> {
         let sentence = words::id(&[self.protocol.about.id, "picture", "unpromised"])?;
-        let past = PastOfRun { play: self, events: self.head_events() };
+        let subject = &ViewSubject::default();
+        let past = PastOfRun { play: self, events: self.head_events(), subject };
         let answers = self.run.head().illustrate(self.head_time(), &past, "").unpromised;
         answers.contains(&(broken.time, broken.node_id()?)).then_some(sentence)
     }
@@ -51,6 +53,10 @@ impl PastOfRun<'_> {
 }
 
 impl Past for PastOfRun<'_> {
+    fn subject(&self) -> ViewSubject {
+        self.subject.clone()
+    }
+
     fn notes(&self, kinds: &[u8]) -> Vec<PastNote> {
         self.notes_if(kinds, &|_| true)
     }

@@ -10,6 +10,7 @@
 //! workload, no positions after an event, and no inputs that act on one message.
 
 pub(crate) mod expectation;
+pub(crate) mod former_focuses;
 pub(crate) mod guest;
 pub(crate) mod input_validation;
 pub(crate) mod protocol_parts;

@@ -5,10 +5,10 @@
 use crate::base::read_json::read;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
-use crate::scenario::Scenario;
 use crate::scenario::story::Step;
 use crate::scenario::story::pointer::Pointer;
 use crate::scenario::story::task_rules::TaskRules;
+use crate::scenario::{Scenario, former_focuses};
 use crate::{Error, Input};
 use faultline_kernel::{Knob, NodeId, Time};
 use faultline_sim::Override;
@@ -17,6 +17,8 @@ use std::collections::BTreeMap;
 
 /// How many characters the name of a node or of a focus has at most.
 const NAME_CHARS_MAX: usize = 24;
+/// How many nodes a scenario can name as its subject.
+const SUBJECT_MAX: usize = 8;
 /// How many settings a premise names at most, and those that are no knobs.
 const PREMISE_MAX: usize = 4;
 const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
@@ -24,7 +26,7 @@ const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
 pub(crate) const PLACE_MAX: u16 = 1_000;
 
 /// How a scenario is presented. Its files have the keys of this in the steps, in the tables `names`
-/// and `places`, and as `focus`, `premise` and `known_as`.
+/// and `places`, and as `focus`, `subject`, `premise` and `known_as`.
 ///
 /// What belongs to a step is kept under the step's time, so steps can be added and removed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -36,6 +38,8 @@ pub struct Staging {
     pub(super) names: BTreeMap<String, Value>,
     pub(super) places: BTreeMap<String, Value>,
     pub(crate) focus: String,
+    /// The nodes that the view is about, the most important first.
+    pub(super) subject: Vec<NodeId>,
     pub(super) premise: Vec<String>,
     /// The title by which courses know the story; empty if that is its own.
     pub(crate) known_as: String,
@@ -127,6 +131,7 @@ impl Staging {
 
     /// Removes the names and places of nodes that do not exist any more.
     pub(super) fn drop_missing_nodes(&mut self, members: usize) {
+        self.subject.retain(|node| node.index() < members);
         for table in [&mut self.names, &mut self.places] {
             // Not `retain`, which would put the rebalancing of trees into the page's first load.
             for (id, value) in std::mem::take(table) {
@@ -151,6 +156,12 @@ impl Staging {
     pub(super) fn check(&self, members: usize) -> Result<(), Error> {
         if !self.focus.is_empty() {
             check_line(&self.focus, NAME_CHARS_MAX).map_err(|error| error.within("focus"))?;
+        }
+        if self.subject.len() > SUBJECT_MAX {
+            return Err(Error::new(format!("at most {SUBJECT_MAX} are allowed")).within("subject"));
+        }
+        for (place, node) in self.subject.iter().enumerate() {
+            check_exists(*node, members).map_err(|error| error.within(place).within("subject"))?;
         }
         let mut owners = BTreeMap::new();
         for (id, name) in &self.names {
@@ -239,6 +250,16 @@ impl Scenario {
             || self.network.loss_ppm.max(self.network.duplicate_ppm) > 0
             || self.network.overrides.iter().any(|it| it.loss_ppm.or(it.duplicate_ppm).is_some())
             || self.inputs.iter().any(|scheduled| is_fault(&scheduled.input))
+    }
+
+    /// The id of the view that it is shown in, and the nodes that it names as its subject.
+    pub(crate) fn view_and_subject(&self) -> (&str, Vec<NodeId>) {
+        let Staging { focus, subject, .. } = &self.staging;
+        match former_focuses::view_of(&self.protocol, focus) {
+            Some((view, former_subject)) if subject.is_empty() => (view, former_subject),
+            Some((view, _)) => (view, subject.clone()),
+            None => (focus, subject.clone()),
+        }
     }
 
     /// What the step with this index points at.

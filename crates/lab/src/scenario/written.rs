@@ -36,6 +36,8 @@ pub(super) struct WrittenScenario {
     #[serde(default, skip_serializing_if = "String::is_empty")]
     focus: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    subject: Vec<NodeId>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     premise: Vec<String>,
     seed: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -184,7 +186,7 @@ impl From<WrittenScenario> for Scenario {
         let mut staging = Staging::default();
         (staging.names, staging.places) = (written.names, written.places);
         (staging.focus, staging.premise) = (written.focus, written.premise);
-        staging.known_as = written.known_as;
+        (staging.subject, staging.known_as) = (written.subject, written.known_as);
         staging.focus.make_ascii_lowercase();
         let (steps, stagings) = written.steps.into_iter().map(WrittenStep::split).unzip();
         let attachment = Attachment::default();
@@ -199,13 +201,14 @@ impl From<Scenario> for WrittenScenario {
         let (names, places) =
             (take(&mut scenario.staging.names), take(&mut scenario.staging.places));
         let focus = take(&mut scenario.staging.focus);
+        let subject = take(&mut scenario.staging.subject);
         let premise = take(&mut scenario.staging.premise);
         let known_as = take(&mut scenario.staging.known_as);
         let step = |(place, step): (usize, &Step)| {
             WrittenStep::join(step.clone(), scenario.staging_of(place).cloned().unwrap_or_default())
         };
         let steps = scenario.steps.iter().enumerate().map(step).collect();
-        converted!(scenario, steps, names, places, focus, premise, known_as)
+        converted!(scenario, steps, names, places, focus, subject, premise, known_as)
     }
 }
 

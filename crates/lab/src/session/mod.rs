@@ -66,6 +66,8 @@ pub struct Session {
     /// The fraction of a virtual microsecond that has passed but does not count yet.
     carry: f64,
     story: StoryProgress,
+    /// The node that the reader has selected.
+    selected: Option<NodeId>,
 }
 
 impl Session {
@@ -101,6 +103,7 @@ impl Session {
             playback_clock: PlaybackClock::default(),
             carry: 0.0,
             story,
+            selected: None,
         };
         session.branch_run_mut().play.run.record_clients();
         if let Some(moment) = session.scenario.moment {

@@ -12,8 +12,10 @@ use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
 use crate::run::node_names::NodeNames;
 use crate::run::node_table::NodeTable;
-use crate::run::{inspector, scene_builder};
+use crate::run::{inspector, scene_builder, view_subject};
+use crate::scenario::former_focuses;
 use crate::session::Session;
+use faultline_kernel::illustration::ViewSubject;
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::EventKind;
 use std::ops::Range;
@@ -43,9 +45,28 @@ impl Session {
     #[must_use]
     pub fn picture(&self, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
+        let play = &self.branch_run().play;
+        picture::lay_out(play, &self.scene(), &violations, size, self.direction())
+    }
+
+    fn direction(&self) -> Direction<'_> {
         let rests_at = self.follows_story().then_some(self.cursor.time);
-        let direction = Direction::new(&self.scenario, self.has_story(), rests_at);
-        picture::lay_out(&self.branch_run().play, &self.scene(), &violations, size, direction)
+        Direction::new(&self.scenario, self.has_story(), rests_at).with_selection(self.selected)
+    }
+
+    /// What the view is about at this moment.
+    #[must_use]
+    pub fn subject(&self) -> ViewSubject {
+        let (_, hints) = self.direction().view_and_hints();
+        view_subject::of(&self.branch_run().play, self.cursor.events, &hints)
+    }
+
+    /// Tells the views which node the reader has selected. The run stays as it is, and no link
+    /// keeps the selection. A node that does not exist counts as none.
+    pub fn select(&mut self, node: Option<NodeId>) {
+        let node = node.filter(|node| node.index() < self.nodes());
+        self.revision += u64::from(node != self.selected);
+        self.selected = node;
     }
 
     /// The id and the name of each picture that the protocol has, the usual one first. Empty if it
@@ -63,13 +84,14 @@ impl Session {
     /// The id of the picture that is shown; empty for the usual one.
     #[must_use]
     pub fn focus(&self) -> &str {
-        self.scenario.staging.focus()
+        self.scenario.view_and_subject().0
     }
 
     /// Shows another of [`Session::focuses`]. The run stays as it is; links and files keep the
     /// choice. An unknown id is ignored.
     pub fn set_focus(&mut self, id: &str) {
-        if self.focuses().iter().any(|known| known.0 == id) {
+        let is_former = former_focuses::view_of(self.protocol(), id).is_some();
+        if is_former || self.focuses().iter().any(|(known, _)| *known == id) {
             id.clone_into(&mut self.scenario.staging.focus);
             self.revision += 1;
         }
@@ -121,7 +143,7 @@ impl Session {
     /// readers. Empty if the picture has no figure.
     #[must_use]
     pub fn figure_table(&self) -> Vec<Vec<String>> {
-        picture::figure_table(&self.branch_run().play, &self.scene(), self.focus())
+        picture::figure_table(&self.branch_run().play, &self.scene(), self.direction())
     }
 
     /// The logs of all nodes, or their fields, in at most so many columns.

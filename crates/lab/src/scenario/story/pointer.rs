@@ -42,6 +42,19 @@ pub(crate) enum Part {
 /// A part, and the text of the place within it.
 pub(crate) type Target<'a> = (Part, Option<&'a str>);
 
+impl Part {
+    /// The nodes that it names.
+    pub(crate) fn nodes(self) -> impl Iterator<Item = NodeId> {
+        let nodes = match self {
+            Self::Node(node) => [Some(node), None],
+            Self::Way(ends) => ends,
+            Self::Clients | Self::Client(_) | Self::Premise => [None; 2],
+            Self::Figure(node) => [node, None],
+        };
+        nodes.into_iter().flatten()
+    }
+}
+
 impl fmt::Display for Part {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let end = |node: Option<NodeId>| node.map_or_else(|| "*".into(), |node| node.to_string());
@@ -107,12 +120,6 @@ fn check_target(written: &str, members: usize) -> Result<(), Error> {
             quoted(written)
         ))
     })?;
-    let nodes = match part {
-        Part::Node(node) => [Some(node), None],
-        Part::Way(ends) => ends,
-        Part::Clients | Part::Client(_) | Part::Premise => [None; 2],
-        Part::Figure(node) => [node, None],
-    };
-    nodes.into_iter().flatten().try_for_each(|node| check_exists(node, members))?;
+    part.nodes().try_for_each(|node| check_exists(node, members))?;
     text.map_or(Ok(()), |text| check_line(text, TEXT_CHARS_MAX))
 }

@@ -15,9 +15,9 @@ const TIMES: [&str; 20] = [
     "latency", "disk", "waiting", "sent", "time", "awake", "start", "within", "settle",
 ];
 /// The keys whose values are ids, which have no capitals.
-const IDS: [&str; 17] = [
+const IDS: [&str; 18] = [
     "view", "time", "do", "node", "about", "of", "from", "to", "client", "groups", "timer", "role",
-    "property", "broken", "using", "up", "focus",
+    "property", "broken", "using", "up", "focus", "subject",
 ];
 const REQUIRED: [&str; 4] = ["format", "protocol", "version", "seed"];
 const SWITCHES: [&str; 6] = ["both", "on", "random", "holds", "all_up", "copy"];
