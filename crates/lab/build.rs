@@ -32,8 +32,8 @@ fn main() {
     // The library shows the titles of all protocols, also of those that are not loaded.
     let is_title = |id: &str| id.ends_with("-title") && !id.contains("-title-");
     let mut messages = words::read(&ids.iter().map(words_of).collect::<Vec<_>>(), is_title);
-    let of_lab =
-        ["catalogue/words", "picture", "swarm"].map(|it| here.join("src").join(it).join("en.ftl"));
+    let of_lab = ["src/catalogue/words", "../picture", "src/swarm"]
+        .map(|it| here.join(it).join("en.ftl"));
     messages.extend(words::read(&of_lab, |_| true));
     for (id, folder) in GUESTS {
         let file = [here.join(folder).join("en.ftl")];

@@ -19,9 +19,10 @@ pub(crate) fn source(name: &str, folder: &Path, is_first_load: bool) -> String {
         true => "|_| None".to_owned(),
         false => format!("|figure| match figure {{ {arms} _ => None }}"),
     };
+    let history = if arms.contains("::Lanes(") { "Some(|reader| reader)" } else { "None" };
     format!(
         "static {name}_KIT: crate::picture::PictureKit = crate::picture::PictureKit {{ \
-         figure: {figure}, signs: &[{signs}], later_parts: {later} }};\n"
+         figure: {figure}, signs: &[{signs}], history: {history}, later_parts: {later} }};\n"
     )
 }
 

@@ -10,7 +10,7 @@ impl Session {
     /// The run from a time up to the moment that is shown.
     #[must_use]
     pub fn space_time(&self, from: Time) -> SpaceTime {
-        SpaceTime::new(self.about(), &self.branch_run().play, &self.scene(), from)
+        crate::run::space_time::since(self.about(), &self.branch_run().play, &self.scene(), from)
     }
 }
 

@@ -8,6 +8,7 @@
 pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use faultline_kernel::{Span, Time, Value};
+pub(crate) use faultline_picture::internal::decimal;
 use std::sync::LazyLock;
 
 // What commit 2356e37d calls them, for programs that were written against it.
@@ -164,15 +165,6 @@ pub fn span(span: Span) -> String {
 pub fn seconds(time: Time) -> String {
     let millis = time.0 / 1_000;
     format!("{}.{:03}", millis / 1_000, millis % 1_000)
-}
-
-/// `number / whole`, with at most one decimal.
-pub(crate) fn decimal(number: u64, whole: u64) -> String {
-    let tenths = (number * 10 + whole / 2) / whole;
-    match tenths % 10 {
-        0 => (tenths / 10).to_string(),
-        digit => format!("{}.{digit}", tenths / 10),
-    }
 }
 
 fn joined(parts: &[&str]) -> String {

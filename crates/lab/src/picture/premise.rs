@@ -1,148 +1,187 @@
-//! The line at the top of a picture that states the premise of its run: the rules that are broken
-//! on purpose, the settings that the scenario names, and what the network loses or duplicates.
+//! The premise of a run in words, read from its settings.
 
-mod statements;
-
-use super::canvas::{Align, Canvas};
-use super::font::Font;
-use super::geometry::{Point, Rect, float};
-use super::shapes::{Colour, Paint, Shape, Subject};
-use super::view_of_run::ViewOfRun;
 use crate::Scenario;
-use statements::{Kind, Statement};
+use crate::catalogue::words::{self, MessageTable, TextArgument, span};
+use crate::run::input_sentences::{percent, range, scope_text};
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::{Knob, Span, SpanRange, Unit};
+use faultline_picture::internal::{Statement, StatementKind as Kind};
+use faultline_sim::{Input, NetworkConfig, Override};
+use std::sync::LazyLock;
 
-/// The height that a premise of one line takes from the stage.
-pub(super) const HEIGHT: f32 = 24.0;
-const PADDING: Point = Point::new(7.0, 3.0);
-const GAP: f32 = 4.0;
-const SIGN_WIDTH: f32 = 19.0;
-/// The share of the stage's height that it takes at most.
-const SHARE_MAX: f32 = 0.25;
-/// A narrower stage has smaller letters in lower plates, which reach so far into its margin.
-const NARROW: f32 = 700.0;
-const INTO_MARGIN: f32 = 4.5;
+/// How many settings for parts of the network are stated, and how many changes of the network in a
+/// scenario get their space.
+const PARTS_MAX: usize = 4;
+const CHANGES_MAX: usize = 16;
 
-/// A statement in its box.
-struct Plate {
-    kind: Kind,
-    rect: Rect,
-    /// The lines, each as its bold beginning and the rest.
-    lines: Vec<[String; 2]>,
+/// The texts of `premise.ftl`, and the attribute `.premise` of every knob that has one.
+static TEXTS: LazyLock<MessageTable> =
+    LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/premise.txt"))));
+
+/// What holds at the moment of the picture.
+pub(super) fn now(play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
+    let mut network = Settings::at_start(scenario);
+    for scheduled in play.run.inputs().iter().take(play.run.view().inputs_done()) {
+        network.apply(&scheduled.input);
+    }
+    [of_knobs(play, scenario), network.statements(play, scenario)].concat()
 }
 
-/// Draws the premise at the top of the stage, and returns the height that it keeps for the whole
-/// run. That is 0 if the scenario has none. What the user brings about then is drawn only where it
-/// covers nothing, by a call with `is_late` when all else is there.
-pub(super) fn draw(
-    canvas: &mut Canvas,
-    run: &ViewOfRun<'_>,
-    scenario: &Scenario,
-    (stage, is_late): (Rect, bool),
-) -> f32 {
-    let (top, is_narrow) = (stage.top, stage.size().x < NARROW);
-    let font = Font { size: if is_narrow { 12.0 } else { 13.0 }, is_bold: false };
-    let stage = Rect { top: top - if is_narrow { INTO_MARGIN } else { 0.0 }, ..stage };
-    let limit = stage.top + stage.size().y * SHARE_MAX;
-    let bottom_of = |statements: &Vec<Statement>| {
-        let bottoms = plates(statements, font, stage).into_iter().map(|it| it.rect.bottom);
-        bottoms.filter(|bottom| *bottom <= limit).fold(stage.top, f32::max)
-    };
-    let planned = if is_late { Vec::new() } else { statements::planned(run, scenario) };
-    let bottom = planned.iter().map(bottom_of).fold(stage.top, f32::max);
-    for plate in plates(&statements::now(run, scenario), font, stage) {
-        let place = match is_late {
-            true => free_place(canvas, plate.rect.size(), stage),
-            false => Some(plate.rect).filter(|it| it.bottom <= bottom && it.right <= stage.right),
-        };
-        if let Some(rect) = place {
-            Plate { rect, ..plate }.draw(canvas, font);
-        } else {
-            canvas.picture.left_out.extend(plate.lines.iter().map(|line| line.join(" ")));
+/// What holds at the start, and after each change of the network that the scenario has.
+pub(super) fn planned(play: &ScenarioRun, scenario: &Scenario) -> Vec<Vec<Statement>> {
+    let (knobs, mut network) = (of_knobs(play, scenario), Settings::at_start(scenario));
+    let all = |network: &Settings| [knobs.clone(), network.statements(play, scenario)].concat();
+    let first = all(&network);
+    let later = scenario.inputs.iter().filter_map(|it| {
+        let has_changed = network.apply(&it.input);
+        has_changed.then(|| all(&network))
+    });
+    std::iter::once(first).chain(later.take(CHANGES_MAX)).collect()
+}
+
+fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
+    words::say_from(&TEXTS, id, arguments).unwrap_or_default()
+}
+
+fn statement(kind: Kind, text: String) -> Statement {
+    Statement { kind, headings: Default::default(), text }
+}
+
+/// The broken rules, then the knobs that the scenario names, in its order.
+fn of_knobs(play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
+    let knobs = play.protocol.knobs;
+    let is_broken = |knob: &&Knob| knob.breaks.is_some() && value_of(knob, scenario) != 0;
+    let broken = knobs.iter().filter(is_broken).map(|knob| Statement {
+        kind: Kind::BrokenRule,
+        headings: ["premise-broken", "premise-broken-short"].map(|id| say(id, &[])),
+        text: knob_text(play, scenario, knob),
+    });
+    let named = scenario.staging.premise().iter();
+    let named = named.filter_map(|id| knobs.iter().find(|knob| knob.id == id));
+    let named = named.filter(|knob| !is_broken(knob)).map(|knob| knob_text(play, scenario, knob));
+    let all = broken.chain(named.map(|text| statement(Kind::Setting, text)));
+    all.filter(|it| !it.text.is_empty()).collect()
+}
+
+fn value_of(knob: &Knob, scenario: &Scenario) -> u64 {
+    scenario.config.get(knob.id).copied().unwrap_or(knob.default)
+}
+
+/// The value of a knob: selections choose by its number.
+fn argument(knob: &Knob, scenario: &Scenario) -> TextArgument {
+    match value_of(knob, scenario) {
+        // Unlike a measured time, a setting is not rounded.
+        millis if knob.unit == Unit::Millis && (millis < 1_000 || millis % 100 == 0) => {
+            TextArgument::from(millis).shown_as(span(Span::millis(millis)))
+        }
+        millis if knob.unit == Unit::Millis => {
+            let shown = words::say("word-millis", &[("number", millis.into())]);
+            TextArgument::from(millis).shown_as(shown)
+        }
+        number => number.into(),
+    }
+}
+
+/// The knob's own text, or else its label and its value.
+fn knob_text(play: &ScenarioRun, scenario: &Scenario, knob: &Knob) -> String {
+    let (protocol, value) = (play.protocol, value_of(knob, scenario));
+    let mut arguments = vec![("value", argument(knob, scenario))];
+    arguments.extend(protocol.knobs.iter().map(|it| (it.id, argument(it, scenario))));
+    let id = [protocol.about.id, "-knob-", knob.id, "-premise"].concat();
+    if let Some(own) = words::say_from(&TEXTS, &id, &arguments) {
+        return own;
+    }
+    let (label, names) = protocol.label_and_values(knob.id);
+    let name = names.into_iter().find(|it| it.1 == value).map(|it| it.0.into());
+    match (knob.unit, value) {
+        (Unit::Switch, 0) => say("premise-off", &[("label", label.into())]),
+        (Unit::Switch, _) => label,
+        _ => {
+            let value = name.unwrap_or_else(|| argument(knob, scenario));
+            say("premise-setting", &[("label", label.into()), ("value", value)])
         }
     }
-    (bottom - top + 2.5).max(0.0)
 }
 
-/// The first place along the upper or the lower edge at which a plate covers nothing.
-fn free_place(canvas: &Canvas, size: Point, stage: Rect) -> Option<Rect> {
-    let spare = stage.size() - size;
-    let along = |y| (0..=16_u8).map(move |step| Point::new(spare.x * f32::from(step) / 16.0, y));
-    let places = along(0.0).chain(along(spare.y)).map(|it| Rect::at(stage.corners()[0] + it, size));
-    places.filter(|_| spare.x >= 0.0).find(|rect| !covers(canvas, *rect))
+/// The settings of the network and the disks.
+struct Settings {
+    whole: NetworkConfig,
+    parts: Vec<Override>,
 }
 
-/// Messages do not count, or the plate would jump while they pass.
-fn covers(canvas: &Canvas, rect: Rect) -> bool {
-    let still = canvas.picture.marks.iter().filter(|it| !matches!(it.subject, Subject::Message(_)));
-    still.flat_map(|mark| &mark.shapes).any(|shape| match shape {
-        Shape::Box(_, _, paint) if paint.is_faint => false,
-        Shape::Box(other, ..) | Shape::Text(other, ..) => other.gap_to(rect) < 0.0,
-        Shape::Path(..) | Shape::Sign(..) => false,
-    })
-}
-
-/// The statements from left to right, in as many rows as they need.
-fn plates(statements: &[Statement], font: Font, stage: Rect) -> Vec<Plate> {
-    let (mut plates, mut corner, mut bottom) = (Vec::new(), stage.corners()[0], stage.top - GAP);
-    let frame = SIGN_WIDTH + 2.0 * PADDING.x;
-    for Statement { kind, headings, text } in statements {
-        let forms = headings.iter().map(|it| wrapped(it, text, font, stage.size().x - frame));
-        let lines = forms.min_by_key(Vec::len).unwrap_or_default();
-        let widths = lines.iter().map(|[bold, rest]| indent(bold, font) + font.width(rest));
-        let height = float(lines.len()) * font.line_height() + 2.0 * padding(font).y;
-        let size = Point::new(widths.fold(0.0, f32::max) + frame, height);
-        if corner.x + size.x > stage.right {
-            corner = Point::new(stage.left, bottom + GAP);
+impl Settings {
+    fn at_start(scenario: &Scenario) -> Self {
+        let mut settings = Self { whole: scenario.network.config(), parts: Vec::new() };
+        for part in scenario.network.overrides().unwrap_or_default() {
+            settings.set(&part);
         }
-        let rect = Rect::at(corner, size);
-        (corner.x, bottom) = (rect.right + 1.5 * GAP, bottom.max(rect.bottom));
-        plates.push(Plate { kind: *kind, rect, lines });
+        settings
     }
-    plates
-}
 
-fn padding(font: Font) -> Point {
-    if font == Font::SMALL { Point::new(PADDING.x, 1.5) } else { PADDING }
-}
-
-fn bold(font: Font) -> Font {
-    Font { is_bold: true, ..font }
-}
-
-/// How far behind the beginning of its heading a text begins.
-fn indent(heading: &str, font: Font) -> f32 {
-    if heading.is_empty() { 0.0 } else { bold(font).width(heading) + GAP }
-}
-
-fn wrapped(heading: &str, text: &str, font: Font, width: f32) -> Vec<[String; 2]> {
-    let first = font.wrap(text, width - indent(heading, font)).into_iter().next();
-    let first = first.unwrap_or_default();
-    let rest = font.wrap(text.strip_prefix(&first).unwrap_or_default(), width);
-    let mut lines = vec![[heading.to_owned(), first]];
-    lines.extend(rest.into_iter().map(|line| [String::new(), line]));
-    lines
-}
-
-impl Plate {
-    fn draw(&self, canvas: &mut Canvas, font: Font) {
-        let (colour, sign) = match self.kind {
-            Kind::BrokenRule => (Colour::Warning, icondata_lu::LuShieldOff),
-            Kind::Fault => (Colour::Warning, icondata_lu::LuZap),
-            Kind::Setting => (Colour::Soft, icondata_lu::LuSlidersHorizontal),
-        };
-        canvas.begin(Subject::Premise);
-        canvas.boxed(self.rect, 5.0, Paint::outline(colour, 1.0));
-        canvas.boxed(self.rect, 5.0, Paint::faint(colour));
-        let mut start = self.rect.corners()[0] + padding(font);
-        start.y += font.line_height() / 2.0;
-        canvas.sign(start + Point::new(7.0, 0.0), 14.0, sign.data, colour);
-        start.x += SIGN_WIDTH;
-        for [heading, text] in &self.lines {
-            canvas.text(start, Align::Left, heading, bold(font), Colour::Ink);
-            let behind = start + Point::new(indent(heading, font), 0.0);
-            canvas.text(behind, Align::Left, text, font, Colour::Ink);
-            start.y += font.line_height();
+    /// Returns whether the input is about these settings.
+    fn apply<R>(&mut self, input: &Input<R>) -> bool {
+        let between = |min: u64, max: u64| SpanRange { min: Span(min), max: Span(max) };
+        match input {
+            Input::Loss { ppm } => self.whole.loss_ppm = *ppm,
+            Input::Duplication { ppm } => self.whole.duplicate_ppm = *ppm,
+            Input::Latency { min_us, max_us } => self.whole.latency = between(*min_us, *max_us),
+            Input::Disk { min_us, max_us } => self.whole.disk = between(*min_us, *max_us),
+            Input::Override(part) => self.set(part),
+            _ => return false,
         }
-        canvas.taken.push(self.rect);
+        true
+    }
+
+    /// Of very many it keeps the latest.
+    fn set(&mut self, part: &Override) {
+        let removal = part.removal();
+        self.parts.retain(|known| known.removal() != removal);
+        self.parts.extend((*part != removal).then(|| part.clone()));
+        if self.parts.len() > CHANGES_MAX {
+            self.parts.remove(0);
+        }
+    }
+
+    fn statements(&self, play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
+        let is_named = |id: &str| {
+            scenario.staging.premise().iter().any(|it| it == id) && !play.protocol.has_knob(id)
+        };
+        let said = |kind, id: &str, value: String, part: Option<String>| {
+            let mut arguments = vec![("value", value.into())];
+            arguments.extend(part.map(|part| ("part", part.into())));
+            statement(kind, say(id, &arguments))
+        };
+        let time = |id, times: &SpanRange, part| {
+            said(Kind::Setting, id, range(times.min, times.max), part)
+        };
+        let share = |id, ppm: u32, part| said(Kind::Fault, id, percent(ppm), part);
+        let NetworkConfig { latency, loss_ppm, duplicate_ppm, disk } = self.whole;
+        let whole = [
+            scenario.workload.filter(|_| is_named("load")).map(|load| {
+                let id = if load.random { "premise-random-load" } else { "premise-load" };
+                said(Kind::Setting, id, span(load.every), None)
+            }),
+            is_named("latency").then(|| time("premise-latency", &latency, None)),
+            (is_named("disk") && disk.max.0 > 0).then(|| time("premise-disk", &disk, None)),
+            (loss_ppm > 0).then(|| share("premise-loss", loss_ppm, None)),
+            (duplicate_ppm > 0).then(|| share("premise-duplication", duplicate_ppm, None)),
+        ];
+        let scope = |scope| Some(scope_text(play.names(), scope));
+        let parts = self.parts.iter().filter_map(|part| match part {
+            Override::Latency(of, Some(times)) if is_named("links") => {
+                Some(time("premise-latency", times, scope(of)))
+            }
+            Override::Disk(node, Some(times)) if is_named("disk") => {
+                Some(time("premise-disk", times, Some(play.names().of(*node))))
+            }
+            Override::Loss(of, Some(ppm)) if *ppm != loss_ppm => {
+                Some(share("premise-loss", *ppm, scope(of)))
+            }
+            Override::Duplication(of, Some(ppm)) if *ppm != duplicate_ppm => {
+                Some(share("premise-duplication", *ppm, scope(of)))
+            }
+            _ => None,
+        });
+        whole.into_iter().flatten().chain(parts.take(PARTS_MAX)).collect()
     }
 }

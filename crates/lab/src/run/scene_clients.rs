@@ -1,39 +1,12 @@
 //! The clients: what each of them asked last, and what came of it.
 
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{NodeId, Value};
+pub use faultline_picture::internal::{RequestState, SceneClient};
 use faultline_sim::{AnswerFate, ClientId, EventKind, Log, RequestFate};
 use std::collections::BTreeMap;
 
 /// How many events are searched for requests.
 const LOOKBACK: u32 = 2_000;
-
-/// A client that has asked something lately, or is waiting for an answer.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SceneClient {
-    /// Its name.
-    pub id: ClientId,
-    /// The node that it asked last.
-    pub node: NodeId,
-    /// When it asked.
-    pub asked_at: Time,
-    /// The event in which it asked.
-    pub request: u32,
-    /// What came of it.
-    pub state: RequestState,
-}
-
-/// What came of a request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RequestState {
-    /// The client is waiting for an answer.
-    Waiting,
-    /// It was answered in this event.
-    Answered(u32),
-    /// The node is down.
-    Refused,
-    /// The client has had no answer and has given the request up.
-    GivenUp,
-}
 
 /// The clients that have asked something shortly before this event, in the order of their names.
 pub(crate) fn clients_at(log: &Log, events: u32) -> Vec<SceneClient> {

@@ -1,98 +1,28 @@
 //! A part of a run as lines and arrows: what the space-time view and the lanes of a picture show.
 
-use crate::base::panels_and_rows::{MarkLevel, drawn_as};
+use crate::base::panels_and_rows::drawn_as;
 use crate::base::scene::{Condition, Scene};
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Time};
+use faultline_kernel::{NodeId, ProtocolInfo, Time};
+pub use faultline_picture::internal::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 use faultline_sim::{EventKind, Log, NO_EVENT, Record};
 
-/// A part of a run.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct SpaceTime {
-    /// The lines of the nodes, where they run or are paused.
-    pub lines: Vec<NodeSegment>,
-    /// The messages that were under way, in the order of their events.
-    pub arrows: Vec<Arrow>,
-    /// The events that are worth a mark.
-    pub marks: Vec<EventMark>,
-    /// When the network was partitioned: from, until.
-    pub partitions: Vec<(Time, Time)>,
-}
-
-/// A node that runs, or is paused, for some time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NodeSegment {
-    /// The node.
-    pub node: NodeId,
-    /// Since when.
-    pub from: Time,
-    /// Until when.
-    pub until: Time,
-    /// Whether it is paused.
-    pub paused: bool,
-}
-
-/// A message.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Arrow {
-    /// The event in which it was sent.
-    pub event: u32,
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
-    /// When it was sent.
-    pub sent: Time,
-    /// What has become of it.
-    pub end: ArrowEnd,
-    /// What kind of message it is.
-    pub kind: &'static MessageKind,
-}
-
-/// What has become of a message.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub enum ArrowEnd {
-    /// It arrived.
-    Arrived(Time),
-    /// It was lost after this share of its way.
-    Lost(Time, f32),
-    /// It has come so far.
-    UnderWay(f32),
-}
-
-/// An event that is worth a mark.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct EventMark {
-    /// Its number.
-    pub event: u32,
-    /// Where it happened.
-    pub node: NodeId,
-    /// When it happened.
-    pub time: Time,
-    /// Why it is worth a mark; none for a node that starts again.
-    pub kind: Option<MarkLevel>,
-    /// Whether a node crashed.
-    pub is_crash: bool,
-}
-
-impl SpaceTime {
-    /// The run from a time up to the moment of a scene.
-    pub(crate) fn new(
-        about: &'static ProtocolInfo,
-        play: &ScenarioRun,
-        scene: &Scene,
-        from: Time,
-    ) -> Self {
-        let log = play.run.log();
-        let first = from.0.checked_sub(1).map_or(0, |before| log.count_until(Time(before)));
-        let records = (first..scene.moment.events).zip(log.iter_from(first));
-        let records: Vec<(u32, &Record)> = records.collect();
-        Self {
-            lines: lines(play, scene, from, &records),
-            arrows: arrows(about, log, scene, &records),
-            partitions: partitions(play, scene, from, &records),
-            marks: records.iter().filter_map(|(event, it)| mark(about, play, *event, it)).collect(),
-        }
+/// The run from a time up to the moment of a scene.
+pub(crate) fn since(
+    about: &'static ProtocolInfo,
+    play: &ScenarioRun,
+    scene: &Scene,
+    from: Time,
+) -> SpaceTime {
+    let log = play.run.log();
+    let first = from.0.checked_sub(1).map_or(0, |before| log.count_until(Time(before)));
+    let records = (first..scene.moment.events).zip(log.iter_from(first));
+    let records: Vec<(u32, &Record)> = records.collect();
+    SpaceTime {
+        lines: lines(play, scene, from, &records),
+        arrows: arrows(about, log, scene, &records),
+        partitions: partitions(play, scene, from, &records),
+        marks: records.iter().filter_map(|(event, it)| mark(about, play, *event, it)).collect(),
     }
 }
 

@@ -11,6 +11,7 @@ use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::{Scenario, former_focuses};
 use crate::{Error, Input};
 use faultline_kernel::{Knob, NodeId, Time};
+use faultline_picture::internal::PLACE_MAX;
 use faultline_sim::Override;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -22,8 +23,6 @@ const SUBJECT_MAX: usize = 8;
 /// How many settings a premise names at most, and those that are no knobs.
 const PREMISE_MAX: usize = 4;
 const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
-/// The place of a node is given in so many parts of the stage's width and height.
-pub(crate) const PLACE_MAX: u16 = 1_000;
 
 /// How a scenario is presented. Its files have the keys of this in the steps, in the tables `names`
 /// and `places`, and as `focus`, `subject`, `premise` and `known_as`.

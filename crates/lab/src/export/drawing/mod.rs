@@ -12,12 +12,13 @@ mod log_table;
 
 use crate::base::export_text::{shortened, xml_text};
 use crate::base::scene::{Moment, Scene};
-use crate::picture::{self, Colour, Font, Mark, Picture, Rect, Shape, Subject};
+use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
 use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_kernel::{NodeId, Time};
+use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
 use svg::{INK, Point, SOFT, Svg, TextStyle};
 
@@ -105,14 +106,14 @@ pub fn draw_stage(
     let sentence = last_marked_event(&recording).unwrap_or_default();
     let direction = picture::Direction::new(scenario, true, Some(at));
     let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
-    Ok(Some(paint(&picture.with_caption(&heading, &sentence), theme, &heading)))
+    Ok(Some(paint(&layout::with_caption(picture, &heading, &sentence), theme, &heading)))
 }
 
 /// Draws the stage of a session at its moment, as [`draw_stage`] does.
 #[must_use]
 pub fn draw_session(session: &Session, size: picture::Point, theme: Theme) -> String {
     let (heading, sentence) = caption(session);
-    paint(&session.picture(size).with_caption(&heading, &sentence), theme, &heading)
+    paint(&layout::with_caption(session.picture(size), &heading, &sentence), theme, &heading)
 }
 
 /// The same, but of the stage only the part `in_sight`, which fills its place, and between it and
@@ -126,8 +127,8 @@ pub fn draw_session_as_shown(
     theme: Theme,
 ) -> String {
     let (heading, sentence) = caption(session);
-    let empty = Picture { size: picture::Point::new(size.x, 0.0), ..Picture::default() };
-    let caption = empty.with_caption(&heading, &sentence);
+    let empty = layout::empty_picture(picture::Point::new(size.x, 0.0));
+    let caption = layout::with_caption(empty, &heading, &sentence);
     let whole = |size| Rect::at(picture::Point::default(), size);
     let (mut parts, mut bottom) = (String::new(), 0.0);
     let mut add = |svg: &str, shown: Rect| {
@@ -164,14 +165,14 @@ fn caption(session: &Session) -> (String, String) {
 
 /// A line of text by the middle of its left end.
 fn text_at(start: picture::Point, text: &str, font: Font, colour: Colour) -> Shape {
-    let size = picture::Point::new(font.width(text), font.size);
+    let size = picture::Point::new(layout::text_width(font, text), font.size);
     let rect = Rect::at(start - picture::Point::new(0.0, size.y / 2.0), size);
     Shape::Text(rect, text.to_owned(), font, colour)
 }
 
 /// Adds shapes that stand for nothing in the run.
 fn push_mark(picture: &mut Picture, shapes: Vec<Shape>) {
-    picture.marks.push(Mark { subject: Subject::Legend, shapes, is_dimmed: false });
+    picture.marks.push(layout::mark(Subject::Legend, shapes));
 }
 
 /// The run and its scene at a moment, unless it reaches its maximum length before.

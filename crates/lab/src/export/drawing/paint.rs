@@ -39,7 +39,6 @@ impl Theme {
             ["#0f766e", "#4fd8c6"],
         ];
         self.pick(match colour {
-            Colour::Ink => ["#141b33", "#e8ecf8"],
             Colour::Soft => ["#4a577c", "#a9b5d3"],
             Colour::Rule => ["#d5dcef", "#2a3768"],
             Colour::Quiet => ["#7d8cb5", "#6475ad"],
@@ -53,6 +52,8 @@ impl Theme {
             Colour::Glow => ["#dccbff", "#54409e"],
             Colour::Hue(index) => HUES[usize::from(index) % HUES.len()],
             Colour::Named(index) => NAMED[usize::from(index) % NAMED.len()],
+            // Ink, which also stands for any colour that has no value here.
+            _ => ["#141b33", "#e8ecf8"],
         })
     }
 }

@@ -2,7 +2,8 @@
 
 use super::{push_mark, text_at};
 use crate::base::export_text::{plain_line, shortened};
-use crate::picture::{Colour, Font, Paint, Picture, Point, Shape};
+use crate::picture::{Colour, Font, Picture, Point, Shape};
+use faultline_picture::internal as layout;
 
 /// The size of a slide before it is scaled to pixels, and that of the stage on it.
 const SIZE: Point = Point::new(1_120.0, 630.0);
@@ -10,7 +11,7 @@ pub(crate) const STAGE_SIZE: Point = Point::new(SIZE.x, 496.0);
 
 const MARGIN: f32 = 20.0;
 /// The font of the line with the title, and the height of that line.
-const HEADING: Font = Font { size: 13.0, is_bold: false };
+const HEADING: Font = layout::font(13.0, false);
 const HEADING_HEIGHT: f32 = 26.0;
 /// The sizes that a caption may have, the best first.
 const FONT_SIZES: [f32; 5] = [20.0, 18.0, 16.0, 14.0, 12.0];
@@ -31,11 +32,11 @@ pub(crate) struct Caption {
 pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Caption) -> Picture {
     let top = STAGE_SIZE.y;
     let rule = vec![Point::new(0.0, top), Point::new(SIZE.x, top)];
-    let position_left = SIZE.x - MARGIN - HEADING.width(position);
+    let position_left = SIZE.x - MARGIN - layout::text_width(HEADING, position);
     let heading =
         |left, text: &str| text_at(Point::new(left, top + 15.0), text, HEADING, Colour::Soft);
     let mut shapes = vec![
-        Shape::Path(rule, Paint { stroke: Some((Colour::Rule, 1.0)), ..Paint::default() }),
+        Shape::Path(rule, layout::line(Colour::Rule, 1.0)),
         heading(MARGIN, &shortened(title, TITLE_CHARS_MAX)),
         heading(position_left, position),
     ];
@@ -45,7 +46,8 @@ pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Cap
         shapes.push(text_at(Point::new(MARGIN, bottom + height / 2.0), &line, font, Colour::Ink));
         bottom += height;
     }
-    let mut slide = Picture { size: SIZE, ..stage };
+    let mut slide = stage;
+    slide.size = SIZE;
     push_mark(&mut slide, shapes);
     slide
 }
@@ -56,8 +58,8 @@ fn lines(caption: &Caption, height: f32) -> Vec<(String, Font)> {
     for size in FONT_SIZES {
         lines.clear();
         for (text, is_bold) in [(&caption.text, false), (&caption.question, true)] {
-            let (font, text) = (Font { size, is_bold }, shortened(text, TEXT_CHARS_MAX));
-            let wrapped = font.wrap(&plain_line(&text), SIZE.x - 2.0 * MARGIN - size);
+            let (font, text) = (layout::font(size, is_bold), shortened(text, TEXT_CHARS_MAX));
+            let wrapped = layout::wrap(font, &plain_line(&text), SIZE.x - 2.0 * MARGIN - size);
             lines.extend(wrapped.into_iter().map(|line| (line, font)));
         }
         let fits = |count: &u8| f32::from(*count) * size * LINE_SPACING <= height;

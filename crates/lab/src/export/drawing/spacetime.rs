@@ -35,7 +35,8 @@ pub(super) fn draw(subject: &DrawingInput<'_>) -> Result<Svg, Error> {
         return Err(Error::new("the diagram begins after its end"));
     }
     let recording = subject.recording;
-    let content = SpaceTime::new(recording.about, &recording.play, subject.scene, from);
+    let content =
+        crate::run::space_time::since(recording.about, &recording.play, subject.scene, from);
     if content.arrows.len() > MESSAGES_MAX {
         let count = content.arrows.len();
         return Err(Error::new(format!(

@@ -2,9 +2,10 @@
 //! course up to now.
 
 use super::{push_mark, text_at};
-use crate::picture::{Colour, Font, Paint, Picture, Point, Rect, Shape};
+use crate::picture::{Colour, Font, Picture, Point, Rect, Shape};
 use crate::swarm::{RoleCount, SwarmSession, group_digits};
 use faultline_kernel::RoleShape;
+use faultline_picture::internal::{self as layout, line};
 
 /// The cells that are drawn. One for each of a million nodes would be too small to see.
 const COLUMNS: usize = 60;
@@ -13,7 +14,7 @@ const ROWS: usize = 20;
 const POINTS_MAX: usize = 200;
 const SLICES_MIN: usize = 24;
 const MARGIN: f32 = 12.0;
-const FONT: Font = Font { size: 14.0, is_bold: false };
+const FONT: Font = layout::font(14.0, false);
 
 /// Lays out the slice that is shown.
 pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
@@ -30,23 +31,19 @@ pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
         let swatch = Rect::around(place + Point::new(7.0, 0.0), Point::new(14.0, 14.0));
         let text = format!("{} {}", role.word, group_digits(role.count.into()));
         let fill = Some(colour(&roles, index));
-        shapes.push(Shape::Box(swatch, 3.0, Paint { fill, ..Paint::default() }));
+        shapes.push(Shape::Box(swatch, 3.0, layout::area(fill)));
         shapes.push(text_at(place + Point::new(20.0, 0.0), &text, FONT, Colour::Ink));
-        place.x += FONT.width(&text) + 44.0;
+        place.x += layout::text_width(FONT, &text) + 44.0;
         shapes.push(Shape::Path(course(swarm, index, chart), line(colour(&roles, index), 2.5)));
     }
     let sample = format!("Cells: a sample of {} nodes", group_digits((COLUMNS * ROWS) as u64));
-    let left = area.right - FONT.width(&sample);
+    let left = area.right - layout::text_width(FONT, &sample);
     if swarm.count() as usize > COLUMNS * ROWS && left > place.x {
         shapes.push(text_at(Point::new(left, place.y), &sample, FONT, Colour::Soft));
     }
-    let mut picture = Picture { size, ..Picture::default() };
+    let mut picture = layout::empty_picture(size);
     push_mark(&mut picture, shapes);
     picture
-}
-
-fn line(colour: Colour, width: f32) -> Paint {
-    Paint { stroke: Some((colour, width)), ..Paint::default() }
 }
 
 /// The colour of the role with this index, near to the one that it has in the page.
@@ -80,7 +77,7 @@ fn cells(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
             let index = roles.iter().position(|role| role.cell == alike[0]);
             // The first role is the one in which nothing has happened to a node.
             let fill = index.map(|it| if it == 0 { Colour::Rule } else { colour(roles, it) });
-            let paint = Paint { fill, ..Paint::default() };
+            let paint = layout::area(fill);
             shapes.push(Shape::Box(Rect::at(corner, size).grown(-0.5), 0.0, paint));
             corner.x += size.x;
         }

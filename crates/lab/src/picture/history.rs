@@ -1,0 +1,66 @@
+//! Reads from a run the recent past that lanes show.
+
+use super::run_reader::RunReader;
+use crate::run::space_time::{self, Arrow, SpaceTime};
+use faultline_kernel::{NodeId, Time, Value};
+use faultline_picture::internal::{ClientEvent, ClientEventKind, Exchange, History};
+use faultline_sim::{ErasedValue, EventKind, FlightView, RequestFate, ScheduledInput};
+
+/// How many events are read: the latest.
+const LOOKBACK: u32 = 3_000;
+
+impl History for RunReader<'_> {
+    fn horizon(&self) -> Time {
+        let first = self.scene.moment.events.checked_sub(LOOKBACK);
+        first.and_then(|event| self.log().get(event)).map_or(Time::ZERO, |record| record.time)
+    }
+
+    fn since(&self, from: Time) -> SpaceTime {
+        space_time::since(self.about(), self.play, self.scene, from)
+    }
+
+    fn handled_at(&self, arrow: &Arrow) -> Time {
+        let handler = self.log().get(arrow.event).and_then(|it| self.log().get(it.caused_by()?));
+        handler.map_or(arrow.sent, |record| record.time)
+    }
+
+    fn flights(&self) -> Vec<FlightView> {
+        self.play.messages()
+    }
+
+    fn inputs_until(&self, time: Time) -> &[ScheduledInput<ErasedValue>] {
+        let inputs = self.play.run.inputs();
+        &inputs[..inputs.partition_point(|input| input.at <= time)]
+    }
+
+    fn exchanges(&self, clients: usize, count_max: usize) -> Vec<Exchange> {
+        if clients == 0 {
+            return Vec::new();
+        }
+        let log = self.log();
+        // Each with the number of its request.
+        let mut all: Vec<(Value, Exchange)> = Vec::new();
+        for (event, record) in self.events_from(self.scene.moment.events.saturating_sub(LOOKBACK)) {
+            let Some(client) = log.client(record).filter(|it| it.index() < clients) else {
+                continue;
+            };
+            let kind = match record.kind() {
+                EventKind::Request if record.request_fate() == RequestFate::Late => continue,
+                EventKind::Request => ClientEventKind::Request(record.request_fate()),
+                EventKind::Answer => ClientEventKind::Answer(record.answer_fate()),
+                _ => ClientEventKind::Timeout,
+            };
+            let event = ClientEvent { event, time: record.time, node: NodeId(record.node), kind };
+            let number = log.note(record).map_or(record.other.into(), |note| note.args[0]);
+            match all.iter_mut().rev().take(count_max).find(|(known, _)| *known == number) {
+                Some((_, exchange)) => exchange.events.push(event),
+                None if record.kind() == EventKind::Request => {
+                    all.push((number, Exchange { client, events: vec![event] }));
+                }
+                None => {}
+            }
+        }
+        let earlier = all.len().saturating_sub(count_max);
+        all.into_iter().skip(earlier).map(|(_, exchange)| exchange).collect()
+    }
+}

@@ -1,0 +1,214 @@
+//! Reads from a run what the layout asks for.
+
+use super::direction::Direction;
+use super::kit::{LaterParts, PictureKit};
+use crate::Scenario;
+use crate::base::scene::{MessageId, Scene};
+use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
+use crate::catalogue::words::{self, TextArgument};
+use crate::run::event_text::EventFormatter;
+use crate::run::past_of_run::PastOfRun;
+use crate::run::scenario_run::{ScenarioRun, mean_latency};
+use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
+use crate::run::view_subject;
+use faultline_kernel::illustration::{Illustration, Phrase};
+use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
+use faultline_picture::internal::{
+    Answer, Argument, Carried, Ending, History, Parts, Request, Sending, ShownRun, Source,
+    Statement, Violation,
+};
+use faultline_sim::{ClientId, EventKind, Illustrator, Log, Record};
+use std::any::Any;
+
+/// Among how many events past messages and clients are looked for.
+const LOOKBACK: u32 = 2_000;
+
+/// A run up to the moment of a scene.
+pub(crate) struct RunReader<'a> {
+    pub(super) play: &'a ScenarioRun,
+    pub(super) scene: &'a Scene,
+    scenario: &'a Scenario,
+    illustrator: Option<Illustrator>,
+    kit: Option<&'static PictureKit>,
+}
+
+impl<'a> RunReader<'a> {
+    pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, scenario: &'a Scenario) -> Self {
+        let entry = protocol_catalogue::entry(play.protocol.about.id);
+        let bundle = entry.and_then(LoadableProtocol::bundle);
+        let illustrator = bundle.and_then(|bundle| bundle.illustrator);
+        let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
+        Self { play, scene, scenario, illustrator, kit }
+    }
+
+    /// All that the picture shows. `violations` are the events in which properties broke.
+    pub(super) fn shown_run(
+        &'a self,
+        direction: Direction<'a>,
+        violations: &[u32],
+    ) -> ShownRun<'a> {
+        let (view, illustration) = self.illustrate(direction);
+        let mut run = ShownRun {
+            protocol: self.about(),
+            scene: self.scene,
+            illustration,
+            signs: self.kit.map_or(&[], |kit| kit.signs),
+            violation: None,
+            sites: &self.play.sites,
+            latency: mean_latency(self.play.network()),
+            direction: direction.for_layout(view, self.scene.nodes.len()),
+            source: self,
+        };
+        let mut broken = violations.iter().filter_map(|event| self.log().get(*event));
+        let last = broken.rfind(|record| run.is_promised(record.time, record.node_id()));
+        run.violation = last.map(|record| Violation {
+            property: self.about().properties[usize::from(record.subkind())].id,
+            time: record.time,
+            node: record.node_id(),
+        });
+        run
+    }
+
+    /// The id of the view, and what the protocol shows in it.
+    fn illustrate(&self, direction: Direction<'a>) -> (&'a str, Illustration) {
+        let (play, moment) = (self.play, self.scene.moment);
+        let (view, hints) = direction.view_and_hints();
+        let subject = view_subject::of(play, moment.events, &hints);
+        let past = PastOfRun { play, events: moment.events, subject: &subject };
+        let world = play.run.view();
+        let mut illustration = world.illustrate_by(self.illustrator, moment.time, &past, view);
+        view_subject::bring_into(&mut illustration, &subject);
+        (view, illustration)
+    }
+
+    /// The code that draws the figure of a picture, and the other parts that are loaded.
+    pub(super) fn parts<'b>(&self, run: &'b ShownRun<'_>) -> Parts<'b> {
+        let figure = self.kit.zip(run.illustration.figure.as_ref());
+        Parts {
+            figure: figure.and_then(|(kit, figure)| (kit.figure)(figure)),
+            later: self.later_parts().map(|parts| parts.layout),
+        }
+    }
+
+    fn later_parts(&self) -> Option<&'static LaterParts> {
+        self.kit?.later_parts
+    }
+
+    pub(super) fn about(&self) -> &'static ProtocolInfo {
+        self.play.protocol.about
+    }
+
+    pub(super) fn log(&self) -> &'a Log {
+        self.play.run.log()
+    }
+
+    /// The events from this one up to the moment, with their numbers.
+    pub(super) fn events_from(&self, first: u32) -> impl Iterator<Item = (u32, &'a Record)> {
+        (first..self.scene.moment.events).zip(self.log().iter_from(first))
+    }
+
+    fn argument(&self, value: Value) -> TextArgument {
+        self.play.names().argument(self.about().id, value)
+    }
+}
+
+impl Source for RunReader<'_> {
+    fn say(&self, id: &[&str], arguments: &[(&'static str, Argument)]) -> Option<String> {
+        let arguments = arguments.iter().map(|(name, argument)| match argument {
+            Argument::Value(value) => (*name, self.argument(*value)),
+            Argument::Text(text) => (*name, text.as_str().into()),
+        });
+        words::say_if_known(id, &arguments.collect::<Vec<_>>())
+    }
+
+    fn phrase(&self, phrase: &Phrase) -> String {
+        self.play.names().say(self.about().id, phrase)
+    }
+
+    fn show(&self, value: Value) -> String {
+        self.argument(value).shown().to_owned()
+    }
+
+    fn short_name(&self, node: NodeId) -> String {
+        self.play.short_name(node)
+    }
+
+    fn carried_by(&self, message: &MessageId) -> Carried {
+        let Some((flight, fields)) = self.play.message(message) else { return Carried::default() };
+        Carried { fields: Some(fields), brief: self.play.brief(flight.sent_by) }
+    }
+
+    fn sent_in(&self, event: u32) -> Option<(&'static MessageKind, Carried)> {
+        let kind = self.about().messages.get(usize::from(self.log().get(event)?.subkind()))?;
+        let brief = self.play.brief(event);
+        let fields = if brief.is_none() { self.play.sent_message(event) } else { None };
+        Some((kind, Carried { fields, brief }))
+    }
+
+    fn sendings(&self) -> Vec<Sending> {
+        let events = self.events_from(self.scene.moment.events.saturating_sub(LOOKBACK));
+        let sent = events.filter(|(_, it)| it.kind() == EventKind::Send && it.node != it.other);
+        let sending = |(event, record): (u32, &Record)| Sending {
+            event,
+            way: (NodeId(record.node), NodeId(record.other)),
+            kind: &self.about().messages[usize::from(record.subkind())],
+        };
+        sent.map(sending).collect()
+    }
+
+    fn ending_of(&self, event: u32) -> Option<Ending> {
+        let mut effects = self.events_from(event).filter(|(_, record)| record.cause == event);
+        effects.find_map(|(_, record)| match record.kind() {
+            EventKind::Deliver => Some(Ending::Arrived),
+            EventKind::Lost => Some(Ending::Lost(record.loss_reason())),
+            _ => None,
+        })
+    }
+
+    fn clients(&self) -> Vec<SceneClient> {
+        clients_at(self.log(), self.scene.moment.events)
+    }
+
+    fn open_requests(&self) -> Vec<SceneClient> {
+        open_requests(self.log(), self.scene.moment.events)
+    }
+
+    fn clients_within(&self, span: Span) -> Vec<ClientId> {
+        let (log, moment) = (self.log(), self.scene.moment);
+        let events = (moment.events.saturating_sub(LOOKBACK)..moment.events).rev();
+        let records = events.filter_map(|event| log.get(event));
+        let recent = records.take_while(|record| moment.time.since(record.time) <= span);
+        recent.filter_map(|record| log.client(record)).collect()
+    }
+
+    fn request(&self, event: u32) -> Option<Request> {
+        let note = self.log().note(self.log().get(event)?)?;
+        let kind = &self.about().requests[usize::from(note.kind)];
+        let [_number, values @ ..] = note.args;
+        Some(Request { kind, values: kind.args.iter().copied().zip(values).collect() })
+    }
+
+    fn answer(&self, event: u32) -> Option<Answer> {
+        let record = self.log().get(event).filter(|it| it.kind() == EventKind::Answer)?;
+        let kind = &self.about().answers[usize::from(record.subkind())];
+        Some(Answer { kind, node: NodeId(record.node), value: self.log().returned(event) })
+    }
+
+    fn answer_in_full(&self, event: u32) -> String {
+        let formatter = EventFormatter { about: self.about(), play: self.play };
+        self.log().get(event).map(|record| formatter.answer(event, record)).unwrap_or_default()
+    }
+
+    fn premise(&self) -> Vec<Statement> {
+        self.later_parts().map(|it| (it.premise)(self.play, self.scenario)).unwrap_or_default()
+    }
+
+    fn planned_premises(&self) -> Vec<Vec<Statement>> {
+        let planned = self.later_parts().map(|it| (it.planned_premises)(self.play, self.scenario));
+        planned.unwrap_or_default()
+    }
+
+    fn history(&self) -> Option<&dyn History> {
+        Some((self.kit?.history?)(self))
+    }
+}

@@ -1,0 +1,151 @@
+//! A picture that is being laid out, and the space that is taken in it.
+
+use super::font::Font;
+use super::geometry::{Point, Rect, float};
+use super::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+
+/// The free space at the edges of the stage.
+pub(crate) const MARGIN: f32 = 6.0;
+/// The height of a pill, and the space at each end of its words.
+pub(crate) const PILL_HEIGHT: f32 = 20.0;
+const PILL_PADDING: f32 = 7.0;
+/// How many pieces of lines are kept clear.
+const LINES_MAX: usize = 200;
+
+/// Which point of a text is at its place: the left end, the middle or the right end.
+#[derive(Clone, Copy)]
+pub(crate) enum Align {
+    Left,
+    Middle,
+    Right,
+}
+
+/// A picture that is being laid out.
+#[derive(Default)]
+pub struct Canvas {
+    pub(crate) picture: Picture,
+    /// What later things must not cover.
+    pub(crate) taken: Vec<Rect>,
+    /// The pieces of the walls and arrows of a graph, which they had better not cover.
+    pub(crate) lines: Vec<[Point; 2]>,
+    /// Which of these are walls.
+    pub(crate) walls: std::ops::Range<usize>,
+    /// The areas around nodes, of which a client is no member.
+    pub(crate) areas: Vec<Rect>,
+}
+
+impl Canvas {
+    /// The shapes from now on stand for this.
+    pub(crate) fn begin(&mut self, subject: Subject) {
+        self.picture.marks.push(Mark { subject, shapes: Vec::new(), is_dimmed: false });
+    }
+
+    fn add(&mut self, shape: Shape) {
+        self.picture.marks.last_mut().expect("a mark was begun").shapes.push(shape);
+    }
+
+    pub(crate) fn boxed(&mut self, rect: Rect, radius: f32, paint: Paint) {
+        self.add(Shape::Box(rect, radius, paint));
+    }
+
+    pub(crate) fn disc(&mut self, centre: Point, radius: f32, paint: Paint) {
+        self.boxed(Rect::around(centre, Point::default()).grown(radius), radius, paint);
+    }
+
+    pub(crate) fn path(&mut self, points: impl Into<Vec<Point>>, paint: Paint) {
+        self.add(Shape::Path(points.into(), paint));
+    }
+
+    /// A line with a head at its last point.
+    pub(crate) fn arrow(&mut self, points: &[Point], paint: Paint) {
+        let ([.., before, tip], Some((colour, width))) = (points, paint.stroke) else { return };
+        let back = (*before - *tip).unit();
+        let head = back * if width > 2.3 { 12.5 } else { 9.0 };
+        let (base, wing) = (*tip + head, head.turned() * (4.0 / 9.0));
+        // The line ends within the head, or its end would blunt the tip.
+        self.path([&points[..points.len() - 1], &[*tip + head * (1.0 / 3.0)]].concat(), paint);
+        self.path([*tip, base + wing, base - wing], Paint::area(colour));
+    }
+
+    pub(crate) fn sign(&mut self, centre: Point, size: f32, sign: &'static str, colour: Colour) {
+        self.add(Shape::Sign(Rect::around(centre, Point::new(size, size)), sign, colour));
+    }
+
+    /// One line, whose middle is at the height of `at`.
+    pub(crate) fn text(&mut self, at: Point, align: Align, text: &str, font: Font, colour: Colour) {
+        let size = font.measure(text);
+        let shift = match align {
+            Align::Left => 0.5,
+            Align::Middle => 0.0,
+            Align::Right => -0.5,
+        };
+        let rect = Rect::around(at + Point::new(size.x * shift, 0.0), size);
+        if !text.is_empty() {
+            self.add(Shape::Text(rect, text.to_owned(), font, colour));
+        }
+    }
+
+    /// Whether a text has space in this width. If not, it counts as left out.
+    pub(crate) fn fits(&mut self, text: &str, font: Font, width: f32) -> bool {
+        let fits = font.width(text) <= width;
+        if !fits {
+            self.picture.left_out.push(text.to_owned());
+        }
+        fits
+    }
+
+    /// The title of a figure, at the top of its area.
+    pub(crate) fn title(&mut self, title: &str, area: Rect) {
+        let fits = |font: &Font| font.width(title) <= area.size().x;
+        let font = [Font::TITLE, Font::HEADING].into_iter().find(fits).unwrap_or(Font::SMALL);
+        if self.fits(title, font, area.size().x) {
+            self.text(Point::new(area.left, area.top + 8.0), Align::Left, title, font, Colour::Ink);
+        }
+    }
+
+    /// A few words on a rounded ground.
+    pub(crate) fn pill(&mut self, rect: Rect, text: &str, paint: Paint) {
+        let colour = match paint.stroke {
+            None => Colour::Paper,
+            Some((Colour::Quiet, _)) => Colour::Soft,
+            Some((colour, _)) => colour,
+        };
+        self.boxed(rect, rect.size().y / 2.0, paint);
+        self.text(rect.centre(), Align::Middle, text, Font::SMALL_BOLD, colour);
+    }
+
+    /// A cross on a disc: a filled one where something has ended, a hollow one where it would.
+    pub(crate) fn cross(&mut self, centre: Point, radius: f32, is_filled: bool) {
+        let (paint, ink) = match is_filled {
+            true => (Paint::area(Colour::Warning), Colour::Paper),
+            false => (Paint::outline(Colour::Warning, 1.8), Colour::Warning),
+        };
+        self.disc(centre, radius, paint);
+        for arm in [Point::new(0.4, 0.4) * radius, Point::new(0.4, -0.4) * radius] {
+            self.path([centre - arm, centre + arm], Paint::line(ink, 2.0));
+        }
+    }
+
+    pub(crate) fn keep_clear(&mut self, line: &[Point]) {
+        for piece in line.windows(2) {
+            if self.lines.len() < LINES_MAX {
+                self.lines.push([piece[0], piece[1]]);
+            }
+        }
+    }
+
+    /// How many pieces of the lines that are kept clear a rectangle hides, but for those of `own`.
+    pub(crate) fn hidden(&self, rect: Rect, own: &[Point]) -> f32 {
+        let is_hidden = |it: &&[Point; 2]| rect.is_crossed(it[0], it[1]) && !own.contains(&it[0]);
+        float(self.lines.iter().filter(is_hidden).count())
+    }
+
+    pub(crate) fn is_free(&self, rect: Rect) -> bool {
+        self.taken.iter().all(|taken| taken.gap_to(rect) >= 2.0)
+    }
+}
+
+pub(crate) fn pill_size(text: &str) -> Point {
+    let width = Font::SMALL_BOLD.width(text) + 2.0 * PILL_PADDING;
+    Point::new(if text.chars().count() == 1 { PILL_HEIGHT } else { width }, PILL_HEIGHT)
+}

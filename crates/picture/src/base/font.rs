@@ -1,0 +1,91 @@
+//! How wide texts are. A layout cannot ask a browser, so it assumes the widths of Helvetica, which
+//! Arial and Liberation Sans share; a painter fits any other font to them.
+
+use super::geometry::Point;
+
+/// The fonts that have the assumed widths, as CSS names them.
+pub const FONT_FAMILY: &str = "Arial, 'Liberation Sans', Helvetica, sans-serif";
+
+/// The size and weight of a text.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Font {
+    /// Its size in pixels.
+    pub size: f32,
+    /// Whether it is bold.
+    pub is_bold: bool,
+}
+
+/// The widths of the characters from the space to the tilde, in thousandths of the size.
+const REGULAR: [u16; 95] = [
+    278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556,
+    556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667,
+    611, 778, 722, 278, 500, 667, 556, 833, 722, 778, 667, 778, 722, 667, 611, 722, 667, 944, 667,
+    667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556, 556, 278, 556, 556, 222, 222, 500,
+    222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500, 500, 334, 260, 334, 584,
+];
+const BOLD: [u16; 95] = [
+    278, 333, 474, 556, 556, 889, 722, 238, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556,
+    556, 556, 556, 556, 556, 556, 556, 333, 333, 584, 584, 584, 611, 975, 722, 722, 722, 722, 667,
+    611, 778, 722, 278, 556, 722, 611, 833, 722, 778, 667, 778, 722, 667, 611, 722, 667, 944, 667,
+    667, 611, 333, 278, 333, 584, 556, 333, 556, 611, 556, 611, 556, 333, 611, 611, 278, 278, 556,
+    278, 889, 611, 611, 611, 611, 389, 556, 333, 611, 556, 778, 556, 556, 500, 389, 280, 389, 584,
+];
+
+impl Font {
+    pub(crate) const SMALL: Self = Self { size: 12.0, is_bold: false };
+    pub(crate) const SMALL_BOLD: Self = Self { size: 12.0, is_bold: true };
+    pub(crate) const HEADING: Self = Self { size: 13.0, is_bold: true };
+    pub(crate) const NAME: Self = Self { size: 14.0, is_bold: true };
+    pub(crate) const TITLE: Self = Self { size: 15.0, is_bold: true };
+
+    pub(crate) fn line_height(self) -> f32 {
+        self.size + 2.0
+    }
+
+    pub(crate) fn width(self, text: &str) -> f32 {
+        let table = if self.is_bold { &BOLD } else { &REGULAR };
+        let width = |letter| match letter {
+            ' '..='~' => table[letter as usize - ' ' as usize],
+            '\u{a0}' | '\u{202f}' | '·' | '‘' | '’' => 278,
+            '“' | '”' if self.is_bold => 500,
+            '“' | '”' => 333,
+            // Latin, Greek and Cyrillic letters, and the usual signs of arithmetic.
+            '\u{a1}'..='\u{52f}' | '–' | '−' | '≤' | '≥' | '≠' => 584,
+            _ => 1000,
+        };
+        text.chars().map(|letter| f32::from(width(letter))).sum::<f32>() * self.size / 1000.0
+    }
+
+    pub(crate) fn measure(self, text: &str) -> Point {
+        Point::new(self.width(text), self.line_height())
+    }
+
+    /// The lines of a text. Only a single word can be wider than `width_max`.
+    pub(crate) fn wrap(self, text: &str, width_max: f32) -> Vec<String> {
+        let mut lines: Vec<String> = Vec::new();
+        for word in text.split(' ').filter(|word| !word.is_empty()) {
+            match lines.last_mut() {
+                Some(line)
+                    if self.width(line) + self.width(" ") + self.width(word) <= width_max =>
+                {
+                    line.push(' ');
+                    line.push_str(word);
+                }
+                _ => lines.push(word.to_owned()),
+            }
+        }
+        lines
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_wrapped_between_words_and_loses_none() {
+        let lines = Font::SMALL.wrap("n2 is not the  leader, incomprehensibly", 60.0);
+        assert_eq!(lines, ["n2 is not", "the leader,", "incomprehensibly"]);
+    }
+}

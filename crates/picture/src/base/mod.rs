@@ -1,0 +1,10 @@
+//! Points, fonts, shapes, and the canvas on which they are put. It knows nothing of a run.
+
+pub(crate) mod canvas;
+pub(crate) mod font;
+pub(crate) mod geometry;
+pub(crate) mod magnify;
+pub(crate) mod numbers;
+pub(crate) mod shapes;
+pub(crate) mod sort;
+pub(crate) mod spread;

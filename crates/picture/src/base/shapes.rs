@@ -1,0 +1,177 @@
+//! A picture as data: shapes and texts, grouped by what they stand for. Painting it takes no
+//! knowledge of runs.
+
+use super::font::Font;
+use super::geometry::{Point, Rect};
+use super::magnify::magnify;
+use faultline_kernel::illustration::Tint;
+use faultline_kernel::{NodeId, Value};
+use faultline_sim::{ClientId, MessageId};
+
+/// The picture of a moment.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct Picture {
+    /// Its width and height.
+    pub size: Point,
+    /// What it shows, from back to front.
+    pub marks: Vec<Mark>,
+    /// The texts for which there was no space. A text is drawn whole or not at all.
+    pub left_out: Vec<String>,
+}
+
+impl Picture {
+    /// Makes it so many times as large.
+    pub(crate) fn magnify(&mut self, times: f32) {
+        magnify(&mut self.marks, Point::default(), times);
+    }
+}
+
+/// The shapes of one thing.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Mark {
+    /// What they stand for.
+    pub subject: Subject,
+    /// The shapes, from back to front. The first one of a node is its outline.
+    pub shapes: Vec<Shape>,
+    /// Whether it recedes, because a step points at something else.
+    pub is_dimmed: bool,
+}
+
+impl Mark {
+    /// Whether it is a message or a line between two nodes.
+    pub(crate) fn is_of_way(&self) -> bool {
+        matches!(self.subject, Subject::Message(_) | Subject::Link(..))
+    }
+}
+
+/// What a mark stands for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Subject {
+    /// A node.
+    Node(NodeId),
+    /// The way between two nodes: a link, a cut, a trace, or the arrow of a message.
+    Link(NodeId, NodeId),
+    /// A message.
+    Message(MessageId),
+    /// A client with its last request.
+    Client(ClientId),
+    /// The sides of a partition, and the walls between them.
+    Partition,
+    /// A property that is broken.
+    Violation,
+    /// What the discs mean.
+    Legend,
+    /// The protocol's figure.
+    Figure,
+    /// What belongs to a node in the figure, such as its row or its lane.
+    InFigure(NodeId),
+    /// What a step of a story points at, and its words.
+    Pointer,
+    /// A setting of the run that the line at the top states.
+    Premise,
+}
+
+/// A shape.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Shape {
+    /// A rectangle whose corners have this radius.
+    Box(Rect, f32, Paint),
+    /// Straight lines through these points. With a fill they enclose an area.
+    Path(Vec<Point>, Paint),
+    /// One line of text, which fills the rectangle.
+    Text(Rect, String, Font, Colour),
+    /// A sign: SVG elements that are stroked, on a grid of 24 by 24.
+    Sign(Rect, &'static str, Colour),
+}
+
+/// How a shape is filled and stroked.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct Paint {
+    /// The colour of its area.
+    pub fill: Option<Colour>,
+    /// Whether the area has only a hint of that colour.
+    pub is_faint: bool,
+    /// The colour and width of its line.
+    pub stroke: Option<(Colour, f32)>,
+    /// Whether the line is dashed.
+    pub is_dashed: bool,
+}
+
+impl Paint {
+    pub(crate) fn area(colour: Colour) -> Self {
+        Self { fill: Some(colour), ..Self::default() }
+    }
+
+    pub(crate) fn faint(colour: Colour) -> Self {
+        Self { is_faint: true, ..Self::area(colour) }
+    }
+
+    pub(crate) fn line(colour: Colour, width: f32) -> Self {
+        Self { stroke: Some((colour, width)), ..Self::default() }
+    }
+
+    /// A line around an area that hides what is behind it.
+    pub(crate) fn outline(colour: Colour, width: f32) -> Self {
+        Self { fill: Some(Colour::Paper), ..Self::line(colour, width) }
+    }
+
+    pub(crate) fn dashed_if(self, is_dashed: bool) -> Self {
+        Self { is_dashed, ..self }
+    }
+}
+
+/// A colour, by its meaning. The theme gives it a value.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Colour {
+    /// Text.
+    Ink,
+    /// Text that matters less.
+    Soft,
+    /// Lines that only divide.
+    Rule,
+    /// Links, and what is at rest.
+    Quiet,
+    /// The ground of a card, and text on a filled shape.
+    Paper,
+    /// A leader.
+    Leader,
+    /// Any other node.
+    Node,
+    /// What is settled or known.
+    Good,
+    /// What is uncertain, and faults.
+    Warning,
+    /// A violation, and nothing else.
+    Violation,
+    /// What a step points at, and nothing else.
+    Pointer,
+    /// The pale line around a whole figure that a step points at.
+    Glow,
+    /// One of six colours for terms and the like.
+    Hue(u8),
+    /// A value that is the name of a colour: an index into [`COLOUR_NAMES`].
+    Named(u8),
+}
+
+/// The values that are drawn in the colour that they name.
+pub const COLOUR_NAMES: [&str; 6] = ["blue", "red", "green", "amber", "violet", "teal"];
+
+/// The colour of a tint, if it has one.
+pub(crate) fn colour_of(tint: Tint) -> Option<Colour> {
+    match tint {
+        Tint::Hue(number) => Some(Colour::Hue((number % 6) as u8)),
+        Tint::Of(Value::Label(text)) => {
+            let mut names = (0..).zip(COLOUR_NAMES);
+            names.find(|(_, name)| *name == text.as_str()).map(|(index, _)| Colour::Named(index))
+        }
+        Tint::Good => Some(Colour::Good),
+        Tint::Warning => Some(Colour::Warning),
+        Tint::Quiet => Some(Colour::Quiet),
+        _ => None,
+    }
+}

@@ -1,0 +1,5 @@
+//! The figures of numbers: curves over time, histograms and bars.
+
+mod axes;
+mod bars;
+mod curves;

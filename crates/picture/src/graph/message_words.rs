@@ -1,0 +1,68 @@
+//! What a message says in a picture, and in which colour.
+
+use crate::base::shapes::{Colour, colour_of};
+use crate::input::scene::{MessageState, SceneMessage};
+use crate::input::shown_run::ShownRun;
+use crate::input::source::Carried;
+use faultline_kernel::illustration::Tint;
+use faultline_kernel::{ExchangeRole, MessageKind, Value};
+
+/// Of a message in flight.
+pub(crate) fn words_and_colour(
+    run: &ShownRun<'_>,
+    message: &SceneMessage,
+) -> (Option<String>, Colour) {
+    if matches!(message.fate, MessageState::Lost { .. }) {
+        return (Some(run.plain("picture-lost")), Colour::Warning);
+    }
+    let (words, colour) = described(run, message.kind, run.source.carried_by(&message.name));
+    match message.fate {
+        MessageState::Held => {
+            (Some(run.shared("picture-held", &[("words", words.into())])), colour)
+        }
+        _ => (Some(words), colour),
+    }
+}
+
+/// Of the message that was sent in this event, whatever has become of it. It is quickest to ask in
+/// the order of events.
+pub(crate) fn of_sending(run: &ShownRun<'_>, event: u32) -> Option<(String, Colour)> {
+    let (kind, carried) = run.source.sent_in(event)?;
+    Some(described(run, kind, carried))
+}
+
+/// Without its fields a message has the name of its kind.
+fn described(
+    run: &ShownRun<'_>,
+    kind: &MessageKind,
+    Carried { fields, brief }: Carried,
+) -> (String, Colour) {
+    let is_known = fields.is_some();
+    let mut fields = fields.unwrap_or_default();
+    for (_, value) in &mut fields {
+        // In a cell a dash stands for nothing; a sentence has words for that.
+        if matches!(value, Value::Label(text) if text.as_str() == "–") {
+            *value = Value::Nothing;
+        }
+    }
+    let id = [run.protocol.id, "message", kind.id, "short"];
+    let words = is_known.then(|| run.say_if_known(&id, &fields)).flatten();
+    let tint = |(id, value): &(&str, Value)| {
+        let mut hues = run.illustration.hue_field.unwrap_or_default().split(' ');
+        let number = match value {
+            _ if !hues.any(|it| it == *id) => None,
+            Value::Number(number) => Some(*number),
+            Value::Label(text) => {
+                text.as_str().split('=').next_back().and_then(|it| it.parse().ok())
+            }
+            _ => None,
+        };
+        number.map_or(Tint::Of(*value), Tint::Hue)
+    };
+    let colour = match (kind.exchange_role, kind.routine) {
+        (_, true) => Colour::Soft,
+        (ExchangeRole::Refusal, _) => Colour::Warning,
+        (_, false) => fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink),
+    };
+    (brief.or(words).unwrap_or_else(|| run.name_of_kind("message", kind.id)), colour)
+}

@@ -1,0 +1,290 @@
+//! Messages on their ways. An arrow is solid as far as its message has come, and a lost one ends in
+//! a cross. Each says what it carries, and a fan says it once. Requests are filled, replies hollow.
+
+use super::flights::{Fate, Flight};
+use crate::base::canvas::{Align, Canvas, PILL_HEIGHT, pill_size};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::ExchangeRole;
+
+/// How far words may be from their best place along the way, and how far beside it. A line joins
+/// those that are not near.
+const SHIFTS: [f32; 11] = [0., -12., 12., -26., 26., -42., 42., -62., 62., -90., 90.];
+const GAPS: [f32; 6] = [4.0, 16.0, 32.0, 52.0, 76.0, 104.0];
+const NEAR: f32 = 12.0;
+/// So much of an arrow stays in sight, or its words stand beside it.
+const SHAFT_MIN: f32 = 120.0;
+/// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
+const HIDING_COST: f32 = 45.0;
+/// The highest cost of words that are said already, and of those that a step does not point at.
+const REPEATED_COST: f32 = 44.0;
+const UNPOINTED_COST: f32 = 110.0;
+/// So many messages from one node or to one that say the same are a fan.
+const FAN_MIN: usize = 3;
+const CROSS_RADIUS: f32 = 9.0;
+/// How many messages on one way have words; the last of these counts the others.
+const WORDED_ON_WAY_MAX: usize = 3;
+/// By how much the words of a message are wider for its number.
+const BADGE_WIDTH: f32 = 14.0;
+
+/// The width of the arrow of a message that a step points at.
+const POINTED_WIDTH: f32 = 3.0;
+
+/// The arrows and dots, which pass behind the nodes.
+pub(crate) fn draw_ways(canvas: &mut Canvas, flights: &[Flight], is_at_step: bool) {
+    // At a step the head of an arrow is the message, whose dot lies behind it.
+    let is_head = |it: &&Flight| is_at_step && it.has_arrow;
+    for flight in flights.iter().filter(is_head) {
+        draw_dot(canvas, flight, 6.0, 2.0);
+    }
+    for flight in flights.iter().filter(|it| it.has_arrow) {
+        let Flight { way, route, progress, end, fate, .. } = flight;
+        canvas.begin(Subject::Link(way.0, way.1));
+        let (colour, width) = match (flight.is_pointed, flight.kind.routine) {
+            (true, _) => (flight.colour, POINTED_WIDTH),
+            (_, true) => (Colour::Quiet, 1.0),
+            _ => (flight.colour, 1.8),
+        };
+        let (come, is_lost) = (route.until(*progress), *fate == Fate::Lost);
+        if !matches!(fate, Fate::Arrived(_)) {
+            // A loss on the way still shows for whom the message was, unless that is blocked.
+            let is_open = is_lost && !flight.is_in_vain && !flight.is_blocked;
+            let ahead = if is_lost { Colour::Quiet } else { colour };
+            let whole = route.until(if is_open { 1.0 } else { *end });
+            canvas.path(whole, Paint::line(ahead, 1.0).dashed_if(true));
+        }
+        match is_lost {
+            true => canvas.path(come, Paint::line(colour, width)),
+            false => canvas.arrow(&come, Paint::line(colour, width)),
+        }
+        if is_lost || (is_at_step && (flight.is_blocked || flight.is_in_vain)) {
+            let cross = route.at(if is_lost { *progress } else { *end });
+            canvas.cross(cross, CROSS_RADIUS, is_lost);
+            canvas.taken.push(Rect::around(cross, Point::default()).grown(CROSS_RADIUS));
+        }
+        if is_at_step {
+            canvas.keep_clear(&route.until(*end));
+        }
+    }
+    for flight in flights.iter().filter(|it| !is_head(it)) {
+        draw_dot(canvas, flight, 0.0, 4.0);
+    }
+}
+
+fn draw_dot(canvas: &mut Canvas, flight: &Flight, back: f32, radius: f32) {
+    let Flight { subject: Subject::Message(_), route, progress, .. } = flight else { return };
+    canvas.begin(flight.subject);
+    if flight.has_arrow && flight.fate == Fate::Lost {
+        return canvas.cross(route.at(*progress), CROSS_RADIUS, true);
+    }
+    let dot = route.at(progress - back / route.length().max(1.0));
+    canvas.disc(dot, radius, Paint::area(flight.colour));
+}
+
+/// The words of the messages: on their ways if these stay in sight, or else beside them.
+pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Flight], area: Rect) {
+    let labels = labels(run, flights);
+    let is_at_step = run.direction.is_pointing();
+    let mut drawn: Vec<&Flight> = Vec::new();
+    // What is said already comes last, so that it takes the place of nothing else.
+    for is_repeated in [false, true] {
+        for (flight, words) in &labels {
+            // A step that names the way of a message wants its words on that way.
+            let stands_for = |it: &Flight| {
+                let mut ways = run.direction.worded_ways();
+                it.words == flight.words
+                    && ways
+                        .all(|named| named.part.has_way(it.way) == named.part.has_way(flight.way))
+            };
+            let ends = |it: &Flight| [it.way.0 == flight.way.0, it.way.1 == flight.way.1];
+            let is_fan_at = |end: usize| {
+                let members = labels.iter().filter(|it| ends(it.0)[end] && stands_for(it.0));
+                is_at_step && members.count() >= FAN_MIN
+            };
+            let fan = (0..2).find(|end| is_fan_at(*end));
+            let in_fan = |it: &Flight| fan.is_some_and(|end| ends(it)[end]) && stands_for(it);
+            let is_said = drawn.iter().any(|it| ends(it).contains(&true) && stands_for(it));
+            let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || in_fan(it);
+            if is_said != is_repeated || drawn.iter().any(is_done) {
+                continue;
+            }
+            let is_few = flight.is_pointed && labels.len() <= 4;
+            let mut limit = match flight.is_pointed {
+                _ if is_said && is_few => 2.0 * REPEATED_COST,
+                _ if is_said || (flight.kind.routine && !flight.is_pointed) => REPEATED_COST,
+                true => f32::MAX,
+                false => UNPOINTED_COST,
+            };
+            let mut best = None;
+            let is_tried = |it: &&(&Flight, String)| is_done(&it.0) && it.1 == *words;
+            for (member, _) in labels.iter().filter(is_tried) {
+                let heads = if is_at_step { flights } else { &[] };
+                let found =
+                    place(canvas, member, label_size(member, words), area, heads, &mut limit);
+                best = found.map(|it| (*member, it)).or(best);
+            }
+            if let Some((flight, (rect, on_way))) = best {
+                begin_words(canvas, flight, rect, on_way, is_at_step);
+                draw_pill(canvas, flight, words, rect);
+                drawn.push(flight);
+            }
+        }
+    }
+}
+
+/// Begins the mark for the words of a message in `rect`, with a line to their point of the way.
+fn begin_words(canvas: &mut Canvas, flight: &Flight, rect: Rect, on_way: Point, is_at_step: bool) {
+    let marks = &mut canvas.picture.marks;
+    let is_dot_hidden = (is_at_step && flight.has_arrow) || rect.contains(on_way);
+    let mut dot = None;
+    if let Subject::Message(_) = flight.subject
+        && (is_dot_hidden || !is_at_step)
+        && let Some(place) = marks.iter().rposition(|it| it.subject == flight.subject)
+    {
+        // It comes to the front with its words, where it must not cover any others.
+        let covers = |shape: &Shape| match shape {
+            Shape::Box(dot, ..) => canvas.taken.iter().any(|it| it.gap_to(*dot) < 0.0),
+            _ => false,
+        };
+        let is_kept = |dot: &Mark| !is_dot_hidden && !dot.shapes.iter().any(covers);
+        dot = Some(marks.remove(place)).filter(is_kept);
+    }
+    // A moving message is one mark, also if its words stand beside it.
+    match dot {
+        Some(dot) => marks.push(dot),
+        None => canvas.begin(flight.subject),
+    }
+    let end = rect.grown(-8.0).nearest_to(on_way);
+    let is_between = |it: &Rect| it.is_crossed(on_way, end) && !it.contains(on_way);
+    if !(rect.grown(NEAR).contains(on_way) || canvas.taken.iter().any(is_between)) {
+        canvas.path([on_way, end], Paint::line(flight.colour, 0.8));
+    }
+}
+
+/// The messages that get words. One stands for all that say the same on its way.
+fn labels<'a>(run: &ShownRun<'_>, flights: &'a [Flight]) -> Vec<(&'a Flight, String)> {
+    let mut labels: Vec<(&Flight, String)> = Vec::new();
+    for flight in flights {
+        let Some(words) = &flight.words else { continue };
+        let on_way = || flights.iter().filter(|it| it.way == flight.way && it.words.is_some());
+        let before = || labels.iter().map(|it| it.0).filter(|it| it.way == flight.way);
+        let is_said = |one: &&Flight| before().any(|it| it.words == one.words);
+        if before().count() >= WORDED_ON_WAY_MAX || is_said(&flight) {
+            continue;
+        }
+        let same = on_way().filter(|it| it.words == flight.words).count();
+        let more = match before().count() + 1 {
+            WORDED_ON_WAY_MAX => on_way().filter(|it| !is_said(it)).count() - same,
+            _ => 0,
+        };
+        let arguments =
+            [("words", words.clone().into()), ("count", same.into()), ("more", more.into())];
+        labels.push((flight, run.shared("picture-messages", &arguments)));
+    }
+    labels
+}
+
+fn label_size(flight: &Flight, text: &str) -> Point {
+    let badge = if matches!(flight.fate, Fate::Arrived(Some(_))) { BADGE_WIDTH } else { 0.0 };
+    pill_size(text) + Point::new(badge, 0.0)
+}
+
+/// The best free place for words that costs less than `limit`, which it lowers, and the point of
+/// the way to which it belongs. The heads of `still` stay in sight; while the run moves there are
+/// none, and the words are the message.
+fn place(
+    canvas: &Canvas,
+    flight: &Flight,
+    size: Point,
+    area: Rect,
+    still: &[Flight],
+    limit: &mut f32,
+) -> Option<(Rect, Point)> {
+    let Flight { route, progress, .. } = flight;
+    let (length, own) = (route.length().max(1.0), route.until(flight.end));
+    let is_still = !still.is_empty() && flight.has_arrow;
+    let along = (route.at(1.0) - route.at(0.0)).unit();
+    let (normal, flat) = (along.turned(), (size.x - size.y) / 2.0);
+    // How much of the line the words cover, and how far beside it they no longer do.
+    let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
+    let reach = flat * normal.x.abs() + size.y / 2.0;
+    let best_share = match flight.fate {
+        _ if !is_still => *progress,
+        Fate::Arrived(_) => 0.48,
+        Fate::Lost => (progress - (covered / 2.0 + 16.0) / length).max(progress / 2.0),
+        _ => (progress - (covered / 2.0 + 44.0) / length).max(progress / 2.0),
+    };
+    let is_oncoming = |it: &Flight| it.has_arrow && it.way == (flight.way.1, flight.way.0);
+    let is_short =
+        is_still && (progress * length - covered < SHAFT_MIN || still.iter().any(is_oncoming));
+    let heads: Vec<Point> = still
+        .iter()
+        .map(|it| it.route.at(it.progress - 6.0 / it.route.length().max(1.0)))
+        .collect();
+    let mut best = None;
+    for step in 0..=2 * GAPS.len() {
+        let (aside, cost) = match step.checked_sub(1) {
+            None => (0.0, if is_short { HIDING_COST + 0.6 * covered } else { 0.0 }),
+            Some(step) => {
+                let side = if (step % 2 == 0) == (normal.y < 0.0) { 1.0 } else { -1.0 };
+                ((reach + GAPS[step / 2]) * side, 4.0 + 1.2 * GAPS[step / 2])
+            }
+        };
+        for shift in SHIFTS {
+            let cost = cost + 0.25 * shift.abs();
+            if cost >= *limit {
+                break;
+            }
+            // Beyond the place of its loss, a message would seem to have got through.
+            let last = if flight.fate == Fate::Lost { *progress } else { flight.end };
+            let on_way = route.at((best_share + shift / length).min(last));
+            let rect = Rect::around(on_way + normal * aside, size).moved_into(area);
+            if size.x > area.size().x || !canvas.is_free(rect) {
+                continue;
+            }
+            let hidden = heads.iter().filter(|it| rect.grown(10.0).contains(**it)).count();
+            let is_behind = |it: &&Rect| it.grown(-3.0).is_crossed(on_way, rect.centre());
+            let near = canvas.taken.iter().filter(|it| it.gap_to(rect) < 7.0).count();
+            let hidden = 2 * (hidden + canvas.taken.iter().filter(is_behind).count());
+            let hidden = float(hidden) + canvas.hidden(rect.grown(1.0), &own).min(2.0);
+            // Near another line, or beyond one, words could belong to that.
+            let between = rect.grown(9.0).joined(Rect::at(on_way, Point::default()));
+            let doubts = float(near) + 2.0 * canvas.hidden(between, &own).min(2.0);
+            let is_ahead = is_still && best_share + shift / length > *progress;
+            let cost = cost + HIDING_COST * (hidden + float(u8::from(is_ahead))) + 6.0 * doubts;
+            if cost < *limit {
+                // Words that touch the line need none to it.
+                let is_near = step > 0 && step < 5;
+                (*limit, best) = (cost, Some((rect, on_way, is_near)));
+            }
+        }
+    }
+    best.map(|(rect, on_way, is_near)| {
+        (rect, if is_near && is_still { rect.centre() } else { on_way })
+    })
+}
+
+fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, rect: Rect) {
+    let Flight { kind, colour, fate, .. } = *flight;
+    let is_stopped = matches!(fate, Fate::Held | Fate::Lost);
+    let colour = if fate == Fate::Lost { Colour::Warning } else { colour };
+    let (paint, ink) = match kind.exchange_role {
+        ExchangeRole::Request if !is_stopped && !kind.routine => {
+            (Paint::area(colour), Colour::Paper)
+        }
+        _ => (Paint::outline(colour, if kind.routine { 1.0 } else { 1.6 }), colour),
+    };
+    canvas.taken.push(rect);
+    let Fate::Arrived(Some(number)) = fate else {
+        return canvas.pill(rect, text, paint.dashed_if(is_stopped));
+    };
+    let badge = Point::new(rect.left + PILL_HEIGHT / 2.0, rect.centre().y);
+    let ground = if ink == colour { Colour::Paper } else { colour };
+    canvas.boxed(rect, PILL_HEIGHT / 2.0, paint);
+    canvas.disc(badge, 7.5, Paint::area(ink));
+    canvas.text(badge, Align::Middle, &number.to_string(), Font::SMALL_BOLD, ground);
+    let middle = rect.centre() + Point::new(BADGE_WIDTH / 2.0, 0.0);
+    canvas.text(middle, Align::Middle, text, Font::SMALL_BOLD, ink);
+}

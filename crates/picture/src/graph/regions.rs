@@ -1,0 +1,180 @@
+//! Areas around nodes that belong together. They may overlap.
+
+use super::arrangement::{Arrangement, Detail, padding};
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::Value;
+use faultline_kernel::illustration::Tint;
+
+/// How far the first area reaches beyond its nodes if there is space, how much further one that
+/// overlaps it, and how far each does at least.
+const REACH: f32 = 13.0;
+const REACH_STEP: f32 = 7.0;
+const REACH_MIN: f32 = 6.0;
+/// How many points the line around a tight area has.
+const HULL_STEPS: u8 = 48;
+/// Around nodes in a single row, areas reach so many times as far up and down, if there is space.
+const ROW_TIMES: f32 = 2.4;
+const NAME_SPACE: f32 = 20.0;
+
+/// A narrower graph has small names.
+const WIDE: f32 = 420.0;
+
+/// The name of an area, its colour, and the line around each of its parts.
+pub(crate) type Label = (String, Colour, Vec<Vec<Point>>);
+
+/// Draws the areas behind the nodes, and returns their names.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Label> {
+    let own = run.illustration.regions.iter();
+    let own = own.map(|it| (run.say(&it.name), &it.nodes, it.tint, it.is_tight));
+    let sites = (1_u64..).zip(run.sites.iter()).map(|(number, (nodes, distance))| {
+        let away = distance.map_or(Value::Nothing, Value::Span);
+        let name = run.shared("picture-site", &[("number", number.into()), ("away", away.into())]);
+        (name, nodes, Tint::Plain, false)
+    });
+    let sites = sites.filter(|_| run.sites.len() > 1);
+    let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
+    // Below discs stands their legend.
+    let edge =
+        if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding(nodes.area) };
+    let mut labels = Vec::new();
+    for (place, (name, members, tint, is_tight)) in regions.iter().enumerate() {
+        let earlier = regions[..place].iter();
+        let overlaps = earlier.filter(|it| it.1.iter().any(|node| members.contains(node)));
+        let mut reach = REACH;
+        // It keeps off the nodes that do not belong to it.
+        let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));
+        let mut others = others.map(|node| nodes.outlines[node.id.index()]);
+        for other in others.clone() {
+            for node in *members {
+                reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
+            }
+        }
+        let outer = float(overlaps.count().min(1));
+        let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * outer);
+        let bounds = nodes.area.grown(edge - 0.3 * padding(nodes.area) * (1.0 - outer));
+        // Above stand the premise and the count.
+        let bounds = Rect { top: bounds.top.max(nodes.area.top), ..bounds };
+        let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
+        let own = members.iter().map(|node| {
+            let rect = nodes.outlines[node.index()].grown(reach);
+            let space = (rect.top - nodes.area.top - NAME_SPACE).max(0.0);
+            let more = if is_row { (reach * (ROW_TIMES - 1.0)).min(space) } else { 0.0 };
+            Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }.within(bounds)
+        });
+        let own: Vec<Rect> = own.collect();
+        let whole = own.iter().fold(own[0], |whole, rect| whole.joined(*rect));
+        let colour = colour_of(*tint).unwrap_or(Colour::Soft);
+        let paint = Paint { stroke: Some((colour, 1.2)), ..Paint::faint(colour) };
+        canvas.begin(Subject::Figure);
+        // One area must not take in a node that does not belong to it: then each node gets its own.
+        let mut lines = Vec::new();
+        let bare: Vec<Rect> = members.iter().map(|it| nodes.outlines[it.index()]).collect();
+        if *is_tight && others.clone().all(|other| is_outside(other.grown(REACH_MIN), &bare)) {
+            lines.push(hull(&own, 8.0 + reach));
+            canvas.path(lines[0].clone(), paint);
+        } else {
+            let is_clear = others.all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
+            for area in if is_clear { vec![whole] } else { own } {
+                canvas.boxed(area, 8.0 + reach, paint);
+                let [first, second, third, fourth] = area.corners();
+                lines.push(vec![first, second, third, fourth, first]);
+            }
+        }
+        canvas.areas.push(whole);
+        labels.push((name.clone(), colour, lines));
+    }
+    labels
+}
+
+/// The corner of these rectangles that lies furthest in a direction.
+fn furthest(rects: &[Rect], inset: f32, direction: Point) -> Point {
+    let corners = rects.iter().flat_map(|rect| rect.grown(-inset).corners());
+    let further = |one: Point, other: Point| (other - one).dot(direction) > 0.0;
+    corners.reduce(|one, other| if further(one, other) { other } else { one }).unwrap_or_default()
+}
+
+fn direction(step: u8) -> Point {
+    Point::at_turn((f32::from(step) + 0.5) / f32::from(HULL_STEPS))
+}
+
+/// A closed line around rectangles whose corners have this radius, like a rubber band.
+fn hull(rects: &[Rect], radius: f32) -> Vec<Point> {
+    let point = |step| furthest(rects, radius, direction(step)) + direction(step) * radius;
+    (0..=HULL_STEPS).map(point).collect()
+}
+
+/// Whether a straight line parts a rectangle from all of these.
+fn is_outside(rect: Rect, rects: &[Rect]) -> bool {
+    (0..HULL_STEPS)
+        .map(direction)
+        .any(|it| (furthest(&[rect], 4.0, it * -1.0) - furthest(rects, 4.0, it)).dot(it) > 0.0)
+}
+
+/// Writes each name on the upper edge of its area, or else on the lower one: where no other area
+/// is, clear of walls, and of arrows if a step aside is enough for that.
+pub(crate) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
+    let area = nodes.area;
+    let extent = |size: Point, along: Point| size.x * along.x.abs() + size.y * along.y.abs() + 0.01;
+    let font = if area.size().x < WIDE { Font::SMALL_BOLD } else { Font::NAME };
+    for (place, (name, colour, lines)) in labels.iter().enumerate().filter(|it| !it.1.0.is_empty())
+    {
+        let whole = canvas.areas[place];
+        // The middle of an area is the next best place, as if it were a short lower edge.
+        let middle = [whole.centre() + Point::new(0.1, 0.0), whole.centre()];
+        let middle = (lines.len() == 1).then_some(&middle[..]);
+        let size = font.measure(name) + Point::new(14.0, 6.0);
+        let (mut best, mut least) = (None, f32::MAX);
+        for edge in lines.iter().take(8).flat_map(|line| line.windows(2)).chain(middle) {
+            let (length, out) = ((edge[1] - edge[0]).length(), (edge[0] - edge[1]).unit().turned());
+            let reach = extent(size, out) / 2.0;
+            let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9_f32];
+            for share in &shares[..if length < 30.0 { 1 } else { 9 }] {
+                for (off, cost) in [(0.0, 0.0), (0.5, 4.0), (-1.2, 6.0), (1.0, 10.0), (-2.2, 16.0)]
+                {
+                    let on_edge = edge[0].towards(edge[1], *share);
+                    let wanted = on_edge + out * (reach * off);
+                    let rect = Rect::around(wanted, size).moved_into(area);
+                    let cost =
+                        cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 36.0 * out.x.abs();
+                    let cost = cost + (rect.centre() - wanted).length();
+                    let cost = cost + if length < 30.0 { 25.0 } else { 12.0 };
+                    if cost >= least || !canvas.is_free(rect) || size.x > area.size().x {
+                        continue;
+                    }
+                    let is_in = |line: &&Vec<Point>| {
+                        line.windows(2).all(|it| {
+                            let out = (it[0] - it[1]).unit().turned();
+                            2.0 * out.dot(rect.centre() - it[0]) < extent(size, out) + 6.0
+                        })
+                    };
+                    // There is no way out of an area that encloses this one.
+                    let others =
+                        labels.iter().zip(&canvas.areas).filter(|it| !it.1.encloses(whole));
+                    let others = others.flat_map(|it| &it.0.2);
+                    let walls = canvas.lines[canvas.walls.clone()].iter();
+                    let walls = walls.filter(|it| rect.grown(5.0).is_crossed(it[0], it[1]));
+                    let cost = cost + 70.0 * float(others.filter(is_in).count() + walls.count());
+                    let cost = cost + 55.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
+                    let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 6.0);
+                    let cost = cost + if is_near { 9.0 } else { 0.0 };
+                    if cost < least {
+                        (best, least) = (Some(rect), cost);
+                    }
+                }
+            }
+        }
+        let Some(rect) = best else {
+            canvas.picture.left_out.push(name.clone());
+            continue;
+        };
+        canvas.begin(Subject::Figure);
+        canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.2));
+        let ink = if *colour == Colour::Quiet { Colour::Soft } else { *colour };
+        canvas.text(rect.centre(), Align::Middle, name, font, ink);
+        canvas.taken.push(rect);
+    }
+}

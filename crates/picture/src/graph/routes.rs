@@ -1,0 +1,268 @@
+//! The way from one node to another: straight, or bent around the nodes in between.
+
+use super::arrangement::{Arrangement, Detail};
+use crate::base::geometry::{Point, Rect, crossing};
+use std::cell::RefCell;
+
+/// With more nodes than this, all ways are straight, and both directions share one.
+const BENT_NODES_MAX: usize = 64;
+/// With more nodes than this, no way has corners.
+const SQUEEZED_NODES_MAX: usize = 24;
+/// How much further out each bend is than the last one, and how many are tried on each side.
+const BEND_STEP: f32 = 14.0;
+const BENDS_MAX: u8 = 16;
+/// In how many straight pieces a bent way is drawn.
+const PIECES: u8 = 16;
+/// The gap between a way and its ends, and that to the nodes which it passes.
+const END_GAP: f32 = 3.0;
+const PASSING_GAP: f32 = 5.0;
+/// How far before a wall a way ends.
+const WALL_GAP: f32 = 12.0;
+const SQUEEZED_GAP: f32 = 2.4;
+/// So many cards above each other are a column, and so far apart two sides face each other.
+const COLUMN_MIN: usize = 3;
+const SIDES_GAP_MIN: f32 = 24.0;
+
+thread_local! {
+    /// The outlines and the area of the last picture, and the ways that were found between them.
+    /// Nodes do not move, so the next frame needs the same ones.
+    static KNOWN: RefCell<(Vec<Rect>, Rect, Vec<Vec<Point>>)> = RefCell::default();
+}
+
+/// A way, as points from its start to its end.
+pub(crate) struct Route(pub(crate) Vec<Point>);
+
+impl Route {
+    /// The way between two nodes, from edge to edge. It is the same in both directions.
+    pub(crate) fn between(nodes: &Arrangement, from: usize, to: usize) -> Self {
+        if from > to {
+            let mut route = Self::between(nodes, to, from);
+            route.0.reverse();
+            return route;
+        }
+        let count = nodes.outlines.len();
+        if count > BENT_NODES_MAX {
+            return Self::bent(nodes, from, to, 0.0);
+        }
+        KNOWN.with_borrow_mut(|(outlines, area, ways)| {
+            if *outlines != nodes.outlines || *area != nodes.area {
+                (*outlines, *area) = (nodes.outlines.clone(), nodes.area);
+                *ways = vec![Vec::new(); count * count];
+            }
+            let way = &mut ways[from * count + to];
+            if way.is_empty() {
+                *way = Self::search(nodes, from, to).0;
+            }
+            Self(way.clone())
+        })
+    }
+
+    fn search(nodes: &Arrangement, from: usize, to: usize) -> Self {
+        let straight = Self::bent(nodes, from, to, 0.0);
+        let is_clear = straight.is_clear(nodes, from, to);
+        // Whether an end stands in a column of cards, or in a row.
+        let is_lined = |across: Point| {
+            let mates = |node: usize| {
+                let off = |it: &Rect| (it.centre() - nodes.outlines[node].centre()).dot(across);
+                nodes.outlines.iter().filter(|it| off(it).abs() < 1.0).count()
+            };
+            mates(from).max(mates(to)) >= COLUMN_MIN
+        };
+        let is_to_column = is_lined(Point::new(1.0, 0.0)) && !is_lined(Point::new(0.0, 1.0));
+        // The ways to a column of cards all end at its side, so that they do not cross each other.
+        for is_across in [true, false] {
+            if (!is_clear || (is_across && is_to_column))
+                && let Some(route) = Self::between_sides(nodes, [from, to], is_across)
+                && route.is_clear(nodes, from, to)
+            {
+                return route;
+            }
+        }
+        if is_clear {
+            return straight;
+        }
+        let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());
+        let inwards = (end - start).turned().dot(nodes.area.centre() - start).signum();
+        let bends = (1..=BENDS_MAX).flat_map(|it| [1.0, -1.0].map(|side| f32::from(it) * side));
+        let mut routes = bends.map(|bend| Self::bent(nodes, from, to, bend * inwards * BEND_STEP));
+        let bent = routes.find(|route| route.is_clear(nodes, from, to));
+        bent.or_else(|| Self::squeezed(nodes, from, to)).unwrap_or(straight)
+    }
+
+    /// A straight way between the sides of two cards that face each other, across or down.
+    fn between_sides(nodes: &Arrangement, ends: [usize; 2], is_across: bool) -> Option<Self> {
+        let [one, other] = ends.map(|node| nodes.outlines[node]);
+        let turn = |it: Point| if is_across { it } else { Point::new(it.y, it.x) };
+        let port = |own: Rect, other: Rect| {
+            let (half, off) = (turn(own.size() * 0.5), turn(other.centre() - own.centre()));
+            let along = (half.y - 4.0) * off.y / (off.y.abs() + 3.0 * half.y + 60.0);
+            own.centre() + turn(Point::new((half.x + END_GAP).copysign(off.x), along))
+        };
+        let gap =
+            turn(other.centre() - one.centre()).x.abs() - turn(one.size() + other.size()).x / 2.0;
+        let is_card = matches!(nodes.detail, Detail::Card(..));
+        (is_card && gap >= SIDES_GAP_MIN).then(|| Self(vec![port(one, other), port(other, one)]))
+    }
+
+    /// A way with corners, through gaps that are too narrow for an arc.
+    fn squeezed(nodes: &Arrangement, from: usize, to: usize) -> Option<Self> {
+        let is_few = nodes.outlines.len() <= SQUEEZED_NODES_MAX;
+        let mut way = is_few.then(|| along_corners(nodes, from, to))??;
+        let last = way.len() - 1;
+        (way[0], way[last]) =
+            (edge_towards(nodes, from, way[1]), edge_towards(nodes, to, way[last - 1]));
+        Some(Self(way))
+    }
+
+    /// An arc whose middle is `bend` beside the straight line.
+    fn bent(nodes: &Arrangement, from: usize, to: usize, bend: f32) -> Self {
+        let (start, end) = (nodes.outlines[from].centre(), nodes.outlines[to].centre());
+        let aside = (end - start).unit().turned() * bend;
+        let at = |share: f32| start.towards(end, share) + aside * (4.0 * share * (1.0 - share));
+        let (first, last) = (edge(nodes, from, at, (0.0, 1.0)), edge(nodes, to, at, (1.0, 0.0)));
+        let pieces = if bend == 0.0 { 1 } else { PIECES };
+        let share = |piece: u8| first + (last - first) * f32::from(piece) / f32::from(pieces);
+        Self((0..=pieces).map(|piece| at(share(piece))).collect())
+    }
+
+    fn is_clear(&self, nodes: &Arrangement, from: usize, to: usize) -> bool {
+        // The corners of the square around a disc are empty.
+        let gap = if let Detail::Disc(radius) = nodes.detail { radius / 8.0 } else { PASSING_GAP };
+        let mut others = nodes.outlines.iter().enumerate().filter(|it| ![from, to].contains(&it.0));
+        self.0.iter().all(|point| nodes.area.contains(*point))
+            && others.all(|(_, outline)| {
+                self.0.windows(2).all(|piece| !outline.grown(gap).is_crossed(piece[0], piece[1]))
+            })
+    }
+
+    /// Moves it to its right, so that the two directions can be told apart. A straight one still
+    /// leads from edge to edge.
+    pub(crate) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
+        if distance == 0.0 || nodes.outlines.len() > BENT_NODES_MAX {
+            return;
+        }
+        let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
+        // The corners of the square around a disc are empty.
+        let corner = if let Detail::Disc(radius) = nodes.detail { radius / 4.0 } else { 0.0 };
+        let is_hit = |(node, it): (usize, &Rect)| {
+            let it = it.grown(-corner);
+            let crosses = |piece: &[Point]| it.is_crossed(piece[0] + aside, piece[1] + aside);
+            !ends.contains(&node) && self.0.windows(2).any(crosses)
+        };
+        if distance.abs() > 1.0 && nodes.outlines.iter().enumerate().any(is_hit) {
+            return self.move_right(nodes, ends, distance / 2.0);
+        }
+        self.0.iter_mut().for_each(|point| *point = *point + aside);
+        if let [first, last] = &mut self.0[..] {
+            let along = (*last - *first).unit() * 24.0;
+            let (start, end) = (*first - along, *last + along);
+            let at = |share| start.towards(end, share);
+            for (point, node, inside) in [(first, ends[0], 0.0), (last, ends[1], 1.0)] {
+                // A line that passes a corner ends where it is.
+                if nodes.is_on(node, at(inside), END_GAP) {
+                    *point = at(edge(nodes, node, at, (inside, 1.0 - inside)));
+                }
+            }
+        }
+    }
+
+    /// The share of the way just before the first wall that it meets.
+    pub(crate) fn before(&self, walls: &[[Point; 2]]) -> Option<f32> {
+        let mut passed = 0.0;
+        for piece in self.0.windows(2) {
+            let length = (piece[1] - piece[0]).length();
+            let shares = walls.iter().filter_map(|wall| crossing([piece[0], piece[1]], *wall));
+            if let Some(share) = shares.reduce(f32::min) {
+                let met = passed + share * length;
+                return Some((met - WALL_GAP).max(met / 2.0) / self.length());
+            }
+            passed += length;
+        }
+        None
+    }
+
+    /// On which side of an oncoming way it lies, 1 for its right: the first of the two is above the
+    /// other, or at its left.
+    pub(crate) fn side(&self, is_first: bool) -> f32 {
+        let right = (self.at(1.0) - self.at(0.0)).turned();
+        if (right.y + 0.3 * right.x < 0.0) == is_first { 1.0 } else { -1.0 }
+    }
+
+    pub(crate) fn length(&self) -> f32 {
+        self.0.windows(2).map(|piece| (piece[1] - piece[0]).length()).sum()
+    }
+
+    /// How many points lie before a share of the way, and the point there.
+    fn locate(&self, share: f32) -> (usize, Point) {
+        let mut left = share.clamp(0.0, 1.0) * self.length();
+        for (place, piece) in self.0.windows(2).enumerate() {
+            let length = (piece[1] - piece[0]).length();
+            if left <= length {
+                return (place + 1, piece[0].towards(piece[1], left / length.max(0.001)));
+            }
+            left -= length;
+        }
+        (self.0.len() - 1, self.0[self.0.len() - 1])
+    }
+
+    /// The point at a share of the way.
+    pub(crate) fn at(&self, share: f32) -> Point {
+        self.locate(share).1
+    }
+
+    /// The way up to a share of it.
+    pub(crate) fn until(&self, share: f32) -> Vec<Point> {
+        let (passed, end) = self.locate(share);
+        [&self.0[..passed], &[end]].concat()
+    }
+}
+
+/// The shortest way from the centre of one node to that of another, along the corners of the others
+/// (Dijkstra's algorithm on the corners that see each other).
+fn along_corners(nodes: &Arrangement, from: usize, to: usize) -> Option<Vec<Point>> {
+    let others = nodes.outlines.iter().enumerate().filter(|it| ![from, to].contains(&it.0));
+    let others: Vec<Rect> = others.map(|(_, outline)| *outline).collect();
+    let mut points = vec![nodes.outlines[from].centre(), nodes.outlines[to].centre()];
+    points.extend(others.iter().flat_map(|outline| outline.grown(SQUEEZED_GAP).corners()));
+    // For each point: the length of the best way to it, and the point before it on that way.
+    let mut best = vec![(f32::INFINITY, 0); points.len()];
+    best[0].0 = 0.0;
+    let mut open: Vec<usize> = (0..points.len()).collect();
+    while open.contains(&1) {
+        let nearest =
+            (0..open.len()).min_by(|a, b| best[open[*a]].0.total_cmp(&best[open[*b]].0))?;
+        let here = open.swap_remove(nearest);
+        for &next in &open {
+            let length = best[here].0 + (points[next] - points[here]).length();
+            let is_seen = || others.iter().all(|it| !it.is_crossed(points[here], points[next]));
+            if length < best[next].0 && is_seen() {
+                best[next] = (length, here);
+            }
+        }
+    }
+    let backwards = std::iter::successors(Some(1), |it| (*it != 0).then(|| best[*it].1));
+    let mut way: Vec<Point> = backwards.map(|place| points[place]).collect();
+    way.reverse();
+    best[1].0.is_finite().then_some(way)
+}
+
+/// Where the straight line from the centre of a node to a point leaves the node.
+fn edge_towards(nodes: &Arrangement, node: usize, point: Point) -> Point {
+    let at = |share| nodes.outlines[node].centre().towards(point, share);
+    at(edge(nodes, node, at, (0.0, 1.0)))
+}
+
+/// The share at which a line leaves a node, between one that is on it and one that is not.
+fn edge(
+    nodes: &Arrangement,
+    node: usize,
+    at: impl Fn(f32) -> Point,
+    (mut inside, mut outside): (f32, f32),
+) -> f32 {
+    for _ in 0..12 {
+        let middle = f32::midpoint(inside, outside);
+        let is_on = nodes.is_on(node, at(middle), END_GAP);
+        *(if is_on { &mut inside } else { &mut outside }) = middle;
+    }
+    outside
+}

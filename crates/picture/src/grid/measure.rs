@@ -1,0 +1,119 @@
+//! How much space the names, the columns and the results of a grid need.
+
+use super::{
+    CELL_WIDTH_MIN, GAP, ROW_FOR_TWO_LINES, SIGN_WIDTH, SLOT_WIDTH, Table, indent, is_part,
+};
+use crate::base::canvas::Canvas;
+use crate::base::font::Font;
+use crate::base::geometry::{Point, float};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::{Cell, Grid, Phrase};
+
+/// The space beside the text of a cell.
+const PADDING: f32 = 5.0;
+/// How many empty slots a grid without columns has at least.
+const SLOTS_MIN: usize = 4;
+/// The least height of a row that is then magnified.
+const ROW_MAGNIFIED_MIN: f32 = 25.0;
+
+impl<'a> Table<'a> {
+    pub(super) fn new(
+        canvas: &mut Canvas,
+        run: &'a ShownRun<'a>,
+        grid: &'a Grid,
+        row_height: f32,
+        width: f32,
+    ) -> Self {
+        let names = grid.rows.iter().map(|row| Font::SMALL_BOLD.width(&run.say(&row.0)));
+        let mut table = Self {
+            run,
+            grid,
+            top: 0.0,
+            row_height,
+            names_width: names.fold(0.0, f32::max) + 2.0 * GAP + indent(run, grid),
+            widths: Vec::new(),
+            results: Vec::new(),
+            results_width: 0.0,
+        };
+        table.measure_columns();
+        if let Some(results) = &grid.results {
+            table.wrap_results(canvas, results, width * 0.26);
+        }
+        table
+    }
+
+    /// For how many columns it has space. That grows in steps, so that cells seldom change.
+    pub(super) fn slots(&self) -> usize {
+        match (self.widths.len(), self.grid.slots) {
+            (0, 0) => SLOTS_MIN,
+            (count, slots) => count.max(1).next_multiple_of(slots.max(1)),
+        }
+    }
+
+    /// The width and the height of a row with which it loses nothing.
+    pub(super) fn need(&self) -> Point {
+        let kept = if self.grid.slots == 0 { 0.0 } else { float(self.slots()) * SLOT_WIDTH };
+        let width = self.widths.iter().sum::<f32>().max(kept);
+        let mut cells = self.grid.columns.iter().flat_map(|column| column.cells.iter().flatten());
+        let has_two_lines =
+            self.row_height >= ROW_FOR_TWO_LINES && cells.any(|cell| cell.above.is_some());
+        let height = if has_two_lines { ROW_FOR_TWO_LINES } else { ROW_MAGNIFIED_MIN };
+        let results = self.results.iter().map(|it| float(it.len()) * Font::SMALL.line_height());
+        Point::new(self.names_width + width + self.results_width, results.fold(height, f32::max))
+    }
+
+    /// Keeps the lines of the results if they have space in this width.
+    fn wrap_results(
+        &mut self,
+        canvas: &mut Canvas,
+        results: &(Phrase, Vec<Vec<Phrase>>),
+        space: f32,
+    ) {
+        let heading = self.run.say(&results.0);
+        let lines_max = (self.row_height / Font::SMALL.line_height()) as usize;
+        let lines = |phrases: &Vec<Phrase>| {
+            let words: Vec<String> = phrases.iter().map(|phrase| self.run.say(phrase)).collect();
+            let has_lines = words.iter().all(|it| Font::SMALL.width(it) <= space);
+            match words.len() <= lines_max && has_lines {
+                true => words,
+                false => Font::SMALL.wrap(&words.join(", "), space),
+            }
+        };
+        let rows: Vec<Vec<String>> = results.1.iter().map(lines).collect();
+        let widest = rows.iter().flatten().chain([&heading]).map(|line| Font::SMALL.width(line));
+        let widest = widest.fold(0.0, f32::max);
+        if widest > space || rows.iter().any(|lines| lines.len() > lines_max) {
+            return canvas.picture.left_out.push(heading);
+        }
+        (self.results, self.results_width) = (rows, widest + 2.0 * GAP + 1.0);
+    }
+
+    /// The lines of a cell: what is above its text, if there is space, and the text.
+    pub(super) fn lines(&self, cell: &Cell) -> Vec<(String, Font)> {
+        let above = cell.above.iter().filter(|_| self.row_height >= ROW_FOR_TWO_LINES);
+        let above = above.map(|above| (self.run.say(above), Font::SMALL));
+        above.chain([(self.run.say(&cell.text), Font::SMALL_BOLD)]).collect()
+    }
+
+    /// Finds the least widths of the columns. Those of a block share the width of its text.
+    fn measure_columns(&mut self) {
+        let mut parts = vec![0_usize; self.grid.rows.len()];
+        for column in &self.grid.columns {
+            let around =
+                std::iter::once(&column.heading).chain(column.quorum.iter().map(|it| &it.1));
+            let around = around.map(|phrase| Font::SMALL_BOLD.width(&self.run.say(phrase)));
+            self.widths.push(around.fold(CELL_WIDTH_MIN, f32::max) + GAP);
+            for (cell, parts) in column.cells.iter().zip(&mut parts) {
+                let count = std::mem::take(parts) + 1;
+                let Some(cell) = cell else { continue };
+                *parts = if is_part(cell) { count } else { 0 };
+                let text =
+                    self.lines(cell).iter().fold(0.0, |most, it| it.1.width(&it.0).max(most));
+                let whole = text + 2.0 * PADDING + cell.sign.map_or(0.0, |_| SIGN_WIDTH) + GAP;
+                for width in self.widths.iter_mut().rev().take(count) {
+                    *width = width.max(whole / float(count));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,303 @@
+//! The grid: a row of cells for each node, such as logs by index or votes by ballot.
+
+mod measure;
+mod table;
+
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::magnify::{FACTORS, magnify, reduced};
+use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::cells::{SmallBox, draw_key, key_behind, key_width};
+use crate::figure::Drawn;
+use crate::input::scene::Condition;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::RoleShape;
+use faultline_kernel::illustration::{Cell, Column, FigurePlace, Grid, Phrase, Sign};
+
+/// The height of the title, the headings, the line for quorums and the key together.
+const FRAME_HEIGHT: f32 = 4.0 * BAND;
+const BAND: f32 = 20.0;
+/// The least and the best height of a row, and the least with two lines of text.
+const ROW_MIN: f32 = 22.0;
+const ROW_BEST: f32 = 48.0;
+const ROW_FOR_TWO_LINES: f32 = 39.0;
+/// The gap between cells.
+const GAP: f32 = 4.0;
+const CELL_WIDTH_MIN: f32 = 14.0;
+/// The width that is kept for a column which has not come yet, and the most that one is given.
+const SLOT_WIDTH: f32 = 48.0;
+const COLUMN_WIDTH_MAX: f32 = 116.0;
+
+/// The width of a sign with its gap.
+const SIGN_WIDTH: f32 = 16.0;
+/// By how much a column is wider than it must be, if there is space.
+const EXTRA: f32 = 16.0;
+
+/// The left edge of a column, its width, and the gap between its cells and the next ones.
+type Band = [f32; 3];
+
+impl Drawn for Grid {
+    fn height_min(&self) -> f32 {
+        FRAME_HEIGHT + float(self.rows.len()) * ROW_MIN
+    }
+
+    fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
+        draw(canvas, run, self, area);
+    }
+
+    fn stands_above_nodes(&self) -> bool {
+        true
+    }
+
+    fn table(&self, run: &ShownRun<'_>) -> Vec<Vec<String>> {
+        table::of(self, run)
+    }
+}
+
+/// A grid in its place, before it is magnified.
+struct Table<'a> {
+    run: &'a ShownRun<'a>,
+    grid: &'a Grid,
+    /// The upper edge of the first row.
+    top: f32,
+    row_height: f32,
+    /// The widths of the names and of the columns.
+    names_width: f32,
+    widths: Vec<f32>,
+    /// The lines of each result, and their width; none if they would take too much space.
+    results: Vec<Vec<String>>,
+    results_width: f32,
+}
+
+fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, grid: &Grid, area: Rect) {
+    let (title, key_width) = (run.say(&grid.title), key_width(run, &grid.key));
+    let frame = if key_behind(&title, key_width, area).is_some() { BAND } else { 2.0 * BAND };
+    let (space, rows) = (area.size() - Point::new(0.0, frame), float(grid.rows.len()));
+    let row_height = |factor: f32| ((space.y / factor - 2.0 * BAND) / rows.max(1.0)).min(ROW_BEST);
+    let mut table = Table::new(canvas, run, grid, row_height(1.0), space.x);
+    let need = table.need();
+    let fits = |factor: &f32| need.x * factor <= space.x && need.y <= row_height(*factor);
+    let factor = FACTORS.into_iter().find(fits).unwrap_or(1.0);
+    table.row_height = row_height(factor);
+    let height = (2.0 * BAND + rows * table.row_height) * factor;
+    let area = Rect { top: area.centre().y - f32::midpoint(frame, height), ..area };
+    let body = Rect { top: area.top + BAND, ..area };
+    canvas.title(&title, area);
+    table.top = body.top + BAND;
+    let first_mark = canvas.picture.marks.len();
+    table.draw(canvas, reduced(body, factor));
+    magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
+    // The key has two lines where no quorum and no line needs the upper one.
+    let is_bare = grid.columns.iter().all(|it| it.quorum.is_none() && it.line_after.is_none());
+    let bottom = body.top + height + BAND / 2.0 + 1.0;
+    let top = if is_bare && key_width > space.x { bottom - 17.0 } else { bottom };
+    let lines = key_behind(&title, key_width, area).unwrap_or(Rect { top, bottom, ..area });
+    draw_key(canvas, run, &grid.key, lines);
+}
+
+/// Where nodes have no cards, the space before their names says who leads and who is down.
+fn indent(run: &ShownRun<'_>, grid: &Grid) -> f32 {
+    let is_alone = run.illustration.figure_place == FigurePlace::Alone;
+    if is_alone && grid.rows.iter().any(|it| it.1.is_some()) { SIGN_WIDTH + GAP } else { 0.0 }
+}
+
+/// Whether a cell has nothing of its own, and is a part of the next one.
+fn is_part(cell: &Cell) -> bool {
+    cell.joins_next && cell.above.is_none() && cell.text == Phrase::default()
+}
+
+impl Table<'_> {
+    fn draw(&self, canvas: &mut Canvas, area: Rect) {
+        self.names(canvas, area.left);
+        let (mut left, right) = (area.left + self.names_width, area.right - self.results_width);
+        let (widths, space) = (&self.widths, right - left);
+        let sum =
+            |first: usize, least: f32| widths[first..].iter().map(|it| it.max(least)).sum::<f32>();
+        let has_space = |first: usize, least: f32| space + 0.01 >= sum(first, least);
+        let first = (0..widths.len()).find(|it| has_space(*it, 0.0)).unwrap_or(widths.len());
+        if let Some(last) = self.grid.columns.last().filter(|_| first == widths.len()) {
+            canvas.picture.left_out.push(self.run.say(&last.heading));
+        }
+        // Columns are equally wide if they can be, and share the spare space otherwise.
+        let widest = widths.iter().fold(0.0, |most: f32, it| most.max(*it)) + EXTRA;
+        let slot = (space / float(self.slots())).min(COLUMN_WIDTH_MAX.max(widest));
+        let spare = (space - sum(first, 0.0)) / float(widths.len().max(1));
+        let is_even = has_space(first, slot);
+        let extra = ((space - sum(first, slot)) / float(widths.len().max(1))).min(EXTRA);
+        // Wide columns have gutters, for the lines and the outlines between them.
+        let gutter = if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { slot / 20.0 };
+        let mut blocks = vec![None; self.grid.rows.len()];
+        for (column, &least) in self.grid.columns.iter().zip(widths).skip(first) {
+            let even = if least > slot { least + extra } else { slot };
+            let width = if is_even { even } else { least + spare };
+            let gap = GAP + gutter.min(2.0 + (width - least) / 2.0);
+            self.column(canvas, column, [left, width, gap], &mut blocks);
+            left += width;
+            if let Some(meaning) = &column.line_after {
+                self.line(canvas, &self.run.say(meaning), left, area);
+            }
+        }
+        canvas.begin(Subject::Figure);
+        let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
+        while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
+            (0..self.grid.rows.len())
+                .for_each(|row| self.empty_slot(canvas, row, [left, slot, GAP + gutter]));
+            left += slot;
+        }
+        self.results(canvas, left + 2.0 * GAP);
+    }
+
+    /// The space of a cell.
+    fn slot(&self, row: usize, [left, width, gap]: Band) -> Rect {
+        let size = Point::new(width - gap, (self.row_height - GAP).min(ROW_FOR_TWO_LINES));
+        Rect::around(Point::new(left + width / 2.0, self.middle(row)), size)
+    }
+
+    /// It is no box, so the words of a step may lie on it.
+    fn empty_slot(&self, canvas: &mut Canvas, row: usize, band: Band) {
+        let [one, two, three, four] = self.slot(row, band).grown(-1.0).corners();
+        canvas.path([one, two, three, four, one], Paint::line(Colour::Rule, 1.0));
+    }
+
+    fn middle(&self, row: usize) -> f32 {
+        self.top + (float(row) + 0.5) * self.row_height
+    }
+
+    /// What is drawn next belongs to a row.
+    fn begin(&self, canvas: &mut Canvas, row: usize) {
+        let node = self.grid.rows.get(row).and_then(|row| row.1);
+        canvas.begin(node.map_or(Subject::Figure, Subject::InFigure));
+    }
+
+    fn bottom(&self) -> f32 {
+        self.top + float(self.grid.rows.len()) * self.row_height
+    }
+
+    /// A line down the grid, and below it what holds on its left.
+    fn line(&self, canvas: &mut Canvas, meaning: &str, x: f32, area: Rect) {
+        canvas.begin(Subject::Figure);
+        let ends = [self.top - 2.0, self.bottom() + BAND - 3.0].map(|y| Point::new(x, y));
+        canvas.path(ends, Paint::line(Colour::Good, 2.0));
+        if canvas.fits(meaning, Font::SMALL_BOLD, area.size().x) {
+            let size = Font::SMALL_BOLD.measure(meaning);
+            let corner = Point::new(x - size.x - 5.0, self.bottom() + 4.0);
+            let centre = Rect::at(corner, size).moved_into(area).centre();
+            canvas.text(centre, Align::Middle, meaning, Font::SMALL_BOLD, Colour::Good);
+        }
+    }
+
+    fn names(&self, canvas: &mut Canvas, left: f32) {
+        let indent = indent(self.run, self.grid);
+        for (row, (name, node)) in self.grid.rows.iter().enumerate() {
+            self.begin(canvas, row);
+            let nodes = &self.run.scene.nodes;
+            let is_down = node.is_some_and(|it| nodes[it.index()].condition == Condition::Down);
+            let (font, colour) =
+                if is_down { (Font::SMALL, Colour::Soft) } else { (Font::SMALL_BOLD, Colour::Ink) };
+            let start = Point::new(left + indent, self.middle(row));
+            canvas.text(start, Align::Left, &self.run.say(name), font, colour);
+            let before = start - Point::new(indent / 2.0 + 1.0, 0.0);
+            match node.filter(|_| indent > 0.0).map(|it| nodes[it.index()].role.shape) {
+                Some(_) if is_down => canvas.cross(before, 7.0, true),
+                Some(RoleShape::Crowned) => {
+                    canvas.sign(before, 15.0, self.run.sign(Sign::CROWN), Colour::Leader);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn results(&self, canvas: &mut Canvas, left: f32) {
+        let start = |middle| Point::new(left, middle);
+        if let Some((heading, _)) = self.grid.results.as_ref().filter(|_| self.results_width > 0.) {
+            let (start, heading) = (start(self.top - BAND / 2.0), self.run.say(heading));
+            canvas.text(start, Align::Left, &heading, Font::SMALL, Colour::Soft);
+        }
+        for (row, lines) in self.results.iter().enumerate() {
+            self.begin(canvas, row);
+            for (place, line) in lines.iter().enumerate() {
+                let down =
+                    (float(place) - float(lines.len() - 1) / 2.0) * Font::SMALL.line_height();
+                let start = start(self.middle(row) + down);
+                canvas.text(start, Align::Left, line, Font::SMALL, Colour::Ink);
+            }
+        }
+    }
+
+    /// `blocks` has for each row where the cells begin that join the next one.
+    fn column(
+        &self,
+        canvas: &mut Canvas,
+        column: &Column,
+        band: Band,
+        blocks: &mut [Option<Rect>],
+    ) {
+        let [left, width, gap] = band;
+        let next = self.grid.columns.iter().skip_while(|it| !std::ptr::eq(*it, column)).nth(1);
+        let at = |middle| Point::new(left + width / 2.0, middle);
+        let heading = self.run.say(&column.heading);
+        canvas.begin(Subject::Figure);
+        canvas.text(at(self.top - BAND / 2.0), Align::Middle, &heading, Font::SMALL, Colour::Soft);
+        if let Some((rows, meaning)) = &column.quorum {
+            let colour = colour_of(column.quorum_tint).unwrap_or(Colour::Soft);
+            let fill = (!column.is_quorum_open).then_some(colour);
+            let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
+            for together in rows.chunk_by(|one, next| one + 1 == *next) {
+                let (top, inset) =
+                    (self.middle(together[0]) - self.row_height / 2.0, (gap - GAP) / 3.0);
+                let size = Point::new(width - 2.0 * inset, float(together.len()) * self.row_height);
+                let rect = Rect::at(Point::new(left + inset, top), size);
+                canvas.boxed(rect, 7.0, paint.dashed_if(column.is_quorum_open));
+            }
+            let below =
+                at(self.top + float(column.cells.len()) * self.row_height + BAND / 2.0 + 1.0);
+            canvas.text(
+                below,
+                Align::Middle,
+                &self.run.say(meaning),
+                Font::SMALL_BOLD,
+                if rows.is_empty() { Colour::Ink } else { colour },
+            );
+        }
+        for (row, (cell, block)) in column.cells.iter().zip(blocks).enumerate() {
+            self.begin(canvas, row);
+            let Some(cell) = cell else {
+                *block = None;
+                self.empty_slot(canvas, row, band);
+                continue;
+            };
+            let (lines, rect) = (self.lines(cell), self.slot(row, band));
+            let rect = block.take().map_or(rect, |before| before.joined(rect));
+            let joins =
+                cell.joins_next && matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));
+            if joins && is_part(cell) {
+                *block = Some(rect);
+                continue;
+            }
+            let look = SmallBox::of(self.run, cell);
+            let right = rect.right + if joins { gap + 10.0 } else { 0.0 };
+            canvas.boxed(Rect { right, ..rect }, 5.0, look.paint());
+            let mut centre = rect.centre();
+            if let Some(sign) = cell.sign {
+                let widest = lines.iter().map(|it| it.1.width(&it.0)).fold(0.0, f32::max);
+                let before = centre - Point::new(widest / 2.0 + widest.min(2.0), 0.0);
+                canvas.sign(before, 14.0, self.run.sign(sign), look.ink());
+                centre.x += SIGN_WIDTH / 2.0;
+            }
+            for (place, (line, font)) in lines.iter().enumerate() {
+                // The first columns of a block may have left the grid.
+                if !canvas.fits(line, *font, rect.size().x) {
+                    continue;
+                }
+                let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
+                let middle = centre + Point::new(0.0, down);
+                canvas.text(middle, Align::Middle, line, *font, look.ink());
+                if if font.is_bold { cell.is_struck } else { cell.is_above_struck } {
+                    let half = Point::new(font.width(line) / 2.0 + 5.0, 0.0);
+                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.2));
+                }
+            }
+        }
+    }
+}

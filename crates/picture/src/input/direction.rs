@@ -1,0 +1,97 @@
+//! What a scenario adds to the picture of its run: its steps, and the places of nodes.
+
+use super::target::{Part, Target};
+use faultline_kernel::{NodeId, Time};
+use std::ops::Range;
+
+/// The place of a node is given in so many parts of the stage's width and height.
+pub const PLACE_MAX: u16 = 1_000;
+
+/// How a run is presented.
+#[derive(Default)]
+pub struct Direction<'a> {
+    /// The id of the view; empty for the usual one.
+    pub view: &'a str,
+    /// Whether the picture keeps a line for the premise.
+    pub has_premise: bool,
+    /// For each node, where its centre was put.
+    pub places: Vec<Option<[u16; 2]>>,
+    /// The steps of the story, in the order of their times.
+    pub steps: Vec<Step<'a>>,
+    /// Whether the story is told.
+    pub is_told: bool,
+    /// Whether the run is that of its story. Its steps then mark what shows a violation, which is
+    /// only a banner.
+    pub is_followed: bool,
+    /// The index of the step that says where to look at this moment.
+    pub step: Option<usize>,
+    /// Whether the run answers a question between two steps. The nearer one then chooses what is
+    /// shown, but its outlines and words are about another moment.
+    pub is_at_answer: bool,
+}
+
+/// A step of a story.
+pub struct Step<'a> {
+    /// Its time.
+    pub at: Time,
+    /// What it points at.
+    pub targets: Vec<Target<'a>>,
+    /// The words that stand by the first of these.
+    pub words: Option<&'a str>,
+    /// Whether it asks the reader to bring something about.
+    pub has_task: bool,
+}
+
+impl<'a> Direction<'a> {
+    /// Whether a story is told, whose reader needs no ids.
+    pub(crate) fn has_story(&self) -> bool {
+        self.is_told && !self.steps.is_empty()
+    }
+
+    /// The steps of the story if it is told, and else none.
+    pub(crate) fn told_steps(&self) -> &[Step<'a>] {
+        if self.is_told { &self.steps } else { &[] }
+    }
+
+    pub(crate) fn has_step_within(&self, times: Range<Time>) -> bool {
+        self.steps.iter().any(|step| times.contains(&step.at))
+    }
+
+    /// What is pointed at now.
+    pub(crate) fn targets(&self) -> &[Target<'a>] {
+        self.step.and_then(|step| self.steps.get(step)).map_or(&[], |step| &step.targets)
+    }
+
+    /// The words that are written now.
+    pub(crate) fn words(&self) -> Option<&'a str> {
+        self.steps.get(self.step.filter(|_| !self.is_at_answer)?)?.words
+    }
+
+    pub(crate) fn is_pointing(&self) -> bool {
+        !self.targets().is_empty()
+    }
+
+    /// Whether it points, but at no client.
+    pub(crate) fn passes_over_clients(&self) -> bool {
+        let is_client =
+            |target: &Target<'_>| matches!(target.part, Part::Clients | Part::Client(_));
+        self.is_pointing() && !self.targets().iter().any(is_client)
+    }
+
+    /// Whether it points at a message with these words; with `None`, at any on this way.
+    pub(crate) fn is_at_message(&self, way: (NodeId, NodeId), words: Option<&str>) -> bool {
+        self.targets().iter().any(|target| {
+            target.part.has_way(way)
+                && words.zip(target.text).is_none_or(|(words, text)| words.contains(text))
+        })
+    }
+
+    /// The targets that name certain messages of their ways.
+    pub(crate) fn worded_ways(&self) -> impl Iterator<Item = &Target<'a>> {
+        self.targets().iter().filter(|it| matches!(it.part, Part::Way(_)) && it.text.is_some())
+    }
+
+    pub(crate) fn place(&self, node: NodeId) -> Option<[u16; 2]> {
+        *self.places.get(node.index())?
+    }
+}

@@ -1,0 +1,9 @@
+//! What the layout is given: plain data of a moment, and two traits for the rest.
+
+pub(crate) mod clients;
+pub(crate) mod direction;
+pub(crate) mod scene;
+pub(crate) mod shown_run;
+pub(crate) mod source;
+pub(crate) mod space_time;
+pub(crate) mod target;

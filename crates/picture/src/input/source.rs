@@ -1,0 +1,163 @@
+//! What the layout asks its caller while it draws: texts, and what has happened lately.
+
+use super::clients::{Answer, Exchange, Request, SceneClient};
+use super::space_time::{Arrow, SpaceTime};
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::{MessageKind, MessageView, NodeId, Span, Time, Value};
+use faultline_sim::{ClientId, ErasedValue, FlightView, LossReason, MessageId, ScheduledInput};
+
+/// The texts of a run, its messages and its clients, up to the moment of the picture.
+pub trait Source {
+    /// The message whose id has these parts, if there is one.
+    fn say(&self, id: &[&str], arguments: &[(&'static str, Argument)]) -> Option<String>;
+    /// A phrase of the protocol in words.
+    fn phrase(&self, phrase: &Phrase) -> String;
+    /// A value in words. A node is called by its name.
+    fn show(&self, value: Value) -> String;
+    /// The id of a node, or its name in a run that has no use for ids.
+    fn short_name(&self, node: NodeId) -> String;
+
+    /// What a message in flight carries.
+    fn carried_by(&self, message: &MessageId) -> Carried;
+    /// The kind of the message that was sent in an event, and what it carried. It is quickest to
+    /// ask in the order of events.
+    fn sent_in(&self, event: u32) -> Option<(&'static MessageKind, Carried)>;
+    /// The latest messages between two different nodes, the earliest first.
+    fn sendings(&self) -> Vec<Sending>;
+    /// What became of the message that was sent in an event, unless it is still in flight.
+    fn ending_of(&self, event: u32) -> Option<Ending>;
+
+    /// The clients that have asked something lately, in the order of their ids.
+    fn clients(&self) -> Vec<SceneClient>;
+    /// The requests that wait for an answer, the oldest first.
+    fn open_requests(&self) -> Vec<SceneClient>;
+    /// The clients of the events within this time before the moment, the latest first.
+    fn clients_within(&self, span: Span) -> Vec<ClientId>;
+    /// What was asked in an event.
+    fn request(&self, event: u32) -> Option<Request>;
+    /// What was answered in an event.
+    fn answer(&self, event: u32) -> Option<Answer>;
+    /// The same in the words of the list of events.
+    fn answer_in_full(&self, event: u32) -> String;
+
+    /// The premise of the run at this moment.
+    fn premise(&self) -> Vec<Statement>;
+    /// The premise at the start, and after each change that is planned.
+    fn planned_premises(&self) -> Vec<Vec<Statement>>;
+
+    /// What lanes need beyond this. It is a trait of its own, so that the page loads its code only
+    /// with the protocols that have lanes.
+    fn history(&self) -> Option<&dyn History>;
+}
+
+/// The recent past of a run.
+pub trait History {
+    /// The earliest time that is read.
+    fn horizon(&self) -> Time;
+    /// The run from a time up to the moment.
+    fn since(&self, from: Time) -> SpaceTime;
+    /// When the handler ran that sent a message. The message may have waited for the disk.
+    fn handled_at(&self, arrow: &Arrow) -> Time;
+    /// The messages in flight.
+    fn flights(&self) -> Vec<FlightView>;
+    /// The faults and other inputs up to this time, in their order.
+    fn inputs_until(&self, time: Time) -> &[ScheduledInput<ErasedValue>];
+    /// The latest requests of the first so many clients, at most `count_max`, the earliest first.
+    fn exchanges(&self, clients: usize, count_max: usize) -> Vec<Exchange>;
+}
+
+/// An argument of a message.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Argument {
+    /// A value of the run.
+    Value(Value),
+    /// A text.
+    Text(String),
+}
+
+impl From<Value> for Argument {
+    fn from(value: Value) -> Self {
+        Self::Value(value)
+    }
+}
+
+impl From<NodeId> for Argument {
+    fn from(node: NodeId) -> Self {
+        Self::Value(Value::Node(node))
+    }
+}
+
+impl From<Span> for Argument {
+    fn from(span: Span) -> Self {
+        Self::Value(Value::Span(span))
+    }
+}
+
+impl From<u64> for Argument {
+    fn from(number: u64) -> Self {
+        Self::Value(Value::Number(number))
+    }
+}
+
+impl From<usize> for Argument {
+    fn from(number: usize) -> Self {
+        (number as u64).into()
+    }
+}
+
+impl From<String> for Argument {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+/// What a message carries, as far as that is known.
+#[derive(Default)]
+pub struct Carried {
+    /// Its fields.
+    pub fields: Option<MessageView>,
+    /// The few words by which it is called, if it has its own.
+    pub brief: Option<String>,
+}
+
+/// A message that was sent.
+#[derive(Clone, Copy)]
+pub struct Sending {
+    /// The number of the event.
+    pub event: u32,
+    /// The sender and the receiver.
+    pub way: (NodeId, NodeId),
+    /// Its kind.
+    pub kind: &'static MessageKind,
+}
+
+/// What became of a message.
+#[derive(Clone, Copy)]
+pub enum Ending {
+    /// It arrived.
+    Arrived,
+    /// It was lost.
+    Lost(LossReason),
+}
+
+/// A part of the premise.
+#[derive(Clone)]
+pub struct Statement {
+    /// What it is about.
+    pub kind: StatementKind,
+    /// What stands before its text, and the same in fewer words.
+    pub headings: [String; 2],
+    /// What it states.
+    pub text: String,
+}
+
+/// What a statement of the premise is about.
+#[derive(Clone, Copy)]
+pub enum StatementKind {
+    /// A rule that is broken on purpose.
+    BrokenRule,
+    /// A setting that the scenario names.
+    Setting,
+    /// Messages are lost or duplicated.
+    Fault,
+}

@@ -1,0 +1,67 @@
+//! What `faultline-lab` needs of the layout. This module is not part of the compatibility promise:
+//! any release may change it. The types that the lab exports keep their paths there.
+
+use crate::base::font::Font;
+use crate::base::geometry::Point;
+use crate::base::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+
+pub use crate::base::numbers::decimal;
+pub use crate::base::sort::sorted_by_key;
+pub use crate::caption::with_caption;
+pub use crate::figure::Drawn;
+pub use crate::input::clients::{
+    Answer, ClientEvent, ClientEventKind, Exchange, Request, RequestState, SceneClient,
+};
+pub use crate::input::direction::{Direction, PLACE_MAX, Step};
+pub use crate::input::scene::{
+    Countdown, CutLink, LinkKind, MessageState, Moment, Scene, SceneMessage, SceneNode,
+};
+pub use crate::input::shown_run::{ShownRun, Signs, Site, Violation};
+pub use crate::input::source::{
+    Argument, Carried, Ending, History, Sending, Source, Statement, StatementKind,
+};
+pub use crate::input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
+pub use crate::input::target::{Part, Target};
+pub use crate::stage::{LATER_PARTS, LaterParts, Parts, lay_out};
+
+/// The font of this size and weight.
+#[must_use]
+pub const fn font(size: f32, is_bold: bool) -> Font {
+    Font { size, is_bold }
+}
+
+/// The width of a text in a font.
+#[must_use]
+pub fn text_width(font: Font, text: &str) -> f32 {
+    font.width(text)
+}
+
+/// The lines of a text. Only a single word can be wider than `width_max`.
+#[must_use]
+pub fn wrap(font: Font, text: &str, width_max: f32) -> Vec<String> {
+    font.wrap(text, width_max)
+}
+
+/// The paint of a line.
+#[must_use]
+pub fn line(colour: Colour, width: f32) -> Paint {
+    Paint::line(colour, width)
+}
+
+/// The paint of an area, which is invisible without a colour.
+#[must_use]
+pub fn area(fill: Option<Colour>) -> Paint {
+    Paint { fill, ..Paint::default() }
+}
+
+/// A picture of this size without any marks.
+#[must_use]
+pub fn empty_picture(size: Point) -> Picture {
+    Picture { size, ..Picture::default() }
+}
+
+/// A mark with these shapes.
+#[must_use]
+pub fn mark(subject: Subject, shapes: Vec<Shape>) -> Mark {
+    Mark { subject, shapes, is_dimmed: false }
+}

@@ -1,0 +1,75 @@
+//! The lists and the bars beside a key ring.
+
+use super::Stage;
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::cells::SmallBox;
+use crate::figure::Drawn;
+use faultline_kernel::illustration::{Cell, Phrase};
+
+/// The space of a cell of a list, and the height of the name above them.
+const PITCH: Point = Point::new(43.0, 30.0);
+const NAME_HEIGHT: f32 = 18.0;
+const GAP: f32 = 6.0;
+
+impl Stage<'_> {
+    /// Draws what has space in the column between two heights.
+    pub(super) fn draw_side(&self, canvas: &mut Canvas, [top, bottom]: [f32; 2]) {
+        let mut free = self.column.map(|it| Rect { top, bottom: bottom - GAP, ..it });
+        for (name, cells) in &self.ring.lists {
+            match free.and_then(|area| self.draw_list(canvas, name, cells, area)) {
+                Some(rest) => free = Some(rest),
+                None => canvas.picture.left_out.push(self.run.say(name)),
+            }
+        }
+        let Some(bars) = &self.ring.bars else { return };
+        let Some(area) = free.filter(|it| it.size().y >= bars.height_min()) else {
+            return canvas.picture.left_out.push(self.run.say(&bars.title));
+        };
+        let height = bars.height_min() + float(bars.bars.len()) * 13.0;
+        let area = Rect { bottom: area.bottom.min(area.top + height), ..area };
+        canvas.begin(Subject::Figure);
+        bars.draw(canvas, self.run, area);
+        canvas.taken.push(area);
+    }
+
+    /// Returns the space below it, unless it has none itself.
+    fn draw_list(
+        &self,
+        canvas: &mut Canvas,
+        name: &Phrase,
+        cells: &[Cell],
+        area: Rect,
+    ) -> Option<Rect> {
+        let (name, in_line) = (self.run.say(name), ((area.size().x / PITCH.x) as usize).max(1));
+        let bottom = area.top + NAME_HEIGHT + float(cells.len().div_ceil(in_line)) * PITCH.y;
+        if bottom > area.bottom || Font::SMALL_BOLD.width(&name) > area.size().x {
+            return None;
+        }
+        canvas.begin(Subject::Figure);
+        let start = Point::new(area.left + 3.0, area.top + 7.0);
+        canvas.text(start, Align::Left, &name, Font::SMALL_BOLD, Colour::Ink);
+        for (place, cell) in cells.iter().enumerate() {
+            let [column, line] = [place % in_line, place / in_line].map(float);
+            let corner =
+                Point::new(start.x + column * PITCH.x, area.top + NAME_HEIGHT + line * PITCH.y);
+            let (rect, look) =
+                (Rect::at(corner, PITCH - Point::new(4.0, 4.0)), SmallBox::of(self.run, cell));
+            canvas.boxed(rect, 5.0, look.paint());
+            canvas.text(rect.centre(), Align::Middle, &look.text, Font::NAME, look.ink());
+            if !look.is_filled && look.colour == Colour::Quiet {
+                let [_, one, _, other] = rect.grown(-2.0).corners();
+                canvas.path([one, other], Paint::line(Colour::Warning, 1.8));
+            }
+        }
+        let right = area.left + float(cells.len().min(in_line)) * PITCH.x;
+        canvas.taken.push(Rect {
+            bottom,
+            right: right.max(start.x + Font::SMALL_BOLD.width(&name)),
+            ..area
+        });
+        Some(Rect { top: bottom + GAP, ..area })
+    }
+}

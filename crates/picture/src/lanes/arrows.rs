@@ -1,0 +1,390 @@
+//! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
+
+use super::arrow_lines::CROSS;
+use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods, shows_kind, step};
+use crate::base::canvas::Canvas;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Subject, colour_of};
+use crate::graph::message_words::{of_sending, words_and_colour};
+use crate::input::scene::{MessageState, SceneMessage};
+use crate::input::shown_run::ShownRun;
+use crate::input::space_time::{Arrow, ArrowEnd};
+use crate::input::target::{Part, Target};
+use faultline_kernel::illustration::{LaneArrow, LaneMessages, Lanes};
+use faultline_kernel::{ExchangeRole, MessageKind, NodeId, Time};
+use faultline_sim::FlightView;
+
+/// How far right of the line "now" the arrow of a message ends, however slow it is.
+const AHEAD_MAX: f32 = 240.0;
+/// How far it ends before its lane at most: nobody knows yet whether it arrives.
+const SHORT_OF_LANE: f32 = 9.0;
+/// The share of its way at which a message waits for the user.
+const HELD_AT: f32 = 0.6;
+/// With more messages in flight than these, all are dots.
+const WORDED_MAX: usize = 40;
+/// At a step, an arrow in flight reaches at least so far into the future.
+const AHEAD_MIN: f32 = 14.0;
+/// How much of an arrow that was sent before the left edge must be in sight, if no step means it.
+const IN_SIGHT_MIN: f32 = 16.0;
+/// Messages of one fan that are lost nearer to each other than this share their cross.
+const ONE_CROSS: f32 = 26.0;
+/// So few lost messages explain what follows, and do not recede.
+const CAUSES_MAX: usize = 3;
+
+/// An arrow in its place.
+pub(super) struct Way<'a> {
+    pub(super) link: Subject,
+    pub(super) ends: [Point; 2],
+    pub(super) colour: Colour,
+    /// What it says, and then the same in fewer words.
+    pub(super) words: Vec<String>,
+    /// The kind of its message. What clients ask and are told has none.
+    pub(super) kind: Option<&'a MessageKind>,
+    pub(super) state: State<'a>,
+    /// Whether it was sent before the left edge, where it begins on the lane of its sender.
+    pub(super) is_cut_off: bool,
+    /// Whether the step points at it, and whether it had ended at the step before.
+    pub(super) is_pointed: bool,
+    pub(super) is_old: bool,
+}
+
+pub(super) enum State<'a> {
+    /// It has arrived. The protocol may have given it its words.
+    Arrived {
+        has_own_words: bool,
+    },
+    Lost,
+    /// It has come as far as the line "now". Without an arrow it is a dot on a faint line.
+    Flying {
+        message: &'a SceneMessage,
+        now: f32,
+        has_arrow: bool,
+        has_dot: bool,
+        subject: Subject,
+    },
+}
+
+impl<'a> Way<'a> {
+    /// An arrow without words.
+    pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
+        let (is_cut_off, is_pointed, is_old) = (false, false, false);
+        let (words, kind) = (Vec::new(), None);
+        Self { link, ends, colour, words, kind, state, is_cut_off, is_pointed, is_old }
+    }
+
+    pub(super) fn length(&self) -> f32 {
+        (self.ends[1] - self.ends[0]).length().max(1.0)
+    }
+
+    /// Its point at a share of its way.
+    pub(super) fn at(&self, share: f32) -> Point {
+        self.ends[0].towards(self.ends[1], share)
+    }
+
+    pub(super) fn crosses(&self, rect: Rect) -> bool {
+        is_crossed(rect, self.ends)
+    }
+
+    /// How many lanes of others it has passed at a share of its way.
+    pub(super) fn lanes_passed(&self, diagram: &Diagram<'_>, share: f32) -> usize {
+        let (from, to) = (self.ends[0].y, self.at(share).y);
+        let between = from.min(to) + 2.0..from.max(to) - 2.0;
+        diagram.rows.lines().filter(|y| between.contains(y)).count()
+    }
+
+    /// The share of its way that its message has come.
+    pub(super) fn share_come(&self) -> f32 {
+        let State::Flying { now, .. } = self.state else { return 1.0 };
+        ((now - self.ends[0].x) / (self.ends[1].x - self.ends[0].x).max(0.001)).clamp(0.0, 1.0)
+    }
+
+    /// Its head or its cross.
+    pub(super) fn head(&self) -> Rect {
+        match self.state {
+            State::Lost => Rect::around(self.ends[1], Point::default()).grown(CROSS),
+            _ => Rect::around(self.at(1.0 - 7.0 / self.length()), Point::new(6.0, 6.0)),
+        }
+    }
+
+    /// Whether its message is a dot. At a step, when nothing moves, an arrow needs none.
+    pub(super) fn has_dot(&self) -> bool {
+        matches!(self.state, State::Flying { has_dot: true, .. })
+    }
+
+    /// Its message if that is in flight, or else its link.
+    pub(super) fn subject(&self) -> Subject {
+        if let State::Flying { subject, .. } = self.state { subject } else { self.link }
+    }
+
+    /// Begins a mark of it, which recedes if it is old.
+    pub(super) fn begin(&self, canvas: &mut Canvas, subject: Subject) {
+        canvas.begin(subject);
+        if let Some(mark) = canvas.picture.marks.last_mut() {
+            mark.is_dimmed = self.is_old;
+        }
+    }
+
+    /// Those of its words by which a target names it.
+    pub(super) fn words_named_by(&self, Target { part, text }: Target<'_>) -> Option<&String> {
+        let text = text?.replace('\u{a0}', " ");
+        let is_on_link = matches!(self.subject(), Subject::Link(..) | Subject::Client(_));
+        self.words.iter().find(|words| {
+            let words = words.replace('\u{a0}', " ");
+            match (part, self.link) {
+                (Part::Way(_), Subject::Link(from, to)) => {
+                    part.has_way((from, to)) && words.contains(&text)
+                }
+                (Part::Figure(Some(node)), Subject::Link(from, _)) => {
+                    is_on_link && node == from && words == text
+                }
+                (Part::Figure(None), _) => is_on_link && words == text,
+                _ => false,
+            }
+        })
+    }
+
+    pub(super) fn is_lost(&self) -> bool {
+        matches!(self.state, State::Lost)
+    }
+
+    pub(super) fn is_routine(&self) -> bool {
+        self.kind.is_some_and(|kind| kind.routine)
+    }
+
+    pub(super) fn is_request(&self) -> bool {
+        self.kind.is_some_and(|kind| kind.exchange_role == ExchangeRole::Request)
+    }
+}
+
+/// What the protocol says of a message.
+pub(super) fn described<'a>(
+    run: &ShownRun<'_>,
+    lanes: &'a Lanes,
+    arrow: &Arrow,
+) -> Option<&'a LaneArrow> {
+    let handled = history(run).handled_at(arrow);
+    latest(&lanes.arrows, 2 * ARROWS_MAX).iter().rev().find(|it| {
+        let (node, peer, is_then) = match it.is_sent {
+            true => (arrow.from, arrow.to, it.time == handled),
+            false if it.time == LaneArrow::NOT_YET => {
+                (arrow.to, arrow.from, matches!(arrow.end, ArrowEnd::UnderWay(_)))
+            }
+            false => (arrow.to, arrow.from, arrow.end == ArrowEnd::Arrived(it.time)),
+        };
+        is_then && it.node == node && it.peer.is_none_or(|it| it == peer)
+    })
+}
+
+/// Whether the protocol wants a message drawn, whatever its kind.
+pub(super) fn is_stressed(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
+    described(run, lanes, arrow).is_some_and(|it| it.is_stressed)
+}
+
+fn kind_words(run: &ShownRun<'_>, arrow: &Arrow) -> String {
+    let own = run.say_if_known(&[run.protocol.id, "picture", "sent", arrow.kind.id], &[]);
+    own.unwrap_or_else(|| run.name_of_kind("message", arrow.kind.id))
+}
+
+/// What a past message carried, or else its kind.
+pub(super) fn past_words(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> String {
+    let own = described(run, lanes, arrow).and_then(|it| it.words.as_ref());
+    let words = own.map(|words| run.say(words)).or_else(|| Some(of_sending(run, arrow.event)?.0));
+    words.unwrap_or_else(|| kind_words(run, arrow))
+}
+
+/// The arrows that are in sight: the past ones, those in flight, and then these of clients.
+pub(super) fn of<'a>(
+    diagram: &Diagram<'a>,
+    of_clients: impl Iterator<Item = Way<'a>>,
+) -> Vec<Way<'a>> {
+    let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
+    let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
+    let has_flights = diagram.is_alone || diagram.lanes.messages != LaneMessages::None;
+    let has_flights = has_flights || !diagram.past.arrows.is_empty();
+    let flights = if has_flights { history(diagram.run).flights() } else { Vec::new() };
+    let flying = messages.filter_map(|message| flying(diagram, message, &flights));
+    let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
+    let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
+    mark_step(diagram, &mut ways);
+    let left = diagram.rows.area.left;
+    ways.retain(|way| {
+        let is_meant = way.is_pointed || matches!(way.state, State::Flying { .. });
+        !way.is_cut_off || is_meant || (!way.is_routine() && way.ends[1].x > left + IN_SIGHT_MIN)
+    });
+    for place in 1..ways.len() {
+        let (before, [way, ..]) = ways.split_at_mut(place) else { continue };
+        let is_beside = |it: &&Way<'_>| {
+            let off = it.ends[1] - way.ends[1];
+            it.is_lost() && it.ends[0] == way.ends[0] && off.y == 0.0 && off.x.abs() < ONE_CROSS
+        };
+        if let Some(first) = way.is_lost().then(|| before.iter().find(is_beside)).flatten() {
+            way.ends = first.ends;
+        }
+    }
+    ways
+}
+
+/// An arrow whose head is not under the dot of an event.
+fn short_of_dots<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Way<'a> {
+    let [start, end] = way.ends;
+    let dots = diagram.events.iter().filter_map(|it| Some((diagram.at(it.node, it.time)?, it)));
+    let depths = dots.map(|(dot, event)| event.radius() - (dot - end).length());
+    way.ends[1] = end + (start - end).unit() * depths.fold(0.0, f32::max);
+    way
+}
+
+/// Finds the arrows that the step points at, and those that had ended before the latest news.
+fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
+    let story = &diagram.run.direction;
+    if !story.is_pointing() {
+        return;
+    }
+    let mut later = Vec::new();
+    for way in ways.iter_mut().rev() {
+        let is_latest = !later.contains(&way.link);
+        later.extend(is_latest.then_some(way.link));
+        way.is_pointed = story.targets().iter().any(|target| match (target.text, way.link) {
+            (None, Subject::Link(from, to)) => is_latest && target.part.has_way((from, to)),
+            _ => way.words_named_by(*target).is_some(),
+        });
+    }
+    let is_all_routine = ways.iter().all(Way::is_routine);
+    let news = ways.iter().filter(|way| is_all_routine || !way.is_routine());
+    let newest = news.map(|way| way.ends[1].x).fold(0.0, f32::max);
+    let earlier = story.steps.iter().rev().filter(|it| it.at < diagram.now);
+    let Some(before) = earlier.map(|it| diagram.axis.x(it.at)).find(|x| *x < newest) else {
+        return;
+    };
+    let are_causes = ways.iter().filter(|way| way.is_lost()).count() <= CAUSES_MAX;
+    for way in ways {
+        let is_flying = matches!(way.state, State::Flying { .. });
+        let is_cause = are_causes && way.is_lost();
+        way.is_old = !(is_flying || is_cause || way.is_pointed) && way.ends[1].x <= before;
+    }
+}
+
+/// How far right of the line "now" a message arrives: at the scale of the latest time, and squeezed
+/// where that would pass `space`. So arrows end in the order in which their messages arrive.
+fn ahead(diagram: &Diagram<'_>, flight: &FlightView, space: f32) -> f32 {
+    let Diagram { axis, now, latency, .. } = diagram;
+    let first = axis.times().next().unwrap_or(*now);
+    let lately = Time(now.0.saturating_sub(*latency as u64)).max(first);
+    let scale = (axis.x(*now) - axis.x(lately)) / float(now.since(lately).0.max(1));
+    let width = float(flight.arrives.0.saturating_sub(now.0)) * scale.max(axis.scale());
+    width * space / (width * width + space * space).sqrt().max(1.0)
+}
+
+/// Where an arrow touches a lane: at the edge of a bar that is there.
+fn anchor(diagram: &Diagram<'_>, node: NodeId, time: Time, peer: NodeId) -> Option<Point> {
+    let point = diagram.at(node, time)?;
+    let side = (diagram.rows.y(peer)? - point.y).signum();
+    Some(point + Point::new(0.0, side * periods::reach(diagram, node, time)))
+}
+
+/// An arrow that begins no further left than the lanes do, if it ends in sight.
+fn in_sight<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Option<Way<'a>> {
+    let left = diagram.rows.area.left;
+    way.is_cut_off = way.ends[0].x < left;
+    way.ends[0].x = way.ends[0].x.max(left);
+    (way.ends[1].x > left + 4.0).then_some(way)
+}
+
+/// Where a message was lost: at the wall of a partition, or else before the lane of its receiver.
+/// On a lane that it only passes, its cross would seem to mean a crash there.
+fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Option<Point> {
+    let rows = &diagram.rows;
+    let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
+    let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
+    let least = periods::half_height(diagram) + CROSS + 2.0;
+    let way = match faults::wall_between(diagram, time, [arrow.from, arrow.to]) {
+        Some(wall) => (wall - start).abs() - CROSS - 2.0,
+        None if share > 0.9 => whole - least,
+        None => whole - (rows.pitch * 0.34).max(least),
+    };
+    Some(Point::new(aim.x, start + way * side))
+}
+
+fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
+    let Diagram { run, lanes, .. } = diagram;
+    if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end
+        && diagram.axis.x(time) <= diagram.rows.area.left
+    {
+        return None;
+    }
+    let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
+    let end = match arrow.end {
+        ArrowEnd::UnderWay(_) => return None,
+        ArrowEnd::Arrived(time) => {
+            let end = anchor(diagram, arrow.to, time, arrow.from)?;
+            let dots = diagram.events.iter().filter(|it| it.node == arrow.to && it.time == time);
+            let reach = periods::reach(diagram, arrow.to, time);
+            end + (start - end).unit() * dots.map(|it| it.radius() - reach).fold(1.0, f32::max)
+        }
+        ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
+    };
+    let own = described(run, lanes, arrow);
+    let is_told = own.is_some_and(|it| colour_of(it.tint).is_some());
+    let (said, colour) = if is_told { None } else { of_sending(run, arrow.event) }.unzip();
+    // Ink is left to the messages in flight, so that the present stands out.
+    let colour = own.and_then(|it| colour_of(it.tint)).or(colour.filter(|it| *it != Colour::Ink));
+    let words = match own {
+        Some(own) => own.words.iter().map(|words| run.say(words)).collect(),
+        None => said.into_iter().chain([kind_words(run, arrow)]).collect(),
+    };
+    let state = match arrow.end {
+        ArrowEnd::Lost(..) => State::Lost,
+        _ => State::Arrived { has_own_words: own.is_some() },
+    };
+    let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
+    let way = Way::new(link, [start, end], colour, state);
+    in_sight(diagram, Way { words, kind: Some(arrow.kind), ..way })
+}
+
+fn flying<'a>(
+    diagram: &Diagram<'a>,
+    message: &'a SceneMessage,
+    flights: &[FlightView],
+) -> Option<Way<'a>> {
+    let (run, name) = (diagram.run, message.name);
+    let is_same = |it: &&Arrow| {
+        (it.from, it.to, it.sent, it.kind.id) == (name.from, name.to, name.sent_us, message.kind.id)
+    };
+    let arrow = diagram.past.arrows.iter().rev().find(is_same);
+    let has_arrow = arrow.is_some() || shows_kind(diagram.lanes, message.kind);
+    let own = arrow.and_then(|arrow| described(run, diagram.lanes, arrow));
+    let is_lost = matches!(message.fate, MessageState::Lost { .. });
+    let is_held = message.fate == MessageState::Held;
+    let is_wanted =
+        || !run.direction.is_pointing() || step::points_at(run, [name.from, name.to], "");
+    let has_dot = diagram.is_alone && (is_held || is_wanted());
+    if is_lost || name.from == name.to || !(has_arrow || has_dot) {
+        return None;
+    }
+    let start = anchor(diagram, name.from, name.sent_us, name.to)?;
+    let present = anchor(diagram, name.to, diagram.now, name.from)?;
+    let least = if run.direction.is_pointing() { AHEAD_MIN } else { 0.0 };
+    let space = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) - least;
+    let ahead = least
+        + match is_held || run.scene.holding {
+            true => space * (1.0 - message.progress * HELD_AT),
+            false => ahead(diagram, flights.iter().find(|it| it.name == name)?, space),
+        };
+    let short = (ahead / 2.0).min(SHORT_OF_LANE).min(diagram.rows.pitch / 8.0);
+    let short = short.copysign(start.y - present.y);
+    let is_worded = run.scene.messages.len() <= WORDED_MAX && (has_arrow || is_held);
+    let (words, colour) = match is_worded {
+        true => words_and_colour(run, message),
+        false => (None, Colour::Soft),
+    };
+    let stressed = own.filter(|it| it.is_stressed && is_worded && !is_held);
+    let words = stressed.and_then(|it| it.words.as_ref()).map(|it| run.say(it)).or(words);
+    let own = own.and_then(|it| colour_of(it.tint));
+    // Beside a graph, the message itself is there.
+    let link = Subject::Link(name.from, name.to);
+    let subject = if diagram.is_alone { Subject::Message(name) } else { link };
+    let has_dot = !(has_arrow && run.direction.is_pointing());
+    let state = State::Flying { message, now: present.x, has_arrow, has_dot, subject };
+    let ends = [start, present + Point::new(ahead, short)];
+    let way = Way::new(link, ends, own.unwrap_or(colour), state);
+    in_sight(diagram, Way { words: words.into_iter().collect(), kind: Some(message.kind), ..way })
+}

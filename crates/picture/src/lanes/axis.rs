@@ -1,0 +1,274 @@
+//! The time axis. It is to scale, but for the times that would be too narrow to be read: these get
+//! the width that they wish for, and all others share the rest by their durations.
+//!
+//! Every wish begins at nothing. So a new event moves nothing: positions change continuously with
+//! the present moment.
+
+use super::latest;
+use super::widths::{Need, Wish, micros};
+use crate::base::geometry::float;
+use crate::base::sort::sorted_by_key;
+use faultline_kernel::{Span, Time};
+
+/// The space before the first event, for the left half of its words.
+const LEAD: f32 = 36.0;
+/// The share of the width that a short past leaves free which lies before it.
+const SPARE_BEFORE: f32 = 0.36;
+/// How many times of events shape the axis: the latest.
+const KNOTS_MAX: usize = 400;
+/// An axis shows at least so many latencies.
+const LATENCIES_MIN: f32 = 3.0;
+/// The shares of their widths to which words and times are squeezed before the earliest events
+/// leave the picture: on an axis that is shorter than `SHORT_AXIS`, and on any other.
+const SQUEEZED: [[f32; 2]; 2] = [[0.42, 0.22], [0.62, 0.36]];
+const SHORT_AXIS: f32 = 296.0;
+/// On an uneven axis: the width of a long time, and the latencies that get half of it.
+const LONG_WIDTH: f32 = 120.0;
+const HALF_LONG: f32 = 6.0;
+/// The share of the axis that wishes may take: if waits are timed, if not, and for their words.
+const WISHED_SHARES: [f32; 3] = [0.55, 0.8, 0.95];
+/// Below these degrees of generosity, the wishes of a step, of words and of balance are cut.
+const CUT_BELOW: [f32; 3] = [0.2, 0.4, 0.8];
+/// An axis is uneven if wishes have added more pixels than these.
+const UNEVEN_FROM: f32 = 28.0;
+
+#[derive(Default)]
+pub(super) struct Axis {
+    /// The times of events with their positions, the present last. Between them time runs evenly.
+    knots: Vec<(Time, f32)>,
+    /// The pixels for a microsecond where nothing is wished.
+    scale: f32,
+    /// The left end of the lanes, and the positions between which the knots may lie.
+    edge: f32,
+    ends: [f32; 2],
+    is_elastic: bool,
+    is_uneven: bool,
+}
+
+/// The time between two events, and the width that each need wants for it.
+struct Gap {
+    micros: f32,
+    wished: [f32; 4],
+}
+
+impl Gap {
+    fn least(&self, generosity: f32) -> f32 {
+        let cut = self.wished.iter().zip(CUT_BELOW).map(|it| it.0 * (generosity / it.1).min(1.0));
+        cut.fold(self.wished[Need::Slope as usize] * generosity, f32::max)
+    }
+}
+
+/// The least width of a time of so many latencies behind an event whose words want this width.
+fn squeezed_width(words: f32, latencies: f32, [of_words, of_time]: [f32; 2]) -> f32 {
+    let part = |half: f32| latencies / (latencies + half);
+    let time = 9.0 * part(0.03) + 84.0 * part(1.7) + 70.0 * part(30.0);
+    words * part(0.03) * of_words + time * of_time
+}
+
+/// The greatest number up to `most` that fits.
+fn greatest(most: f32, fits: &dyn Fn(f32) -> bool) -> f32 {
+    if fits(most) {
+        return most;
+    }
+    let halve =
+        |(low, step): (f32, f32), _| (if fits(low + step) { low + step } else { low }, step / 2.0);
+    (0..16).fold((0.0, most / 2.0), halve).0
+}
+
+/// The times of these events and the present, in order, each with the widest of its words.
+fn times_of(events: &[(Time, f32)], now: Time) -> Vec<(Time, f32)> {
+    let mut times = sorted_by_key(events, |event| [event.0.0, 0, 0]);
+    times.push((now, 0.0));
+    times.dedup_by(|next, one| {
+        one.1 = if one.0 == next.0 { one.1.max(next.1) } else { one.1 };
+        one.0 == next.0
+    });
+    times
+}
+
+impl Axis {
+    /// An axis between two positions for as many of these events as have space. Each has the width
+    /// of its words. `latency` is in microseconds.
+    pub(super) fn elastic(
+        events: &[(Time, f32)],
+        now: Time,
+        latency: f32,
+        [edge, right]: [f32; 2],
+    ) -> Self {
+        let times = times_of(events, now);
+        let squeezed = SQUEEZED[usize::from(right - edge >= SHORT_AXIS)];
+        let (mut first, mut rest) = (now, right - edge);
+        for two in latest(&times, KNOTS_MAX).windows(2).rev() {
+            let span = micros([two[0].0, two[1].0]);
+            let width = squeezed_width(two[0].1, span / latency, squeezed);
+            let hidden = (span * (1.0 - rest / width).max(0.0)) as u64;
+            (first, rest) = (Time(two[0].0.0 + hidden).min(first), rest - width);
+            if rest <= 0.0 {
+                break;
+            }
+        }
+        let ends = [edge + rest.clamp(0.0, LEAD), right];
+        let whole = micros([first, now]).max(LATENCIES_MIN * latency);
+        Self { is_elastic: true, edge, ..Self::since(first, times, whole, ends) }
+    }
+
+    /// An axis on which equal times have equal widths: the window, or all since the first event.
+    pub(super) fn linear(
+        events: &[(Time, f32)],
+        now: Time,
+        (window, latency): (Option<Span>, f32),
+        [edge, right]: [f32; 2],
+    ) -> Self {
+        let times = times_of(events, now);
+        let first = times[0].0.max(Time(window.map_or(0, |it| now.0.saturating_sub(it.0))));
+        let all = micros([first, now]).max(LATENCIES_MIN * latency);
+        let whole = window.map_or(all, |it| float(it.0.max(1)));
+        Self { edge, ..Self::since(first, times, whole, [edge + 8.0, right]) }
+    }
+
+    /// An axis from a time on that has the width for `whole` microseconds, and no positions yet.
+    fn since(first: Time, mut knots: Vec<(Time, f32)>, whole: f32, ends: [f32; 2]) -> Self {
+        knots.retain(|it| it.0 > first);
+        knots.insert(0, (first, 0.0));
+        Self { knots, scale: (ends[1] - ends[0]).max(1.0) / whole, ends, ..Self::default() }
+    }
+
+    /// The gaps between the knots, with what these wishes want for each.
+    fn gaps(&self, wishes: &[Wish]) -> Vec<Gap> {
+        let gap =
+            |two: &[(Time, f32)]| Gap { micros: micros([two[0].0, two[1].0]), wished: [0.0; 4] };
+        let mut gaps: Vec<Gap> = self.knots.windows(2).map(gap).collect();
+        for wish in wishes {
+            let [from, until] = wish.times;
+            let first = self.knots.partition_point(|it| it.0 <= from).saturating_sub(1);
+            let within = self.knots[first..].windows(2).take_while(|two| two[0].0 < until);
+            for (gap, two) in gaps[first..].iter_mut().zip(within) {
+                let width = wish.scale * micros([two[0].0.max(from), two[1].0.min(until)]);
+                let wished = &mut gap.wished[wish.need as usize];
+                *wished = wished.max(width);
+            }
+        }
+        gaps
+    }
+
+    /// Gives the events their positions. The more a true scale lacks, the more of the axis goes to
+    /// the wishes and the less to idle times, unless the picture says how long waits took.
+    pub(super) fn grant(&mut self, wishes: &[Wish], latency: f32, has_waits: bool, is_left: bool) {
+        let (mut gaps, space) = (self.gaps(wishes), (self.ends[1] - self.ends[0]).max(1.0));
+        let sum = |gaps: &[Gap], of: &dyn Fn(&Gap) -> f32| gaps.iter().map(of).sum::<f32>();
+        let lack = sum(&gaps, &|it| (it.least(1.0) - self.scale * it.micros).max(0.0));
+        let mut generosity = 1.0;
+        if lack > 0.0 {
+            let lack = if self.is_elastic { ((lack - UNEVEN_FROM) / space).max(0.0) } else { 0.0 };
+            for gap in &mut gaps {
+                let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * latency);
+                let wished = &mut gap.wished[Need::Balance as usize];
+                *wished = wished.max(long * (4.0 * lack).min(if has_waits { 0.4 } else { 1.0 }));
+            }
+            let most = if has_waits { 1.0 } else { (1.0 + 4.0 * lack).min(2.4) };
+            generosity = greatest(most, &|it| {
+                let share = if it > CUT_BELOW[1] { usize::from(!has_waits) } else { 2 };
+                sum(&gaps, &|gap| gap.least(it)) <= WISHED_SHARES[share] * space
+            });
+        }
+        gaps.iter_mut().for_each(|gap| gap.wished[0] = gap.least(generosity));
+        let length = |scale: f32| sum(&gaps, &|it| it.wished[0].max(scale * it.micros));
+        self.scale = greatest(self.scale, &|scale| length(scale) <= space + 0.01);
+        let length = length(self.scale);
+        self.is_uneven = length - self.scale * sum(&gaps, &|it| it.micros) > UNEVEN_FROM;
+        let mut x = self.ends[0] + if is_left { 0.0 } else { (space - length) * SPARE_BEFORE };
+        for (place, knot) in self.knots.iter_mut().enumerate() {
+            knot.1 = x;
+            x += gaps.get(place).map_or(0.0, |it| it.wished[0].max(self.scale * it.micros));
+        }
+    }
+
+    /// Whether words and messages may widen their times.
+    pub(super) fn is_elastic(&self) -> bool {
+        self.is_elastic
+    }
+
+    /// Whether a reader would be misled by taking it to be to scale.
+    pub(super) fn is_uneven(&self) -> bool {
+        self.is_uneven
+    }
+
+    /// The pixels for a microsecond where nothing is wished.
+    pub(super) fn scale(&self) -> f32 {
+        self.scale
+    }
+
+    /// The times of the events in sight, and the present.
+    pub(super) fn times(&self) -> impl Iterator<Item = Time> {
+        self.knots.iter().map(|it| it.0)
+    }
+
+    /// The position of a time that is not later than the present.
+    pub(super) fn x(&self, time: Time) -> f32 {
+        let place = self.knots.partition_point(|it| it.0 <= time);
+        match (place.checked_sub(1).map(|it| self.knots[it]), self.knots.get(place)) {
+            (Some(one), Some(next)) => {
+                one.1 + (next.1 - one.1) * micros([one.0, time]) / micros([one.0, next.0])
+            }
+            (Some(last), None) => last.1,
+            (None, Some(first)) if !self.is_elastic => {
+                first.1 - self.scale * micros([time, first.0])
+            }
+            (None, _) => self.edge - 1.0,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LATENCY: f32 = 10_000.0;
+
+    /// Each event wants 50 pixels before the next one.
+    fn axis(events: &[u64], now: u64) -> Axis {
+        let past = events.iter().filter(|time| **time <= now);
+        let events: Vec<_> = past.map(|time| (Time(*time), 50.0)).collect();
+        let wish = |two: &[(Time, f32)]| {
+            let times = [two[0].0, two[1].0];
+            Wish { times, scale: 50.0 / micros(times).max(600.0), need: Need::Words }
+        };
+        let wishes: Vec<Wish> = times_of(&events, Time(now)).windows(2).map(wish).collect();
+        let mut axis = Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0]);
+        axis.grant(&wishes, LATENCY, false, false);
+        axis
+    }
+
+    #[test]
+    fn bursts_have_space_however_long_the_pause_between_them() {
+        let events = [0, 2_000, 4_000, 60_000_000, 60_002_000];
+        let axis = axis(&events, 60_003_000);
+        let places = events.map(|time| axis.x(Time(time)));
+        assert!(places.windows(2).all(|two| two[1] - two[0] >= 45.0), "{places:?}");
+        assert!(places[0] >= 0.0 && axis.x(Time(60_003_000)) <= 500.1, "{places:?}");
+        assert!(axis.is_uneven() && places[3] - places[2] > 200.0, "{places:?}");
+    }
+
+    #[test]
+    fn an_axis_is_to_scale_if_all_has_space() {
+        let axis = axis(&[0, 50_000, 300_000], 400_000);
+        let [first, second, third] = [0, 50_000, 300_000].map(|time| axis.x(Time(time)));
+        assert!(!axis.is_uneven() && (third - second - 5.0 * (second - first)).abs() < 0.1);
+    }
+
+    #[test]
+    fn a_short_past_is_spread_around_the_middle() {
+        assert!((150.0..300.0).contains(&axis(&[50_000], 50_000).x(Time(50_000))));
+        let axis = axis(&[50_000], 70_000);
+        assert!(axis.x(Time(70_000)) - axis.x(Time(50_000)) > 300.0);
+    }
+
+    #[test]
+    fn a_new_event_moves_no_earlier_one() {
+        let events: Vec<u64> = (1..40).map(|number| number * number * 700).collect();
+        for pair in events.windows(2) {
+            let [before, after] = [pair[1] - 1, pair[1] + 1].map(|now| axis(&events, now));
+            assert!((before.x(Time(pair[0])) - after.x(Time(pair[0]))).abs() < 1.0, "{pair:?}");
+        }
+    }
+}

@@ -1,0 +1,303 @@
+//! Bars on lanes, with their words and durations.
+
+use super::arrow_lines::draw_over;
+use super::periods::{Period, centres_within};
+use super::widths::micros;
+use super::{Diagram, clients, draw_note, note_size, outages, step};
+use crate::base::canvas::Canvas;
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Paint, Shape, Subject};
+use crate::cells::SmallBox;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::Span;
+
+/// The length of the point in which a bar ends that still lasts.
+pub(super) const TIP: f32 = 8.0;
+/// The gap between the words of a bar and its duration.
+const TIME_GAP: f32 = 10.0;
+
+/// A bar that is in sight.
+pub(super) struct DrawnBar<'a> {
+    pub(super) subject: Subject,
+    pub(super) look: &'a SmallBox,
+    pub(super) rect: Rect,
+    /// How far a line around it reaches.
+    pub(super) rim: f32,
+    /// How long it lasted, if it says so.
+    pub(super) duration: Option<Span>,
+    is_open: bool,
+    /// The index of its mark.
+    mark: usize,
+}
+
+impl<'a> DrawnBar<'a> {
+    /// Draws a bar without its words. One that still lasts ends in a point.
+    pub(super) fn new(
+        canvas: &mut Canvas,
+        subject: Subject,
+        look: &'a SmallBox,
+        rect: Rect,
+        is_open: bool,
+    ) -> Self {
+        let (radius, mark) = ((rect.size().x / 2.0).min(5.0), canvas.picture.marks.len());
+        canvas.begin(subject);
+        let is_open = is_open && rect.size().x > 2.0 * TIP;
+        if is_open {
+            let Rect { left, top, right, bottom } = rect;
+            let (neck, corner) = (right - TIP, 2.5);
+            let points = [
+                (left, top + corner),
+                (left + corner, top),
+                (neck, top),
+                (right, rect.centre().y),
+                (neck, bottom),
+                (left + corner, bottom),
+                (left, bottom - corner),
+                (left, top + corner),
+            ];
+            let points = points.map(|(x, y)| Point::new(x, y));
+            // A step that points at the bar outlines this box.
+            canvas.boxed(rect, radius, Paint::default());
+            canvas.path(points, Paint::outline(Colour::Paper, 2.0));
+            canvas.path(points, look.paint());
+        } else {
+            canvas.boxed(rect, radius, Paint::outline(Colour::Paper, 2.0));
+            canvas.boxed(rect, radius, look.paint());
+        }
+        Self { subject, look, rect, rim: 0.0, duration: None, is_open, mark }
+    }
+
+    /// Its part in which words may stand.
+    fn inner(&self) -> Rect {
+        Rect { right: self.rect.right - if self.is_open { TIP / 2.0 } else { 0.0 }, ..self.rect }
+    }
+}
+
+pub(super) fn draw<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<DrawnBar<'a>> {
+    let draw = |bar: &'a Period| {
+        let (subject, rect) = (Subject::InFigure(bar.node?), bar.rect(diagram)?);
+        let until = bar.until.filter(|it| *it <= diagram.now);
+        let duration = bar.is_timed.then(|| until.unwrap_or(diagram.now).since(bar.from));
+        draw_rest(canvas, diagram, bar, rect);
+        let drawn = DrawnBar::new(canvas, subject, &bar.look, rect, until.is_none());
+        outages::draw_on_bar(canvas, diagram, bar, drawn.inner());
+        draw_over(canvas, &diagram.passers, rect);
+        Some(DrawnBar { duration, ..drawn })
+    };
+    diagram.bars.iter().filter_map(draw).collect()
+}
+
+/// What is left of a bar whose end is known and lies ahead: dashed, and open if it has no space.
+fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rect) {
+    let Some(until) = bar.until.filter(|it| *it > diagram.now) else { return };
+    let (end, last) = (
+        rect.right + diagram.axis.scale() * micros([diagram.now, until]),
+        diagram.rows.area.right - 10.0,
+    );
+    let left = (rect.right - TIP).max(rect.left);
+    let rest = Rect {
+        left,
+        right: end.min(last).max(left),
+        top: rect.top + 0.7,
+        bottom: rect.bottom - 0.7,
+    };
+    let (corners, line) = (rest.corners(), Paint::line(bar.look.colour, 1.4).dashed_if(true));
+    canvas.begin(Subject::Figure);
+    canvas.path(corners, Paint::area(Colour::Paper));
+    canvas.path(corners, Paint::faint(bar.look.colour));
+    if end <= last {
+        canvas.path(corners, line);
+    } else {
+        corners.chunks(2).for_each(|edge| canvas.path(edge, line));
+    }
+    draw_over(canvas, &diagram.passers, rest);
+}
+
+/// Whether enough of a bar is in the picture to be drawn.
+pub(super) fn is_in_sight(diagram: &Diagram<'_>, bar: &Period) -> bool {
+    let has_ended = bar.until.is_some_and(|it| it <= diagram.now);
+    bar.rect(diagram).is_some_and(|rect| !(has_ended && is_stub(diagram, &bar.look, rect)))
+}
+
+/// Whether so much of a bar has left the picture that the rest has no space for its words.
+fn is_stub(diagram: &Diagram<'_>, look: &SmallBox, rect: Rect) -> bool {
+    rect.left <= diagram.rows.area.left
+        && rect.size().x < look.size().x / 2.0
+        && !look.text.is_empty()
+}
+
+/// Writes the words of bars in them, and returns the bars that have no space for that.
+pub(super) fn write_within<'a, 'b>(
+    canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
+    bars: &'b [DrawnBar<'a>],
+) -> Vec<&'b DrawnBar<'a>> {
+    let mut too_short = Vec::new();
+    // A later bar lies on an earlier one.
+    for bar @ &DrawnBar { look, rect, mark, .. } in bars.iter().rev() {
+        let inner = bar.inner();
+        let hatched = outages::on_lane(diagram, bar.subject);
+        let is_plain = |place: &Rect| hatched.clone().all(|it| it.gap_to(*place) >= 0.0);
+        let passing: Vec<_> = diagram.passers.iter().filter_map(|it| it.within(rect)).collect();
+        let is_clear =
+            |place: &Rect| !passing.iter().any(|it| place.grown(2.0).is_crossed(it[0], it[1]));
+        let time = bar.duration.map(|span| duration_words(diagram.run, span)).unwrap_or_default();
+        let place = |(text, time, font): (&'_ str, &'_ str, Font)| {
+            let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
+            let size = font.measure(text) + Point::new(more, 0.0);
+            if size.x + 5.0 > inner.size().x {
+                return None;
+            }
+            let centres = centres_within(inner.grown(-2.5), size.x, rect.centre().y);
+            let mut free = centres
+                .into_iter()
+                .map(|it| Rect::around(it, size))
+                .filter(|it| canvas.is_free(*it));
+            let mut plain = free.clone().filter(is_plain);
+            let place = plain.clone().find(is_clear).or_else(|| plain.next()).or(free.next())?;
+            Some((place, text.to_owned(), time.to_owned(), font))
+        };
+        let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, look.text.as_str());
+        let forms =
+            [(text, &*time, large), (text, &time, small), (text, "", large), (text, "", small)];
+        let number = || place((number_of(diagram, bar, bars)?, "", large));
+        let mut is_timed = time.is_empty();
+        let whole = forms.into_iter().find_map(place);
+        let is_told = diagram.run.direction.has_story();
+        let folded =
+            (is_told && whole.is_none()).then(|| in_two_lines(canvas, diagram, bar)).flatten();
+        match whole.or_else(number) {
+            _ if folded.is_some() => {
+                add_lines(canvas, bar, folded.as_slice().as_flattened(), &is_clear)
+            }
+            _ if text.is_empty() && time.is_empty() => {}
+            Some((place, text, time, font)) => {
+                if !is_plain(&place) {
+                    let ground =
+                        if look.is_filled { look.paint() } else { Paint::area(Colour::Paper) };
+                    let corners = place.grown(2.5).corners().into();
+                    canvas.picture.marks[mark].shapes.push(Shape::Path(corners, ground));
+                } else if !is_clear(&place) {
+                    let ground = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
+                    add_ground(&mut canvas.picture.marks[mark].shapes, look, ground);
+                }
+                let thin = Font { is_bold: false, ..font };
+                let words = Rect { right: place.left + font.width(&text), ..place };
+                let behind = Rect { left: place.right - thin.width(&time), ..place };
+                is_timed |= !time.is_empty();
+                let texts = [(words, text, font), (behind, time, thin)];
+                let texts = texts.into_iter().filter(|it| !it.1.is_empty());
+                let shapes =
+                    texts.map(|(rect, text, font)| Shape::Text(rect, text, font, look.ink()));
+                canvas.picture.marks[mark].shapes.extend(shapes);
+            }
+            None if !text.is_empty() && !is_stub(diagram, look, rect) => too_short.push(bar),
+            None => {}
+        }
+        canvas.taken.push(rect);
+        if !is_timed {
+            write_duration(canvas, diagram, bar, &time);
+        }
+    }
+    too_short
+}
+
+/// Adds lines of words to a bar, with a ground below those that are not clear of arrows.
+fn add_lines(
+    canvas: &mut Canvas,
+    bar: &DrawnBar<'_>,
+    lines: &[Shape],
+    is_clear: &dyn Fn(&Rect) -> bool,
+) {
+    let shapes = &mut canvas.picture.marks[bar.mark].shapes;
+    for line in lines {
+        if let Shape::Text(place, ..) = line
+            && !is_clear(place)
+        {
+            add_ground(shapes, bar.look, place.within(bar.rect.grown(-1.0)));
+        }
+    }
+    shapes.extend_from_slice(lines);
+}
+
+/// Restores the look of a bar behind its words, where an arrow passes.
+fn add_ground(shapes: &mut Vec<Shape>, look: &SmallBox, place: Rect) {
+    let paper = (!look.is_filled).then_some(Paint::area(Colour::Paper));
+    let paints = paper.into_iter().chain([Paint { stroke: None, ..look.paint() }]);
+    shapes.extend(paints.map(|paint| Shape::Path(place.corners().into(), paint)));
+}
+
+/// The words of a bar in two lines, if it is high enough. A step finds only words in one line.
+fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> Option<[Shape; 2]> {
+    let (font, text, inner) = (Font::SMALL_BOLD, bar.look.text.as_str(), bar.inner());
+    let is_hatched = outages::on_lane(diagram, bar.subject).any(|it| it.gap_to(inner) < 0.0);
+    if inner.size().y < 2.0 * font.line_height() - 1.0
+        || is_hatched
+        || step::names(diagram.run, text)
+    {
+        return None;
+    }
+    let width = |lines: &[&str; 2]| font.width(lines[0]).max(font.width(lines[1]));
+    let splits = text.match_indices(' ').map(|(place, _)| [&text[..place], &text[place + 1..]]);
+    // A break at a colon or an arrow is the best, if it fits.
+    let cost = |lines: &[&str; 2]| {
+        let is_at_sign = lines[0].ends_with(':') || lines[1].starts_with('→');
+        if is_at_sign && width(lines) + 4.0 <= inner.size().x { 0.0 } else { width(lines) }
+    };
+    let lines = splits.reduce(|best, next| if cost(&next) < cost(&best) { next } else { best })?;
+    let size = Point::new(width(&lines), font.line_height());
+    let centres = centres_within(inner.grown(-2.0), size.x, inner.centre().y);
+    let is_free =
+        |it: &Point| size.x + 4.0 <= inner.size().x && canvas.is_free(Rect::around(*it, size));
+    let centre = centres.into_iter().find(is_free)?;
+    Some([(lines[0], -0.485), (lines[1], 0.485)].map(|(line, off)| {
+        let rect = Rect::around(centre + Point::new(0.0, off * size.y), font.measure(line));
+        Shape::Text(rect, line.to_owned(), font, bar.look.ink())
+    }))
+}
+
+/// The number in which the words of a bar end, if a wider one on its lane has the same words before
+/// another number, and no step points at these.
+fn number_of<'a>(
+    diagram: &Diagram<'_>,
+    bar: &DrawnBar<'a>,
+    all: &[DrawnBar<'_>],
+) -> Option<&'a str> {
+    let (words, number) = bar.look.text.rsplit_once(' ')?;
+    let is_like = |it: &DrawnBar<'_>| {
+        let is_wide = it.rect.size().x >= it.look.size().x + TIP;
+        is_wide
+            && it.subject == bar.subject
+            && it.look.text.rsplit_once(' ').is_some_and(|it| it.0 == words)
+    };
+    let is_pointed = step::names(diagram.run, &bar.look.text);
+    let is_number = number.bytes().all(|it| it.is_ascii_digit());
+    (is_number && !is_pointed && all.iter().any(is_like)).then_some(number)
+}
+
+fn duration_words(run: &ShownRun<'_>, span: Span) -> String {
+    if span.0 == 0 { run.plain("picture-at-once") } else { run.span(span) }
+}
+
+/// Writes beside a bar how long it lasted.
+fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, time: &str) {
+    let (font, rect) = (diagram.rows.font(), bar.rect.grown(bar.rim));
+    let size = note_size(time, font);
+    let off = (rect.size() + size) * 0.5 + Point::new(4.0, 2.5);
+    let sides = [(off.x, 0.0), (0.0, -off.y), (0.0, off.y), (-off.x, 0.0)];
+    let centres = sides.map(|(x, y)| rect.centre() + Point::new(x, y));
+    let calls = clients::in_sight(diagram);
+    let is_free = |centre: &Point| {
+        let (y, place) = (Some(centre.y), Rect::around(*centre, size));
+        let on_lane =
+            diagram.bars.iter().filter(|it| it.node.and_then(|it| diagram.rows.y(it)) == y);
+        let calls = calls.iter().map(|it| it.1);
+        on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
+    };
+    let centres = centres.into_iter().filter(is_free);
+    if let Some(place) = diagram.place(canvas, size, centres) {
+        canvas.begin(Subject::Figure);
+        draw_note(canvas, place, time, font, bar.look.colour);
+    }
+}

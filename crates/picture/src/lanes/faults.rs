@@ -1,0 +1,181 @@
+//! The lines of the lanes, and partitions.
+
+use super::arrows::Way;
+use super::{Diagram, EVENTS_MAX, cut_links, draw_note, history, note_size};
+use crate::base::canvas::{Canvas, pill_size};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::input::space_time::SpaceTime;
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{Input, Party};
+
+/// The least length of a wall, and half of the gate in it through which the arrow of a client goes.
+const WALL_MIN: f32 = 26.0;
+const GATE: f32 = 9.0;
+
+/// When faults began and ended.
+pub(super) fn times(past: &SpaceTime) -> impl Iterator<Item = Time> {
+    let partitions = past.partitions.iter().flat_map(|(from, until)| [*from, *until]);
+    past.lines.iter().map(|line| line.from).chain(partitions)
+}
+
+/// A line is solid up to the present, and faint in the future.
+pub(super) fn draw_lines(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let (area, now) = (diagram.rows.area, diagram.axis.x(diagram.now));
+    for (_, y) in diagram.rows.clients() {
+        let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, y));
+        canvas.begin(Subject::Figure);
+        canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 1.2));
+        canvas.arrow(&along([now, area.right]), Paint::line(Colour::Rule, 2.0));
+    }
+    for (row, node) in diagram.rows.nodes.iter().enumerate() {
+        let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, diagram.rows.middle(row)));
+        canvas.begin(Subject::InFigure(*node));
+        canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 2.0));
+        canvas.arrow(&along([now, area.right]), Paint::line(Colour::Rule, 2.0));
+    }
+}
+
+/// A partition in its place.
+struct Partition {
+    /// Its left and right end.
+    ends: [f32; 2],
+    /// The side of the node of each lane.
+    sides: Vec<usize>,
+    lasts: bool,
+    /// Whether it has ended, and no other has taken its place.
+    is_healed: bool,
+}
+
+/// The side of a node in the partition that holds at a time.
+fn side_at(diagram: &Diagram<'_>, time: Time, node: NodeId) -> usize {
+    let mut before = history(diagram.run).inputs_until(time).iter().rev();
+    let groups = before.find_map(|it| match &it.input {
+        Input::Cut { groups } => Some(groups),
+        _ => None,
+    });
+    let side = |groups: &Vec<Vec<Party>>| {
+        groups.iter().position(|it| it.contains(&Party::Node(node))).unwrap_or(groups.len())
+    };
+    groups.map_or(0, side)
+}
+
+/// The height of the first wall that a message meets which is lost at this time.
+pub(super) fn wall_between(
+    diagram: &Diagram<'_>,
+    time: Time,
+    [from, to]: [NodeId; 2],
+) -> Option<f32> {
+    let at_cut = || cut_links::wall_between(diagram, time, [from, to]);
+    partition_between(diagram, time, [from, to]).or_else(at_cut)
+}
+
+fn partition_between(diagram: &Diagram<'_>, time: Time, [from, to]: [NodeId; 2]) -> Option<f32> {
+    let rows = &diagram.rows;
+    diagram.past.partitions.iter().find(|it| (it.0..=it.1).contains(&time))?;
+    let (own, start) = (side_at(diagram, time, from), rows.y(from)?);
+    let is_beyond = |node: &&NodeId| side_at(diagram, time, **node) != own;
+    let end = rows.y(*Some(&to).filter(is_beyond)?)?;
+    let side = (end - start).signum();
+    let ways = rows.nodes.iter().filter(is_beyond).filter_map(|it| rows.y(*it));
+    let way = ways.map(|y| (y - start) * side).filter(|way| *way > 0.0).reduce(f32::min)?;
+    Some(start + (way - rows.pitch / 2.0) * side)
+}
+
+/// The partitions that are in sight, the latest first.
+fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
+    let (rows, present) = (&diagram.rows, &diagram.run.scene.sides);
+    let partition = |(place, (from, until)): (usize, &(Time, Time))| {
+        let [left, right] = diagram.stretch(*from, *until)?;
+        let lasts = place == 0 && !present.is_empty();
+        let ends = [left, if lasts { right.max(left + WALL_MIN) } else { right }];
+        let is_healed = !lasts && diagram.past.partitions[..place].iter().all(|it| it.0 != *until);
+        let side = |node: &NodeId| match lasts {
+            true => present.iter().position(|side| side.contains(node)).unwrap_or(0),
+            false => side_at(diagram, *from, *node),
+        };
+        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect(), lasts, is_healed })
+    };
+    let most = if rows.nodes.is_empty() { 0 } else { EVENTS_MAX };
+    diagram.past.partitions.iter().enumerate().take(most).filter_map(partition).collect()
+}
+
+impl Partition {
+    /// The walls between all neighbouring lanes whose nodes are on different sides.
+    fn walls(&self, diagram: &Diagram<'_>) -> Vec<[Point; 2]> {
+        let rows = &diagram.rows;
+        let apart = self.sides.windows(2).enumerate().filter(|(_, two)| two[0] != two[1]);
+        let wall = |row| self.ends.map(|x| Point::new(x, rows.middle(row) + rows.pitch / 2.0));
+        apart.map(|(row, _)| wall(row)).collect()
+    }
+}
+
+/// For the time of a partition, walls stand between its sides, and a side between two is shaded.
+/// It parts only nodes: the arrows of clients go through gates.
+pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
+    for partition in partitions(diagram) {
+        let (walls, paint) = (partition.walls(diagram), Paint::line(Colour::Warning, 3.5));
+        canvas.begin(Subject::Partition);
+        if let [[first, _], [_, last]] = walls[..] {
+            canvas.boxed(Rect::at(first, last - first), 0.0, Paint::faint(Colour::Warning));
+        }
+        for [start, end] in walls {
+            let passes = |it: &&Way<'_>| (it.ends[0].y < start.y) != (it.ends[1].y < start.y);
+            let gates = ways.iter().filter(|it| it.kind.is_none()).filter(passes);
+            let mut left = start.x;
+            while left < end.x {
+                let ahead = gates.clone().map(|it| it.ends[0].x).filter(|x| x + GATE > left);
+                let gate = ahead.fold(end.x + GATE, f32::min);
+                if gate - GATE > left {
+                    canvas.path([left, gate - GATE].map(|x| Point::new(x, start.y)), paint);
+                }
+                left = gate + GATE;
+            }
+            if partition.is_healed {
+                let post = Point::new(0.0, 7.0);
+                canvas.path([end - post, end + post], Paint::line(Colour::Good, 3.5));
+            }
+        }
+    }
+}
+
+/// Names partitions, their ends and cut links, where there is space.
+pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    for partition in partitions(diagram) {
+        let (word, walls) = (diagram.run.plain("picture-partition"), partition.walls(diagram));
+        let ([left, right], size) = (partition.ends, pill_size(&word));
+        // The word stays within the time of the partition, if that is wide enough.
+        let inset = Point::new((size.x / 2.0 + 6.0).min((right - left) / 2.0), 0.0);
+        let along = |[start, end]: &[Point; 2]| {
+            [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (*start + inset).towards(*end - inset, it))
+        };
+        let is_long = right - left > size.x + WALL_MIN;
+        let on_walls = walls.iter().filter(|_| is_long).flat_map(along);
+        let off = Point::new(size.x / 2.0 + 3.0, 0.0);
+        let behind = walls.iter().filter(|_| partition.lasts).map(|it| it[1] + off);
+        let others = walls.iter().map(|it| it[0] - off).chain(walls.iter().flat_map(along));
+        let above = Point::new(f32::midpoint(left, right), diagram.rows.area.top);
+        let place = diagram.place(canvas, size, on_walls.chain(behind).chain(others));
+        let paint = match partition.lasts {
+            true => Paint::area(Colour::Warning),
+            false => Paint::outline(Colour::Warning, 1.0),
+        };
+        if let Some(rect) = place.or_else(|| diagram.place(canvas, size, [above])) {
+            canvas.begin(Subject::Partition);
+            canvas.pill(rect, &word, paint);
+            canvas.taken.push(rect);
+        }
+        if partition.is_healed {
+            let word = diagram.run.plain("picture-healed");
+            let size = note_size(&word, Font::SMALL_BOLD);
+            let sides = [(size.x / 2.0 + 4.0, 0.0), (0.0, -16.0), (0.0, 16.0)];
+            let centres = walls.iter().flat_map(|it| sides.map(|(x, y)| it[1] + Point::new(x, y)));
+            if let Some(rect) = diagram.place(canvas, size, centres) {
+                canvas.begin(Subject::Partition);
+                draw_note(canvas, rect, &word, Font::SMALL_BOLD, Colour::Good);
+            }
+        }
+    }
+    cut_links::write(canvas, diagram);
+}

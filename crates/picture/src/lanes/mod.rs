@@ -1,0 +1,394 @@
+//! The lanes: a space-time diagram up to the present moment (Lamport, "Time, clocks, and the
+//! ordering of events", 1978). Right of the line "now" are the messages in flight and the clients.
+//!
+//! Areas and lines are drawn first, then arrows, bars and dots. Last, the texts take the free
+//! places, the most important ones first.
+
+mod arrow_lines;
+mod arrow_places;
+mod arrow_words;
+mod arrows;
+mod aside;
+mod axis;
+mod bars;
+mod clients;
+mod cut_links;
+mod events;
+mod faults;
+mod heads;
+mod outages;
+mod periods;
+mod rows;
+mod scale;
+mod step;
+mod table;
+mod violation;
+mod widths;
+
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint};
+use crate::figure::{Drawn, FigureStage};
+use crate::graph::arrangement::{Arrangement, Detail};
+use crate::input::shown_run::ShownRun;
+use crate::input::source::History;
+use crate::input::space_time::{Arrow, ArrowEnd, SpaceTime};
+use arrows::Way;
+use aside::Aside;
+use axis::Axis;
+use bars::DrawnBar;
+use clients::Operation;
+use events::Event;
+use faultline_kernel::illustration::{LaneMessages, Lanes};
+use faultline_kernel::{MessageKind, NodeId, Time};
+use faultline_sim::MarkLevel;
+use periods::Period;
+use rows::Rows;
+
+/// How many things of each kind are drawn: the latest.
+const ARROWS_MAX: usize = 160;
+const EVENTS_MAX: usize = 60;
+/// A place that more arrows cross is no worse.
+const CROSSINGS_MAX: usize = 4;
+/// The height of the title, of the line for the words of bands, and of the axis.
+const BAND: f32 = 18.0;
+/// The least distance between lanes, and the one that arrows need beside a graph.
+const PITCH_MIN: f32 = 20.0;
+const PITCH_FOR_ARROWS: f32 = 26.0;
+/// A long wait lasts more than so many latencies.
+const LONG_WAIT: f32 = 10.0;
+/// The width that a client needs beside the line "now".
+const CALLOUT_WIDTH: f32 = 130.0;
+
+impl Drawn for Lanes {
+    fn height_min(&self) -> f32 {
+        let has_arrows = self.messages != LaneMessages::None;
+        let pitch = if has_arrows { PITCH_FOR_ARROWS } else { PITCH_MIN };
+        frame_height(self) + float(self.nodes.len() + clients::count(self)) * pitch
+    }
+
+    fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
+        let rows = Rows::new(canvas, run, self, self.nodes.clone(), area);
+        let left = heads::draw_names(canvas, run, &rows);
+        Diagram::new(run, self, rows.right_of(left), false).draw(canvas);
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ShownRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        let all = || run.scene.nodes.iter().map(|node| node.id);
+        let others = || all().filter(|node| !self.nodes.contains(node));
+        let aside = Aside::new(run, others().filter(|_| self.sets_others_aside), area);
+        let with_lanes = others().filter(|node| aside.outline(*node).is_none());
+        let nodes: Vec<NodeId> = self.nodes.iter().copied().chain(with_lanes).collect();
+        let count = nodes.len() + clients::count(self);
+        if frame_height(self) + float(count) * PITCH_MIN > aside.rest.size().y {
+            return None;
+        }
+        let rows = Rows::new(canvas, run, self, nodes, aside.rest);
+        aside.draw(canvas, run);
+        let left = heads::draw_cards(canvas, run, self, &rows);
+        let mut diagram = Diagram::new(run, self, rows.right_of(left), true);
+        diagram.draw(canvas);
+        // Clients belong to the present, so they stand at that point of a lane.
+        let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
+        let on_lane = |node| Rect::around(present(node), Point::new(8.0, 8.0));
+        let outlines = all().map(|node| aside.outline(node).unwrap_or_else(|| on_lane(node)));
+        // Where the future has space for them, they cover nothing of the past.
+        let future = Rect { left: diagram.axis.x(diagram.now) + 8.0, ..area };
+        let nodes = Arrangement {
+            detail: Detail::Disc(4.0),
+            outlines: outlines.collect(),
+            area: if future.size().x >= CALLOUT_WIDTH { future } else { area },
+        };
+        violation::draw(canvas, &diagram, &nodes, area);
+        Some(FigureStage { nodes, is_complete: true })
+    }
+
+    fn table(&self, run: &ShownRun<'_>) -> Vec<Vec<String>> {
+        table::of(run, self)
+    }
+}
+
+fn frame_height(lanes: &Lanes) -> f32 {
+    BAND * if lanes.title.is_some() { 3.0 } else { 2.0 }
+}
+
+fn history<'a>(run: &ShownRun<'a>) -> &'a dyn History {
+    run.source.history().expect("the history comes with the code of lanes")
+}
+
+/// The last items of a list.
+fn latest<T>(all: &[T], count: usize) -> &[T] {
+    &all[all.len().saturating_sub(count)..]
+}
+
+/// The latest part of the run with the arrows that these lanes show, and the time of its beginning.
+fn recent_past(run: &ShownRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTime, Time) {
+    if let LaneMessages::Only(ids) = lanes.messages {
+        let is_known = |id: &&str| run.protocol.messages.iter().any(|kind| kind.id == *id);
+        debug_assert!(ids.iter().all(is_known), "lanes name a kind of message that is not there");
+    }
+    let moment = run.scene.moment;
+    let from = history(run).horizon();
+    let from = lanes.since.map_or(from, |since| since.clamp(from, moment.time.max(from)));
+    let mut past = history(run).since(from);
+    past.marks
+        .retain(|it| it.kind != Some(MarkLevel::Broken) || run.is_promised(it.time, Some(it.node)));
+    let has_stressed = lanes.arrows.iter().any(|it| it.is_stressed);
+    past.arrows.retain(|arrow| {
+        let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
+        let is_stressed = || has_stressed && arrows::is_stressed(run, lanes, arrow);
+        has_lanes && arrow.from != arrow.to && (shows(run, lanes, arrow) || is_stressed())
+    });
+    past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
+    if lanes.arrows.iter().any(|it| it.is_hidden) {
+        past.arrows.retain(|it| arrows::described(run, lanes, it).is_none_or(|it| !it.is_hidden));
+    }
+    (past, from)
+}
+
+fn shows(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
+    match lanes.messages {
+        LaneMessages::To(node) => arrow.to == node,
+        LaneMessages::Described => arrows::described(run, lanes, arrow).is_some(),
+        _ => shows_kind(lanes, arrow.kind),
+    }
+}
+
+/// Whether all messages of a kind are shown.
+fn shows_kind(lanes: &Lanes, kind: &MessageKind) -> bool {
+    match lanes.messages {
+        LaneMessages::All => true,
+        LaneMessages::News => !kind.routine,
+        LaneMessages::Only(ids) => ids.contains(&kind.id),
+        _ => false,
+    }
+}
+
+/// Lanes in their place.
+struct Diagram<'a> {
+    run: &'a ShownRun<'a>,
+    lanes: &'a Lanes,
+    rows: Rows,
+    axis: Axis,
+    /// The time from which on the run was read, and the present.
+    from: Time,
+    now: Time,
+    /// The microseconds that a message usually takes.
+    latency: f32,
+    past: SpaceTime,
+    events: Vec<Event>,
+    bars: Vec<Period>,
+    bands: Vec<Period>,
+    operations: Vec<Operation>,
+    /// The lines of the arrows, once these have their places.
+    lines: Vec<[Point; 2]>,
+    passers: Vec<arrow_lines::Passer>,
+    outages: Vec<outages::Outage>,
+    cuts: Vec<cut_links::Cut>,
+    /// Whether it is the whole stage.
+    is_alone: bool,
+}
+
+impl<'a> Diagram<'a> {
+    fn new(run: &'a ShownRun<'a>, lanes: &'a Lanes, rows: Rows, is_alone: bool) -> Self {
+        let now = run.scene.moment.time;
+        let (past, from) = recent_past(run, lanes, &rows.nodes);
+        // What has left a window, with a margin, is not put into words.
+        let since =
+            lanes.window.map_or(0, |it| now.0.saturating_sub(it.0.saturating_add(it.0 / 8)));
+        let since = Time(since);
+        let events = events::of(run, lanes, &past, since);
+        let operations = clients::operations(run, lanes);
+        let (bars, bands) = (periods::bars(run, lanes, since), periods::bands(run, lanes));
+        // The times at which something happened, each with the width that its words want.
+        let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
+        knots.extend(bars.iter().chain(&bands).flat_map(|it| it.knots(lanes.filled_width)));
+        let begins =
+            lanes.events.iter().map(|it| it.time).chain(lanes.bars.iter().map(|it| it.from));
+        knots.extend(begins.filter(|it| *it < since).take(1).map(|time| (time, 0.0)));
+        knots.extend(operations.iter().flat_map(Operation::knots));
+        knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
+        knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));
+        for arrow in &past.arrows {
+            knots.push((arrow.sent, 0.0));
+            if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end {
+                knots.push((time, 0.0));
+            }
+        }
+        let (outages, cuts) =
+            (outages::of(run, &past, &rows.nodes, from), cut_links::of(run, &rows.nodes));
+        let of_cuts = cuts.iter().flat_map(|it| [Some(it.from), it.until]).flatten();
+        knots.extend(of_cuts.filter(|time| *time > from).map(|time| (time, 0.0)));
+        for knot in &mut knots {
+            *knot = if knot.0 < from { (from, 0.0) } else { (knot.0.min(now), knot.1) };
+        }
+        let future = widths::future(run, lanes, &knots, rows.area.size().x, is_alone);
+        let ends = [rows.area.left, rows.area.right - future];
+        let latency = float(run.latency.0.max(100));
+        let has_arrows = lanes.messages != LaneMessages::None || clients::count(lanes) > 0;
+        let axis = match lanes.window {
+            None if has_arrows && !lanes.is_to_scale => Axis::elastic(&knots, now, latency, ends),
+            window => Axis::linear(&knots, now, (window, latency), ends),
+        };
+        let mut diagram = Self {
+            run,
+            lanes,
+            rows,
+            axis,
+            from,
+            now,
+            latency,
+            past,
+            events,
+            bars,
+            bands,
+            operations,
+            lines: Vec::new(),
+            passers: Vec::new(),
+            outages,
+            cuts,
+            is_alone,
+        };
+        let wishes = widths::wishes(&diagram, &knots, ends[1] - ends[0]);
+        let has_waits = diagram.has_waits();
+        diagram.axis.grant(&wishes, latency, has_waits, lanes.window.is_some());
+        let mut bars = std::mem::take(&mut diagram.bars);
+        bars.retain(|bar| bars::is_in_sight(&diagram, bar));
+        diagram.bars = bars;
+        diagram
+    }
+
+    /// Whether operations say how long they took: also where an uneven axis would hide a long wait.
+    fn times_operations(&self) -> bool {
+        let took = |it: &Operation| widths::micros([it.called, it.ended.unwrap_or(self.now)]);
+        let is_long = |it: &Operation| took(it) > LONG_WAIT * self.latency;
+        self.lanes.times_operations
+            || (self.axis.is_elastic() && self.operations.iter().any(is_long))
+    }
+
+    /// Whether bars or operations are there to say how long they took.
+    fn has_waits(&self) -> bool {
+        self.lanes.times_operations || self.bars.iter().any(|it| it.is_timed)
+    }
+
+    fn draw(&mut self, canvas: &mut Canvas) {
+        let calls = clients::in_sight(self);
+        let ways = calls.iter().flat_map(|(place, rect)| self.operations[*place].ways(self, *rect));
+        let arrows = arrows::of(self, ways);
+        self.lines = arrows.iter().map(|way| way.ends).collect();
+        periods::draw_bands(canvas, self);
+        periods::draw_before_cut(canvas, self);
+        faults::draw_partitions(canvas, self, &arrows);
+        scale::draw(canvas, self);
+        faults::draw_lines(canvas, self);
+        let has_clients = clients::count(self.lanes) > 0;
+        let pitch = if has_clients { self.rows.client_pitch } else { f32::MAX };
+        self.passers = arrow_lines::draw(canvas, &arrows, pitch.min(self.rows.pitch));
+        cut_links::draw(canvas, self);
+        outages::draw(canvas, self);
+        let mut bars = bars::draw(canvas, self);
+        bars.extend(calls.iter().map(|(it, rect)| self.operations[*it].draw(canvas, self, *rect)));
+        periods::draw_cut(canvas, self);
+        arrow_lines::draw_dots(canvas, &arrows);
+        events::draw_dots(canvas, self);
+        outages::draw_restarts(canvas, self);
+        let pauses = outages::write_within(canvas, self);
+        let too_short = bars::write_within(canvas, self, &bars);
+        canvas.taken.extend(self.outages.iter().filter_map(|it| it.rect(self)));
+        self.write_states(canvas, &too_short, &arrows);
+        outages::write_beside(canvas, self, &pauses);
+        faults::write(canvas, self);
+        arrow_words::write(canvas, self, &arrows);
+    }
+
+    /// The words of events, short bars and bands. If one of them has no space, they may hide the
+    /// heads of arrows, then all are small, and then those of the bars choose first.
+    fn write_states(&self, canvas: &mut Canvas, bars: &[&DrawnBar<'_>], ways: &[Way<'_>]) {
+        let (marks, left_out) = (canvas.picture.marks.len(), canvas.picture.left_out.len());
+        let taken = canvas.taken.len();
+        let (large, small) = (self.rows.font(), Font::SMALL_BOLD);
+        let attempts =
+            [(large, ways, false), (large, &[], false), (small, &[], false), (small, &[], true)];
+        for (font, ways, are_bars_first) in attempts {
+            canvas.picture.marks.truncate(marks);
+            canvas.picture.left_out.truncate(left_out);
+            canvas.taken.truncate(taken);
+            canvas.taken.extend(ways.iter().map(Way::head));
+            if are_bars_first {
+                periods::write_beside(canvas, self, bars, font);
+                events::write(canvas, self, font);
+            } else {
+                events::write(canvas, self, font);
+                periods::write_beside(canvas, self, bars, font);
+            }
+            canvas.taken.drain(taken..taken + ways.len());
+            if canvas.picture.left_out.len() == left_out {
+                break;
+            }
+        }
+    }
+
+    /// The point of a lane at a time. What is long ago lies left of the area.
+    fn at(&self, node: NodeId, time: Time) -> Option<Point> {
+        Some(Point::new(self.axis.x(time.min(self.now)), self.rows.y(node)?))
+    }
+
+    /// The left and right end of what is in sight of a stretch of time.
+    fn stretch(&self, from: Time, until: Time) -> Option<[f32; 2]> {
+        let [left, right] = [from, until].map(|time| self.axis.x(time.min(self.now)));
+        (right > self.rows.area.left).then(|| [left.max(self.rows.area.left), right.max(left)])
+    }
+
+    /// How many arrows pass through a place or touch it.
+    fn crossings(&self, rect: Rect) -> usize {
+        let rect = rect.grown(2.0);
+        self.lines.iter().filter(|line| is_crossed(rect, **line)).take(CROSSINGS_MAX).count()
+    }
+
+    /// The first of the free places around these points that the fewest arrows cross, moved into
+    /// the area.
+    fn place(
+        &self,
+        canvas: &Canvas,
+        size: Point,
+        centres: impl IntoIterator<Item = Point>,
+    ) -> Option<Rect> {
+        let area = self.rows.area;
+        let places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
+        let mut best = (usize::MAX, None);
+        for rect in places.filter(|rect| size.x <= area.size().x && canvas.is_free(*rect)) {
+            match self.crossings(rect) {
+                0 => return Some(rect),
+                count if count < best.0 => best = (count, Some(rect)),
+                _ => {}
+            }
+        }
+        best.1
+    }
+}
+
+/// Whether a line enters a rectangle. Most are at another time, which is quick to see.
+fn is_crossed(rect: Rect, [from, to]: [Point; 2]) -> bool {
+    if from.x.max(to.x) <= rect.left || from.x.min(to.x) >= rect.right {
+        return false;
+    }
+    from.y.max(to.y) > rect.top && from.y.min(to.y) < rect.bottom && rect.is_crossed(from, to)
+}
+
+fn note_size(text: &str, font: Font) -> Point {
+    font.measure(text) + Point::new(6.0, 2.0)
+}
+
+/// Words on a ground that hides the lines behind them.
+fn draw_note(canvas: &mut Canvas, rect: Rect, text: &str, font: Font, colour: Colour) {
+    let colour = if colour == Colour::Quiet { Colour::Soft } else { colour };
+    canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
+    canvas.text(rect.centre(), Align::Middle, text, font, colour);
+    canvas.taken.push(rect);
+}

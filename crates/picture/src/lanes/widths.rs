@@ -1,0 +1,236 @@
+//! Which times want more of the axis than a true scale may give them: bars for their words, events
+//! for their labels, messages for their slope, and in a story what is new at a step.
+
+use super::periods::Period;
+use super::{Diagram, EVENTS_MAX, clients, latest, step};
+use crate::base::geometry::float;
+use crate::input::shown_run::ShownRun;
+use crate::input::space_time::{Arrow, ArrowEnd};
+use crate::input::target::Part;
+use faultline_kernel::Time;
+use faultline_kernel::illustration::Lanes;
+
+/// The shares of the axis for the news of a step, and for words at most.
+const NEWS_SHARE: f32 = 0.34;
+const WORDS_SHARE: f32 = 0.3;
+/// The same for words that are new at a step, or that it points at.
+const MEANT_SHARE: f32 = 0.5;
+/// The widths for one latency: of a routine message, any other, a new one, and of news at most.
+const ROUTINE_WIDTH: f32 = 12.0;
+const ARROW_WIDTH: f32 = 28.0;
+const NEW_ARROW_WIDTH: f32 = 54.0;
+const NEWS_WIDTH_MAX: f32 = 100.0;
+/// The width between the last event of a step and the present.
+const BEFORE_NOW: f32 = 22.0;
+/// On an even axis, news that have less than this share of it are magnified.
+const SLIVER: f32 = 0.075;
+/// After this share of a latency, words have half of their width.
+const HALF_OPEN: f32 = 0.03;
+/// The share of the width that the ends of bars get at most right of the line "now".
+const AHEAD_SHARE: f32 = 0.4;
+/// How many arrows ask for width at a step: the latest.
+const ASKING_MAX: usize = 60;
+
+/// What a width is for. When the axis is too short, the last of these gives way first.
+#[derive(Clone, Copy)]
+pub(super) enum Need {
+    Step,
+    Words,
+    Balance,
+    Slope,
+}
+
+/// The least scale that a stretch of time wants, in pixels for a microsecond.
+pub(super) struct Wish {
+    pub(super) times: [Time; 2],
+    pub(super) scale: f32,
+    pub(super) need: Need,
+}
+
+pub(super) fn micros([from, until]: [Time; 2]) -> f32 {
+    float(until.0.saturating_sub(from.0))
+}
+
+/// The part of a width that lies right of the line "now". It has space for the ends of bars that
+/// are known to lie ahead.
+pub(super) fn future(
+    run: &ShownRun<'_>,
+    lanes: &Lanes,
+    events: &[(Time, f32)],
+    width: f32,
+    is_alone: bool,
+) -> f32 {
+    let least = match (is_alone, clients::count(lanes)) {
+        (true, _) if step::has_callouts(run, lanes) => (width * 0.21).clamp(50.0, 160.0),
+        (true, _) => (width * 0.14).clamp(40.0, 104.0),
+        (false, 0) => 30.0,
+        (false, _) => (width * 0.12).clamp(40.0, 90.0),
+    };
+    let now = run.scene.moment.time;
+    let last =
+        latest(&lanes.bars, EVENTS_MAX).iter().filter_map(|it| it.until).fold(now, Time::max);
+    let first = events.iter().map(|it| it.0).fold(now, Time::min);
+    let past = lanes.window.map_or(micros([first, now]), |it| float(it.0));
+    let ahead = micros([now, last]);
+    least.max(width * (ahead / (ahead + past).max(1.0)).min(AHEAD_SHARE) + 24.0)
+}
+
+/// Collects wishes. Each begins at nothing, so nothing jumps.
+struct Wishes<'a> {
+    diagram: &'a Diagram<'a>,
+    space: f32,
+    /// How much of what is asked for now is granted, from 0 to 1.
+    strength: f32,
+    all: Vec<Wish>,
+}
+
+/// The wishes of a diagram whose axis may be so long, and has events at these times.
+pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) -> Vec<Wish> {
+    let mut wishes = Wishes { diagram, space, strength: 1.0, all: Vec::new() };
+    if diagram.lanes.is_to_scale {
+        return wishes.all;
+    }
+    if diagram.axis.is_elastic() {
+        wishes.of_words();
+        // Where nothing lasts, the messages are all that there is to see.
+        let is_bare = diagram.bars.is_empty() && diagram.operations.is_empty();
+        let width = if is_bare { NEW_ARROW_WIDTH } else { ARROW_WIDTH };
+        for arrow in &diagram.past.arrows {
+            wishes.of_arrow(
+                arrow,
+                if arrow.kind.routine { ROUTINE_WIDTH } else { width },
+                Need::Slope,
+            );
+        }
+    }
+    let steps = diagram.run.direction.told_steps();
+    // From one step to the next, the wishes of the one give way to those of the other.
+    let next = steps.partition_point(|step| step.at <= diagram.now);
+    let last = next.checked_sub(1).map_or(Time::ZERO, |it| steps[it].at);
+    let whole = steps.get(next).map_or(last.0, |step| step.at.0.saturating_sub(last.0));
+    let progress = (micros([last, diagram.now]) / float(whole.max(1))).min(1.0);
+    for (step, strength) in [(next.wrapping_sub(1), 1.0 - progress), (next, progress)] {
+        if let Some(at) = steps.get(step).map(|it| it.at).filter(|_| strength > 0.0) {
+            let before = steps[..step].iter().map(|it| it.at).rfind(|it| *it < at);
+            let targets = steps[step].targets.iter();
+            let texts =
+                targets.filter_map(|it| it.text.filter(|_| matches!(it.part, Part::Figure(_))));
+            wishes.strength = strength;
+            wishes.of_step([before.unwrap_or(Time::ZERO), at], &texts.collect::<Vec<_>>(), events);
+        }
+    }
+    wishes.all
+}
+
+impl Wishes<'_> {
+    /// Asks for a width, or for a part of it if the time is shorter than `least` microseconds.
+    fn ask(&mut self, times: [Time; 2], width: f32, least: f32, need: Need) {
+        let times = times.map(|it| it.max(self.diagram.from).min(self.diagram.now));
+        if times[0] < times[1] {
+            let scale = self.strength * width / micros(times).max(least);
+            self.all.push(Wish { times, scale, need });
+        }
+    }
+
+    fn ask_for_words(&mut self, times: [Time; 2], width: f32) {
+        let least = 2.0 * HALF_OPEN * self.diagram.latency;
+        self.ask(times, width.min(self.space * WORDS_SHARE), least, Need::Words);
+    }
+
+    /// The times of a bar or a band, and the width of its words and of the dots beside them.
+    fn of_period(&self, period: &Period) -> Option<([Time; 2], f32)> {
+        let Diagram { rows, events, now, lanes, .. } = self.diagram;
+        period.node.map_or(Some(0.0), |node| rows.y(node))?;
+        let until = period.until.unwrap_or(*now);
+        self.diagram.axis.times().next().filter(|first| *first < until)?;
+        // Its words stand before the stripes of an outage.
+        let outages = self.diagram.outages.iter().filter(|it| Some(it.node) == period.node);
+        let ends = outages.map(|it| it.from).filter(|it| *it > period.from);
+        let times = [period.from, ends.fold(until, Time::min)];
+        let within = events.iter().filter(|it| (times[0]..=times[1]).contains(&it.time));
+        let dots = within.filter(|it| Some(it.node) == period.node).take(2).count();
+        let more = if period.look.is_filled { f32::from(lanes.filled_width) } else { 0.0 };
+        let words = rows.font().width(&period.look.text) + more;
+        (words > 0.0).then_some((times, words + 18.0 + 16.0 * float(dots)))
+    }
+
+    fn of_words(&mut self) {
+        let Diagram { bars, bands, operations, events, rows, now, .. } = self.diagram;
+        for period in bands.iter().chain(bars) {
+            if let Some((times, width)) = self.of_period(period) {
+                self.ask_for_words(times, width);
+            }
+        }
+        for (place, event) in events.iter().enumerate() {
+            if let Some(next) = events[place + 1..].iter().find(|it| it.node == event.node) {
+                let width = 0.4 * (event.width() + next.width()) + 14.0;
+                self.ask_for_words([event.time, next.time], width);
+            }
+        }
+        for it in operations {
+            let width = rows.font().width(&it.look.text) + 20.0;
+            if it.ended != Some(it.called) {
+                self.ask_for_words([it.called, it.ended.unwrap_or(*now)], width);
+                continue;
+            }
+            // One that took no time has half of the gaps to its neighbours.
+            let before = operations.iter().filter_map(|it| it.ended).filter(|end| *end < it.called);
+            let behind = operations.iter().map(|it| it.called).find(|call| *call > it.called);
+            self.ask_for_words([before.max().unwrap_or(it.called), it.called], width);
+            self.ask_for_words([it.called, behind.unwrap_or(it.called)], width);
+        }
+    }
+
+    /// Messages that take no longer than usual have one scale, so their slopes can be compared.
+    fn of_arrow(&mut self, arrow: &Arrow, width: f32, need: Need) {
+        let until = match arrow.end {
+            ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) => time,
+            ArrowEnd::UnderWay(_) => self.diagram.now,
+        };
+        self.ask([arrow.sent, until], width, self.diagram.latency, need);
+    }
+
+    /// `before` and `at` are the times of the step before and of this one, which points at `texts`.
+    fn of_step(&mut self, [before, at]: [Time; 2], texts: &[&str], events: &[(Time, f32)]) {
+        let diagram = self.diagram;
+        let is_new = |time: Time| before < time && time <= at;
+        let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
+        let arrows = arrows.filter(|it| !it.kind.routine && is_new(it.sent));
+        if !diagram.axis.is_elastic() {
+            if let Some(first) = arrows.map(|it| it.sent).min() {
+                let (whole, scale) = (micros([first, at]), diagram.axis.scale());
+                self.strength *= (3.0 - 3.0 * whole * scale / self.space / SLIVER).clamp(0.0, 1.0);
+                let width = (self.space * WORDS_SHARE).min(12.0 * whole * scale);
+                self.ask([first, at], width, whole, Need::Step);
+            }
+            return;
+        }
+        let count = arrows.clone().count();
+        arrows.clone().for_each(|arrow| self.of_arrow(arrow, NEW_ARROW_WIDTH, Need::Slope));
+        arrows.for_each(|arrow| self.of_arrow(arrow, ARROW_WIDTH, Need::Words));
+        let news = || events.iter().map(|it| it.0).filter(|it| is_new(*it));
+        if let Some((first, last)) = news().min().zip(news().max()) {
+            self.ask([last, at], BEFORE_NOW, micros([last, at]), Need::Step);
+            // Beside a long wait, a short one must stay short.
+            let share =
+                if diagram.has_waits() || count == 0 { NEWS_SHARE / 2.0 } else { NEWS_SHARE };
+            let least = diagram.latency * self.space * NEWS_SHARE / NEWS_WIDTH_MAX;
+            self.ask([first, last], self.space * share, least, Need::Balance);
+        }
+        let is_meant = |it: &&Period| is_new(it.from) || texts.contains(&&*it.look.text);
+        let periods = diagram.bands.iter().chain(&diagram.bars).filter(is_meant);
+        let mut meant: Vec<_> = periods.filter_map(|it| self.of_period(it)).collect();
+        for it in
+            diagram.operations.iter().filter(|it| it.ended.is_none_or(is_new) || is_new(it.called))
+        {
+            let width = diagram.rows.font().width(&it.look.text) + 16.0;
+            meant.push(([it.called, it.ended.unwrap_or(diagram.now)], width));
+        }
+        for (times, width) in meant {
+            // The words have their whole width when the step is reached.
+            let come = (micros([times[0], diagram.now]) / micros([times[0], at]).max(1.0)).min(1.0);
+            let width = width.min(self.space * MEANT_SHARE);
+            self.ask(times, if times[0] <= at { width * come } else { 0.0 }, 0.0, Need::Step);
+        }
+    }
+}

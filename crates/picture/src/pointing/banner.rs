@@ -1,0 +1,59 @@
+//! A violation in a story: a banner in the margin that points at nothing, since the steps do.
+
+use super::free_space::Obstacles;
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::input::shown_run::ShownRun;
+
+const HEIGHT: f32 = 20.0;
+const LINE_HEIGHT: f32 = 15.0;
+/// The space before the words, which has the sign, and that behind and between them.
+const INDENT: f32 = 26.0;
+const GAP: f32 = 7.0;
+
+/// Draws it as near to the upper right corner as there is free space: in one line, in two, without
+/// the name of the property, or as its sign alone. It is filled until its step is over.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
+    let Some(violation) = run.violation else { return };
+    let name = ["“", &run.name_of_kind("property", violation.property), "”"].concat();
+    let (heading, obstacles) = (run.plain("picture-violated"), Obstacles::of(canvas, &[]));
+    let (bold, font) = (Font::HEADING, Font { is_bold: false, ..Font::HEADING });
+    let (first, second) = (bold.width(&heading) + GAP, font.width(&name) + GAP);
+    let forms = [
+        (first + second, 0.0, 0.0),
+        (first.max(second), LINE_HEIGHT, 40.0),
+        (first, 0.0, 900.0),
+        (0.0, 0.0, 2_000.0),
+    ];
+    let (stage, mut limit, mut best) = (canvas.picture.size, f32::MAX, None);
+    for (form, (width, more, cost)) in forms.into_iter().enumerate() {
+        if cost >= limit {
+            break;
+        }
+        let wish = |rect: Rect, _| {
+            let to_edge = rect.top.min(stage.y - rect.bottom + 40.0);
+            (cost + to_edge * 0.5 + (rect.top + stage.x - rect.right) * 0.1, None)
+        };
+        let size = Point::new(INDENT + width, HEIGHT + more);
+        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (form, it)).or(best);
+    }
+    let Some((form, rect)) = best else { return canvas.picture.left_out.push(heading) };
+    let (paint, ink) = match run.is_violation_new() {
+        true => (Paint::area(Colour::Violation), Colour::Paper),
+        false => (Paint::outline(Colour::Violation, 1.4), Colour::Violation),
+    };
+    canvas.begin(Subject::Violation);
+    canvas.boxed(rect, 5.0, paint);
+    let sign = icondata_lu::LuTriangleAlert.data;
+    canvas.sign(Point::new(rect.left + INDENT / 2.0, rect.centre().y), 15.0, sign, ink);
+    let start = Point::new(rect.left + INDENT, rect.top + HEIGHT / 2.0);
+    if form < 3 {
+        canvas.text(start, Align::Left, &heading, bold, ink);
+    }
+    match [Point::new(first, 0.0), Point::new(0.0, LINE_HEIGHT)].get(form) {
+        Some(offset) => canvas.text(start + *offset, Align::Left, &name, font, ink),
+        None => canvas.picture.left_out.push(name),
+    }
+}

@@ -1,0 +1,158 @@
+//! Finds the place for a box at which it hides least, and its line crosses least.
+
+use super::kinds::{bounds, is_slot};
+use super::targets::Spot;
+use crate::base::canvas::{Canvas, MARGIN};
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Picture, Shape, Subject};
+
+/// The free space around a box.
+pub(super) const CLEARANCE: f32 = 3.0;
+/// At so many places across and down a box is tried.
+const PLACES: [u8; 2] = [40, 50];
+/// What it costs, in pixels of distance, to hide a line, an empty cell of a node's row or one that
+/// is yet to come, to lead the box's own line over a thing or across another line, and to stand
+/// nearer to either than `CROWDED`.
+const HIDING_COST: f32 = 170.0;
+const SLOT_COSTS: [f32; 2] = [160.0, 70.0];
+const CROSSING_COST: f32 = 260.0;
+const CUTTING_COST: f32 = 60.0;
+const CROWDING_COST: f32 = 20.0;
+const CROWDED: f32 = 11.0;
+/// How much a line counts that is only a rule, and a thick one or one that parts the stage.
+const RULE_WEIGHT: f32 = 0.3;
+const THICK_WEIGHT: f32 = 2.0;
+/// How many lines of a picture are looked at.
+const SEGMENTS_MAX: usize = 800;
+
+/// The line from a box to what it is about, if it has one.
+pub(super) type Leader = Option<[Point; 2]>;
+
+/// What is in the picture already.
+pub(super) struct Obstacles {
+    stage: Rect,
+    /// What a box must not cover.
+    solid: Vec<Rect>,
+    /// Empty cells, in which it would be read as their content.
+    slots: Vec<(Rect, f32)>,
+    /// The lines, and how much each counts.
+    segments: Vec<([Point; 2], f32)>,
+}
+
+impl Obstacles {
+    pub(super) fn of(canvas: &Canvas, spots: &[Spot]) -> Self {
+        let Picture { marks, size, .. } = &canvas.picture;
+        let (mut solid, mut slots, mut segments) = (canvas.taken.clone(), Vec::new(), Vec::new());
+        let is_large = |rect: &Rect| rect.size().x * rect.size().y > size.x * size.y / 8.0;
+        for spot in spots.iter().filter(|spot| !is_large(&spot.rect)) {
+            // The middle of a line is where its words will stand.
+            solid.push(spot.rect.grown(if spot.radius.is_none() { 12.0 } else { 0.0 }));
+        }
+        // No line leads between the entries of a legend.
+        for mark in marks.iter().filter(|it| it.subject == Subject::Legend) {
+            let whole = mark.shapes.iter().filter_map(bounds).reduce(Rect::joined);
+            solid.extend(whole.filter(|it| it.size().y < 40.0));
+        }
+        for (mark, shape) in marks.iter().flat_map(|it| it.shapes.iter().map(move |one| (it, one)))
+        {
+            let mut add = |points: &[Point], weight: f32| {
+                segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
+            };
+            let Some(rect) = bounds(shape) else { continue };
+            match shape {
+                _ if is_slot(shape) => {
+                    slots.push((rect, SLOT_COSTS[usize::from(mark.subject == Subject::Figure)]));
+                }
+                Shape::Box(_, _, paint)
+                    if is_large(&rect) || (paint.is_faint && rect.size().y > 64.0) =>
+                {
+                    let [one, two, three, four] = rect.corners();
+                    add(&[one, two, three, four, one], paint.stroke.map_or(RULE_WEIGHT, |_| 1.0));
+                }
+                // The head of an arrow is solid.
+                Shape::Path(points, paint)
+                    if paint.fill.is_none() || rect.size().length() > 24.0 =>
+                {
+                    let parts_stage = rect.size().x > 0.95 * size.x || rect.size().y > 0.8 * size.y;
+                    match paint.stroke {
+                        Some((Colour::Rule, _)) if parts_stage => add(points, THICK_WEIGHT),
+                        Some((Colour::Rule, _)) => add(points, RULE_WEIGHT),
+                        Some((_, 2.3..)) => add(points, THICK_WEIGHT),
+                        Some(_) => add(points, 1.0),
+                        None => {}
+                    }
+                }
+                // What is within a card adds nothing to it.
+                _ if solid.iter().any(|known| known.encloses(rect)) => {}
+                _ => solid.push(rect),
+            }
+        }
+        segments.truncate(SEGMENTS_MAX);
+        Self { stage: Rect::at(Point::default(), *size).grown(-MARGIN), solid, slots, segments }
+    }
+
+    /// The place for a box of this size that costs least, if that is less than `limit`, which then
+    /// becomes its cost. `wish` gives what a place costs in an empty picture, and its line; it may
+    /// give up at the limit that it is told.
+    pub(super) fn best_place(
+        &self,
+        size: Point,
+        limit: &mut f32,
+        wish: &dyn Fn(Rect, f32) -> (f32, Leader),
+    ) -> Option<Rect> {
+        let (spare, mut best) = (self.stage.size() - size, None);
+        // A first look at a few places lowers the limit, which spares the second most of its work.
+        for stride in [5, 1].into_iter().filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
+            let (mut across, mut down) = (0, 0);
+            while down <= PLACES[1] {
+                let x =
+                    self.stage.left + spare.x - spare.x * f32::from(across) / f32::from(PLACES[0]);
+                let y = self.stage.top + spare.y * f32::from(down) / f32::from(PLACES[1]);
+                let rect = Rect::at(Point::new(x, y), size);
+                let (cost, line) = wish(rect, *limit);
+                if cost < *limit
+                    && let Some(more) = self.cost(rect, line)
+                    && cost + more < *limit
+                {
+                    (*limit, best) = (cost + more, Some(rect));
+                }
+                across += stride;
+                if across > PLACES[0] {
+                    (across, down) = (0, down + stride);
+                }
+            }
+        }
+        best
+    }
+
+    /// Whether a line leads over something else than that at which it ends.
+    pub(super) fn is_blocked(&self, [from, to]: [Point; 2]) -> bool {
+        self.solid.iter().any(|it| it.is_crossed(from, to) && !it.grown(3.0).contains(to))
+    }
+
+    /// What a place costs for what is there; `None` if it is not free.
+    fn cost(&self, rect: Rect, line: Leader) -> Option<f32> {
+        let mut cost = 0.0;
+        for solid in &self.solid {
+            let gap = solid.gap_to(rect);
+            if gap < CLEARANCE {
+                return None;
+            }
+            cost += if gap < CROWDED { CROWDING_COST } else { 0.0 };
+        }
+        cost += if line.is_some_and(|line| self.is_blocked(line)) { CROSSING_COST } else { 0.0 };
+        let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
+        let parts = |line, [one, other]: [Point; 2]| side(line, one) * side(line, other) < 0.0;
+        let (close, near, mut lines) = (rect.grown(CLEARANCE), rect.grown(CROWDED), 0.0);
+        for &(ends @ [from, to], weight) in &self.segments {
+            if near.is_crossed(from, to) {
+                lines += weight * if close.is_crossed(from, to) { HIDING_COST } else { CROWDED };
+            }
+            if line.is_some_and(|line| parts(line, ends) && parts(ends, line)) {
+                lines += weight * CUTTING_COST;
+            }
+        }
+        let slots = self.slots.iter().filter(|slot| slot.0.gap_to(rect) < CLEARANCE);
+        Some(cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)))
+    }
+}

@@ -1,0 +1,403 @@
+//! Finds what a step points at among the marks of a picture.
+
+use super::kinds::{
+    Boxed, as_box, bounds, is_head, is_red_ring, is_rule, is_slot, is_struck, letters, widened,
+};
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Mark, Picture, Shape, Subject};
+use crate::graph::cards::{CORNER_RADIUS, HEADING_HEIGHT};
+use crate::input::scene::Scene;
+use crate::input::target::{Part, Target};
+use faultline_kernel::NodeId;
+use std::ops::Range;
+
+/// The space between a thing and its outline.
+const GAP: f32 = 3.5;
+/// How far out an outline lies that takes the place of a border.
+const ON_BORDER: f32 = 0.6;
+/// Outlines that are in line and nearer to each other than this become one.
+const MERGED_GAP: f32 = 13.0;
+/// A higher box around a text is not its cell or its pill, and a higher part of a figure is no row.
+const CELL_HEIGHT_MAX: f32 = 64.0;
+const ROW_HEIGHT_MAX: f32 = 120.0;
+/// A narrower node has no rows.
+const CARD_WIDTH_MIN: f32 = 60.0;
+/// How many places of one target are outlined.
+const SPOTS_MAX: usize = 48;
+
+/// A place that is pointed at.
+#[derive(Clone, Copy)]
+pub(super) struct Spot {
+    /// The index of its mark.
+    pub(super) mark: usize,
+    /// Its outline, or a point of a line.
+    pub(super) rect: Rect,
+    /// The radius of the outline's corners. With `None` it is the lines of the mark.
+    pub(super) radius: Option<f32>,
+    /// Whether it is a whole figure, which is lit and needs no outline.
+    pub(super) is_whole: bool,
+}
+
+impl Spot {
+    fn new(mark: usize, rect: Rect, radius: f32) -> Self {
+        Self { mark, rect, radius: Some(radius), is_whole: false }
+    }
+}
+
+pub(super) struct Finder<'a> {
+    pub(super) picture: &'a Picture,
+    pub(super) scene: &'a Scene,
+    /// The marks that the figure has drawn.
+    pub(super) figure: Range<usize>,
+    /// Whether that is the lanes, whose marks are about the past, too.
+    pub(super) has_lanes: bool,
+    /// Whether it has rows or columns, for which their names stand.
+    pub(super) is_table: bool,
+}
+
+fn joins(ends: [Option<NodeId>; 2], from: NodeId, to: NodeId) -> bool {
+    Part::Way(ends).has_way((from, to))
+}
+
+impl Finder<'_> {
+    /// The places of a target, and whether they are those of its text. If that is not drawn, they
+    /// are those of its part.
+    pub(super) fn nearest(&self, Target { part, text }: Target<'_>) -> (Vec<Spot>, bool) {
+        let mut spots = text.map(|text| self.text(part, text)).unwrap_or_default();
+        let is_exact = !spots.is_empty();
+        if !is_exact {
+            spots = self.part(part);
+        }
+        spots.truncate(SPOTS_MAX);
+        (spots, is_exact)
+    }
+
+    /// These places with one outline for each block of neighbours: rows first, then columns.
+    pub(super) fn merged(&self, mut spots: Vec<Spot>) -> Vec<Spot> {
+        let is_boxed = |spot: &Spot| {
+            spot.radius.is_some() && !spot.is_whole && !self.picture.marks[spot.mark].is_of_way()
+        };
+        for is_across in [true, false] {
+            let mut next = 0;
+            while let Some(&one) = spots.get(next) {
+                let is_beside = |other: &Spot| {
+                    let (one, other, both) = (one.rect, other.rect, one.rect.joined(other.rect));
+                    let spare = both.size() * 2.0 - one.size() - other.size();
+                    let is_in_line = if is_across { spare.y } else { spare.x } < MERGED_GAP;
+                    is_in_line && one.gap_to(other) < MERGED_GAP
+                };
+                let mut before = spots[..next].iter();
+                match before.position(|it| is_boxed(it) && is_boxed(&one) && is_beside(it)) {
+                    Some(first) => {
+                        spots[first].rect = spots[first].rect.joined(one.rect);
+                        spots.remove(next);
+                        next = first;
+                    }
+                    None => next += 1,
+                }
+            }
+        }
+        spots
+    }
+
+    /// Where the words of a step may point for these places. For a message that is the cross in
+    /// which it ends, or else its words, or else its line near the head.
+    pub(super) fn anchors(&self, mut spots: Vec<Spot>) -> Vec<Spot> {
+        let is_pill = |it: &Spot| it.rect.size().x > it.rect.size().y + 2.0;
+        let has_pill = spots.iter().any(is_pill);
+        spots.retain_mut(|spot| {
+            let own = &self.picture.marks[spot.mark];
+            if !own.is_of_way() {
+                return true;
+            }
+            let is_same = |it: &&Mark| it.subject == own.subject && !self.is_on_lanes(spot.mark);
+            let marks = self.picture.marks.iter().filter(is_same).chain([own]);
+            let is_cross = |it: &Boxed| {
+                it.2.fill == Some(Colour::Warning)
+                    && (16.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
+            };
+            if let Some(cross) = marks.flat_map(|it| &it.shapes).filter_map(as_box).find(is_cross) {
+                *spot = self.padded(spot.mark, cross);
+                return true;
+            }
+            is_pill(spot) || !has_pill
+        });
+        spots
+    }
+
+    fn shapes_of_figure(&self) -> impl Iterator<Item = &Shape> {
+        self.picture.marks[self.figure.clone()].iter().flat_map(|mark| &mark.shapes)
+    }
+
+    /// The outline of a box: in place of its border, or else around it, in the middle of the gap to
+    /// a neighbour. The ring of a disc is its role, and stays.
+    fn padded(&self, mark: usize, (rect, radius, paint): Boxed) -> Spot {
+        let has_border = paint.stroke.is_some() && rect.size().x > 2.0 * radius + 1.0;
+        if has_border || self.picture.marks[mark].is_of_way() {
+            return Spot::new(mark, rect.grown(ON_BORDER), radius + ON_BORDER);
+        }
+        let mut gap = GAP + 1.0;
+        for shape in self.shapes_of_figure() {
+            if let Shape::Box(other, ..) = shape
+                && other.gap_to(rect) >= 0.0
+            {
+                gap = gap.min(other.gap_to(rect) / 2.0).max(GAP - 1.0);
+            }
+        }
+        Spot::new(mark, rect.grown(gap), radius + gap)
+    }
+
+    /// The indices of the marks that are wanted.
+    fn marks(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<usize> {
+        let all = &self.picture.marks;
+        (0..all.len()).filter(|mark| is_wanted(&all[*mark])).collect()
+    }
+
+    fn part(&self, part: Part) -> Vec<Spot> {
+        match part {
+            Part::Node(node) => self.things(&self.marks(&|it| it.subject == Subject::Node(node))),
+            Part::Way(ends) => self.things(&self.way(ends)),
+            Part::Clients => {
+                let marks = self.marks(&|it| matches!(it.subject, Subject::Client(_)));
+                self.things(&self.of_present(marks))
+            }
+            Part::Client(id) => {
+                self.things(&self.of_present(self.marks(&|it| it.subject == Subject::Client(id))))
+            }
+            Part::Premise => {
+                self.around(&self.marks(&|it| it.subject == Subject::Premise)).into_iter().collect()
+            }
+            Part::Figure(None) => {
+                let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
+                let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
+                let whole = |it: Spot| Spot { is_whole: it.rect.size().y > ROW_HEIGHT_MAX, ..it };
+                self.around(&marks).map(whole).into_iter().collect()
+            }
+            Part::Figure(Some(node)) => {
+                let marks = self.marks(&|it| it.subject == Subject::InFigure(node));
+                match self.around(&marks).filter(|row| row.rect.size().y <= ROW_HEIGHT_MAX) {
+                    Some(row) => vec![row],
+                    None => marks.iter().filter_map(|mark| self.thing(*mark)).collect(),
+                }
+            }
+        }
+    }
+
+    /// The marks of the messages in flight, or else of the link or trace, or else of the last
+    /// message that a figure shows.
+    fn way(&self, ends: [Option<NodeId>; 2]) -> Vec<usize> {
+        let name = |mark: &Mark| match mark.subject {
+            Subject::Message(name) => Some(name).filter(|it| joins(ends, it.from, it.to)),
+            _ => None,
+        };
+        let is_in_flight = |mark: &Mark| {
+            name(mark).is_some_and(|it| self.scene.messages.iter().any(|m| m.name == it))
+        };
+        let is_link = |mark: &Mark, is_any_direction: bool| {
+            let Subject::Link(from, to) = mark.subject else { return false };
+            let is_plain = matches!(mark.shapes[..], [Shape::Path(..), ..])
+                && !mark.shapes.iter().any(is_head);
+            joins(ends, from, to) || ((is_any_direction || is_plain) && joins(ends, to, from))
+        };
+        let last_sent = self.picture.marks.iter().filter_map(name).map(|it| it.sent_us).max();
+        let choices: [&dyn Fn(&Mark) -> bool; 4] = [
+            &is_in_flight,
+            &|mark| is_link(mark, false),
+            &|mark| name(mark).is_some_and(|it| Some(it.sent_us) == last_sent),
+            &|mark| is_link(mark, true),
+        ];
+        // On lanes every line has a direction.
+        let is_meant = |mark: &usize| match self.picture.marks[*mark].subject {
+            Subject::Link(from, to) if self.is_on_lanes(*mark) => joins(ends, from, to),
+            _ => true,
+        };
+        let mut found = choices.iter().map(|it| self.marks(it).into_iter().filter(is_meant));
+        let found = found.find(|it| it.clone().next().is_some());
+        self.of_present(found.into_iter().flatten().collect())
+    }
+
+    fn is_on_lanes(&self, mark: usize) -> bool {
+        self.has_lanes && self.figure.contains(&mark)
+    }
+
+    /// These marks without the past of lanes. There, the latest arrow of a link is its first mark,
+    /// and the latest bar of a client its last.
+    fn of_present(&self, marks: Vec<usize>) -> Vec<usize> {
+        let subject = |mark: usize| self.picture.marks[mark].subject;
+        let is_present = |mark: &usize| {
+            let mut same = self.figure.clone().filter(|it| subject(*it) == subject(*mark));
+            match subject(*mark) {
+                _ if !self.is_on_lanes(*mark) => true,
+                Subject::Link(..) => same.next() == Some(*mark),
+                Subject::Client(_) => same.next_back() == Some(*mark),
+                _ => true,
+            }
+        };
+        marks.into_iter().filter(is_present).collect()
+    }
+
+    /// One place for each subject of these marks: its largest box, or else its lines.
+    fn things(&self, marks: &[usize]) -> Vec<Spot> {
+        let subject = |spot: &Spot| self.picture.marks[spot.mark].subject;
+        let mut spots: Vec<Spot> = Vec::new();
+        for spot in marks.iter().filter_map(|mark| self.thing(*mark)) {
+            match spots.iter_mut().find(|known| subject(known) == subject(&spot)) {
+                Some(known) if known.rect.size().x < spot.rect.size().x => *known = spot,
+                Some(_) => {}
+                None => spots.push(spot),
+            }
+        }
+        spots
+    }
+
+    /// The largest box of a mark, or else a point of its first line.
+    fn thing(&self, mark: usize) -> Option<Spot> {
+        let shapes = &self.picture.marks[mark].shapes;
+        let boxes = shapes.iter().filter_map(as_box);
+        let line = |shape: &Shape| {
+            let Shape::Path(points, _) = shape else { return None };
+            let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
+            let share = if shapes.iter().any(is_head) { 0.7 } else { 0.5 };
+            let rect = Rect::around(ends.0.towards(ends.1, share), Point::default());
+            Some(Spot { mark, rect, radius: None, is_whole: false })
+        };
+        let largest =
+            boxes.reduce(|one, next| if next.0.size().x > one.0.size().x { next } else { one });
+        largest.map(|it| self.padded(mark, it)).or_else(|| shapes.iter().find_map(line))
+    }
+
+    /// One outline around these marks, which takes in the texts that it would cross.
+    fn around(&self, marks: &[usize]) -> Option<Spot> {
+        let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
+        let shapes = shapes.filter(|shape| !is_rule(shape));
+        let mut rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
+        for shape in self.shapes_of_figure() {
+            if let Shape::Text(text, ..) = shape
+                && text.gap_to(rect) < 0.0
+            {
+                rect = rect.joined(text.grown(1.5));
+            }
+        }
+        Some(Spot::new(marks[0], widened(rect), 6.0))
+    }
+
+    fn text(&self, part: Part, text: &str) -> Vec<Spot> {
+        let is_in_part = |mark: &Mark| match (part, mark.subject) {
+            (Part::Node(node), Subject::Node(of))
+            | (Part::Figure(Some(node)), Subject::InFigure(of)) => node == of,
+            (Part::Figure(None), Subject::Figure | Subject::InFigure(_) | Subject::Partition) => {
+                true
+            }
+            (Part::Premise, Subject::Premise) => true,
+            (Part::Way(ends), Subject::Link(from, to)) => joins(ends, from, to),
+            (Part::Way(ends), Subject::Message(name)) => joins(ends, name.from, name.to),
+            (Part::Figure(None), Subject::Link(..) | Subject::Client(_)) => self.has_lanes,
+            (Part::Figure(Some(node)), Subject::Link(from, _)) => self.has_lanes && node == from,
+            _ => false,
+        };
+        let find = |is_it: &dyn Fn(&str) -> bool| {
+            let mut spots = Vec::new();
+            for mark in self.marks(&is_in_part) {
+                for shape in &self.picture.marks[mark].shapes {
+                    if let Shape::Text(rect, drawn, ..) = shape
+                        && is_it(&drawn.replace('\u{a0}', " "))
+                    {
+                        spots.push(self.around_text(mark, *rect));
+                    }
+                }
+            }
+            spots
+        };
+        if let Part::Way(_) | Part::Premise = part {
+            return find(&|drawn| drawn.contains(&text.replace('\u{a0}', " ")));
+        }
+        let mut spots = find(&|drawn| drawn == text);
+        // Of operations that say the same, the one that broke a property is meant.
+        let is_wrong = |it: &Spot| self.picture.marks[it.mark].shapes.iter().any(is_red_ring);
+        if self.has_lanes && spots.iter().any(is_wrong) {
+            spots.retain(is_wrong);
+        }
+        if let Part::Node(_) = part {
+            if spots.is_empty() {
+                spots = find(&|drawn| drawn.contains(text));
+            }
+            spots.truncate(1);
+        }
+        spots
+    }
+
+    /// The row of a card in which a text stands, its cell or pill, or the text alone.
+    fn around_text(&self, mark: usize, text: Rect) -> Spot {
+        let Mark { subject, shapes, .. } = &self.picture.marks[mark];
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (subject, shapes.first())
+            && card.size().x >= CARD_WIDTH_MIN
+            && card.encloses(text)
+        {
+            if text.bottom < card.top + HEADING_HEIGHT {
+                let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card };
+                return Spot::new(mark, rect.grown(ON_BORDER), CORNER_RADIUS);
+            }
+            let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
+            let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
+            // A bar below the row belongs to it.
+            let is_bar = |shape: &Shape| match shape {
+                Shape::Box(bar, ..) => bar.size().y < GAP && rect.grown(1.0).encloses(*bar),
+                _ => false,
+            };
+            let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
+            let card = card.grown(ON_BORDER);
+            let bottom = if card.bottom - bottom < 8.0 { card.bottom } else { bottom };
+            return Spot::new(mark, Rect { top: rect.top, bottom, ..card }, 7.0);
+        }
+        // The ground of a label is no larger than its text.
+        let is_around = |it: &Boxed| {
+            let is_frame = shapes.first().and_then(as_box).is_some_and(|first| first.0 == it.0);
+            let most = match (it.2.stroke, it.2.fill) {
+                (Some(_), None) if is_frame => f32::MAX,
+                (Some(_), _) => ROW_HEIGHT_MAX,
+                (None, _) => CELL_HEIGHT_MAX,
+            };
+            it.0.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&it.0.size().y)
+        };
+        // Where the frame of a bar and its words reaches into other words, they stand for it.
+        let is_clear = |it: &Boxed| {
+            !(self.is_on_lanes(mark) && it.2.fill.is_none())
+                || letters(self.picture).all(|other| !is_struck(other, it.0))
+        };
+        match shapes.iter().rev().filter_map(as_box).find(is_around).filter(is_clear) {
+            // The first line of a block stands for all of it.
+            Some((block, ..))
+                if block.size().y > CELL_HEIGHT_MAX && text.top - block.top > text.size().y =>
+            {
+                Spot::new(
+                    mark,
+                    Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..block },
+                    4.0,
+                )
+            }
+            Some(cell) => self.padded(mark, cell),
+            None => Spot::new(mark, widened(self.named_by(mark, text).grown(GAP - 1.0)), 6.0),
+        }
+    }
+
+    /// A text, with the row or the column of which it is the name.
+    fn named_by(&self, mark: usize, text: Rect) -> Rect {
+        let (mut whole, mut has_row) = (text, false);
+        for shape in
+            self.shapes_of_figure().filter(|_| self.is_table && self.figure.contains(&mark))
+        {
+            let is_drawn = !matches!(shape, Shape::Path(..));
+            let Some(cell) = bounds(shape).filter(|_| is_drawn || is_slot(shape)) else { continue };
+            let off = cell.centre() - text.centre();
+            let is_cell = cell.size().y > text.size().y + 1.0;
+            // What is written behind the cells of a row belongs to it.
+            let is_in_row = is_drawn && off.y.abs() < 0.5 && off.x > 0.0;
+            let is_in_column = is_cell && off.x.abs() < 0.5 && off.y > 0.0;
+            has_row |= is_in_row && is_cell;
+            if (is_in_row && has_row) || is_in_column {
+                whole = whole.joined(cell);
+            }
+        }
+        whole
+    }
+}

@@ -1,0 +1,135 @@
+//! The words of a step: a filled box at the nearest free place, with a line to what it is about.
+
+use super::free_space::{CLEARANCE, Leader, Obstacles};
+use super::kinds::{bounds, is_slot};
+use super::targets::Spot;
+use crate::base::canvas::{Align, Canvas, MARGIN};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Shape, Subject};
+use crate::graph::places::SPACIOUS;
+use crate::input::direction::Direction;
+
+const FONT: Font = Font::NAME;
+const LINE_HEIGHT: f32 = 17.0;
+const PADDING: Point = Point::new(9.0, 4.0);
+/// The best length of the box's line.
+const LINE_BEST: f32 = 24.0;
+const LINES_MAX: u8 = 4;
+/// To how many places of a target the line may lead.
+const AIMS_MAX: usize = 8;
+
+/// A small stage keeps a band at its lower edge free throughout a story that has words, so that
+/// they always have a place and no node moves for them. This is its height.
+pub(crate) fn band_height(direction: &Direction<'_>, stage: Point) -> f32 {
+    let size = stage - Point::new(MARGIN, MARGIN) * 2.0;
+    if size.x >= SPACIOUS.x && size.y >= SPACIOUS.y {
+        return 0.0;
+    }
+    let height = |words| size_of(&FONT.wrap(words, size.x - 2.0 * PADDING.x)).y + 2.0 * CLEARANCE;
+    direction.told_steps().iter().filter_map(|step| step.words).map(height).fold(0.0, f32::max)
+}
+
+fn size_of(lines: &[String]) -> Point {
+    let widest = lines.iter().map(|line| FONT.width(line)).fold(0.0, f32::max);
+    Point::new(widest, float(lines.len()) * LINE_HEIGHT) + PADDING * 2.0
+}
+
+/// The shortest line from the box to a spot that avoids their round corners. A box within the spot
+/// needs none.
+fn leader(rect: Rect, spot: &Spot) -> Leader {
+    let size = spot.rect.size();
+    let radius = spot.radius.unwrap_or(0.0).min(size.x.min(size.y) / 2.0);
+    let inner = spot.rect.grown(-radius);
+    let start = rect.grown(-6.0).nearest_to(inner.nearest_to(rect.centre()));
+    let end = inner.nearest_to(start);
+    (spot.rect.gap_to(rect) > 0.0).then(|| [start, end + (start - end).unit() * radius])
+}
+
+/// The lines of the words if they are wrapped evenly into at most so many.
+fn wrapped(words: &str, lines: u8) -> Vec<String> {
+    let even = FONT.width(words) / f32::from(lines);
+    let tries = (0..40_u8).map(|more| FONT.wrap(words, even + 0.5 + 8.0 * f32::from(more)));
+    tries.into_iter().find(|it| it.len() <= lines.into()).unwrap_or_else(|| vec![words.to_owned()])
+}
+
+/// What a box costs for its distance from the nearest of these places, and its line to that.
+fn reach(rect: Rect, aims: &[Spot]) -> (f32, Leader) {
+    let mut best = (if aims.is_empty() { 0.0 } else { f32::MAX }, None);
+    for spot in aims.iter().take(AIMS_MAX) {
+        let line = leader(rect, spot);
+        let length = line.map_or(0.0, |[from, to]| (to - from).length() - 6.0);
+        let off = (rect.centre() - spot.rect.centre()).length();
+        let cost = (length - LINE_BEST).abs() * 0.8 + off * 0.1;
+        if cost < best.0 {
+            best = (cost, line.filter(|_| !spot.is_whole));
+        }
+    }
+    best
+}
+
+/// Draws the words by one of `aims`, and clear of all `spots`. They leave the top to a banner.
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    words: &str,
+    [aims, spots]: [&[Spot]; 2],
+    has_banner: bool,
+) {
+    let obstacles = Obstacles::of(canvas, spots);
+    // A line ends at the card whose row is meant, and does not enter it.
+    let mut aims = aims.to_vec();
+    for aim in &mut aims {
+        let mark = &canvas.picture.marks[aim.mark];
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first())
+        {
+            aim.rect = aim.rect.joined(*card);
+        }
+    }
+    let aims = &aims[..];
+    let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
+    forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
+    forms.dedup();
+    let (mut limit, mut best) = (f32::MAX, None);
+    let whole = aims.iter().map(|it| it.rect).reduce(Rect::joined);
+    for lines in &forms {
+        let size = size_of(lines);
+        // Neither a long ribbon nor a tower is read at a glance.
+        let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
+        let wish = |rect: Rect, limit: f32| {
+            let least = whole.map_or(0.0, |it| (it.gap_to(rect) - LINE_BEST - 6.0).max(0.0) * 0.8);
+            if form_cost + least >= limit {
+                return (limit, None);
+            }
+            let (cost, line) = reach(rect, aims);
+            (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
+        };
+        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, lines)).or(best);
+    }
+    let Some((rect, lines)) = best else { return canvas.picture.left_out.push(words.into()) };
+    // An empty cell gives way.
+    for mark in &mut canvas.picture.marks {
+        let is_frame = |it: &Shape| matches!(it, Shape::Path(points, _) if points.len() == 5);
+        let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
+        mark.shapes.retain(|it| !(is_frame(it) && is_slot(it) && is_hit(it)));
+    }
+    canvas.begin(Subject::Pointer);
+    // No line is better than one through a thing or a text: outline and box have the same colour.
+    let is_clear = |line: &[Point; 2]| {
+        let is_struck =
+            |it: &Shape| matches!(it, Shape::Text(text, ..) if text.is_crossed(line[0], line[1]));
+        let mut shapes = canvas.picture.marks.iter().flat_map(|mark| &mark.shapes);
+        !obstacles.is_blocked(*line) && !shapes.any(is_struck)
+    };
+    if let Some(line @ [from, to]) = reach(rect, aims).1.filter(is_clear) {
+        canvas.path(line, Paint::line(Colour::Pointer, 1.8));
+        // A knob says where it ends, among other lines.
+        canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 6.5));
+        canvas.keep_clear(&line);
+    }
+    canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
+    for (place, line) in lines.iter().enumerate() {
+        let middle = rect.top + PADDING.y + (float(place) + 0.5) * LINE_HEIGHT;
+        canvas.text(Point::new(rect.centre().x, middle), Align::Middle, line, FONT, Colour::Paper);
+    }
+    canvas.taken.push(rect);
+}

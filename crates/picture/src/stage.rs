@@ -1,0 +1,215 @@
+//! Puts the parts of a picture together on a stage.
+//!
+//! What matters more is placed first, and later things take the space that is left: the figure, the
+//! nodes, a violation, what a step points at and its words, the clients, the messages.
+
+use crate::base::canvas::{Align, Canvas, MARGIN};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Picture, Subject, colour_of};
+use crate::figure::{self, Drawn, FigureStage};
+use crate::graph::arrangement::Arrangement;
+use crate::graph::flights::{self, Flight};
+use crate::graph::node_contents::NodeContents;
+use crate::graph::nodes::draw_node;
+use crate::graph::{callouts, discs, messages, network, places, regions, traces, walls};
+use crate::input::shown_run::ShownRun;
+use crate::pointing::{self, Pointing};
+use crate::premise;
+use faultline_kernel::illustration::{Density, FigurePlace, Illustration};
+
+/// The smallest and the largest stage.
+pub const SIZE_MIN: Point = Point::new(280.0, 200.0);
+/// See [`SIZE_MIN`].
+pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
+
+const TALLY_HEIGHT: f32 = 22.0;
+/// How many times a sparse picture is magnified at most.
+const MAGNIFIED_MAX: f32 = 1.5;
+
+/// The code that draws what not every picture has. It is passed in, so that the page loads it with
+/// the protocols that need it.
+#[derive(Clone, Copy)]
+pub struct Parts<'a> {
+    /// The figure of the illustration.
+    pub figure: Option<&'a dyn Drawn>,
+    /// The first load of the page has none.
+    pub later: Option<&'static LaterParts>,
+}
+
+/// What the first picture of the page does not need.
+pub struct LaterParts {
+    draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect, bool) -> f32,
+    draw_traces: DrawLines,
+    name_traces: DrawLines,
+    draw_above_nodes: fn(&mut Canvas, &ShownRun<'_>, &dyn Drawn, Rect) -> Option<FigureStage>,
+}
+
+type DrawLines = fn(&mut Canvas, &ShownRun<'_>, &Arrangement, &[Flight]);
+
+/// All of it.
+pub static LATER_PARTS: LaterParts = LaterParts {
+    draw_premise: premise::draw,
+    draw_traces: traces::draw,
+    name_traces: traces::name,
+    draw_above_nodes: figure::alone::draw,
+};
+
+/// Lays a moment out on a stage of this size.
+#[must_use]
+pub fn lay_out(run: &ShownRun<'_>, parts: Parts<'_>, size: Point) -> Picture {
+    let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
+    let line = if run.direction.has_premise { premise::HEIGHT } else { 0.0 };
+    let times = stage_needed(&run.illustration).map_or(1.0, |[wide, high]| {
+        let times = (size.x / f32::from(wide.max(1))).min(size.y / (f32::from(high.max(1)) + line));
+        // Sixteenths keep the sizes of fonts exact.
+        (times.clamp(1.0, MAGNIFIED_MAX) * 16.0).floor() / 16.0
+    });
+    let band = pointing::band_height(&run.direction, size);
+    let mut picture = draw(run, parts, size * (1.0 / times), band);
+    if times > 1.0 {
+        picture.magnify(times);
+    }
+    picture.size = size;
+    picture
+}
+
+/// The width and height of the smallest stage on which all of a picture has space.
+fn stage_needed(illustration: &Illustration) -> Option<[u16; 2]> {
+    match illustration.density {
+        Some(Density::Sparse) => Some([720, 390]),
+        Some(Density::Medium) => Some([800, 436]),
+        Some(_) => Some([860, 490]),
+        None => illustration.stage_needed,
+    }
+}
+
+/// `band` is the height that stays free for the words of steps.
+fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture {
+    let (scene, mut canvas) = (run.scene, Canvas::default());
+    canvas.picture.size = size;
+    let whole = Rect::at(Point::default(), size).grown(-MARGIN);
+    let is_planned = run.direction.has_premise;
+    let premise = |canvas: &mut Canvas, is_late: bool| {
+        let later = parts.later.filter(|_| is_late != is_planned);
+        later.map_or(0.0, |it| (it.draw_premise)(canvas, run, whole, is_late))
+    };
+    let top = whole.top + premise(&mut canvas, false);
+    let stage = draw_tally(&mut canvas, run, Rect { top, ..whole });
+    let stage = Rect { bottom: stage.bottom - band, ..stage };
+    let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(run, node)).collect();
+    let first_mark = canvas.picture.marks.len();
+    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, run, parts, &contents, stage);
+    let mut pointing = Pointing::new(run, first_mark..canvas.picture.marks.len());
+    // Nodes that the figure has drawn keep their places, and with all that it has drawn after them
+    // they stay in front of the network.
+    let first_node =
+        canvas.picture.marks.iter().position(|it| matches!(it.subject, Subject::Node(_)));
+    if first_node.is_none() {
+        places::move_nodes(&run.direction, &mut nodes, &contents, size);
+    }
+    let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+    if !is_complete {
+        let front = first_node.map(|first| canvas.picture.marks.split_off(first));
+        labels = regions::draw(&mut canvas, run, &nodes);
+        walls = walls::of(scene, &nodes);
+        walls::draw(&mut canvas, &walls);
+        flights = flights::of(run, &nodes, &walls);
+        match parts.later.filter(|_| run.illustration.traces.is_some()) {
+            Some(later) => (later.draw_traces)(&mut canvas, run, &nodes, &flights),
+            None => network::draw_links(&mut canvas, run, &nodes, &flights),
+        }
+        network::draw_cuts(&mut canvas, run, &nodes, &flights);
+        messages::draw_ways(&mut canvas, &flights, run.direction.is_pointing());
+        if let Some(front) = front {
+            canvas.picture.marks.extend(front);
+            pointing = Pointing::new(run, first_mark..canvas.picture.marks.len());
+        } else {
+            for (node, contents) in scene.nodes.iter().zip(&contents) {
+                draw_node(&mut canvas, run, &nodes, node, contents);
+            }
+        }
+    }
+    regions::name(&mut canvas, &labels, &nodes);
+    premise(&mut canvas, true);
+    if !is_complete && !run.direction.is_followed {
+        callouts::draw_violation(&mut canvas, run, &nodes, true);
+    }
+    if !(run.illustration.has_quiet_clients && run.direction.passes_over_clients()) {
+        callouts::draw_clients(&mut canvas, run, &nodes);
+    }
+    if flights.iter().any(|it| it.is_pointed) {
+        network::keep_clear(&mut canvas, &flights);
+    }
+    let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
+    messages::draw_words(&mut canvas, run, &pointed, nodes.area);
+    walls::name(&mut canvas, run, &walls, nodes.area);
+    pointing.draw_words(&mut canvas);
+    messages::draw_words(&mut canvas, run, &others, nodes.area);
+    if let Some(later) = parts.later.filter(|_| !is_complete) {
+        (later.name_traces)(&mut canvas, run, &nodes, &pointed);
+    }
+    pointing.light(&mut canvas);
+    if run.direction.is_followed {
+        pointing::banner::draw(&mut canvas, run);
+    }
+    canvas.picture
+}
+
+/// Writes the protocol's count at the top, and returns the space below it.
+fn draw_tally(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) -> Rect {
+    let Some((phrase, tint)) = &run.illustration.tally else { return stage };
+    let text = run.say(phrase);
+    let is_long = Font::HEADING.width(&text) > stage.size().x;
+    let font = if is_long { Font::SMALL } else { Font::HEADING };
+    canvas.begin(Subject::Figure);
+    if canvas.fits(&text, font, stage.size().x) {
+        let middle = Point::new(stage.centre().x, stage.top + 9.0);
+        canvas.text(middle, Align::Middle, &text, font, colour_of(*tint).unwrap_or(Colour::Ink));
+    }
+    Rect { top: stage.top + TALLY_HEIGHT, ..stage }
+}
+
+/// Draws the figure, and gives the nodes their places.
+fn arrange(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    parts: Parts<'_>,
+    contents: &[NodeContents],
+    mut area: Rect,
+) -> FigureStage {
+    if let Some(figure) = parts.figure {
+        if run.illustration.figure_place == FigurePlace::Alone
+            && let Some(stage) = draw_alone(canvas, run, figure, parts.later, area)
+        {
+            return stage;
+        }
+        area = figure::draw_apart(canvas, run, figure, area);
+    }
+    let cards = (!run.illustration.discs).then(|| {
+        let of_pattern = |is_turned| Arrangement::of_pattern(run, area, contents, is_turned);
+        Arrangement::of_cards(run, area, contents)
+            .or_else(|| of_pattern(false))
+            .or_else(|| of_pattern(true))
+    });
+    let nodes = cards.flatten().unwrap_or_else(|| {
+        let edge = area.bottom - discs::LEGEND_HEIGHT;
+        discs::legend(canvas, run, Rect { top: edge, ..area });
+        Arrangement::of_discs(run, Rect { bottom: edge, ..area })
+    });
+    FigureStage { nodes, is_complete: false }
+}
+
+/// Draws a figure as the whole stage, if it can be that.
+fn draw_alone(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    figure: &dyn Drawn,
+    later: Option<&LaterParts>,
+    area: Rect,
+) -> Option<FigureStage> {
+    match figure.stands_above_nodes() {
+        true => (later?.draw_above_nodes)(canvas, run, figure, area),
+        false => figure.draw_alone(canvas, run, area),
+    }
+}

@@ -1,0 +1,303 @@
+//! A board: boxes at given places with the things that are in them, and arrows between the boxes.
+
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::cells::SmallBox;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::{Branch, Cell, Tint, Tree};
+
+/// How many boxes, arrows, and chips of one box are drawn at most.
+const DRAWN_MAX: usize = 64;
+const PADDING: f32 = 5.0;
+/// A box that is lower has a narrow heading.
+const LOW_BOX: f32 = 70.0;
+const RADIUS: f32 = 7.0;
+/// The least size of a chip, the gap between two, and how many times larger they may be.
+const CHIP: Point = Point::new(19.0, 18.0);
+const CHIP_GAP: f32 = 3.0;
+const CHIP_SCALE_MAX: f32 = 1.65;
+const CAPTION_HEIGHT: f32 = 19.0;
+/// Chips that are so many times their least size in one row stand in one.
+const ROW_SCALE_MIN: f32 = 1.1;
+/// The gap between chips with captions, where there is space.
+const WIDE_GAP: f32 = 12.0;
+/// A board that is less wide than this, in heights, is turned if its boxes gain by that.
+const UPRIGHT: f32 = 1.15;
+
+pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, area: Rect) {
+    let branches = &tree.branches[..tree.branches.len().min(DRAWN_MAX)];
+    let least = |side: usize| {
+        let boxes = branches.iter().filter(|it| !is_label(it));
+        boxes.filter_map(|it| Some(it.area?[side])).min()
+    };
+    let is_turned = area.size().x < area.size().y * UPRIGHT && least(3) > least(2);
+    let area = area.grown(-4.0);
+    let place = |branch: &Branch| {
+        let [x, y, width, height] = branch.area.unwrap_or_default().map(f32::from);
+        let scaled = |x: f32, y: f32| {
+            let (x, y) = if is_turned { (y, x) } else { (x, y) };
+            Point::new(x * area.size().x, y * area.size().y) * 0.01
+        };
+        Rect::at(area.corners()[0] + scaled(x, y), scaled(width, height))
+    };
+    let rects: Vec<Rect> = branches.iter().map(place).collect();
+    for (branch, rect) in branches.iter().zip(&rects) {
+        canvas.begin(Subject::Figure);
+        match branch.column {
+            Some(percent) => draw_column(canvas, run, branch, (*rect, is_turned), percent),
+            None => draw_box(canvas, run, branch, *rect),
+        }
+    }
+    let arrows = &tree.arrows[..tree.arrows.len().min(DRAWN_MAX)];
+    let ways = arrows.iter().filter_map(|(from, to, cell)| {
+        let has_twin = arrows.iter().any(|it| (it.1, it.0) == (*from, *to));
+        Some((way(*rects.get(*from)?, *rects.get(*to)?, has_twin), cell))
+    });
+    // Words keep off the boxes and the upright or level arrows.
+    let lines = ways.clone().map(|([start, end], _)| {
+        Rect::around(start, Point::default()).joined(Rect::around(end, Point::default()))
+    });
+    let mut taken = rects.clone();
+    taken.extend(lines.filter(|it| it.size().x.min(it.size().y) < 1.0));
+    for (way, cell) in ways {
+        canvas.begin(Subject::Figure);
+        draw_arrow(canvas, run, cell, (way, area), &mut taken);
+    }
+}
+
+/// Whether it is only a few words, without a box.
+fn is_label(branch: &Branch) -> bool {
+    let is_bare = branch.chips.is_empty() && branch.lines.is_empty() && branch.column.is_none();
+    is_bare && !branch.cell.filled && branch.cell.tint == Tint::Plain
+}
+
+fn height_of(lines: &[String], font: Font) -> f32 {
+    float(lines.len()) * (font.line_height() + 1.0)
+}
+
+/// The lines of a text, unless they need more than this space.
+fn wrapped(text: &str, font: Font, space: Point) -> Option<Vec<String>> {
+    let lines = if text.is_empty() { Vec::new() } else { font.wrap(text, space.x) };
+    let fits = lines.iter().all(|it| font.width(it) <= space.x);
+    (fits && height_of(&lines, font) <= space.y).then_some(lines)
+}
+
+fn write(canvas: &mut Canvas, lines: &[String], middle: Point, font: Font, colour: Colour) {
+    for (place, line) in lines.iter().enumerate() {
+        let off = (float(place) + 0.5 - float(lines.len()) / 2.0) * (font.line_height() + 1.0);
+        canvas.text(middle + Point::new(0.0, off), Align::Middle, line, font, colour);
+    }
+}
+
+fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect) {
+    let (look, space) = (SmallBox::of(run, &branch.cell), rect.size() - Point::new(6.0, 2.0));
+    let in_one_line = wrapped(&look.text, Font::NAME, Point::new(space.x, space.y.min(20.0)));
+    let font = if in_one_line.is_some() { Font::NAME } else { Font::SMALL_BOLD };
+    let name = in_one_line.or_else(|| wrapped(&look.text, font, space)).unwrap_or_else(|| {
+        // The last word is what sets it apart, as in “Block 7”.
+        canvas.picture.left_out.push(look.text.clone());
+        let last = look.text.rsplit(' ').next().filter(|it| it.len() <= 3);
+        last.and_then(|it| wrapped(it, font, space)).unwrap_or_default()
+    });
+    if is_label(branch) {
+        return write(canvas, &name, rect.centre(), font, Colour::Soft);
+    }
+    let is_bare = branch.chips.is_empty() && branch.lines.is_empty() && branch.remark.is_none();
+    let margin = if rect.size().y < LOW_BOX { 3.0 } else { 9.0 };
+    let bottom = (rect.top + height_of(&name, font) + margin).min(rect.bottom);
+    let heading = if is_bare { rect } else { Rect { bottom, ..rect } };
+    canvas.boxed(rect, RADIUS, Paint::area(Colour::Paper));
+    if !branch.cell.is_struck {
+        canvas.boxed(heading, RADIUS, Paint { stroke: None, ..look.paint() });
+    }
+    let is_open = branch.cell.is_struck || !branch.awaited.is_empty();
+    canvas.boxed(rect, RADIUS, Paint::line(look.colour, 1.6).dashed_if(is_open));
+    write(canvas, &name, heading.centre(), font, look.ink());
+    let mut body = Rect { top: heading.bottom, ..rect }.grown(-2.0);
+    let lines = branch.lines.iter().map(|it| (it, Font::SMALL));
+    let lines: Vec<_> = lines.chain(branch.remark.iter().map(|it| (it, Font::HEADING))).collect();
+    let kept = if branch.chips.is_empty() { 0.0 } else { CHIP.y + PADDING };
+    for (place, (phrase, font)) in lines.iter().enumerate().rev() {
+        let text = run.say(phrase);
+        let Some(own) = wrapped(&text, *font, body.size() - Point::new(2.0, kept)) else {
+            canvas.picture.left_out.push(text);
+            continue;
+        };
+        let least = height_of(&own, *font);
+        let share = if kept > 0.0 { least + 3.0 } else { body.size().y / float(place + 1) };
+        body.bottom -= share.max(least);
+        let middle = Point::new(body.centre().x, body.bottom + share.max(least) / 2.0);
+        canvas.begin(Subject::Figure);
+        write(canvas, &own, middle, *font, Colour::Ink);
+    }
+    draw_chips(canvas, run, &branch.chips[..branch.chips.len().min(DRAWN_MAX)], body.grown(-2.0));
+}
+
+/// The chips are equally large, in as few rows as let them be largest.
+fn draw_chips(canvas: &mut Canvas, run: &ShownRun<'_>, chips: &[Cell], area: Rect) {
+    let looks: Vec<SmallBox> = chips.iter().map(|it| SmallBox::of(run, it)).collect();
+    let captions: Vec<_> = chips.iter().map(|it| it.above.as_ref().map(|it| run.say(it))).collect();
+    let widths = chips.iter().zip(&looks).map(|(chip, look)| {
+        look.size().x + if chip.sign.is_some() && !look.text.is_empty() { 15.0 } else { 0.0 }
+    });
+    let least = Point::new(widths.fold(CHIP.x, f32::max), CHIP.y);
+    let widest = captions.iter().flatten().map(|it| Font::SMALL.width(it)).fold(0.0, f32::max);
+    let best = |caption: Point| {
+        let fit = |columns: usize| {
+            let rows = float(chips.len().div_ceil(columns));
+            let space = Point::new(area.size().x / float(columns), area.size().y / rows);
+            let space = space - Point::new(CHIP_GAP, CHIP_GAP + caption.y);
+            let scale = (space.x / least.x).min(space.y / least.y).min(CHIP_SCALE_MAX);
+            (columns, if space.x < caption.x { 0.0 } else { scale }, caption)
+        };
+        let is_flat = area.size().x > 2.0 * area.size().y;
+        let in_row = Some(fit(chips.len().max(1))).filter(|it| is_flat && it.1 >= ROW_SCALE_MIN);
+        let all = (1..=chips.len()).map(fit);
+        in_row.or_else(|| all.reduce(|one, next| if next.1 >= one.1 { next } else { one }))
+    };
+    let captioned =
+        best(Point::new(widest, CAPTION_HEIGHT)).filter(|it| widest > 0.0 && it.1 >= 1.0);
+    let Some((columns, scale, caption)) = captioned.or_else(|| best(Point::default())) else {
+        return;
+    };
+    let (size, rows) = (least * scale.max(0.05), chips.len().div_ceil(columns));
+    let columns = chips.len().div_ceil(rows.max(1));
+    let width = size.x.max(caption.x) + if caption.y > 0.0 { WIDE_GAP } else { CHIP_GAP };
+    let width = width.min(area.size().x / float(columns));
+    let pitch = Point::new(width, size.y + caption.y + CHIP_GAP);
+    for (place, ((chip, look), words)) in chips.iter().zip(&looks).zip(&captions).enumerate() {
+        let off = |place: usize, count: usize| float(place) + 0.5 - float(count) / 2.0;
+        let (x, y) = (off(place % columns, columns), off(place / columns, rows));
+        let middle = area.centre() + Point::new(x * pitch.x, y * pitch.y + caption.y / 2.0);
+        canvas.begin(Subject::Figure);
+        draw_chip(canvas, run, (chip, look), Rect::around(middle, size), scale);
+        if let Some(words) = words.as_ref().filter(|_| caption.y > 0.0) {
+            let at = middle - Point::new(0.0, f32::midpoint(size.y, CAPTION_HEIGHT) + 1.0);
+            canvas.begin(Subject::Figure);
+            canvas.text(at, Align::Middle, words, Font::SMALL, Colour::Ink);
+        } else {
+            canvas.picture.left_out.extend(words.clone());
+        }
+    }
+}
+
+fn draw_chip(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    (chip, look): (&Cell, &SmallBox),
+    rect: Rect,
+    scale: f32,
+) {
+    if look.text.is_empty() && chip.sign.is_none() && !chip.filled {
+        return canvas.boxed(rect, 4.0, Paint::line(look.colour, 1.2).dashed_if(true));
+    }
+    canvas.boxed(rect, 4.0, look.paint());
+    if scale < 1.0 {
+        return canvas.picture.left_out.extend(Some(look.text.clone()).filter(|it| !it.is_empty()));
+    }
+    let (font, mut middle) = (Font { size: 12.0 * scale, is_bold: true }, rect.centre());
+    if let Some(sign) = chip.sign {
+        let gap = if look.text.is_empty() { 0.0 } else { 1.5 * scale };
+        let at = middle - Point::new(font.width(&look.text) / 2.0 + gap, 0.0);
+        canvas.sign(at, 13.0 * scale, run.sign(sign), look.ink());
+        middle.x += 8.0 * scale;
+    }
+    if !look.text.is_empty() {
+        canvas.text(middle, Align::Middle, &look.text, font, look.ink());
+    }
+    if chip.is_struck {
+        let [_, one, _, other] = rect.grown(-2.0).corners();
+        canvas.path([one, other], Paint::line(look.ink(), 1.6));
+    }
+}
+
+/// A column has its text at its end.
+fn draw_column(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    branch: &Branch,
+    (rect, is_turned): (Rect, bool),
+    percent: u8,
+) {
+    let (look, share) = (SmallBox::of(run, &branch.cell), f32::from(percent.min(100)) / 100.0);
+    let size = Font::TITLE.measure(&look.text) + Point::new(8.0, 6.0);
+    let inset = rect.size() * 0.22;
+    let (bar, at) = if is_turned {
+        let left = rect.right - (rect.size().x - size.x) * share;
+        let bar = Rect { left, top: rect.top + inset.y, bottom: rect.bottom - inset.y, ..rect };
+        (bar, Point::new(left - size.x / 2.0, rect.centre().y))
+    } else {
+        let top = rect.bottom - (rect.size().y - size.y) * share;
+        let bar = Rect { top, left: rect.left + inset.x, right: rect.right - inset.x, ..rect };
+        (bar, Point::new(rect.centre().x, top - size.y / 2.0))
+    };
+    canvas.boxed(bar, 3.0, look.paint());
+    if canvas.fits(&look.text, Font::TITLE, rect.size().x) {
+        canvas.text(at, Align::Middle, &look.text, Font::TITLE, Colour::Ink);
+    }
+}
+
+/// From the side of one box to that of another: straight across where they face each other.
+fn way(one: Rect, other: Rect, has_twin: bool) -> [Point; 2] {
+    let turn = |it: Rect| Rect { left: it.top, top: it.left, right: it.bottom, bottom: it.right };
+    let gap = |one: Rect, other: Rect| (other.left - one.right).max(one.left - other.right);
+    let is_across = gap(one, other) >= gap(turn(one), turn(other));
+    let (one, other) = if is_across { (one, other) } else { (turn(one), turn(other)) };
+    let sign = (other.centre().x - one.centre().x).signum();
+    let (low, high) = (one.top.max(other.top), one.bottom.min(other.bottom));
+    let aside = if has_twin { -sign * ((high - low) / 4.0).clamp(0.0, 22.0) } else { 0.0 };
+    let end = |own: Rect, far: Rect, sign: f32| {
+        let lean = (far.centre().y - own.centre().y).signum() * own.size().y / 5.0;
+        let y = if high - low > 12.0 { f32::midpoint(low, high) } else { own.centre().y + lean };
+        let x = own.centre().x + sign * (own.size().x / 2.0 + 2.0);
+        if is_across { Point::new(x, y + aside) } else { Point::new(y + aside, x) }
+    };
+    [end(one, other, sign), end(other, one, -sign)]
+}
+
+/// Its words stand beside it, where they cover nothing.
+fn draw_arrow(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    cell: &Cell,
+    ([start, end], area): ([Point; 2], Rect),
+    taken: &mut Vec<Rect>,
+) {
+    let (look, along) = (SmallBox::of(run, cell), (end - start).unit());
+    let width = if look.colour == Colour::Quiet { 1.8 } else { 2.8 };
+    let paint = Paint::line(look.colour, width).dashed_if(!cell.filled);
+    if cell.is_struck {
+        canvas.path([start, end - along * 10.0], paint);
+        canvas.cross(end - along * 10.0, 9.0, true);
+    } else {
+        canvas.arrow(&[start, end], paint);
+    }
+    if look.text.is_empty() {
+        return;
+    }
+    let (font, is_level) = (Font::SMALL_BOLD, along.x.abs() > 2.5 * along.y.abs());
+    let off = if cell.is_struck { 11.0 } else { 8.0 };
+    let place = |width: f32, side: f32| {
+        let lines = wrapped(&look.text, font, Point::new(width, 50.0))?;
+        let widest = lines.iter().map(|it| font.width(it)).fold(0.0, f32::max);
+        let size = Point::new(widest, height_of(&lines, font));
+        let shift = match is_level {
+            true => Point::new(0.0, size.y / 2.0 + off + (along.y / along.x).abs() * size.x / 2.0),
+            false => Point::new(size.x / 2.0 + off + (along.x / along.y).abs() * size.y / 2.0, 0.0),
+        };
+        let rect = Rect::around(start.towards(end, 0.5) + shift * side, size);
+        (area.encloses(rect) && taken.iter().all(|it| it.gap_to(rect) > 0.0))
+            .then_some((lines, rect))
+    };
+    let first = if is_level { -along.x.signum() } else { -along.y.signum() };
+    let widths = if is_level { [(end.x - start.x).abs() - 4.0; 2] } else { [170.0, 80.0] };
+    let mut places = widths.into_iter().flat_map(|it| [first, -first].map(|side| place(it, side)));
+    let Some((lines, rect)) = places.find_map(|it| it) else {
+        return canvas.picture.left_out.push(look.text);
+    };
+    canvas.begin(Subject::Figure);
+    write(canvas, &lines, rect.centre(), font, SmallBox { is_filled: false, ..look }.ink());
+    taken.push(rect);
+}
