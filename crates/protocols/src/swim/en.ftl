@@ -191,85 +191,82 @@ swim-badge = incarnation { $number }
 
 ## The picture
 
-swim-picture-incarnation = incarnation
-swim-picture-number = #{ $number }
-swim-picture-generation = generation { $number }
-swim-picture-time-to-refute = waits
-swim-picture-timeouts = timeouts
-swim-picture-factor = ×{ $factor }
-swim-picture-probes = waits for { $target }
-swim-picture-suspects = suspects { $members }
-swim-picture-suspects-many = suspects { $count } others
-swim-picture-no-ack = no ack
-swim-picture-beliefs = What each row believes of each column
-swim-picture-doubts = Beliefs about members down or in doubt
-swim-picture-beliefs-about = Members that believe that { $member } is …
+swim-picture-focus = The lists of members
+swim-picture-focus-probes = Pings and acks
+swim-picture-focus-timeline = A suspicion along the time
+swim-picture-focus-news = How news of a member spreads
+
+# The lists
+swim-picture-lists = The list that each member keeps
+swim-picture-part-of-lists = A part of the members’ lists
+swim-picture-list-of = { $member }’s list
 swim-picture-alive = alive
 swim-picture-suspected = suspected
 swim-picture-faulty = faulty
 swim-picture-left = gone
+swim-picture-newest = newest
+swim-picture-generation = gen. { $number }
+swim-picture-incarnation = #{ $number }
+swim-picture-group = the group
+swim-picture-one-of-groups = a group
 swim-picture-role-member = member
 swim-picture-role-suspicious = suspects some
 swim-picture-outsider = not a member
-swim-picture-newest = newest
-swim-picture-hearsay = suspects { $member } by hearsay
-swim-picture-focus = Overview
-swim-picture-focus-probes = Pings and acks
-swim-picture-focus-timeline = Suspicions along the time
-swim-picture-focus-n1-n2 = Who believes what of n2
-swim-picture-focus-n1-n3 = What n1 and n4 believe of n3
-swim-picture-focus-n3-n4 = Suspicions of n4, to scale
-swim-picture-focus-first-four = What n1, n2 and n4 believe of n3
-swim-picture-focus-lists = The lists of members
-swim-picture-focus-news = How news of a crash spreads
-swim-picture-group = the group
+
+# Probes
+swim-picture-running = running
+swim-picture-asks-helpers = no ack: asks helpers
+swim-picture-was-helped = got its ack through a helper
 swim-picture-ping = Ping
 swim-picture-ack = Ack
 swim-picture-ping-req = Ping { $target } for me
-swim-picture-waits = no ack
-swim-picture-suspicion = suspects { $member }
+swim-picture-no-ack = no ack
+swim-picture-weak-trace = got no ack
+
+# What members believe
+swim-picture-suspects = suspects { $member }
+swim-picture-suspects-incarnation = suspects { $member } #{ $number }
+swim-picture-allows = suspects { $member }, allows { $time }
+swim-picture-hearsay = suspects { $member } by hearsay
+swim-picture-unaware = does not suspect { $member }
+swim-picture-has-removed = has removed { $member }
+swim-picture-counts-faulty = has removed { $member } as faulty
+swim-picture-changes-nothing = changes nothing
+swim-picture-unrefuted = { $time } without a refutation
+swim-picture-own-incarnation = incarnation #{ $number }
+swim-picture-refutes = refutes: #{ $number }
+swim-picture-keeps-silent = does not refute
+swim-picture-forges = forges “alive #{ $number }”
+swim-picture-starts-anew = starts anew
+swim-picture-new-process = a new process
+
+# News
 swim-picture-is-suspected = { $member } suspected
 swim-picture-is-alive = { $member } alive #{ $number }
 swim-picture-is-faulty = { $member } faulty
-swim-picture-refutes = refutes: #{ $number }
-swim-picture-keeps-silent = does not refute
-swim-picture-invents = forges “alive #{ $number }”
+swim-picture-ping-suspected = Ping + { $member } suspected
+swim-picture-ping-alive = Ping + { $member } alive #{ $number }
+swim-picture-ping-faulty = Ping + { $member } faulty
+swim-picture-ack-suspected = Ack + { $member } suspected
+swim-picture-ack-alive = Ack + { $member } alive #{ $number }
+swim-picture-ack-faulty = Ack + { $member } faulty
 swim-picture-agrees = { $member } suspects it too
-swim-picture-starts-anew = starts anew
-swim-picture-have-heard = How many members have …
-swim-picture-crash-of = heard of { $member }
-swim-picture-counts-faulty = has removed { $member } as faulty
-swim-picture-unaware = does not suspect { $member }
 swim-picture-trace-in-news = told of the suspicion
-swim-picture-weak-trace = got no ack
-swim-picture-lists = The list that each member keeps
-swim-picture-unrefuted = { $time } without a refutation
-swim-picture-focus-n3-n5 = What n4 and n5 believe of n3
-swim-picture-runs = running
-swim-picture-has-removed = has removed { $member }
-swim-picture-one-of-groups = a group
-swim-picture-short-generation = gen. { $number }
-swim-picture-list-of = { $member }’s list
-swim-picture-was-helped = got its ack through a helper
-swim-picture-asks-helpers = no ack: asks helpers
-swim-picture-allows = suspects { $member }, allows { $time }
-swim-picture-usual-limit = { $time }: the limit without Lifeguard
-swim-picture-ping-with = Ping + { $news }
-swim-picture-ack-with = Ack + { $news }
-swim-picture-told-by = told by { $member }, { $deed }
-swim-picture-suspicion-of = suspects { $member } #{ $number }
-swim-picture-verdict-on = removed { $member }
-swim-picture-verdict-on-all = removed all { $count }
-swim-picture-focus-limit = Who believes what of n4
-swim-picture-is-new-process = a new process
-swim-picture-own-incarnation = incarnation #{ $number }
+swim-picture-have-heard = How many members have …
+swim-picture-heard-of = heard of { $member }
+swim-picture-removed = removed { $member }
+swim-picture-removed-all = removed all { $count }
+
+# The wait for a refutation
+swim-picture-wait-of = How long { $accuser } waits for { $member } to refute
 swim-picture-no-suspicion = no suspicion
 swim-picture-has-waited = waited so far
 swim-picture-was-refuted = refuted after
 swim-picture-was-not-refuted = no refutation in
-swim-picture-wait-of = How long { $accuser } waits for { $member } to refute
 swim-picture-limit = limit: { $time }
+swim-picture-usual-limit = { $time }: the limit without Lifeguard
+swim-picture-limit-with = { $count ->
+    [one] limit, 1 accuser
+   *[other] limit, { $count } accusers
+}
 swim-picture-millis = { $count } ms
-swim-picture-with-accusers = limit, { $count } accusers
-swim-picture-with-one-accuser = limit, 1 accuser
-swim-picture-changes-nothing = changes nothing

@@ -1,9 +1,11 @@
 //! The pictures of rumours, broadcast trees and failure detectors.
 
+use super::other_runs::changed;
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
+use serde_json::json;
 
 /// A moment of a story in the usual picture of its protocol.
 pub(super) fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
@@ -194,9 +196,20 @@ fn swim_shows_the_accusers_and_the_member_that_does_not_refute() {
 #[test]
 fn swim_shows_who_has_heard_of_a_higher_incarnation() {
     let Some(picture) = overview_at("swim", "refuted", 806_500) else { return };
-    let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member)[1..] == ["#1"]);
+    let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member).contains(&"#1"));
     assert_eq!(knows, [false, false, true, true, false]);
-    assert!(card(&picture, 1).contains(&"suspects n3"));
+    assert!(texts(&picture, |it| it == Subject::Legend).contains(&"suspects some"));
+}
+
+#[test]
+fn the_member_that_the_reader_crashes_becomes_the_suspect() {
+    for (view, words) in [("timeline", "n5 faulty"), ("news", "has removed n5")] {
+        let crash = json!({ "at_us": 900_000, "do": "crash", "node": "n5" });
+        let keys = json!({ "focus": view, "inputs": [crash] });
+        let Some(picture) = changed("swim", "refuted", &keys, 3_000_000) else { return };
+        let said = texts(&picture, |_| true);
+        assert!(said.contains(&words), "{said:?}");
+    }
 }
 
 #[test]

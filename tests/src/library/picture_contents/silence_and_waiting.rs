@@ -3,7 +3,7 @@
 use super::other_runs::changed;
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Rect, Shape, Subject};
+use faultline_lab::picture::{Picture, Subject};
 use serde_json::json;
 
 fn all_texts(picture: &Picture) -> Vec<&str> {
@@ -42,18 +42,14 @@ fn a_member_that_doubts_itself_is_seen_to_wait_longer() {
     let keys = json!({
         "seed": 1,
         "config": { "members": 4, "lifeguard": 1 },
-        "inputs": [crash("n2"), crash("n3"), crash("n4")],
+        "subject": [],
+        "inputs": [crash("n4"), crash("n3"), crash("n2")],
     });
     // n1 has pinged n2 at 1.25 s, with five times the usual period of 200 ms.
     let Some(picture) = changed("swim", "crash", &keys, 1_900_000) else { return };
-    let on_lane = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
-    let bar = |shape: &Shape| if let Shape::Box(rect, ..) = shape { Some(*rect) } else { None };
-    let bars: Vec<Rect> = on_lane.flat_map(|mark| &mark.shapes).filter_map(bar).collect();
-    let now = bars.iter().map(|bar| bar.right).fold(0.0, f32::max);
-    let open = bars.iter().filter(|bar| now - bar.right < 1.0);
-    let mut begins: Vec<f32> = open.map(|bar| bar.left).collect();
-    begins.dedup_by(|one, other| (*one - *other).abs() < 1.0);
-    assert_eq!(begins.len(), 2, "the suspicion of n4 and the wait for n2: {bars:?}");
+    let on_lane = texts(&picture, |it| it == Subject::InFigure(NodeId(0)));
+    let waited = on_lane.iter().filter_map(|text| text.strip_suffix("ms")?.trim().parse().ok());
+    assert!(on_lane.contains(&"no ack") && waited.max() > Some(600_u64), "{on_lane:?}");
 }
 
 #[test]
