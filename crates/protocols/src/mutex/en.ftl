@@ -122,38 +122,60 @@ mutex-knob-keep_permissions = with Maekawa’s algorithm, servers never return a
 
 mutex-picture-focus = As suits the algorithm
 mutex-picture-focus-timeline = Turns along the time
-mutex-picture-focus-pair = The first and the middle server
-mutex-picture-focus-neighbours = The two servers in the middle
-mutex-picture-focus-permissions = Who has to agree
-mutex-picture-focus-queues = The queues
+mutex-picture-focus-rivals = Two rival servers
 mutex-picture-focus-waiting = Who waits for whom
+mutex-picture-focus-permissions = Who has permission
+
+# Cards
 mutex-picture-coordinator = Coordinator
-mutex-picture-queue = queue
 mutex-picture-decides = decides for all
-mutex-picture-has = has
-mutex-picture-holds = holds
-mutex-picture-needs = needs
-mutex-picture-grant-of = grant of { $nodes }
-mutex-picture-request-at = Request, timestamp { $of }
-mutex-picture-token = token { $number }
-mutex-picture-clock = clock { $clock }
+mutex-picture-idle = idle
+mutex-picture-inside = inside
+mutex-picture-inside-with-token = inside, has token
 mutex-picture-wants-token = wants the token
 mutex-picture-wants-grant = wants a grant
 mutex-picture-needs-from = needs { $nodes }
-mutex-picture-with-token = inside, has token
-mutex-picture-way-of-token = The way of the token
-mutex-picture-messages = { $turns ->
+mutex-picture-some-agree = { $count } of { $all } agree
+mutex-picture-agrees-to = agrees to { $node }
+mutex-picture-would-wait = would wait too
+mutex-picture-not-first = not first: waits
+mutex-picture-clock = clock { $clock }
+mutex-picture-timestamp = timestamp { $clock }
+mutex-picture-rank = { $place ->
+    [1] 1st
+    [2] 2nd
+    [3] 3rd
+   *[other] no. { $place }
+}
+mutex-picture-queue = queue
+mutex-picture-holds = holds
+mutex-picture-needs = needs
+mutex-picture-grant-of = grant of { $node }
+mutex-picture-consents = OK from
+mutex-picture-holds-reply-to = holds reply to
+
+# Who waits for whom
+mutex-picture-waits-for = waits for
+mutex-picture-granted-to = granted to
+mutex-picture-agrees = agrees
+mutex-picture-quorum-of = { $node }’s quorum
+mutex-picture-messages-on-link = { $count ->
+    [one] 1 message
+   *[other] { $count } messages
+}
+mutex-picture-turns-and-messages = { $turns ->
     [0] No turn yet
     [1] 1 turn, { $count } messages
    *[other] { $turns } turns, { $count } messages
 }
 mutex-picture-many-messages = { $count } or more messages
+
+# Tables
 mutex-picture-who-agrees = Whose consent each request has
 mutex-picture-asks = { $node } asks
-mutex-picture-quorum-of = { $node }’s quorum
 mutex-picture-yes = yes
 mutex-picture-asked = asked
-mutex-picture-not-yet = not yet
+mutex-picture-held-back = held back
 mutex-picture-down = down
 mutex-picture-got-in = got in
 mutex-picture-queues = The queue of each server
@@ -163,61 +185,42 @@ mutex-picture-place = { $place ->
     [3] third
    *[other] place { $place }
 }
-mutex-picture-waits-for = waits for
+mutex-picture-time = time { $clock }
+mutex-picture-first-in-all = first in all
+
+# Lanes
 mutex-picture-waits = waits
-mutex-picture-inside = inside
+mutex-picture-waits-for-node = waits for { $node }
 mutex-picture-turn = { $node }’s turn
 mutex-picture-two-inside = two are inside
-mutex-picture-timestamp = timestamp { $of }
-mutex-picture-takes-back = thinks { $of } has crashed
-mutex-picture-forgets = clock { $of } → 0
-mutex-picture-ignores = already had { $of }
-mutex-picture-accepts = accepts the copy
+mutex-picture-inside-with-timestamp = inside, timestamp { $clock }
+mutex-picture-request-with-timestamp = Request, timestamp { $clock }
+mutex-picture-replies-to-lower = { $other } < { $own }: replies
+mutex-picture-granted-to-node = granted to { $holder }
+mutex-picture-short-queue = queue: { $nodes }
+mutex-picture-long-queue = queue: { $nodes }, …
+mutex-picture-takes-back = thinks { $holder } has crashed
+mutex-picture-first-in-own-queue = first in its own queue
+mutex-picture-forgets-clock = clock { $clock } → 0
 mutex-picture-asks-again = request again
 mutex-picture-delayed-reply = delayed reply
-mutex-picture-copy = copy
-mutex-picture-token-again = Token { $number } again
 mutex-picture-sent-request = Request
 mutex-picture-sent-release = Release
 mutex-picture-sent-grant = Grant
 mutex-picture-sent-acknowledge = Ack
-mutex-picture-idle = idle
-mutex-picture-has-of = { $count } of { $all } agree
-mutex-picture-last-had = last had
-mutex-picture-consents = OK from
-mutex-picture-holds-back = holds reply to
-mutex-picture-rank = { $place ->
-    [1] 1st
-    [2] 2nd
-    [3] 3rd
-   *[other] no. { $place }
-}
+
+# The token
+mutex-picture-token = token { $number }
+mutex-picture-way-of-token = The way of the token
+mutex-picture-nobody-wants = nobody wants to enter
 mutex-picture-silence = no token for { $span }
-mutex-picture-no-turn = nobody wants to enter
-mutex-picture-waits-for-one = waits for { $of }
-mutex-picture-inside-at = inside, timestamp { $of }
-mutex-picture-lower = { $other } < { $own }: replies
-mutex-picture-granted = granted to { $of }
-mutex-picture-granted-to = granted to
-mutex-picture-queue-of = queue: { $nodes }
-mutex-picture-long-queue = queue: { $nodes }, …
-mutex-picture-alone-in-queue = first in its own queue
-mutex-picture-focus-copies = The ring and the copies of the token
-mutex-picture-is-ignored = copy of { $number }: old, ignored
-mutex-picture-is-accepted = copy of { $number }: new, accepted
-mutex-picture-on-link = { $count } messages
-mutex-picture-shut-out = would wait too
-mutex-picture-lets-in = agrees to { $node }
-mutex-picture-had-turn = had turn { $number }
-mutex-picture-not-first = not first: waits
-mutex-picture-held-back = held back
-mutex-picture-in-all = first in all
-mutex-picture-focus-quorums = The quorums, without rows
-mutex-picture-silent = silence
-mutex-picture-of-retry = { $millis } of { $retry }
-mutex-picture-focus-coin = Where the token is
-mutex-picture-passed-on = copy ignored, then token { $number }
+mutex-picture-copy = copy
+mutex-picture-token-again = Token { $number } again
+mutex-picture-already-had = already had { $number }
+mutex-picture-accepts-copy = accepts the copy
+mutex-picture-last-had = last had
 mutex-picture-on-its-way = on its way
-mutex-picture-is-lost = lost
-mutex-picture-at-time = time { $of }
-mutex-picture-has-agreed = agrees
+mutex-picture-lost = lost
+mutex-picture-copy-ignored = copy of { $number }: old, ignored
+mutex-picture-copy-accepted = copy of { $number }: new, accepted
+mutex-picture-token-after-copy = copy ignored, then token { $number }
