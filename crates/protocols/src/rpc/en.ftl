@@ -111,22 +111,18 @@ rpc-picture-focus = Queues, and calls over time
 rpc-picture-focus-timeline = Each call and its reply
 rpc-picture-focus-waits = How long each order waited
 rpc-picture-focus-backlog = Unpaid orders over time
+rpc-picture-focus-orders = The calls and pauses of each order
+rpc-picture-client = Client { $client }
 rpc-picture-shop = { $number ->
     [none] Shop
    *[other] Shop { $number }
     }
 rpc-picture-bank = Bank
-rpc-picture-client = Client { $client }
-rpc-picture-attempt = attempt { $attempt }
-rpc-picture-open = orders
+rpc-picture-key-of-attempt = { $letter }{ $order }
+rpc-picture-key = K{ $order }
+rpc-picture-order = order { $order }
 rpc-picture-queue = queue
-rpc-picture-paid = paid
-rpc-picture-keys = keys
-rpc-picture-payments = { $count ->
-    [0] no payments
-    [one] 1 payment
-   *[other] { $count } payments
-    }
+rpc-picture-open-orders = orders
 rpc-picture-queued = { $repeats ->
     [0] { $count ->
         [one] 1 call waits
@@ -134,67 +130,66 @@ rpc-picture-queued = { $repeats ->
         }
    *[other] { $repeats } of { $count } are repeats
     }
-rpc-picture-pays = pays order { $order }
-rpc-picture-pays-again = pays it again
+rpc-picture-attempt = attempt { $attempt }
+rpc-picture-payments = { $count ->
+    [0] no payments
+    [one] 1 payment
+   *[other] { $count } payments
+    }
+rpc-picture-paid = paid
+rpc-picture-keys = keys
+rpc-picture-call = Pay order { $order }
+rpc-picture-call-with-key = Pay, key { $key }
+rpc-picture-call-again = Order { $order } again
+rpc-picture-waits = waits
+rpc-picture-timed-out = no reply in { $waited }
+rpc-picture-no-reply = no reply
+rpc-picture-waited = { $waited }
+rpc-picture-waits-since = waits for { $waited }
+rpc-picture-retry = retry
+rpc-picture-paused = pause { $pause }
+rpc-picture-pausing = pauses
+rpc-picture-pause = pause
+rpc-picture-late-reply = reply after { $waited }
+rpc-picture-call-arrives = the call arrives
+rpc-picture-call-is-lost = the call does not arrive
 rpc-picture-recognises = known key: no payment
 rpc-picture-gives-up = gives up
 rpc-picture-skips = skips { $order }
-rpc-picture-call = Pay order { $order }
-rpc-picture-call-with-key = Pay, key { $key }
-rpc-picture-waits = waits
-rpc-picture-times-out = no reply in { $waited }
-rpc-picture-pauses = refused, pauses
-rpc-picture-backs-off = pauses
-rpc-picture-backed-off = pause { $pause }
-rpc-picture-is-paid = paid
-rpc-picture-key-on-disk = key { $key } on disk
-rpc-picture-key-in-memory = { $key } in memory
-rpc-picture-is-unsaved = not on disk yet
-rpc-picture-was-unsaved = never stored
-rpc-picture-rates = Calls in the last second
+rpc-picture-pays-again = pays it again
+rpc-picture-pays = pays order { $order }
+rpc-picture-key-forgotten = key forgotten
+rpc-picture-never-stored = never stored
+rpc-picture-not-stored-yet = not on disk yet
+rpc-picture-key-in-memory = K{ $order } in memory
+rpc-picture-key-on-disk = key K{ $order } on disk
 rpc-picture-all-calls = all calls
 rpc-picture-new-orders = new orders
+rpc-picture-rates = Calls in the last second
 rpc-picture-capacity = Limit: { $count }
-rpc-picture-order-waits-title = Time in the queue
-rpc-picture-order-is-paid = order { $order }: paid
-rpc-picture-order-is-skipped = order { $order }: skipped
-rpc-picture-order-waits = order { $order }: waits
-rpc-picture-millis = { $count } ms
-rpc-picture-deadline = after { $last }: too late to begin
-rpc-picture-stops = payments stop
-rpc-picture-goes-on = they go on
-rpc-picture-call-again = Order { $order } again
-rpc-picture-key = K{ $order }
-rpc-picture-keys-gone = key forgotten
-rpc-picture-no-reply = no reply
-rpc-picture-waited = { $waited }
-rpc-picture-has-waited = waits for { $waited }
-rpc-picture-has-paid = the call arrives
-rpc-picture-has-not-paid = the call does not arrive
-rpc-picture-late-reply = reply after { $waited }
-rpc-picture-wave = { $count ->
-    [one] 1 call
-   *[other] { $count } calls
-    }
-rpc-picture-last-pauses = pauses
-rpc-picture-backlog = Orders that wait for their payment
 rpc-picture-unpaid = unpaid
-rpc-picture-order-in-work = order { $order }: in work
-rpc-picture-focus-orders = The calls and pauses of each order
-rpc-picture-slices = Time, { $slice } a column
-rpc-picture-order = order { $order }
-rpc-picture-all-unpaid = all unpaid
-rpc-picture-paid-in-pause = paid in its pause
-rpc-picture-paused-for = paused { $millis } ms
-rpc-picture-key-calls = calls
-rpc-picture-key-again = again
-rpc-picture-key-refused = refused
-rpc-picture-retry = retry
-rpc-picture-key-pause = pause
-rpc-picture-order-is-sent = order { $order }: sent
-rpc-picture-they-saved = they saved
-rpc-picture-saved = { $count ->
+rpc-picture-backlog = Orders that wait for their payment
+rpc-picture-payments-stop = payments stop
+rpc-picture-payments-go-on = they go on
+rpc-picture-millis = { $count } ms
+rpc-picture-saved-retries = { $count ->
     [0] nothing yet
     [one] 1 retry
    *[other] { $count } retries
+    }
+rpc-picture-pauses = pauses
+rpc-picture-pauses-saved = they saved
+rpc-picture-order-is-paid = order { $order }: paid
+rpc-picture-order-is-skipped = order { $order }: skipped
+rpc-picture-order-in-work = order { $order }: in work
+rpc-picture-order-is-sent = order { $order }: sent
+rpc-picture-order-waits = order { $order }: waits
+rpc-picture-time-in-queue = Time in the queue
+rpc-picture-too-late = after { $waited }: too late to begin
+rpc-picture-call-is-paid = paid
+rpc-picture-call-is-refused = refused
+rpc-picture-slices = Time, { $slice } a column
+rpc-picture-wave = { $count ->
+    [one] 1 call
+   *[other] { $count } calls
     }

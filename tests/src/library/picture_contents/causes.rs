@@ -71,12 +71,11 @@ fn the_cause_stands_beside_its_effect() {
 }
 
 #[test]
-fn the_rows_of_orders_say_how_each_pause_ended() {
+fn the_row_of_an_order_has_a_pause_after_each_call_without_a_reply() {
     let keys = json!({ "focus": "orders" });
-    let cases = [(3_050_000, "paid in its pause", 5), (1_710_000, "paused 168 ms", 1)];
-    for (time_us, text, times) in cases {
-        let Some(picture) = changed("rpc", "back-off", &keys, time_us) else { return };
-        assert_eq!(count(&picture, text), times, "{text}");
+    for (time_us, pauses) in [(240_000, 1), (540_000, 2)] {
+        let Some(picture) = changed("rpc", "doubling", &keys, time_us) else { return };
+        assert_eq!([count(&picture, "order 1"), count(&picture, "pause")], [1, pauses]);
     }
 }
 
@@ -112,8 +111,8 @@ fn a_shop_counts_requests_that_have_been_open_for_long() {
 #[test]
 fn a_balancer_says_when_it_counts_only_the_latest_requests() {
     let keys = json!({
-        "focus": "answers",
-        "config": { "work_ms": 1 },
+        "focus": "capacity",
+        "config": { "servers": 1, "work_ms": 1 },
         "load": { "every_us": 1_000, "node": "n1" },
         "inputs": [],
     });

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Content, Phrase, Tint};
-use faultline_kernel::{ShortText, Value};
+use faultline_kernel::{ShortText, Span, Value};
 
 /// No row has space for more cells, or for more dots.
 const CELLS_MAX: usize = 12;
@@ -24,6 +24,16 @@ pub(crate) fn lettered(id: &'static str, rank: u32, count: u32) -> Phrase {
 /// A phrase whose argument is `count`.
 pub(crate) fn counted(id: &'static str, count: usize) -> Phrase {
     Phrase::new(id).with("count", count as u64)
+}
+
+/// A duration in whole milliseconds.
+pub(crate) fn millis(span: Span) -> u64 {
+    span.0 / Span::millis(1).0
+}
+
+/// The last entries of a list, of which there are at most `count`.
+pub(crate) fn newest<T>(all: &[T], count: usize) -> &[T] {
+    &all[all.len().saturating_sub(count)..]
 }
 
 /// The first of `len` things, as cells.
