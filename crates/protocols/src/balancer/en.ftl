@@ -109,97 +109,92 @@ balancer-knob-pass_once = the balancer passes each request on only once
 
 ## The picture
 
-balancer-picture-server = { $letter ->
-    [none] Server
-   *[other] Server { $letter }
-    }
+balancer-picture-focus = Waiting times
+balancer-picture-focus-queues = The queues
+balancer-picture-focus-picks = Which server is picked
+balancer-picture-focus-passes = Where requests went
+balancer-picture-focus-capacity = What a crash costs
 balancer-picture-balancer = Balancer
-balancer-picture-database = Database
 balancer-picture-random = picks at random
 balancer-picture-round-robin = picks each in turn
 balancer-picture-least-requests = picks the fewest
 balancer-picture-two-choices = compares two
-balancer-picture-open-requests = open requests
-balancer-picture-open = { $count } open
-balancer-picture-reported = reported { $count }
+balancer-picture-database = Database
+balancer-picture-server = { $letter ->
+    [none] Server
+   *[other] Server { $letter }
+    }
+balancer-picture-is-slow = slow
+balancer-picture-is-idle = idle
+balancer-picture-is-overloaded = { $count } requests
+balancer-picture-is-busy = busy
+balancer-picture-queue = queue
 balancer-picture-is-unused = not used
 balancer-picture-is-silent = is silent
-balancer-picture-is-idle = idle
-balancer-picture-is-busy = busy
-balancer-picture-is-slow = slow
-balancer-picture-queue = queue
-balancer-picture-is-picked = { $count } open
-balancer-picture-is-not = { $count } open
-balancer-picture-waits = Time until the answer
-balancer-picture-work = the work alone
-balancer-picture-unanswered = not yet answered
+balancer-picture-reported = reported { $count }
+balancer-picture-open = { $count } open
+balancer-picture-check = alive?
+balancer-picture-is-checked = checked: alive
+balancer-picture-nth-check = check { $count }
+balancer-picture-checks-missed = { $count ->
+    [one] 1 check missed
+   *[other] { $count } checks missed
+}
+balancer-picture-is-alive = alive
+balancer-picture-is-left-out = { $server } is not used
+balancer-picture-is-known-silent = { $server } is known to be silent
+balancer-picture-is-given-up = not checked or used
+balancer-picture-request = request { $number }
+balancer-picture-passes = A green dot for each request that arrives
+balancer-picture-request-again = { $number } again
+balancer-picture-several-wait = { $count ->
+    [one] 1 request waits in vain
+   *[other] { $count } requests wait in vain
+    }
+balancer-picture-one-waits = request { $number } waits { $millis } ms
+balancer-picture-millis = { $count } ms
+balancer-picture-answer = answer { $number }
 balancer-picture-queues = The requests in each queue
 balancer-picture-in-work = being worked on
 balancer-picture-waits-in-queue = waiting
+balancer-picture-in-long-queue = in a long queue
 balancer-picture-more = +{ $count }
-balancer-picture-passes = A green dot for each request that arrives
-balancer-picture-answered = answered
-balancer-picture-crashes = { $node } crashes
-balancer-picture-requests = Requests so far
-balancer-picture-asked = asked
-balancer-picture-checks = Health checks: a dot for each that was answered
-balancer-picture-no-checks = This balancer makes no health checks
-balancer-picture-check = alive?
-balancer-picture-focus = Waiting times
-balancer-picture-focus-queues = The queues
-balancer-picture-focus-passes = Where requests went
-balancer-picture-focus-checks = The health checks
-balancer-picture-focus-answers = Requests and answers
-balancer-picture-latest = The latest { $count } requests
+balancer-picture-in-all = all
+balancer-picture-finished = Requests finished so far
+balancer-picture-work-each = { $work } each
+balancer-picture-work = the work alone
+balancer-picture-counted = open
+balancer-picture-is-next = next request
+balancer-picture-piles = The open requests of each server, and the two that were drawn
+balancer-picture-is-new = new
+balancer-picture-letter = { $letter ->
+    [none] A
+   *[other] { $letter }
+}
+balancer-picture-had = had { $count }
 balancer-picture-capacity = { $count ->
     [0] No server is left
     [1] One server can do { $rate } requests a second
    *[other] { $count } servers can do { $rate } requests a second
 }
-balancer-picture-in-long-queue = in a long queue
-balancer-picture-is-overloaded = { $count } requests
-balancer-picture-is-next = next request
-balancer-picture-wins = had { $count }: picked
-balancer-picture-loses = had { $count }
-balancer-picture-counted = open
-balancer-picture-shares = Requests finished so far
-balancer-picture-request = request { $number }
-balancer-picture-request-again = { $number } again
-balancer-picture-one-waits = request { $number } waits { $millis } ms
-balancer-picture-several-wait = { $count } requests wait in vain
-balancer-picture-is-out = not used
-balancer-picture-is-given-up = not checked or used
-balancer-picture-focus-picks = Which server is picked
-balancer-picture-needs = { $work } each
-balancer-picture-nth-check = check { $count }
-balancer-picture-is-alive = alive
-balancer-picture-is-left-out = { $server } is not used
-balancer-picture-is-known = { $server } is known to be silent
-balancer-picture-in-all = all
-balancer-picture-piles = The open requests of each server, and the two that were drawn
-balancer-picture-is-new = new
-balancer-picture-has-won = had { $count }
-balancer-picture-focus-draws = The queues side by side
-balancer-picture-letter = { $letter ->
-    [none] A
-   *[other] { $letter }
-}
-balancer-picture-is-checked = checked: alive
-balancer-picture-were-missed = { $count ->
-    [one] 1 check missed
-   *[other] { $count } checks missed
-}
-balancer-picture-answer = answer { $number }
-balancer-picture-focus-reserve = What a crash costs
-balancer-picture-reserve = Requests a second
-balancer-picture-come = clients ask for
+balancer-picture-rates = Requests a second
+balancer-picture-clients-ask = clients ask for
 balancer-picture-can-do = { $count ->
     [0] no server is left
     [one] 1 server can do
    *[other] { $count } servers can do
 }
-balancer-picture-millis = { $count } ms
-balancer-picture-mean-wait = Average wait
-balancer-picture-so-far = so far
 balancer-picture-before-crash = before the crash
+balancer-picture-so-far = so far
 balancer-picture-since-crash = since the crash
+balancer-picture-mean-wait = Average wait
+balancer-picture-asked = asked
+balancer-picture-answered = answered
+balancer-picture-all-requests = Requests so far
+balancer-picture-latest-requests = { $count ->
+    [one] The latest request
+   *[other] The latest { $count } requests
+    }
+balancer-picture-crashes = { $node } crashes
+balancer-picture-waits = Time until the answer
+balancer-picture-unanswered = not yet answered
