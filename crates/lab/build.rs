@@ -32,8 +32,8 @@ fn main() {
     // The library shows the titles of all protocols, also of those that are not loaded.
     let is_title = |id: &str| id.ends_with("-title") && !id.contains("-title-");
     let mut messages = words::read(&ids.iter().map(words_of).collect::<Vec<_>>(), is_title);
-    let of_lab = ["src/catalogue/words", "../picture", "src/swarm"]
-        .map(|it| here.join(it).join("en.ftl"));
+    let of_lab =
+        ["src/catalogue/words", "../picture", "src/swarm"].map(|it| here.join(it).join("en.ftl"));
     messages.extend(words::read(&of_lab, |_| true));
     for (id, folder) in GUESTS {
         let file = [here.join(folder).join("en.ftl")];
@@ -53,6 +53,8 @@ fn main() {
         write(&format!("{id}.txt"), words::write(&messages));
         write(&format!("{id}-later.txt"), words::write(&later));
     }
+    let former = words::read(&[here.join("src/picture/former_wordings.ftl")], |_| true);
+    write("former_wordings.txt", words::write(&former));
     write("premise.txt", words::write(&premises));
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();

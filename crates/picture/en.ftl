@@ -3,6 +3,9 @@
 picture-crashed = crashed
 picture-paused = paused
 picture-clock = clock { $rate }×
+picture-status-and-clock = { $status }, { $clock }
+picture-named-value = { $name }: { $value }
+picture-named-time = { $name } { $time }
 picture-figure = the figure
 picture-lost = lost
 picture-partition = partition

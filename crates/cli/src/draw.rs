@@ -5,6 +5,7 @@ use crate::file_kind::Kind;
 use crate::network_option;
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::picture_warnings;
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::shown::Shown;
@@ -32,6 +33,7 @@ or the folder of a test.
                       drawn
   --size 1000x600     the size of the graph in pixels; a smaller one shows less of each node
   --dark              the graph in the dark theme
+  --targets           list what a step of a story can point at, instead of drawing
   --seed N            another seed
   --set knob=value    another value for a knob; may be repeated
   --network SETTINGS  another network; may be repeated
@@ -44,6 +46,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let (mut name, mut at, mut from, mut seed) = (None, None, None, None);
     let (mut view, mut file, mut changes) = (PictureKind::Graph, None, ScenarioChanges::default());
     let (mut size, mut theme) = (None, Theme::Light);
+    let mut lists_targets = false;
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -52,6 +55,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("at") => at = Some(time(parser, "--at")?),
             Arg::Long("from") => from = Some(time(parser, "--from")?),
             Arg::Long("size") => size = Some(read_size(&text(parser)?)?),
+            Arg::Long("targets") => lists_targets = true,
             Arg::Long("dark") => theme = Theme::Dark,
             Arg::Long("seed") => seed = Some(number(parser, "--seed")?),
             Arg::Long("set") => changes.add_knob(parser)?,
@@ -64,6 +68,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let name = name.ok_or_else(|| CliError::missing("a scenario", "draw"))?;
     let (scenario, at) = subject(&name, at, seed, &changes)?;
+    if lists_targets {
+        return list_targets(&scenario, at, size.unwrap_or(STAGE_SIZE), out);
+    }
     let file =
         file.ok_or_else(|| CliError::bad_input("the file is missing; write -o picture.svg"))?;
     if from.is_some() && view != PictureKind::SpaceTime {
@@ -84,6 +91,10 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         ));
         return Ok(ExitStatus::Undecided);
     };
+    if view == PictureKind::Graph {
+        picture_warnings::of_view(&scenario)?;
+        picture_warnings::of_targets(&scenario, |time| time == at, size.unwrap_or(STAGE_SIZE))?;
+    }
     if [".png", ".jpg", ".jpeg", ".pdf"].iter().any(|ending| file.to_lowercase().ends_with(ending))
     {
         print_to_stderr(&format!("{file}: the picture is SVG, whatever the file is called"));
@@ -92,6 +103,18 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         "-" => out.write(&picture)?,
         _ => fs::write(&file, picture)
             .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
+    }
+    Ok(ExitStatus::Success)
+}
+
+fn list_targets(
+    scenario: &Scenario,
+    at: Time,
+    size: Point,
+    out: &mut Out,
+) -> Result<ExitStatus, CliError> {
+    for possible in picture_warnings::story_at(scenario, at)?.possible_targets(size) {
+        out.line(&format!("{:<44} {}", possible.target, possible.text))?;
     }
     Ok(ExitStatus::Success)
 }

@@ -23,6 +23,7 @@ mod open;
 pub mod out;
 mod page;
 mod parallel;
+mod picture_warnings;
 mod progress;
 mod row_format;
 mod row_output;

@@ -145,6 +145,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
         return run_swarm::play(&scenario, format, until, out);
     }
+    crate::picture_warnings::of_view(&scenario)?;
     let options = Options { format, states, until, history };
     play(&scenario, &options, out)
 }

@@ -2,7 +2,8 @@
 
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::scenario_source;
+use crate::{picture_warnings, scenario_source};
+use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::handout::Handout;
 use faultline_lab::{HeadlessRun, Question, Scenario, Step, Time, markup};
 use lexopt::{Arg, Parser, ValueExt};
@@ -57,6 +58,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if !recording.play_until(last.at_us) {
         return Ok(ExitStatus::Undecided);
     }
+    picture_warnings::of_view(&scenario)?;
+    picture_warnings::of_targets(&scenario, |_| true, STAGE_SIZE)?;
     write_steps(&scenario, &recording, events, out)?;
     Ok(ExitStatus::Success)
 }

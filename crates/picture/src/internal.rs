@@ -13,6 +13,7 @@ pub use crate::input::clients::{
     Answer, ClientEvent, ClientEventKind, Exchange, Request, RequestState, SceneClient,
 };
 pub use crate::input::direction::{Direction, PLACE_MAX, Step};
+pub use crate::input::labels::Labels;
 pub use crate::input::scene::{
     Countdown, CutLink, LinkKind, MessageState, Moment, Scene, SceneMessage, SceneNode,
 };
@@ -21,7 +22,8 @@ pub use crate::input::source::{
     Argument, Carried, Ending, History, Sending, Source, Statement, StatementKind,
 };
 pub use crate::input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
-pub use crate::input::target::{Part, Target};
+pub use crate::input::target::{Part, Place, Target};
+pub use crate::pointing::listing::possible_targets;
 pub use crate::stage::{LATER_PARTS, LaterParts, Parts, lay_out};
 
 /// The font of this size and weight.

@@ -41,7 +41,9 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, is_late
     };
     let planned = if is_late { Vec::new() } else { run.source.planned_premises() };
     let bottom = planned.iter().map(bottom_of).fold(stage.top, f32::max);
-    for plate in plates(&run.source.premise(), font, stage) {
+    let statements = run.source.premise();
+    statements.iter().for_each(|it| run.note(it.id, &[], &it.text));
+    for plate in plates(&statements, font, stage) {
         let place = match is_late {
             true => free_place(canvas, plate.rect.size(), stage),
             false => Some(plate.rect).filter(|it| it.bottom <= bottom && it.right <= stage.right),
@@ -77,7 +79,7 @@ fn covers(canvas: &Canvas, rect: Rect) -> bool {
 fn plates(statements: &[Statement], font: Font, stage: Rect) -> Vec<Plate> {
     let (mut plates, mut corner, mut bottom) = (Vec::new(), stage.corners()[0], stage.top - GAP);
     let frame = SIGN_WIDTH + 2.0 * PADDING.x;
-    for Statement { kind, headings, text } in statements {
+    for Statement { kind, headings, text, .. } in statements {
         let forms = headings.iter().map(|it| wrapped(it, text, font, stage.size().x - frame));
         let lines = forms.min_by_key(Vec::len).unwrap_or_default();
         let widths = lines.iter().map(|[bold, rest]| indent(bold, font) + font.width(rest));

@@ -4,6 +4,7 @@
 //! run and its scenario.
 
 mod direction;
+mod former_wordings;
 mod history;
 mod kit;
 mod premise;
@@ -11,8 +12,8 @@ mod run_reader;
 
 pub(crate) use direction::Direction;
 pub use faultline_picture::{
-    COLOUR_NAMES, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, Rect, SIZE_MAX, SIZE_MIN,
-    Shape, Subject,
+    COLOUR_NAMES, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget, Rect,
+    SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
 pub(crate) use kit::{LATER_PARTS, PictureKit};
 
@@ -33,6 +34,22 @@ pub(crate) fn lay_out(
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, violations);
     layout::lay_out(&run, reader.parts(&run), size)
+}
+
+/// The picture of [`lay_out`], and what a step could point at in it.
+pub(crate) fn with_targets(
+    play: &ScenarioRun,
+    scene: &Scene,
+    violations: &[u32],
+    size: Point,
+    direction: Direction<'_>,
+) -> (Picture, Vec<PossibleTarget>) {
+    let reader = RunReader::new(play, scene, direction.scenario);
+    let mut run = reader.shown_run(direction, violations);
+    run.labels = layout::Labels::new(true);
+    let picture = layout::lay_out(&run, reader.parts(&run), size);
+    let targets = layout::possible_targets(&run, &picture);
+    (picture, targets)
 }
 
 /// The figure of a scene as a table, whose first row has the headings. Empty if there is none.

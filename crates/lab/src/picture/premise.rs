@@ -43,8 +43,8 @@ fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
     words::say_from(&TEXTS, id, arguments).unwrap_or_default()
 }
 
-fn statement(kind: Kind, text: String) -> Statement {
-    Statement { kind, headings: Default::default(), text }
+fn statement(id: &'static str, kind: Kind, text: String) -> Statement {
+    Statement { id, kind, headings: Default::default(), text }
 }
 
 /// The broken rules, then the knobs that the scenario names, in its order.
@@ -52,14 +52,17 @@ fn of_knobs(play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
     let knobs = play.protocol.knobs;
     let is_broken = |knob: &&Knob| knob.breaks.is_some() && value_of(knob, scenario) != 0;
     let broken = knobs.iter().filter(is_broken).map(|knob| Statement {
+        id: knob.id,
         kind: Kind::BrokenRule,
         headings: ["premise-broken", "premise-broken-short"].map(|id| say(id, &[])),
         text: knob_text(play, scenario, knob),
     });
     let named = scenario.staging.premise().iter();
     let named = named.filter_map(|id| knobs.iter().find(|knob| knob.id == id));
-    let named = named.filter(|knob| !is_broken(knob)).map(|knob| knob_text(play, scenario, knob));
-    let all = broken.chain(named.map(|text| statement(Kind::Setting, text)));
+    let named = named.filter(|knob| !is_broken(knob));
+    let all = broken.chain(
+        named.map(|knob| statement(knob.id, Kind::Setting, knob_text(play, scenario, knob))),
+    );
     all.filter(|it| !it.text.is_empty()).collect()
 }
 
@@ -146,10 +149,10 @@ impl Settings {
         let is_named = |id: &str| {
             scenario.staging.premise().iter().any(|it| it == id) && !play.protocol.has_knob(id)
         };
-        let said = |kind, id: &str, value: String, part: Option<String>| {
+        let said = |kind, id: &'static str, value: String, part: Option<String>| {
             let mut arguments = vec![("value", value.into())];
             arguments.extend(part.map(|part| ("part", part.into())));
-            statement(kind, say(id, &arguments))
+            statement(id.trim_start_matches("premise-"), kind, say(id, &arguments))
         };
         let time = |id, times: &SpanRange, part| {
             said(Kind::Setting, id, range(times.min, times.max), part)

@@ -11,10 +11,10 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
 use crate::run::view_subject;
-use faultline_kernel::illustration::{Illustration, Phrase};
+use faultline_kernel::illustration::{Figure, Illustration, Phrase};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
-    Answer, Argument, Carried, Ending, History, Parts, Request, Sending, ShownRun, Source,
+    Answer, Argument, Carried, Ending, History, Labels, Parts, Request, Sending, ShownRun, Source,
     Statement, Violation,
 };
 use faultline_sim::{ClientId, EventKind, Illustrator, Log, Record};
@@ -58,7 +58,12 @@ impl<'a> RunReader<'a> {
             latency: mean_latency(self.play.network()),
             direction: direction.for_layout(view, self.scene.nodes.len()),
             source: self,
+            labels: Labels::default(),
         };
+        // Between two steps only lanes look at the targets, to give their bars the space.
+        let has_lanes = matches!(run.illustration.figure, Some(Figure::Lanes(_)));
+        let is_asked = has_lanes || run.direction.step.is_some();
+        run.labels = Labels::new(is_asked && run.direction.needs_labels());
         let mut broken = violations.iter().filter_map(|event| self.log().get(*event));
         let last = broken.rfind(|record| run.is_promised(record.time, record.node_id()));
         run.violation = last.map(|record| Violation {
@@ -119,6 +124,10 @@ impl Source for RunReader<'_> {
             Argument::Text(text) => (*name, text.as_str().into()),
         });
         words::say_if_known(id, &arguments.collect::<Vec<_>>())
+    }
+
+    fn say_as_released(&self, id: &str, arguments: &[(&'static str, Argument)]) -> Option<String> {
+        super::former_wordings::say(self.play, id, arguments)
     }
 
     fn phrase(&self, phrase: &Phrase) -> String {

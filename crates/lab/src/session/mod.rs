@@ -7,6 +7,7 @@ mod goals;
 mod interventions;
 mod long_tasks;
 mod navigation;
+mod picture_targets;
 mod playback_clock;
 pub(crate) mod run_until;
 mod scenario_export;
@@ -105,6 +106,7 @@ impl Session {
             story,
             selected: None,
         };
+        session.difference = session.difference.take().or_else(|| session.view_warning());
         session.branch_run_mut().play.run.record_clients();
         if let Some(moment) = session.scenario.moment {
             session.skip_story_until(moment.time);

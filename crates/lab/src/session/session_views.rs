@@ -49,7 +49,7 @@ impl Session {
         picture::lay_out(play, &self.scene(), &violations, size, self.direction())
     }
 
-    fn direction(&self) -> Direction<'_> {
+    pub(super) fn direction(&self) -> Direction<'_> {
         let rests_at = self.follows_story().then_some(self.cursor.time);
         Direction::new(&self.scenario, self.has_story(), rests_at).with_selection(self.selected)
     }
@@ -316,7 +316,7 @@ impl Session {
     }
 
     /// The properties that do not hold at this moment.
-    fn broken(&self) -> Vec<(u8, Violation)> {
+    pub(super) fn broken(&self) -> Vec<(u8, Violation)> {
         let branch_run = self.branch_run();
         let log = branch_run.play.run.log();
         let happened = branch_run.broken().iter().filter(|(event, _)| *event < self.cursor.events);

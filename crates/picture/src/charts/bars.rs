@@ -77,9 +77,12 @@ impl Drawn for Histogram {
         let axis = round_up(longest.map_or(0, |it| it.0).max(self.axis_min.0).max(1_000));
         draw_bins(canvas, run, &self.samples, axis, plot);
         let mut labels = Labels::within(area);
+        let named_time = |name: String, time: Span| {
+            run.shared("picture-named-time", &[("name", name.into()), ("time", time.into())])
+        };
         let found = percentiles(run, self)
             .into_iter()
-            .map(|(word, time)| (time, ([word, run.span(time)].join(" "), font, Colour::Ink)));
+            .map(|(word, time)| (time, (named_time(word, time), font, Colour::Ink)));
         let given = self.marks.iter().map(|it| (it.0, (run.say(&it.1), Font::SMALL, Colour::Soft)));
         let flags: Vec<_> = found.chain(given).collect();
         for (time, label) in &flags {
@@ -95,12 +98,16 @@ impl Drawn for Histogram {
                 canvas.path([rect.bottom, plot.bottom].map(|y| Point::new(x, y)), paint);
             }
         }
-        for other in others(run, self) {
+        for [name, count] in others(run, self) {
             let centres = [0.5, 1.5, 2.5].map(|line| match line * LINE < below {
                 true => Point::new(area.left, area.bottom - below + line * LINE),
                 false => Point::new(area.right, area.top + (3.0 - line) * LINE),
             });
-            labels.place(canvas, (other.join(": "), Font::HEADING, Colour::Warning), &centres);
+            labels.place(
+                canvas,
+                (run.named_value(name, count), Font::HEADING, Colour::Warning),
+                &centres,
+            );
         }
         if self.samples.is_empty() {
             let label = (run.plain("picture-none-yet"), Font::SMALL, Colour::Soft);

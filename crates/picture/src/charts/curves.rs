@@ -78,8 +78,10 @@ fn latest(run: &ShownRun<'_>, chart: &Chart, series: &Series) -> String {
 
 /// The name of a curve with its latest number.
 fn label(run: &ShownRun<'_>, chart: &Chart, series: &Series) -> String {
-    let name = series.name.as_ref().map(|name| run.say(name) + ": ");
-    name.unwrap_or_default() + &latest(run, chart, series)
+    match &series.name {
+        Some(name) => run.named_value(run.say(name), latest(run, chart, series)),
+        None => latest(run, chart, series),
+    }
 }
 
 fn colour(tint: Tint) -> Colour {

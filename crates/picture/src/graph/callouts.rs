@@ -143,7 +143,7 @@ fn client_callout(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> C
         RequestState::Answered(event) => {
             let answer = run.source.answer(event).expect("the answer has been given");
             let text =
-                run.answer_words(&answer).unwrap_or_else(|| run.source.answer_in_full(event));
+                run.answer_words(&answer).unwrap_or_else(|| run.answer_in_full(event, &answer));
             (text, if answer.kind.done { Colour::Good } else { Colour::Warning })
         }
         RequestState::Refused => (run.plain("picture-unanswered"), Colour::Warning),

@@ -130,7 +130,7 @@ pub(crate) fn of(run: &ShownRun<'_>, nodes: &Arrangement, walls: &[Wall]) -> Vec
     let all = &run.scene.messages;
     let way = |it: &SceneMessage| (it.name.from, it.name.to);
     let few_are_pointed =
-        all.iter().filter(|it| step.is_at_message(way(it), None)).count() <= WORDED_MAX;
+        all.iter().filter(|it| run.is_at_message(way(it), None)).count() <= WORDED_MAX;
     let mut flights = past(run, nodes);
     let past_count = flights.len();
     let with_news = all.iter().filter(|it| !it.kind.routine);
@@ -139,15 +139,15 @@ pub(crate) fn of(run: &ShownRun<'_>, nodes: &Arrangement, walls: &[Wall]) -> Vec
         if way.0 == way.1 || (is_lost && flights[..past_count].iter().any(|it| it.way == way)) {
             continue;
         }
-        let may_be_pointed = few_are_pointed && step.is_at_message(way, None);
+        let may_be_pointed = few_are_pointed && run.is_at_message(way, None);
         let (words, colour) = match all.len() <= WORDED_MAX || may_be_pointed {
             true => words_and_colour(run, message),
             false => (None, Colour::Soft),
         };
-        let is_pointed = may_be_pointed && step.is_at_message(way, words.as_deref());
+        let is_pointed = may_be_pointed && run.is_at_message(way, words.as_deref());
         let is_background = message.kind.routine || run.illustration.has_much_traffic;
         // Too many to have words, they are still what the step is about.
-        let is_wanted = is_pointed || (!few_are_pointed && step.is_at_message(way, None));
+        let is_wanted = is_pointed || (!few_are_pointed && run.is_at_message(way, None));
         if step.is_pointing() && is_background && !is_wanted && message.fate != MessageState::Held {
             continue;
         }
@@ -233,12 +233,13 @@ fn past(run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Flight> {
     let mut firsts: Vec<(u32, Option<String>)> = Vec::new();
     let mut flights: Vec<(u32, Flight)> = Vec::new();
     for target in run.direction.worded_ways() {
-        let text = target.text.unwrap_or_default();
         let mut sendings = run.source.sendings();
         sendings.retain(|it| target.part.has_way(it.way));
         let mut found: Vec<(_, (NodeId, NodeId), _, _, _)> = Vec::new();
         for &Sending { event, way, kind } in &sendings[sendings.len().saturating_sub(READ_MAX)..] {
-            if let Some((words, colour)) = of_sending(run, event).filter(|it| it.0.contains(text)) {
+            if let Some((words, colour)) =
+                of_sending(run, event).filter(|it| run.is_named(target, &it.0, true))
+            {
                 found.retain(|it| it.1 != way);
                 found.push((event, way, kind, words, colour));
             }

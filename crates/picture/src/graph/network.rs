@@ -30,7 +30,7 @@ pub(crate) fn draw_cuts(
     let (scene, step) = (run.scene, &run.direction);
     for link in &scene.cut_links {
         let (from, to) = cut_direction(link);
-        let is_pointed = |way| step.is_at_message(way, Some(""));
+        let is_pointed = |way| run.is_at_message(way, Some(""));
         let is_idle = scene.nodes[from.index()].condition == Condition::Down;
         let is_web = scene.cut_links.len() > CUTS_ASIDE_MAX;
         let is_aside = run.illustration.has_much_traffic && (is_web || is_idle);

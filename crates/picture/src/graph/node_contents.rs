@@ -86,7 +86,16 @@ impl NodeContents {
                 last => format!("{}.{}{last}", hundredths / 100, hundredths / 10 % 10),
             };
             let clock = run.shared("picture-clock", &[("rate", rate.into())]);
-            contents.status = vec![[&contents.status[0], ", ", &clock].concat(), clock];
+            contents.status = vec![
+                run.shared(
+                    "picture-status-and-clock",
+                    &[
+                        ("status", contents.status[0].clone().into()),
+                        ("clock", clock.clone().into()),
+                    ],
+                ),
+                clock,
+            ];
         }
         match node.condition {
             Condition::Up => {}

@@ -53,6 +53,13 @@ impl<'a> Direction<'a> {
         if self.is_told { &self.steps } else { &[] }
     }
 
+    /// Whether a step names a place within a part, which takes the labels of texts.
+    #[must_use]
+    pub fn needs_labels(&self) -> bool {
+        let steps = if self.step.is_some() { &self.steps } else { self.told_steps() };
+        steps.iter().flat_map(|step| &step.targets).any(|target| target.place.is_some())
+    }
+
     pub(crate) fn has_step_within(&self, times: Range<Time>) -> bool {
         self.steps.iter().any(|step| times.contains(&step.at))
     }
@@ -78,17 +85,9 @@ impl<'a> Direction<'a> {
         self.is_pointing() && !self.targets().iter().any(is_client)
     }
 
-    /// Whether it points at a message with these words; with `None`, at any on this way.
-    pub(crate) fn is_at_message(&self, way: (NodeId, NodeId), words: Option<&str>) -> bool {
-        self.targets().iter().any(|target| {
-            target.part.has_way(way)
-                && words.zip(target.text).is_none_or(|(words, text)| words.contains(text))
-        })
-    }
-
     /// The targets that name certain messages of their ways.
     pub(crate) fn worded_ways(&self) -> impl Iterator<Item = &Target<'a>> {
-        self.targets().iter().filter(|it| matches!(it.part, Part::Way(_)) && it.text.is_some())
+        self.targets().iter().filter(|it| matches!(it.part, Part::Way(_)) && it.place.is_some())
     }
 
     pub(crate) fn place(&self, node: NodeId) -> Option<[u16; 2]> {

@@ -2,8 +2,11 @@
 
 pub(crate) mod clients;
 pub(crate) mod direction;
+pub(crate) mod labels;
 pub(crate) mod scene;
+pub(crate) mod selector;
 pub(crate) mod shown_run;
 pub(crate) mod source;
 pub(crate) mod space_time;
 pub(crate) mod target;
+mod text_targets;

@@ -2,9 +2,13 @@
 
 use super::clients::{Answer, Request};
 use super::direction::Direction;
+use super::labels::{key_of, label_id};
 use super::scene::Scene;
 use super::source::{Argument, Source};
-use faultline_kernel::illustration::{Illustration, Phrase, Sign};
+use crate::input::labels::{Label, Labels};
+use crate::input::selector::Selector;
+use crate::input::target::{Place, Target};
+use faultline_kernel::illustration::{self, Illustration, Phrase, Sign};
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_sim::ClientId;
 
@@ -34,6 +38,8 @@ pub struct ShownRun<'a> {
     pub direction: Direction<'a>,
     /// The texts, and what has happened lately.
     pub source: &'a dyn Source,
+    /// The labels of the texts so far.
+    pub labels: Labels,
 }
 
 /// A property that broke.
@@ -74,12 +80,106 @@ impl ShownRun<'_> {
 
     /// A phrase in words.
     pub(crate) fn say(&self, phrase: &Phrase) -> String {
-        self.source.phrase(phrase)
+        let text = self.source.phrase(phrase);
+        if self.labels.are_wanted() {
+            self.note_phrase(phrase, &text);
+        }
+        text
+    }
+
+    fn note_phrase(&self, phrase: &Phrase, text: &str) {
+        let argument = |(name, argument): &(&'static str, illustration::Argument)| match argument {
+            illustration::Argument::Value(value) => Some((*name, Argument::Value(*value))),
+            illustration::Argument::Text(text) => Some((*name, self.verbatim(text.clone()).into())),
+            illustration::Argument::Phrase(inner) => Some((*name, self.say(inner).into())),
+            _ => None,
+        };
+        let arguments: Vec<_> = phrase.args.iter().filter_map(argument).collect();
+        match (phrase.id, &arguments[..]) {
+            (Some(id), _) => {
+                self.note_message(&[self.protocol.id, "picture", id], &arguments, text)
+            }
+            (None, [(_, Argument::Value(value))]) => drop(self.show(*value)),
+            (None, [_]) => {}
+            (None, _) => self.note("list", &arguments, text),
+        }
+    }
+
+    fn note_message(&self, parts: &[&str], arguments: &[(&'static str, Argument)], text: &str) {
+        self.labels.note(|| {
+            let message = parts.join("-");
+            let id = label_id(self.protocol.id, &message).to_owned();
+            Label { id, message, arguments: arguments.to_vec(), text: text.to_owned() }
+        });
+    }
+
+    /// Gives an id to a text that is no message of its own.
+    pub(crate) fn note(&self, id: &str, arguments: &[(&'static str, Argument)], text: &str) {
+        self.labels.note(|| Label {
+            id: id.to_owned(),
+            message: String::new(),
+            arguments: arguments.to_vec(),
+            text: text.to_owned(),
+        });
+    }
+
+    /// Text that comes from the run, and is its own id.
+    pub(crate) fn verbatim(&self, text: String) -> String {
+        self.note(&text, &[], &text);
+        text
+    }
+
+    /// The message whose id has these parts, if there is one.
+    fn message(&self, parts: &[&str], arguments: &[(&'static str, Argument)]) -> Option<String> {
+        self.source.say(parts, arguments).inspect(|text| self.note_message(parts, arguments, text))
+    }
+
+    fn show(&self, value: Value) -> String {
+        let text = self.source.show(value);
+        if self.labels.are_wanted() {
+            self.note(&key_of(value), &[("", value.into())], &text);
+        }
+        text
+    }
+
+    /// Whether a target names a text; with `is_deep`, also if it names only a part of it.
+    pub(crate) fn is_named(&self, target: &Target<'_>, text: &str, is_deep: bool) -> bool {
+        match target.place {
+            None => false,
+            Some(Place::Text(wanted)) => self.was_worded(text, wanted, is_deep),
+            Some(Place::Label(label)) => {
+                Selector::parse(label).is_some_and(|it| self.labels.selects(&it, text, is_deep))
+            }
+        }
+    }
+
+    /// Whether the step points at a message with these words; with `None`, at any on this way.
+    pub(crate) fn is_at_message(&self, way: (NodeId, NodeId), words: Option<&str>) -> bool {
+        let mut on_way = self.direction.targets().iter().filter(|target| target.part.has_way(way));
+        on_way.any(|it| {
+            it.place.is_none() || words.is_none_or(|words| self.is_named(it, words, true))
+        })
+    }
+
+    /// A whole answer, for which the protocol has no fewer words.
+    pub(crate) fn answer_in_full(&self, event: u32, answer: &Answer) -> String {
+        let text = self.source.answer_in_full(event);
+        self.note_message(
+            &[self.protocol.id, "answer", answer.kind.id],
+            &[("value", answer.value.into()), ("node", answer.node.into())],
+            &text,
+        );
+        text
+    }
+
+    /// A name with its value behind it.
+    pub(crate) fn named_value(&self, name: String, value: String) -> String {
+        self.shared("picture-named-value", &[("name", name.into()), ("value", value.into())])
     }
 
     /// A message that all protocols share.
     pub(crate) fn shared(&self, id: &str, arguments: &[(&'static str, Argument)]) -> String {
-        self.source.say(&[id], arguments).unwrap_or_else(|| id.to_owned())
+        self.message(&[id], arguments).unwrap_or_else(|| id.to_owned())
     }
 
     /// The same without arguments.
@@ -95,28 +195,28 @@ impl ShownRun<'_> {
     ) -> Option<String> {
         let arguments: Vec<_> =
             values.iter().map(|(name, value)| (*name, (*value).into())).collect();
-        self.source.say(id, &arguments)
+        self.message(id, &arguments)
     }
 
     /// The name of one of the protocol's messages or properties; its id if it has none.
     pub(crate) fn name_of_kind(&self, group: &str, id: &str) -> String {
-        self.source.say(&[self.protocol.id, group, id], &[]).unwrap_or_else(|| id.to_owned())
+        self.message(&[self.protocol.id, group, id], &[]).unwrap_or_else(|| id.to_owned())
     }
 
     /// What a node is called.
     pub(crate) fn name(&self, node: NodeId) -> String {
-        self.source.show(Value::Node(node))
+        self.show(Value::Node(node))
     }
 
     /// A length of time with its unit.
     pub(crate) fn span(&self, span: Span) -> String {
-        self.source.show(Value::Span(span))
+        self.show(Value::Span(span))
     }
 
     /// What the protocol calls a client, if it has a word for them.
     pub(crate) fn own_client_name(&self, client: ClientId) -> Option<String> {
         let id = [self.protocol.id, "picture", "client"];
-        self.source.say(&id, &[("client", client.to_string().into())])
+        self.message(&id, &[("client", client.to_string().into())])
     }
 
     /// What a client is called.

@@ -10,6 +10,9 @@ use faultline_sim::{ClientId, ErasedValue, FlightView, LossReason, MessageId, Sc
 pub trait Source {
     /// The message whose id has these parts, if there is one.
     fn say(&self, id: &[&str], arguments: &[(&'static str, Argument)]) -> Option<String>;
+    /// A message in the English of commit 4c887e09; without an id, its arguments as a list. `None`
+    /// if there is no such message.
+    fn say_as_released(&self, id: &str, arguments: &[(&'static str, Argument)]) -> Option<String>;
     /// A phrase of the protocol in words.
     fn phrase(&self, phrase: &Phrase) -> String;
     /// A value in words. A node is called by its name.
@@ -143,6 +146,8 @@ pub enum Ending {
 /// A part of the premise.
 #[derive(Clone)]
 pub struct Statement {
+    /// The id of its knob or setting.
+    pub id: &'static str,
     /// What it is about.
     pub kind: StatementKind,
     /// What stands before its text, and the same in fewer words.

@@ -1,5 +1,6 @@
 //! What a step of a story points at.
 
+use crate::input::selector::Selector;
 use faultline_kernel::NodeId;
 use faultline_sim::ClientId;
 use std::fmt;
@@ -26,8 +27,27 @@ pub enum Part {
 pub struct Target<'a> {
     /// The part.
     pub part: Part,
-    /// The text of the place.
-    pub text: Option<&'a str>,
+    /// The place.
+    pub place: Option<Place<'a>>,
+}
+
+/// How a target names a place within its part.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Place<'a> {
+    /// By the id and the arguments of its label: `PART#ID`.
+    Label(&'a str),
+    /// By its words: `PART:TEXT`.
+    Text(&'a str),
+}
+
+impl fmt::Display for Target<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.place {
+            None => self.part.fmt(f),
+            Some(Place::Label(label)) => write!(f, "{}#{label}", self.part),
+            Some(Place::Text(text)) => write!(f, "{}:{text}", self.part),
+        }
+    }
 }
 
 impl Part {
@@ -68,17 +88,21 @@ impl<'a> Target<'a> {
     /// Reads a target as a story writes it.
     #[must_use]
     pub fn parse(written: &'a str) -> Option<Self> {
-        let (part, text) = written.split_once(':').map_or((written, None), |it| (it.0, Some(it.1)));
+        let (part, rest) = written.split_at(written.find([':', '#']).unwrap_or(written.len()));
+        let place = match rest.strip_prefix('#') {
+            Some(label) => Some(Selector::parse(label).map(|_| Place::Label(label))?),
+            None => rest.strip_prefix(':').map(Place::Text),
+        };
         let end = |id| if id == "*" { Some(None) } else { NodeId::parse(id).map(Some) };
         let part = match (part, part.split_once('>'), part.strip_prefix("figure.")) {
-            ("client", ..) if text.is_none() => Part::Clients,
+            ("client", ..) if place.is_none() => Part::Clients,
             ("premise", ..) => Part::Premise,
             ("figure", ..) => Part::Figure(None),
             (_, Some((from, to)), _) => Part::Way([end(from)?, end(to)?]),
             (.., Some(node)) => Part::Figure(Some(NodeId::parse(node)?)),
-            _ if part.starts_with('c') && text.is_none() => Part::Client(ClientId::parse(part)?),
+            _ if part.starts_with('c') && place.is_none() => Part::Client(ClientId::parse(part)?),
             _ => Part::Node(NodeId::parse(part)?),
         };
-        Some(Self { part, text })
+        Some(Self { part, place })
     }
 }

@@ -89,11 +89,11 @@ fn write_best<'a>(
 fn write_named<'a>(canvas: &mut Canvas, places: &Places<'a>) -> Vec<&'a Way<'a>> {
     let mut written: Vec<&Way<'_>> = Vec::new();
     for &target in places.diagram.run.direction.targets() {
-        let is_named = |way: &&Way<'_>| way.words_named_by(target).is_some();
+        let is_named = |way: &&Way<'_>| way.words_named_by(places.diagram.run, target).is_some();
         let named = || places.ways.iter().rev().filter(is_named);
         if let Some(latest) = named().next().filter(|_| !written.iter().any(is_named)) {
             let fan: Vec<_> = named().filter(|it| are_siblings(it, latest)).collect();
-            let texts = latest.words_named_by(target).map(std::slice::from_ref);
+            let texts = latest.words_named_by(places.diagram.run, target).map(std::slice::from_ref);
             written.extend(write_best(canvas, places, &fan, texts.unwrap_or_default(), f32::MAX));
         }
     }

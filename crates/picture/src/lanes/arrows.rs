@@ -1,7 +1,7 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
 use super::arrow_lines::CROSS;
-use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods, shows_kind, step};
+use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods, shows_kind};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Subject, colour_of};
@@ -125,22 +125,16 @@ impl<'a> Way<'a> {
     }
 
     /// Those of its words by which a target names it.
-    pub(super) fn words_named_by(&self, Target { part, text }: Target<'_>) -> Option<&String> {
-        let text = text?.replace('\u{a0}', " ");
+    pub(super) fn words_named_by(&self, run: &ShownRun<'_>, target: Target<'_>) -> Option<&String> {
         let is_on_link = matches!(self.subject(), Subject::Link(..) | Subject::Client(_));
-        self.words.iter().find(|words| {
-            let words = words.replace('\u{a0}', " ");
-            match (part, self.link) {
-                (Part::Way(_), Subject::Link(from, to)) => {
-                    part.has_way((from, to)) && words.contains(&text)
-                }
-                (Part::Figure(Some(node)), Subject::Link(from, _)) => {
-                    is_on_link && node == from && words == text
-                }
-                (Part::Figure(None), _) => is_on_link && words == text,
-                _ => false,
-            }
-        })
+        let is_in_part = match (target.part, self.link) {
+            (Part::Way(_), Subject::Link(from, to)) => target.part.has_way((from, to)),
+            (Part::Figure(Some(node)), Subject::Link(from, _)) => is_on_link && node == from,
+            (Part::Figure(None), _) => is_on_link,
+            _ => false,
+        };
+        let is_deep = matches!(target.part, Part::Way(_));
+        self.words.iter().find(|words| is_in_part && run.is_named(&target, words, is_deep))
     }
 
     pub(super) fn is_lost(&self) -> bool {
@@ -243,9 +237,9 @@ fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
     for way in ways.iter_mut().rev() {
         let is_latest = !later.contains(&way.link);
         later.extend(is_latest.then_some(way.link));
-        way.is_pointed = story.targets().iter().any(|target| match (target.text, way.link) {
+        way.is_pointed = story.targets().iter().any(|target| match (target.place, way.link) {
             (None, Subject::Link(from, to)) => is_latest && target.part.has_way((from, to)),
-            _ => way.words_named_by(*target).is_some(),
+            _ => way.words_named_by(diagram.run, *target).is_some(),
         });
     }
     let is_all_routine = ways.iter().all(Way::is_routine);
@@ -355,7 +349,7 @@ fn flying<'a>(
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
     let is_held = message.fate == MessageState::Held;
     let is_wanted =
-        || !run.direction.is_pointing() || step::points_at(run, [name.from, name.to], "");
+        || !run.direction.is_pointing() || run.is_at_message((name.from, name.to), Some(""));
     let has_dot = diagram.is_alone && (is_held || is_wanted());
     if is_lost || name.from == name.to || !(has_arrow || has_dot) {
         return None;

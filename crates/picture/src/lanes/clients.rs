@@ -61,7 +61,7 @@ fn answer_words(run: &ShownRun<'_>, event: u32) -> Option<String> {
     let answer = run.source.answer(event)?;
     Some(run.answer_words(&answer).unwrap_or_else(|| match answer.value {
         Value::Number(number) if answer.kind.done => number.to_string(),
-        _ => run.source.answer_in_full(event),
+        _ => run.answer_in_full(event, &answer),
     }))
 }
 

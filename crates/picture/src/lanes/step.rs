@@ -2,22 +2,12 @@
 
 use super::clients;
 use crate::input::shown_run::ShownRun;
-use crate::input::target::{Part, Target};
-use faultline_kernel::NodeId;
+use crate::input::target::Part;
 use faultline_kernel::illustration::Lanes;
-
-/// Whether the step points at the messages on this way that have these words.
-pub(super) fn points_at(run: &ShownRun<'_>, [from, to]: [NodeId; 2], words: &str) -> bool {
-    run.direction.targets().iter().any(|&Target { part, text }| match part {
-        Part::Way(_) => part.has_way((from, to)) && text.is_none_or(|text| words.contains(text)),
-        Part::Figure(Some(node)) => node == from && text == Some(words),
-        _ => false,
-    })
-}
 
 /// Whether a step points at these words.
 pub(super) fn names(run: &ShownRun<'_>, words: &str) -> bool {
-    run.direction.targets().iter().any(|it| it.text == Some(words))
+    run.direction.targets().iter().any(|it| run.is_named(it, words, false))
 }
 
 /// Whether a violation or a client may have to stand right of the line "now".

@@ -6,7 +6,7 @@ use super::{Diagram, EVENTS_MAX, clients, latest, step};
 use crate::base::geometry::float;
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::{Arrow, ArrowEnd};
-use crate::input::target::Part;
+use crate::input::target::{Part, Target};
 use faultline_kernel::Time;
 use faultline_kernel::illustration::Lanes;
 
@@ -113,10 +113,13 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
         if let Some(at) = steps.get(step).map(|it| it.at).filter(|_| strength > 0.0) {
             let before = steps[..step].iter().map(|it| it.at).rfind(|it| *it < at);
             let targets = steps[step].targets.iter();
-            let texts =
-                targets.filter_map(|it| it.text.filter(|_| matches!(it.part, Part::Figure(_))));
+            let in_figure = targets.filter(|it| matches!(it.part, Part::Figure(_)));
             wishes.strength = strength;
-            wishes.of_step([before.unwrap_or(Time::ZERO), at], &texts.collect::<Vec<_>>(), events);
+            wishes.of_step(
+                [before.unwrap_or(Time::ZERO), at],
+                &in_figure.collect::<Vec<_>>(),
+                events,
+            );
         }
     }
     wishes.all
@@ -190,8 +193,13 @@ impl Wishes<'_> {
         self.ask([arrow.sent, until], width, self.diagram.latency, need);
     }
 
-    /// `before` and `at` are the times of the step before and of this one, which points at `texts`.
-    fn of_step(&mut self, [before, at]: [Time; 2], texts: &[&str], events: &[(Time, f32)]) {
+    /// `before` and `at` are the times of the step before and of this one, which has `targets`.
+    fn of_step(
+        &mut self,
+        [before, at]: [Time; 2],
+        targets: &[&Target<'_>],
+        events: &[(Time, f32)],
+    ) {
         let diagram = self.diagram;
         let is_new = |time: Time| before < time && time <= at;
         let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
@@ -217,7 +225,10 @@ impl Wishes<'_> {
             let least = diagram.latency * self.space * NEWS_SHARE / NEWS_WIDTH_MAX;
             self.ask([first, last], self.space * share, least, Need::Balance);
         }
-        let is_meant = |it: &&Period| is_new(it.from) || texts.contains(&&*it.look.text);
+        let is_meant = |it: &&Period| {
+            is_new(it.from)
+                || targets.iter().any(|target| diagram.run.is_named(target, &it.look.text, false))
+        };
         let periods = diagram.bands.iter().chain(&diagram.bars).filter(is_meant);
         let mut meant: Vec<_> = periods.filter_map(|it| self.of_period(it)).collect();
         for it in

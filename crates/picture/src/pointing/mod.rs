@@ -8,6 +8,7 @@ pub(crate) mod banner;
 mod emphasis;
 mod free_space;
 mod kinds;
+pub(crate) mod listing;
 mod targets;
 mod words;
 
@@ -19,7 +20,6 @@ use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
 use crate::graph::message_words::words_and_colour;
 use crate::input::scene::SceneMessage;
 use crate::input::shown_run::ShownRun;
-use crate::input::target::Target;
 use faultline_kernel::illustration::{Figure, FigurePlace};
 use std::ops::Range;
 use targets::Finder;
@@ -67,11 +67,11 @@ impl<'a> Pointing<'a> {
             return;
         }
         let (mut spots, mut lit) = (Vec::new(), Vec::new());
-        for target @ &Target { part, text } in self.run.direction.targets() {
+        for target in self.run.direction.targets() {
             let (found, is_exact) = self.finder(canvas).nearest(*target);
             let left_out = &mut canvas.picture.left_out;
-            left_out.extend(text.filter(|_| !is_exact).map(|text| format!("→ {part}:{text}")));
-            left_out.extend(found.is_empty().then(|| format!("→ {part}")));
+            left_out.extend((target.place.is_some() && !is_exact).then(|| format!("→ {target}")));
+            left_out.extend(found.is_empty().then(|| format!("→ {}", target.part)));
             lit.extend(found.iter().map(|spot| canvas.picture.marks[spot.mark].subject));
             spots.extend(found);
         }
@@ -81,11 +81,8 @@ impl<'a> Pointing<'a> {
         // A message stays lit even if another has its words.
         let is_said = |it: &&SceneMessage| {
             let way = (it.name.from, it.name.to);
-            self.run.direction.is_at_message(way, None)
-                && self
-                    .run
-                    .direction
-                    .is_at_message(way, words_and_colour(self.run, it).0.as_deref())
+            self.run.is_at_message(way, None)
+                && self.run.is_at_message(way, words_and_colour(self.run, it).0.as_deref())
         };
         let messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX).filter(is_said);
         lit.extend(messages.map(|it| Subject::Message(it.name)));
@@ -110,10 +107,10 @@ impl<'a> Pointing<'a> {
 
     fn finder<'b>(&'b self, canvas: &'b Canvas) -> Finder<'b> {
         let has_lanes = matches!(self.run.illustration.figure, Some(Figure::Lanes(_)));
-        let (scene, figure) = (self.run.scene, self.figure.clone());
+        let figure = self.figure.clone();
         let is_table =
             matches!(self.run.illustration.figure, Some(Figure::Grid(_) | Figure::Bars(_)));
-        Finder { picture: &canvas.picture, scene, figure, has_lanes, is_table }
+        Finder { picture: &canvas.picture, run: self.run, figure, has_lanes, is_table }
     }
 
     /// Only messages and lines recede: nodes and figures are what the text of a step speaks of.

@@ -6,7 +6,7 @@ use super::kinds::{
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Mark, Picture, Shape, Subject};
 use crate::graph::cards::{CORNER_RADIUS, HEADING_HEIGHT};
-use crate::input::scene::Scene;
+use crate::input::shown_run::ShownRun;
 use crate::input::target::{Part, Target};
 use faultline_kernel::NodeId;
 use std::ops::Range;
@@ -46,7 +46,7 @@ impl Spot {
 
 pub(super) struct Finder<'a> {
     pub(super) picture: &'a Picture,
-    pub(super) scene: &'a Scene,
+    pub(super) run: &'a ShownRun<'a>,
     /// The marks that the figure has drawn.
     pub(super) figure: Range<usize>,
     /// Whether that is the lanes, whose marks are about the past, too.
@@ -62,11 +62,11 @@ fn joins(ends: [Option<NodeId>; 2], from: NodeId, to: NodeId) -> bool {
 impl Finder<'_> {
     /// The places of a target, and whether they are those of its text. If that is not drawn, they
     /// are those of its part.
-    pub(super) fn nearest(&self, Target { part, text }: Target<'_>) -> (Vec<Spot>, bool) {
-        let mut spots = text.map(|text| self.text(part, text)).unwrap_or_default();
+    pub(super) fn nearest(&self, target: Target<'_>) -> (Vec<Spot>, bool) {
+        let mut spots = if target.place.is_some() { self.text(target) } else { Vec::new() };
         let is_exact = !spots.is_empty();
         if !is_exact {
-            spots = self.part(part);
+            spots = self.part(target.part);
         }
         spots.truncate(SPOTS_MAX);
         (spots, is_exact)
@@ -191,7 +191,7 @@ impl Finder<'_> {
             _ => None,
         };
         let is_in_flight = |mark: &Mark| {
-            name(mark).is_some_and(|it| self.scene.messages.iter().any(|m| m.name == it))
+            name(mark).is_some_and(|it| self.run.scene.messages.iter().any(|m| m.name == it))
         };
         let is_link = |mark: &Mark, is_any_direction: bool| {
             let Subject::Link(from, to) = mark.subject else { return false };
@@ -281,7 +281,8 @@ impl Finder<'_> {
         Some(Spot::new(marks[0], widened(rect), 6.0))
     }
 
-    fn text(&self, part: Part, text: &str) -> Vec<Spot> {
+    fn text(&self, target: Target<'_>) -> Vec<Spot> {
+        let part = target.part;
         let is_in_part = |mark: &Mark| match (part, mark.subject) {
             (Part::Node(node), Subject::Node(of))
             | (Part::Figure(Some(node)), Subject::InFigure(of)) => node == of,
@@ -295,12 +296,12 @@ impl Finder<'_> {
             (Part::Figure(Some(node)), Subject::Link(from, _)) => self.has_lanes && node == from,
             _ => false,
         };
-        let find = |is_it: &dyn Fn(&str) -> bool| {
+        let find = |is_deep: bool| {
             let mut spots = Vec::new();
             for mark in self.marks(&is_in_part) {
                 for shape in &self.picture.marks[mark].shapes {
                     if let Shape::Text(rect, drawn, ..) = shape
-                        && is_it(&drawn.replace('\u{a0}', " "))
+                        && self.run.is_named(&target, drawn, is_deep)
                     {
                         spots.push(self.around_text(mark, *rect));
                     }
@@ -309,9 +310,9 @@ impl Finder<'_> {
             spots
         };
         if let Part::Way(_) | Part::Premise = part {
-            return find(&|drawn| drawn.contains(&text.replace('\u{a0}', " ")));
+            return find(true);
         }
-        let mut spots = find(&|drawn| drawn == text);
+        let mut spots = find(false);
         // Of operations that say the same, the one that broke a property is meant.
         let is_wrong = |it: &Spot| self.picture.marks[it.mark].shapes.iter().any(is_red_ring);
         if self.has_lanes && spots.iter().any(is_wrong) {
@@ -319,7 +320,7 @@ impl Finder<'_> {
         }
         if let Part::Node(_) = part {
             if spots.is_empty() {
-                spots = find(&|drawn| drawn.contains(text));
+                spots = find(true);
             }
             spots.truncate(1);
         }

@@ -7,6 +7,7 @@ mod index;
 mod markdown;
 mod nodes;
 mod page;
+mod pictures;
 mod requests;
 
 use super::pages::in_repo;

@@ -3,7 +3,7 @@
 use super::description::Description;
 use super::index::{common_metrics, metric_table};
 use super::markdown::{Markdown, code};
-use super::{in_repo, nodes, requests};
+use super::{in_repo, nodes, pictures, requests};
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo};
 use faultline_lab::words::{self, word};
 use faultline_lab::{KnobListing, ProtocolListing, Scenario, find_scenario, listing};
@@ -37,6 +37,7 @@ pub(super) fn of<P: Protocol>() -> String {
     page.table(["knob", "what it sets", "values", "default", "violates"], knobs);
     properties(&mut page, &listed, &config);
     metrics(&mut page, &listed);
+    pictures::write(&mut page, about.id, &folder);
     scenario_table(&mut page, &listed);
     page.finish()
 }

@@ -14,7 +14,7 @@ pub(super) fn definitions() -> Definitions {
     let node = refer("node");
     let by_node =
         |it: Value| json!({ "type": "object", "propertyNames": node, "additionalProperties": it });
-    let target = "^(client|c[1-9][0-9]*|((N|\\*)>(N|\\*)|N|premise|figure(\\.N)?)(:.+)?)$"
+    let target = "^(client|c[1-9][0-9]*|((N|\\*)>(N|\\*)|N|premise|figure(\\.N)?)([:#].+)?)$"
         .replace('N', "n[1-9][0-9]*");
     let targets =
         json!({ "type": "array", "items": refer("target"), "minItems": 1, "maxItems": 6 });

@@ -107,6 +107,14 @@ lab-older-version = This scenario was made with version { $made } of { $protocol
 lab-older-version-differs = This scenario was made with version { $made } of { $protocol }; it runs by the rules of version { $runs }, and its run is different here.
 lab-too-many-acts = This branch has the maximum number of inputs.
 lab-too-many-branches = This scenario has the maximum number of branches.
+lab-unknown-view = There is no view “{ $view }”, so the usual one is shown.{ $nearest ->
+    [none] {""}
+   *[other] {" "}The nearest: { $nearest }.
+}
+lab-unknown-target = The target “{ $target }” finds nothing in the picture.{ $nearest ->
+    [none] {""}
+   *[other] {" "}The nearest: { $nearest }.
+}
 lab-no-events = Nothing has happened yet.
 lab-left-out = { $count } earlier events are left out.
 lab-not-until = Not until { $seconds } s.

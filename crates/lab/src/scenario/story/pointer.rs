@@ -3,7 +3,7 @@
 use crate::Error;
 use crate::base::error::quoted;
 use crate::scenario::staging::{check_exists, check_line};
-use faultline_picture::internal::Target;
+use faultline_picture::internal::{Place, Target};
 use serde::{Deserialize, Serialize};
 
 /// How many things a step may point at.
@@ -11,13 +11,15 @@ const TARGETS_MAX: usize = 6;
 /// How many characters its words have at most, and a text by which it finds a thing.
 const WORDS_CHARS_MAX: usize = 48;
 const TEXT_CHARS_MAX: usize = 80;
+/// How many characters a label has at most, with its arguments.
+const LABEL_CHARS_MAX: usize = 160;
 
 /// What a step points at: the key `point`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Pointer {
-    /// The things, such as `n1`, `n1:cache` or `n1>n2`.
+    /// The things, such as `n1`, `n1#cache` or `n1>n2`.
     pub on: Vec<String>,
     /// A few words, which stand by the first of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -52,13 +54,18 @@ impl Pointer {
 }
 
 fn check_target(written: &str, members: usize) -> Result<(), Error> {
-    let Target { part, text } = Target::parse(written).ok_or_else(|| {
+    let Target { part, place } = Target::parse(written).ok_or_else(|| {
         Error::new(format!(
             "“{}” is none of n1, n1:TEXT, n1>n2, n1>*, *>n2, n1>n2:TEXT, client, c1, figure, \
-             figure:TEXT, figure.n1, figure.n1:TEXT, premise, premise:TEXT",
+             figure:TEXT, figure.n1, figure.n1:TEXT, premise, premise:TEXT; in place of :TEXT may \
+             stand #ID or #ID(NAME=VALUE,NAME=VALUE)",
             quoted(written)
         ))
     })?;
     part.nodes().try_for_each(|node| check_exists(node, members))?;
-    text.map_or(Ok(()), |text| check_line(text, TEXT_CHARS_MAX))
+    match place {
+        None => Ok(()),
+        Some(Place::Text(text)) => check_line(text, TEXT_CHARS_MAX),
+        Some(Place::Label(label)) => check_line(label, LABEL_CHARS_MAX),
+    }
 }

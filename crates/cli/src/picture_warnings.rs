@@ -1,0 +1,56 @@
+//! Warnings about a view that a protocol does not have, and about targets that find nothing.
+
+use crate::out::{CliError, print_to_stderr};
+use faultline_lab::picture::Point;
+use faultline_lab::{Command, Scenario, Session, Time};
+
+/// How many events are played at a time.
+const SLICE_EVENTS: u32 = 100_000;
+
+/// Warns if the scenario asks for an unknown view.
+pub(crate) fn of_view(scenario: &Scenario) -> Result<(), CliError> {
+    if !scenario.is_swarm() && !scenario.staging.focus().is_empty() {
+        Session::open(scenario.clone())?.view_warning().inspect(|text| print_to_stderr(text));
+    }
+    Ok(())
+}
+
+/// Warns of the targets that find nothing on a stage of this size, at the wanted times.
+pub(crate) fn of_targets(
+    scenario: &Scenario,
+    is_wanted: impl Fn(Time) -> bool,
+    size: Point,
+) -> Result<(), CliError> {
+    let mut session = None;
+    for (index, step) in scenario.steps.iter().enumerate() {
+        // Of several steps at one time, the picture is that of the last.
+        let is_last = scenario.steps.get(index + 1).is_none_or(|next| next.at_us != step.at_us);
+        if is_last && is_wanted(step.at_us) && scenario.pointer(index).is_some() {
+            let session = match &mut session {
+                Some(session) => session,
+                None => session.insert(story_at(scenario, Time::ZERO)?),
+            };
+            go_to(session, step.at_us)?;
+            for warning in session.target_warnings(size) {
+                print_to_stderr(&format!("step {}: {warning}", index + 1));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The story of a scenario at a moment.
+pub(crate) fn story_at(scenario: &Scenario, at: Time) -> Result<Session, CliError> {
+    let mut session = Session::open(scenario.clone())?;
+    while session.work(SLICE_EVENTS) {}
+    session.tell_story();
+    go_to(&mut session, at)?;
+    Ok(session)
+}
+
+fn go_to(session: &mut Session, at: Time) -> Result<(), CliError> {
+    let is_played = at <= session.end().time;
+    session.apply(if is_played { Command::SeekTime(at) } else { Command::RunTo(at) })?;
+    while session.work(SLICE_EVENTS) {}
+    Ok(())
+}

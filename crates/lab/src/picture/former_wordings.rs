@@ -1,0 +1,41 @@
+//! The wording of commit 4c887e09, which targets of the form `PART:TEXT` mean for good.
+
+use crate::catalogue::words::{self, MessageTable, TextArgument};
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::Value;
+use faultline_picture::internal::Argument;
+use std::sync::LazyLock;
+
+/// The messages of `former_wordings.ftl`.
+static FORMER: LazyLock<MessageTable> =
+    LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/former_wordings.txt"))));
+
+/// A message as it was released; without an id, its arguments as a list.
+pub(super) fn say(
+    play: &ScenarioRun,
+    id: &str,
+    arguments: &[(&'static str, Argument)],
+) -> Option<String> {
+    let arguments: Vec<_> =
+        arguments.iter().map(|(name, it)| (*name, argument(play, it))).collect();
+    if id.is_empty() {
+        let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
+        return (!parts.is_empty()).then(|| parts.join(", "));
+    }
+    words::say_from(&FORMER, id, &arguments).or_else(|| words::say_if_known(&[id], &arguments))
+}
+
+fn argument(play: &ScenarioRun, argument: &Argument) -> TextArgument {
+    let protocol = play.protocol.about.id;
+    match argument {
+        Argument::Text(text) => text.as_str().into(),
+        Argument::Value(value) => {
+            let today = play.names().argument(protocol, *value);
+            let Value::Word(word) = value else { return today };
+            match words::say_from(&FORMER, &[protocol, "word", word].join("-"), &[]) {
+                Some(former) => today.shown_as(former),
+                None => today,
+            }
+        }
+    }
+}
