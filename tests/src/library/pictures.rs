@@ -85,7 +85,7 @@ pub(super) fn shape_flaws(picture: &Picture) -> Vec<String> {
 /// Words of a step that are not there or lie on a node, and targets that are not there. With little
 /// space a target may lack its text, and then its node or the figure stands for it.
 fn pointer_flaws(picture: &Picture, pointer: Option<&Pointer>) -> Vec<String> {
-    let is_target = |text: &&String| text.starts_with('→') && !text.contains(':');
+    let is_target = |text: &&String| text.starts_with('→') && !text.contains([':', '#']);
     let missing = picture.left_out.iter().filter(is_target);
     let mut flaws: Vec<String> = missing.map(|text| format!("{text} is not there")).collect();
     let words = pointer.and_then(|it| it.words.as_deref()).unwrap_or_default();
