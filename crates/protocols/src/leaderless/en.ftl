@@ -161,92 +161,103 @@ leaderless-knob-read_context = with vector clocks: a write replaces only what th
 
 ## The picture
 
-leaderless-picture-unpromised = “{ $property }” does not hold for this answer of { $node }, and was not promised: its client has asked for too few copies.
 leaderless-picture-focus = Quorums
 leaderless-picture-focus-history = Timeline of two clients
-leaderless-picture-focus-choices = Fast or fresh
 leaderless-picture-focus-waits = The waits of the last requests
 leaderless-picture-focus-copies = The wait for each further copy
+leaderless-picture-unpromised = “{ $property }” does not hold for this answer of { $node }, and was not promised: its client has asked for too few copies.
+
 leaderless-picture-stand-in = Stand-in
 leaderless-picture-is-no-replica = not a replica
 leaderless-picture-hint = keeps it for { $replica }
-leaderless-picture-is-in-both = in both quorums
 leaderless-picture-copy = copy
-leaderless-picture-time = stamp
-leaderless-picture-reading = reads { $key }: { $has } of { $enough } copies
-leaderless-picture-asking = writes { $key }: { $has } of { $enough } replies
-leaderless-picture-writing = writes { $key }: { $has } of { $enough } stored
-leaderless-picture-writing-back = writes back: { $has } of { $enough }
-leaderless-picture-write-set = write quorum: { $key }={ $value }
-leaderless-picture-read-set = read quorum
+leaderless-picture-stamp = stamp
+leaderless-picture-reading = reads { $key }: { $count } of { $enough } copies
+leaderless-picture-asking = writes { $key }: { $count } of { $enough } replies
+leaderless-picture-writing = writes { $key }: { $count } of { $enough } stored
+leaderless-picture-writing-back = writes back: { $count } of { $enough }
+leaderless-picture-is-out-of-date = out of date
+leaderless-picture-was-out-of-date = was out of date
+
+leaderless-picture-is-in-both = in both quorums
+leaderless-picture-write-quorum = write quorum: { $key }={ $value }
+leaderless-picture-read-quorum = read quorum
 leaderless-picture-only-reads = A read needs R = { $read } of N = { $all } replicas
 leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
 leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W ≤ N
 leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
 leaderless-picture-told = What the clients asked, and what they were told
-leaderless-picture-weak = not promised to be fresh
-leaderless-picture-stamps = { $copy }, stamp { $time }
-leaderless-picture-ignores = ignores { $copy }
+leaderless-picture-out-of-date-for = { $node } out of date for { $time }
+
 leaderless-picture-versions = The versions, with their vector clocks
+leaderless-picture-kept-at = { $copy } at { $nodes }
 leaderless-picture-replaced = { $copy }, replaced
-leaderless-picture-millis = { $count } ms
-leaderless-picture-copy-waits = How long requests have waited for their copies
-leaderless-picture-copies = { $count ->
-    [one] 1 copy
-   *[other] { $count } copies
-    }
-leaderless-picture-copies-may-be-old = { $count ->
-    [one] 1 copy
-   *[other] { $count } copies
-    }: may be old
-leaderless-picture-copies-are-fresh = { $count } copies: up to date
-leaderless-picture-copies-need-all = { $count } copies: a crash stops it
-leaderless-picture-round-trip = { $count } ms there and back
-leaderless-picture-is-awaited = has not replied yet
-leaderless-picture-is-slow = is late
-leaderless-picture-copies-missing = { $count ->
-    [one] 1 copy
-   *[other] { $count } copies
-    }: not yet
+leaderless-picture-clock-entry = { $node }: { $count }
+
+leaderless-picture-has = has { $copy }
+leaderless-picture-still-has = still { $copy }
+leaderless-picture-asks = Read { $key }
+leaderless-picture-compares = quorum { $nodes }
+leaderless-picture-enough-stored = { $count } of { $all }: enough
+leaderless-picture-is-unpromised = not promised to be fresh
+leaderless-picture-stamped-copy = { $copy }, stamp { $time }
+leaderless-picture-clock-says = its clock: { $time }
+leaderless-picture-is-older = { $older } < { $own }: ignored
+
 leaderless-picture-waits = How long the last three requests have waited
-leaderless-picture-request = { $kind ->
-    [read] read { $key }
-   *[other] write { $key }={ $value }
-    }{ $replicas ->
+leaderless-picture-read-outcome = read { $key }{ $replicas ->
     [none] {""}
     [one] , 1 copy
    *[other] , { $replicas } copies
-    }: { $answer }
-leaderless-picture-answer = { $kind ->
-    [stored] done
+    }: { $outcome ->
+    [waiting] waiting
     [no-quorum] no quorum
     [busy] busy
+    [fresh] value { $value }, fresh
+    [old] value { $value }, old
    *[other] { $value ->
         [none] no value
        *[other] value { $value }
     }
     }
-leaderless-picture-no-answer = waiting
+leaderless-picture-write-outcome = write { $key }={ $value }{ $replicas ->
+    [none] {""}
+    [one] , 1 copy
+   *[other] , { $replicas } copies
+    }: { $outcome ->
+    [waiting] waiting
+    [no-quorum] no quorum
+    [busy] busy
+   *[other] done
+    }
 leaderless-picture-timeout = timeout
-leaderless-picture-is-behind = out of date
-leaderless-picture-was-behind = was out of date
-leaderless-picture-has = has { $copy }
-leaderless-picture-still-has = still { $copy }
-leaderless-picture-reached = { $count } of { $all }: enough
-leaderless-picture-is-older = { $older } < { $own }: ignored
+leaderless-picture-millis = { $count } ms
+leaderless-picture-mean-waits = Average wait for each number of copies
+leaderless-picture-copies = { $count ->
+    [one] 1 copy
+   *[other] { $count } copies
+    }
+leaderless-picture-copies-missing = { $count ->
+    [one] 1 copy: not yet
+   *[other] { $count } copies: not yet
+    }
+leaderless-picture-copies-may-be-old = { $count ->
+    [one] 1 copy: may be old
+   *[other] { $count } copies: may be old
+    }
+leaderless-picture-copies-are-fresh = { $count ->
+    [one] 1 copy: up to date
+   *[other] { $count } copies: up to date
+    }
+leaderless-picture-copies-need-all = { $count ->
+    [one] 1 copy: a crash stops it
+   *[other] { $count } copies: a crash stops it
+    }
+leaderless-picture-round-trip = { $count } ms there and back
 leaderless-picture-has-replied = has replied
-leaderless-picture-behind-for = { $node } out of date for { $time }
-leaderless-picture-trace = link
-leaderless-picture-weak-trace = no reply yet
-leaderless-picture-kept-at = { $copy } at { $nodes }
-leaderless-picture-compares = quorum { $quorum }
-leaderless-picture-clock-says = its clock: { $time }
-leaderless-picture-is-old = { $read }, old
-leaderless-picture-is-fresh = { $read }, fresh
-leaderless-picture-client-waits = How long each client has waited
-leaderless-picture-mean-waits = Average wait for 1, 2 or 3 copies (here { $count } are needed)
-leaderless-picture-asks = Read { $key }
-leaderless-picture-is-replica = replica
-leaderless-picture-entry = { $node }: { $count }
+leaderless-picture-is-awaited = has not replied yet
+leaderless-picture-is-late = is late
 leaderless-picture-no-reply = no reply yet
 leaderless-picture-late-reply = replied late
+leaderless-picture-trace = link
+leaderless-picture-weak-trace = no reply yet

@@ -54,7 +54,7 @@ pub use versions::{Stamp, Version, Versions};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+    Choice, Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
 
 /// The protocol.
@@ -67,6 +67,7 @@ pub type ThisProtocol = Leaderless;
 impl faultline_kernel::Protocol for Leaderless {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

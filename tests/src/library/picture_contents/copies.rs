@@ -42,12 +42,24 @@ fn has_red(picture: &Picture) -> bool {
     })
 }
 
+/// The smallest box around these points.
+fn bounds(points: &[Point]) -> Option<Rect> {
+    let dots = points.iter().map(|point| Rect::at(*point, Point::default()));
+    dots.reduce(|all, dot| Rect {
+        left: all.left.min(dot.left),
+        top: all.top.min(dot.top),
+        right: all.right.max(dot.right),
+        bottom: all.bottom.max(dot.bottom),
+    })
+}
+
 /// For each area, whether it takes in `n1`, `n2` and so on.
 fn areas<const N: usize>(picture: &Picture) -> Vec<[bool; N]> {
     let boxes = |subject| {
         let marks = picture.marks.iter().filter(move |mark| mark.subject == subject);
         marks.filter_map(|mark| match mark.shapes.first() {
             Some(Shape::Box(rect, ..)) => Some(*rect),
+            Some(Shape::Path(points, _)) => bounds(points),
             _ => None,
         })
     };

@@ -78,19 +78,14 @@ fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
 fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
     let rows = [
         ("bittorrent", "forty-leechers", "all have the file|", ""),
-        ("partitioning", "hot-key", "an equal share|", "|1 request"),
+        ("leaderless", "how-long-to-wait", "timeout|", "|200 ms"),
     ];
     for (protocol, story, start, end) in rows {
         if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
             continue;
         }
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
-        let mut written = serde_json::to_value(Scenario { steps: Vec::new(), ..scenario })
-            .expect("it can be written");
-        if story == "hot-key" {
-            written["focus"] = "".into();
-        }
-        let mut session = open(&serde_json::from_value(written).expect("it can be read"));
+        let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         go_to(&mut session, Time(400_000));
         let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");

@@ -4,13 +4,8 @@
 use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::{Command, Key, KvStore, Operation};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Bars, Cell, Illustrated, LaneEvent, LaneMessages, Lanes, PastRequest, Phrase, Tint,
-};
-use faultline_kernel::{NodeId, Protocol, ShortText, Value};
-
-/// How many of the latest requests are listed.
-const REQUESTS_MAX: usize = 3;
+use faultline_kernel::illustration::{Cell, LaneEvent, LaneMessages, Lanes, Phrase, Tint};
+use faultline_kernel::{NodeId, ShortText, Value};
 
 /// A variable with its value.
 pub(crate) fn variable(key: Key, value: u32) -> Cell {
@@ -36,25 +31,6 @@ pub(crate) fn command(command: Command, filled: bool) -> Cell {
         }
     };
     Cell::new(text, tint, filled)
-}
-
-/// The latest of these requests with their answers, and how many milliseconds each has taken.
-pub(crate) fn waits<P: Protocol>(moment: &Illustrated<'_, P>, requests: &[PastRequest]) -> Bars {
-    let bar = |request: &PastRequest| {
-        let (end, tint) = match request.answer {
-            Some((time, ..)) if is_done::<P>(request) => (time, Tint::Good),
-            Some((time, ..)) => (time, Tint::Warning),
-            None => (moment.now, Tint::Quiet),
-        };
-        let name = words::<P>(request);
-        (name, (end.since(request.asked).0 + 500) / 1_000, tint)
-    };
-    let latest = &requests[requests.len().saturating_sub(REQUESTS_MAX)..];
-    let mut bars: Vec<_> = latest.iter().map(bar).collect();
-    bars.resize(REQUESTS_MAX, (Phrase::default(), 0, Tint::Quiet));
-    let mut bars = Bars::new(Phrase::new("waits"), bars);
-    bars.unit = Some("millis");
-    bars
 }
 
 /// What two clients asked and were told, each on a lane of its own.
@@ -91,25 +67,4 @@ pub(crate) fn add_events(lanes: &mut Lanes, events: impl Iterator<Item = LaneEve
         let place = lanes.events.partition_point(|it| it.time <= event.time);
         lanes.events.insert(place, event);
     }
-}
-
-fn is_done<P: Protocol>(request: &PastRequest) -> bool {
-    request.answer.is_some_and(|(_, kind, _)| P::INFO.answers[usize::from(kind)].done)
-}
-
-/// A request with its answer. The texts `request` and `answer` select by `$kind`, the id of the
-/// request or answer.
-fn words<P: Protocol>(request: &PastRequest) -> Phrase {
-    let kind = &P::INFO.requests[usize::from(request.kind)];
-    let asked = Phrase::new("request").with("kind", Value::Word(kind.id));
-    let args = kind.args.iter().zip(request.args);
-    let asked = args.fold(asked, |asked, (name, value)| asked.with(name, value));
-    let answer = match request.answer {
-        Some((_, kind, value)) => {
-            let kind = Value::Word(P::INFO.answers[usize::from(kind)].id);
-            Phrase::new("answer").with("kind", kind).with("value", value)
-        }
-        None => Phrase::new("no-answer"),
-    };
-    asked.with_phrase("answer", answer)
 }
