@@ -150,6 +150,12 @@ partitioning-knob-send_once = the router repeats no message
 
 ## The picture
 
+partitioning-picture-focus = The keys and their servers
+partitioning-picture-focus-list = The list of servers
+partitioning-picture-focus-handover = Keys that move, along the time
+partitioning-picture-focus-parties = Keys that move, and who waits for them
+partitioning-picture-focus-queues = The queues of the servers
+
 partitioning-picture-router = Router
 partitioning-picture-server = Server { $letter }
 partitioning-picture-lists = { $count ->
@@ -157,106 +163,110 @@ partitioning-picture-lists = { $count ->
    *[other] lists { $count } servers
     }
 partitioning-picture-changes = changes the list
-partitioning-picture-divides = { $key } mod { $servers } = { $remainder }
-partitioning-picture-routes = key { $key } is on { $to }
+partitioning-picture-routes = key { $key } is on { $letter }
 partitioning-picture-holds = key { $key } must wait
 partitioning-picture-missed = found no key { $key }
 partitioning-picture-unused = not in use
-partitioning-picture-bucket = remainder { $remainder }
-partitioning-picture-keys = { $count ->
+partitioning-picture-leaves = leaving
+partitioning-picture-removed = removed
+partitioning-picture-is-down = crashed
+partitioning-picture-key = key { $key }
+partitioning-picture-keys = keys
+partitioning-picture-key-count = { $count ->
     [one] 1 key
    *[other] { $count } keys
     }
-partitioning-picture-key = key { $key }
-partitioning-picture-load = Requests for each server
-partitioning-picture-requests = { $count ->
-    [one] 1 request
-   *[other] { $count } requests
-    }
-partitioning-picture-equal-share = an equal share
-partitioning-picture-queue = queue
-partitioning-picture-shared = { $keys } keys on { $count ->
+partitioning-picture-is-added = { $server } is being added
+partitioning-picture-is-removed = { $server } is being removed
+partitioning-picture-shared = { $keys ->
+    [one] 1 key
+   *[other] { $keys } keys
+    } on { $count ->
     [one] 1 server
    *[other] { $count } servers
     }
 partitioning-picture-moved = { $count } of { $keys } keys moved
 partitioning-picture-lost = { $count ->
-    [one] 1 key is
-   *[other] { $count } keys are
-    } on no server
-partitioning-picture-doubled = { $count ->
-    [one] 1 key is
-   *[other] { $count } keys are
-    } on two servers
-partitioning-picture-hot = { $hot } of { $all } requests were for key 1
-partitioning-picture-virtual-nodes = Marked: the { $count } positions of { $server }
-partitioning-picture-before = before
-partitioning-picture-bids = bids for key { $key }
-partitioning-picture-after = now
-partitioning-picture-has-keys = has keys { $keys }
-partitioning-picture-has-hot-key = has the hot key 1
-partitioning-picture-deletes = deletes them
-partitioning-picture-focus = The keys and their servers
-partitioning-picture-focus-list = The list of servers
-partitioning-picture-focus-handover = A new server, along the time
-partitioning-picture-modulo = key mod { $servers } = { $remainder }
-partitioning-picture-moving = keys
-partitioning-picture-new-owner = new owner
-partitioning-picture-old-owner = old owner
-partitioning-picture-lacks-keys = has none of them
-partitioning-picture-sends-keys = keys { $keys }
-partitioning-picture-stale-keys = old copies of { $keys }
-partitioning-picture-nowhere = no server has keys { $keys }
-partitioning-picture-reader-waits = a client waits for key { $key }
-partitioning-picture-tells-none = to the client: no key { $key }
-partitioning-picture-new-list = new list
-partitioning-picture-asks-once = waits for { $server }, and does not ask again
-partitioning-picture-more = { $count ->
-    [one] +1 key
-   *[other] +{ $count } keys
+    [one] 1 key is on no server
+   *[other] { $count } keys are on no server
     }
-partitioning-picture-removed = removed
+partitioning-picture-doubled = { $count ->
+    [one] 1 key is on two servers
+   *[other] { $count } keys are on two servers
+    }
+
+partitioning-picture-before = before
+partitioning-picture-after = now
+partitioning-picture-bids = bids for key { $key }
+partitioning-picture-divides = { $key } mod { $servers } = { $remainder }
+partitioning-picture-modulo = key mod { $servers } = { $remainder }
+partitioning-picture-modulo-soon = soon: key mod { $servers } = { $remainder }
+partitioning-picture-at-place = place { $place } in the list
+partitioning-picture-new-place = place { $old } → { $place }
+partitioning-picture-had-to-move = { $count } had to move
+partitioning-picture-moved-needlessly = { $count } needlessly
+
+partitioning-picture-loads = Keys of each server
+partitioning-picture-equal-share = an equal share
 partitioning-picture-gains = { $count ->
     [0] { $letter }
    *[other] { $letter } +{ $count }
     }
-partitioning-picture-loads = Keys of each server
-partitioning-picture-focus-queues = The queues of the servers
-partitioning-picture-former-arcs = Marked: where { $server } was
-partitioning-picture-at-place = place { $number } in the list
-partitioning-picture-some-keys = keys
-partitioning-picture-moved-needlessly = { $count } needlessly
-partitioning-picture-had-to-move = { $count } had to move
+partitioning-picture-gained = { $count ->
+    [one] +1 key
+   *[other] +{ $count } keys
+    }
+partitioning-picture-positions = Marked: the { $count } positions of { $server }
+partitioning-picture-former-positions = Marked: where { $server } was
+
+partitioning-picture-hot = { $count } of { $all } requests were for key { $key }
+partitioning-picture-requests = { $count ->
+    [one] 1 request
+   *[other] { $count } requests
+    }
 partitioning-picture-waiting = { $count ->
     [0] empty queue
    *[other] { $count } in the queue
     }
-partitioning-picture-stretch = Five of the arcs, magnified
-partitioning-picture-leaves = leaving
+
+partitioning-picture-old-owner = old owner
+partitioning-picture-new-owner = new owner
+partitioning-picture-has-keys = { $count ->
+    [one] has key { $keys }
+   *[other] has keys { $keys }
+    }
+partitioning-picture-sends-keys = { $count ->
+    [one] key { $keys }
+   *[other] keys { $keys }
+    }
+partitioning-picture-stale-keys = { $count ->
+    [one] an old copy of { $keys }
+   *[other] old copies of { $keys }
+    }
+partitioning-picture-nowhere = { $count ->
+    [one] no server has key { $keys }
+   *[other] no server has keys { $keys }
+    }
+partitioning-picture-lacks-keys = has none of them
+partitioning-picture-deletes = deletes them
+partitioning-picture-should-delete = should delete them here
+partitioning-picture-only-owner = only { $server } gets changes now
+partitioning-picture-uses-new-list = already uses the new list
+partitioning-picture-reader-waits = a client waits for key { $key }
+partitioning-picture-tells-none = to the client: no key { $key }
+
+partitioning-picture-needs-reports = needs a report from every server
+partitioning-picture-has-deleted = has deleted them
 partitioning-picture-list-with = list with { $letter }
 partitioning-picture-list-without = list without { $letter }
-partitioning-picture-omits = should delete them here
-partitioning-picture-uses-new-list = already uses the new list
-partitioning-picture-is-unaware = still takes keys { $keys } for its own
-partitioning-picture-is-added = { $server } is being added
-partitioning-picture-is-removed = { $server } is being removed
-partitioning-picture-only-owner = only { $server } gets changes now
-partitioning-picture-awaits-keys = waits for keys { $keys }
-partitioning-picture-passed = { $from }→{ $to }
-partitioning-picture-soon = soon: { $claim }
-partitioning-picture-new-place = place { $old } → { $new }
-partitioning-picture-is-untold = has not been told yet
-partitioning-picture-reader-has-waited = a client has waited { $time } for key { $key }
-partitioning-picture-focus-parties = A new server, and the keys that move to it
-partitioning-picture-has-deleted = has deleted them
+partitioning-picture-new-list = new list
+partitioning-picture-is-lost = lost
 partitioning-picture-on-the-way = On the way
 partitioning-picture-lost-message = Lost message
+partitioning-picture-bound-for = for { $server }
 partitioning-picture-reader = Client
-partitioning-picture-no-such-key = “There is no key { $key }”
-partitioning-picture-asks-for = key { $key }?
-partitioning-picture-not-here = not here
-partitioning-picture-reports = needs a report from every server
-partitioning-picture-is-lost = lost
 partitioning-picture-waits-for = waits for
 partitioning-picture-so-far = { $time } so far
-partitioning-picture-bound-for = for { $server }
+partitioning-picture-asks-for = key { $key }?
+partitioning-picture-not-here = not here
+partitioning-picture-no-such-key = “There is no key { $key }”

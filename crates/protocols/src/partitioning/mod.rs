@@ -45,7 +45,9 @@ pub use properties::CheckerState;
 
 use config::ROUTER;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -57,6 +59,7 @@ pub type ThisProtocol = Partitioning;
 impl faultline_kernel::Protocol for Partitioning {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
