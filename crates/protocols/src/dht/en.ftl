@@ -113,68 +113,66 @@ dht-knob-ask_once = if a node does not answer, no other is asked
 
 ## The picture
 
-dht-picture-key = “{ $text }”
+dht-picture-focus = The ring
+dht-picture-focus-positions = The ring, with positions
+dht-picture-focus-sides = Separate rings side by side
+
+dht-picture-item = “{ $text }”
+dht-picture-outside = not in the ring
+dht-picture-joins = joining
+dht-picture-newcomer = has joined
+dht-picture-owner = owner
+dht-picture-ring = Ring { $number }
 dht-picture-rings = { $count ->
     [0] The ring is broken
     [one] One ring
    *[other] { $count } separate rings
     }
-dht-picture-asks = Who has “{ $text }”?
-dht-picture-found = Answer: { $owner } owns “{ $text }”
-dht-picture-hops = { $origin } asked { $hops ->
-    [0] no other node
-    [one] 1 node
-   *[other] { $hops } nodes
-    } in { $time }
-dht-picture-knows-successor = to its successor
-dht-picture-hop = to the next node that is asked
-dht-picture-no-hop = asked, but no answer
-dht-picture-a-finger = a finger: a shortcut
-dht-picture-a-spare = first in the list that is up
-dht-picture-successor = successor
-dht-picture-list = The list of { $node }
-dht-picture-outside = not in the ring
-dht-picture-joins = joining
-dht-picture-searches = searching
-dht-picture-predecessor = predecessor
-dht-picture-belongs = but it belongs to { $owner }
-dht-picture-skips = The ring skips { $count ->
-    [one] one node
-   *[other] { $count } nodes
+dht-picture-skips = { $count ->
+    [one] The ring skips one node
+   *[other] The ring skips { $count } nodes
     }
-dht-picture-focus = The ring
-dht-picture-focus-lists = The ring, with lists of successors
-dht-picture-focus-positions = The ring, with positions
-dht-picture-was-of = Before { $owner } joined, { $before } did
-dht-picture-newcomer = has joined
-dht-picture-is-wrong = names { $owner }: wrong
-dht-picture-answer = names { $owner }
-dht-picture-has-asked = Asked by { $origin }, in this order
-dht-picture-from = from { $node }
-dht-picture-distance = Nodes left to the owner
-dht-picture-not-asked = not asked
+dht-picture-unnoticed = Not all know that { $node } is down
+dht-picture-successor = successor
+dht-picture-predecessor = predecessor
+dht-picture-reply = “my predecessor is { $node }”
+dht-picture-list = The list of { $node }
 dht-picture-history = Successors of { $node }, one after another
-dht-picture-ring = Ring { $number }
-dht-picture-no-owner = no owner
-dht-picture-is-down = crashed
-dht-picture-was-told = is told: { $owner }
-dht-picture-waits = { $origin } has waited { $time }
-dht-picture-owner = owner
-dht-picture-focus-groups = Two groups side by side
+
+dht-picture-asks = Who has “{ $text }”?
+dht-picture-searches = searching
 dht-picture-question = who has “{ $text }”?
 dht-picture-is-silent = { $number }: silent
+dht-picture-not-asked = not asked
+dht-picture-found = Answer: { $owner } owns “{ $text }”
+dht-picture-belongs = but it belongs to { $owner }
+dht-picture-names-owner = names { $owner }
+dht-picture-names-wrong-owner = names { $owner }: wrong
+dht-picture-hops = { $hops ->
+    [0] { $origin } asked no other node
+    [one] { $origin } asked 1 node in { $time }
+   *[other] { $origin } asked { $hops } nodes in { $time }
+    }
+
+dht-picture-distance = Nodes left to the owner
+dht-picture-from = from { $node }
+dht-picture-wait = The wait of { $origin }
 dht-picture-timeout = timeout
 dht-picture-so-far = so far
-dht-picture-wait = The wait of { $origin }
-dht-picture-millis = { $count } ms
 dht-picture-times = How long a search took
-dht-picture-earlier = the one before
-dht-picture-this-one = this one
-dht-picture-reply = “my predecessor is { $new }”
-dht-picture-former = previous successor
-dht-picture-unnoticed = Not all know that { $node } is down
-dht-picture-stays = stays with { $node }
+dht-picture-earlier-search = the one before
+dht-picture-this-search = this one
+dht-picture-millis = { $count } ms
+dht-picture-shares = How much of the ring moves
+dht-picture-former-owner = Before { $new } joined, { $old } did
+dht-picture-stays = stays with { $old }
 dht-picture-passes = { $old } → { $new }
 dht-picture-unmoved = stays
-dht-picture-shares = How much of the ring moves
 dht-picture-percent = { $count } %
+
+dht-picture-legend-successor = to its successor
+dht-picture-legend-hop = to the next node that is asked
+dht-picture-legend-no-answer = asked, but no answer
+dht-picture-legend-finger = a finger: a shortcut
+dht-picture-legend-spare = first in the list that is up
+dht-picture-legend-down = crashed

@@ -4,8 +4,9 @@ use super::other_runs::changed;
 use crate::library::pictures::{outlines, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Shape, Subject};
+use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, Scenario, words};
+use std::collections::BTreeSet;
 
 fn in_figure(picture: &Picture) -> Vec<&str> {
     texts(picture, |it| matches!(it, Subject::Figure | Subject::InFigure(_)))
@@ -65,6 +66,30 @@ fn a_key_that_has_moved_is_in_the_bin_of_its_old_server_and_below_that_in_the_ne
     let [now, before] = places(&picture, "17")[..] else { panic!("it is there twice") };
     assert!(before.y < now.y);
     assert_eq!([before, now].map(server), [Some("Server B"), Some("Server C")]);
+}
+
+#[test]
+fn a_handover_is_that_of_a_removed_server_too() {
+    let removal = serde_json::json!({
+        "at_us": 100_000, "do": "request", "node": "n1", "request": { "remove": "n5" },
+    });
+    let keys = serde_json::json!({ "config": { "rule": 1 }, "inputs": [removal] });
+    let Some(picture) = changed("partitioning", "copies-kept", &keys, 200_000) else { return };
+    let card = |node| texts(&picture, |it| it == Subject::Node(NodeId(node)));
+    assert!(card(4).contains(&"old owner") && card(5).contains(&"new owner"));
+}
+
+#[test]
+fn the_sides_of_any_partition_get_a_circle_each() {
+    let groups = [["n1", "n2", "n3", "n4"], ["n5", "n6", "n7", "n8"]];
+    let cut = serde_json::json!({ "at_us": 50_000, "do": "cut", "groups": groups });
+    let keys = serde_json::json!({ "inputs": [cut], "subject": [] });
+    let Some(picture) = changed("dht", "two-rings", &keys, 2_450_000) else { return };
+    let is_left = |(node, outline, _): (NodeId, Rect, f32)| {
+        (outline.centre().x < picture.size.x / 2.0).then_some(node.0)
+    };
+    let left: BTreeSet<u32> = outlines(&picture).into_iter().filter_map(is_left).collect();
+    assert_eq!(left, BTreeSet::from([0, 1, 2, 3]));
 }
 
 #[test]

@@ -1,148 +1,151 @@
 //! What nodes take for their neighbours: successors, their lists, and predecessors that are news.
 
-use super::{DETAILED_MAX, Moment, ROUTE_STAYS};
+use super::{Moment, NEWS_LASTS, is_down, is_member, is_small, newcomer};
 use crate::dht::node_state::Node;
 use crate::dht::protocol_info::note;
+use crate::shared::declare::service_cards::counted;
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, KeyRing, PastNote, Phrase, Tint, Trace};
-use faultline_kernel::{NodeId, Value};
+use core::iter::successors;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Cell, KeyRing, Noted, Phrase, Tint, Trace};
 
 /// How many lists of successors are shown, and how many nodes of each.
 const LISTS_MAX: usize = 4;
-/// How many of the successors that a node has had are listed.
+/// A node that has changed its successor so often in a row has its history listed, up to a limit.
+const HISTORY_MIN: usize = 4;
 const HISTORY_MAX: usize = 12;
 
-/// For each node the lowest node of the cycle to which its successors lead, if they lead to one.
-pub(super) fn cycles(nodes: &[Option<&Node>]) -> Vec<Option<NodeId>> {
-    let next = |id: &NodeId| {
-        let node = nodes[id.index()].filter(|node| node.is_member())?;
-        Some(node.successors.first().copied().unwrap_or(*id))
-    };
-    let cycle =
-        |id| core::iter::successors(Some(id), next).skip(nodes.len() + 1).take(nodes.len()).min();
-    (0..).map(NodeId).take(nodes.len()).map(cycle).collect()
+/// The rings that the successors form.
+pub(super) struct Rings {
+    /// For each node, the nodes of the ring to which its successors lead; none if they end.
+    reached: Vec<BTreeSet<NodeId>>,
+    all: BTreeSet<BTreeSet<NodeId>>,
 }
 
-/// How many nodes the successors lead through, if they form one ring.
-pub(super) fn cycle_length(nodes: &[Option<&Node>], rings: &[NodeId]) -> usize {
-    let [first] = *rings else { return nodes.len() };
-    let next =
-        |id: &NodeId| nodes[id.index()]?.successors.first().copied().filter(|it| *it != first);
-    core::iter::successors(Some(first), next).take(nodes.len()).count()
-}
-
-fn running<'a>(nodes: &[Option<&'a Node>]) -> impl Iterator<Item = (NodeId, &'a Node)> {
-    (0..).map(NodeId).zip(nodes).filter_map(|(id, node)| Some((id, (*node)?)))
-}
-
-/// An arrow from each node to its successor. It warns if that is down or not the next member, and
-/// is good if it passes a crashed node or leads to the newest member.
-pub(super) fn add_successors(
-    nodes: &[Option<&Node>],
-    newcomer: Option<NodeId>,
-    ring: &mut KeyRing,
-) {
-    let arrow = |(from, node): (NodeId, &Node)| {
-        let to = *node.successors.first()?;
-        let after = (1..nodes.len()).map(|step| (from.index() + step) % nodes.len());
-        let mut passed = after.take_while(|it| *it != to.index()).map(|it| nodes[it]);
-        let tint = match nodes[to.index()] {
-            None => Tint::Warning,
-            _ if passed.clone().flatten().any(Node::is_member) => Tint::Warning,
-            _ if passed.any(|it| it.is_none()) || newcomer == Some(to) => Tint::Good,
-            Some(_) => Tint::Quiet,
+impl Rings {
+    pub(super) fn of(moment: &Moment<'_>) -> Self {
+        let next = |id: &NodeId| {
+            let node = moment.memory(*id).filter(|node| node.is_member())?;
+            Some(node.successors.first().copied().unwrap_or(*id))
         };
-        let mut arrow = Trace::arrow(from, to, tint);
-        let (is_small, leaps) =
-            (nodes.len() <= DETAILED_MAX, to.index() != (from.index() + 1) % nodes.len());
-        let is_named = is_small && (tint == Tint::Warning || tint != Tint::Quiet && leaps);
-        arrow.words = is_named.then(|| Phrase::new("successor"));
-        let is_drawn = ring.chords.iter().any(|chord| (chord.from, chord.to) == (from, to));
-        (!is_drawn || leaps && !is_small).then_some(arrow)
-    };
-    ring.rim = running(nodes).filter_map(arrow).collect();
-    // The legend shows the first one.
-    if let Some(usual) = ring.rim.iter().position(|it| it.tint == Tint::Quiet) {
-        ring.rim.swap(0, usual);
+        let count = moment.members.len();
+        let ring = |id| successors(Some(id), next).skip(count + 1).take(count).collect();
+        let reached: Vec<BTreeSet<NodeId>> = moment.node_ids().into_iter().map(ring).collect();
+        Self { all: reached.iter().filter(|ring| !ring.is_empty()).cloned().collect(), reached }
     }
-}
 
-/// An arrow back to a predecessor that is down, has just joined, or stands before a crashed node.
-pub(super) fn add_predecessors(
-    nodes: &[Option<&Node>],
-    newcomer: Option<NodeId>,
-    ring: &mut KeyRing,
-) {
-    for (id, node) in running(nodes) {
-        let Some(before) = node.predecessor else { continue };
-        let is_after_gap = nodes[(id.index() + nodes.len() - 1) % nodes.len()].is_none();
-        if is_after_gap || newcomer == Some(before) {
-            let tint = if nodes[before.index()].is_none() { Tint::Warning } else { Tint::Good };
-            ring.chords.push(Trace::arrow(id, before, tint).saying(Phrase::new("predecessor")));
+    pub(super) fn count(&self) -> usize {
+        self.all.len()
+    }
+
+    /// The number of the ring that a node leads to, from 1.
+    pub(super) fn number_of(&self, node: NodeId) -> Option<usize> {
+        self.all.iter().position(|ring| *ring == self.reached[node.index()]).map(|place| place + 1)
+    }
+
+    /// Whether all members form one ring.
+    pub(super) fn headline(&self, moment: &Moment<'_>) -> Phrase {
+        let Some(ring) = self.all.first().filter(|_| self.count() == 1) else {
+            return counted("rings", self.count());
+        };
+        let members = || running(moment).filter(|(_, node)| node.is_member());
+        let missed = members().find_map(|(_, it)| it.predecessor.filter(|it| is_down(moment, *it)));
+        match members().count() - ring.len() {
+            0 if missed.is_some() => Phrase::new("unnoticed").with("node", missed),
+            0 => counted("rings", 1),
+            skipped => counted("skips", skipped),
         }
     }
 }
 
-/// What a node has just heard from its successor about a node between them. It takes the place of
-/// the arrow to that predecessor.
-pub(super) fn add_reply(moment: &Moment<'_>, nodes: &[Option<&Node>], ring: &mut KeyRing) {
-    let kinds = [note::NEW_SUCCESSOR, note::IGNORES_NEWCOMER, note::LOSES_SUCCESSOR];
-    let Some((time, node, told)) = moment.past.notes(&kinds).pop() else { return };
-    let [Value::Node(new), Value::Node(by), ..] = told.args else { return };
-    if told.kind != note::LOSES_SUCCESSOR && moment.now.since(time) <= ROUTE_STAYS {
-        let tint = if nodes[new.index()].is_none() { Tint::Warning } else { Tint::Good };
-        ring.chords.retain(|it| (it.from, it.to) != (by, new));
-        ring.chords
-            .push(Trace::arrow(by, node, tint).saying(Phrase::new("reply").with("new", new)));
-    }
+fn running<'a>(moment: &Moment<'a>) -> impl Iterator<Item = (NodeId, &'a Node)> {
+    moment.nodes().filter_map(|(member, node, _)| Some((member.id, node?)))
 }
 
-/// What the nodes before a gap in the ring have in their lists of successors, with the one that
-/// they have struck out last. If the first one is down, an arrow leads to the first that is not.
-pub(super) fn add_lists(moment: &Moment<'_>, nodes: &[Option<&Node>], ring: &mut KeyRing) {
-    let is_down = |id: &NodeId| nodes[id.index()].is_none();
-    let losses = moment.past.notes(&[note::LOSES_SUCCESSOR]);
-    let before_gaps = running(nodes).filter(|(id, node)| {
-        nodes[(id.index() + 1) % nodes.len()].is_none() && !node.successors.is_empty()
-    });
-    for (id, node) in before_gaps.take(LISTS_MAX) {
-        let spare = node.successors.iter().find(|it| !is_down(it));
-        let cell = |it: &NodeId| match is_down(it) {
-            true => Cell::new(Phrase::of(*it), Tint::Warning, false),
-            false if Some(it) == spare => Cell::new(Phrase::of(*it), Tint::Good, true),
-            false => Cell::new(Phrase::of(*it), Tint::Plain, false),
+/// The colour of a pointer to a node.
+fn health(moment: &Moment<'_>, node: NodeId) -> Tint {
+    if is_down(moment, node) { Tint::Warning } else { Tint::Good }
+}
+
+/// An arrow from each node to its successor. It warns if that is down or not the next member, and
+/// is good if it passes a crashed node or leads to the newest member.
+pub(super) fn add_successors(moment: &Moment<'_>, ring: &mut KeyRing) {
+    let newcomer = newcomer(moment);
+    for (from, node) in running(moment) {
+        let Some(&to) = node.successors.first() else { continue };
+        let passed: Vec<NodeId> = moment.config.others(from).take_while(|it| *it != to).collect();
+        let tint = if is_down(moment, to) || passed.iter().any(|it| is_member(moment, *it)) {
+            Tint::Warning
+        } else if newcomer == Some(to) || passed.iter().any(|it| is_down(moment, *it)) {
+            Tint::Good
+        } else {
+            Tint::Quiet
         };
-        let lost = losses.iter().rfind(|it| it.1 == id).map(|it| it.2.args[0]);
-        let lost = lost.filter(|it| !node.successors.iter().any(|own| *it == (*own).into()));
-        let lost = lost.map(|it| Cell::new(Phrase::of(it), Tint::Quiet, false));
-        let cells = lost.into_iter().chain(node.successors.iter().take(LISTS_MAX).map(cell));
-        ring.lists.push((Phrase::new("list").with("node", id), cells.collect()));
-        let spare =
-            spare.filter(|it| node.successors.first() != Some(it) && nodes.len() > DETAILED_MAX);
-        ring.chords.extend(spare.map(|to| Trace::arrow(id, *to, Tint::Good).weak()));
+        let mut arrow = Trace::arrow(from, to, tint);
+        let is_news = tint == Tint::Warning || tint == Tint::Good && !passed.is_empty();
+        arrow.words = (is_news && is_small(moment)).then(|| Phrase::new("successor"));
+        if !ring.chords.iter().any(|chord| chord.from == from && chord.to == to) {
+            ring.rim.push(arrow);
+        }
+    }
+    // The legend shows the first one.
+    if let Some(usual) = ring.rim.iter().position(|arrow| arrow.tint == Tint::Quiet) {
+        ring.rim.swap(0, usual);
     }
 }
 
-/// The successors that a node has had, if it keeps changing its mind.
-pub(super) fn add_history(moment: &Moment<'_>, nodes: &[Option<&Node>], ring: &mut KeyRing) {
-    let changes = moment.past.notes(&[note::NEW_SUCCESSOR, note::LOSES_SUCCESSOR]);
-    let Some((_, node, _)) = changes.last() else { return };
-    let cell = |(.., told): &PastNote| {
-        let next = told.args[usize::from(told.kind == note::LOSES_SUCCESSOR)];
-        let is_down = matches!(next, Value::Node(it) if nodes[it.index()].is_none());
-        Cell::new(Phrase::of(next), if is_down { Tint::Warning } else { Tint::Good }, !is_down)
-    };
-    let own = changes.iter().rev().filter(|it| it.1 == *node);
-    let mut cells: Vec<Cell> = own.take(HISTORY_MAX).map(cell).collect();
-    cells.reverse();
-    // The successor that it has had before is there too.
-    let former = changes.iter().rev().filter(|it| it.1 == *node).nth(1);
-    let former = former.map(|it| it.2.args[usize::from(it.2.kind == note::LOSES_SUCCESSOR)]);
-    if let Some(Value::Node(former)) = former {
-        ring.rim
-            .push(Trace::arrow(*node, former, Tint::Plain).weak().saying(Phrase::new("former")));
+/// An arrow back to a predecessor that is down, has just joined, or stands before a crashed node;
+/// and in its place, the reply in which a node has just heard of that predecessor.
+pub(super) fn add_news(moment: &Moment<'_>, ring: &mut KeyRing) {
+    let kinds = [note::NEW_SUCCESSOR, note::IGNORES_NEWCOMER, note::LOSES_SUCCESSOR];
+    let reply = moment.notes(&kinds).pop().filter(|it| moment.now.since(it.time) <= NEWS_LASTS);
+    let newcomer = newcomer(moment);
+    for (id, node) in running(moment).filter(|_| is_small(moment)) {
+        let Some(before) = node.predecessor else { continue };
+        let is_after_gap = moment.config.others(id).last().is_some_and(|it| is_down(moment, it));
+        if let Some(reply) = reply.filter(|reply| reply.node_id("by") == Some(id)) {
+            let named = reply.node_id("new").unwrap_or(before);
+            let words = Phrase::new("reply").with("node", named);
+            ring.chords.push(Trace::arrow(id, reply.node, health(moment, named)).saying(words));
+        } else if is_after_gap || newcomer == Some(before) {
+            let words = Phrase::new("predecessor");
+            ring.chords.push(Trace::arrow(id, before, health(moment, before)).saying(words));
+        }
     }
-    if cells.len() > 1 {
-        ring.lists.push((Phrase::new("history").with("node", *node), cells));
+}
+
+/// The lists of successors of the subject and of the nodes before a gap in the ring. A node that
+/// keeps changing its mind has the successors that it has had instead.
+pub(super) fn add_lists(moment: &Moment<'_>, ring: &mut KeyRing) {
+    let changes = moment.notes(&[note::NEW_SUCCESSOR, note::LOSES_SUCCESSOR]);
+    let is_before_gap = |id| moment.config.others(id).next().is_some_and(|it| is_down(moment, it));
+    let shown = running(moment).filter(|(id, node)| {
+        !node.successors.is_empty() && (is_before_gap(*id) || moment.subject.required.contains(id))
+    });
+    for (id, node) in shown.take(LISTS_MAX) {
+        let own: Vec<&Noted> = changes.iter().filter(|change| change.node == id).collect();
+        let history: Vec<NodeId> = own[own.len().saturating_sub(HISTORY_MAX)..]
+            .iter()
+            .filter_map(|change| change.node_id("new").or(change.node_id("next")))
+            .collect();
+        if history.len() >= HISTORY_MIN && history.windows(3).all(|three| three[0] == three[2]) {
+            let cell = |it| Cell::new(Phrase::of(it), health(moment, it), !is_down(moment, it));
+            let name = Phrase::new("history").with("node", id);
+            ring.lists.push((name, history.into_iter().map(cell).collect()));
+            continue;
+        }
+        let spare = node.successors.iter().copied().find(|it| !is_down(moment, *it));
+        let cell = |&it: &NodeId| match spare == Some(it) || is_down(moment, it) {
+            true => Cell::new(Phrase::of(it), health(moment, it), spare == Some(it)),
+            false => Cell::new(Phrase::of(it), Tint::Plain, false),
+        };
+        let lost = own.iter().rev().find_map(|change| change.node_id("of"));
+        let lost = lost.filter(|lost| !node.successors.contains(lost));
+        let struck = lost.map(|lost| Cell::new(Phrase::of(lost), Tint::Quiet, false));
+        let cells = struck.into_iter().chain(node.successors.iter().take(LISTS_MAX).map(cell));
+        ring.lists.push((Phrase::new("list").with("node", id), cells.collect()));
+        let spare = spare.filter(|it| node.successors.first() != Some(it) && !is_small(moment));
+        ring.chords.extend(spare.map(|to| Trace::arrow(id, to, Tint::Good).weak()));
     }
 }
