@@ -122,6 +122,9 @@ dns-knob-ask_once = resolvers never repeat a query
 
 dns-picture-focus = The way of a lookup
 dns-picture-focus-copies = One name over time
+dns-picture-focus-queries = The queries over time
+dns-picture-focus-costs = How many servers are asked
+
 dns-picture-resolver = { $letter ->
     [none] Resolver
    *[other] Resolver { $letter }
@@ -134,56 +137,67 @@ dns-picture-client = Client { $client }
 dns-picture-knows-org = knows .org
 dns-picture-knows-example = knows example.org
 dns-picture-has-addresses = has addresses
-dns-picture-has-original = the original
-dns-picture-has-copies = has a cache
 dns-picture-forges = forges answers
 dns-picture-delegates = delegates to
 dns-picture-cache = cache
 dns-picture-is-empty = empty
+dns-picture-server-known = server known
 dns-picture-address = { $value ->
     [none] no such name
    *[other] { $value }
+    }
+dns-picture-forged = forged: { $value }
+dns-picture-asks = asks { $server }
+dns-picture-gave = { $value ->
+    [none] answered no such name
+   *[other] answered { $value }
+    }
+dns-picture-gave-cached = { $value ->
+    [none] from cache: no such name
+   *[other] from cache: { $value }
+    }
+
+dns-picture-guesses = Numbers of { $count } forged answers
+dns-picture-query = query
+dns-picture-query-number = no. { $number }
+dns-picture-needs-number = An answer counts only with no. { $number }
+dns-picture-no-query = No query yet
+dns-picture-forged-answers = { $count ->
+    [one] 1 forged answer
+   *[other] { $count } forged answers
+    }
+dns-picture-wrong-numbers = { $count } wrong numbers
+dns-picture-guess-fits = guess { $number } fits
+dns-picture-true-answer = true answer, no. { $number }
+
+dns-picture-copies = The address of { $name }
+dns-picture-has-original = the original
+dns-picture-has-copies = has a cache
+dns-picture-new-address = { $value ->
+    [none] no such name
+   *[other] new address { $value }
     }
 dns-picture-old-address = { $value ->
     [none] no such name (stale)
    *[other] old address { $value }
     }
-dns-picture-asks = asks { $server }
-dns-picture-gave = answered { $address }
-dns-picture-gave-cached = from cache: { $address }
-dns-picture-copies = The address of { $name }
 dns-picture-tells = { $value ->
     [none] client hears “no”
    *[other] client gets { $value }
     }
+dns-picture-tells-old = { $value ->
+    [none] client still hears “no”
+   *[other] client gets old { $value }
+    }
+dns-picture-lives = within the time to live of { $ttl }
 dns-picture-expires = expires after { $ttl }
 dns-picture-overdue = kept too long
-dns-picture-numbers = Numbers of { $count } forged answers
-dns-picture-query = query
-dns-picture-hit = guess { $n } fits
-dns-picture-missed = { $count } wrong numbers
-dns-picture-its-server = server known
-dns-picture-number = no. { $n }
-dns-picture-focus-queries = The queries over time
-dns-picture-focus-costs = How many servers are asked
+
+dns-picture-finds = finds { $name }
+dns-picture-no-retry = no retry after { $retry }
 dns-picture-costs = Name servers asked, for one client after the other
-dns-picture-awaits = waits for { $name }
 dns-picture-servers = { $count ->
     [0] none: from the cache
     [one] 1 server
    *[other] { $count } servers
     }
-dns-picture-new-address = new address { $value }
-dns-picture-lives = within the time to live of { $ttl }
-dns-picture-asks-for = { $name }?
-dns-picture-should-ask = no retry after { $retry }
-dns-picture-true-answer = true answer, no. { $n }
-dns-picture-needs-number = An answer counts only with no. { $n }
-dns-picture-no-query = No query yet
-dns-picture-forged = forged: { $value }
-dns-picture-tells-old = { $value ->
-    [none] client still hears “no”
-   *[other] client gets old { $value }
-}
-dns-picture-finds = finds { $name }
-dns-picture-flying = { $count } forged answers

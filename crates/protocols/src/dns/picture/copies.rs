@@ -9,120 +9,120 @@ use crate::shared::declare::service_lanes::{
 };
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
+const RESOLVERS_MAX: usize = 2;
 /// The axis is true. It shows at least this time, and at most so many times to live.
 const WINDOW_MIN: Span = Span::millis(200);
 const WINDOW_LIFETIMES: u64 = 5;
+const MESSAGES: &[&str] = &["question", "address", "no-such-name"];
 const LEARNING: [u8; 2] = [note::LEARNS, note::LEARNS_NONE];
 const REMEMBERING: [u8; 2] = [note::REMEMBERS, note::REMEMBERS_NONE];
 
 /// The lanes for the name that was asked for or changed last.
-pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
-    let (config, past) = (moment.config, moment.past);
+pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
     let kinds = [&LEARNING[..], &REMEMBERING, &[note::ASKS, note::SETS, note::FORGETS]].concat();
-    let mut notes = latest(past.notes(&kinds));
-    let name_in = |it: &PastNote| it.2.args[if it.2.kind == note::ASKS { 2 } else { 0 }];
-    let last = notes.iter().rfind(|it| it.2.kind != note::FORGETS);
-    let name = last.map_or(DomainName::in_example("www").into(), name_in);
-    notes.retain(|it| name_in(it) == name);
-    let (original, crashes) = (original(moment, name), latest(past.crashes()));
+    let mut notes = latest(moment.notes(&kinds));
+    let last = notes.iter().rfind(|it| it.kind != note::FORGETS);
+    let name = last.map_or(DomainName::in_example("www").into(), |last| last.value("name"));
+    notes.retain(|it| it.value("name") == name);
+    let original = original(moment, name);
+    let resolvers: Vec<NodeId> = moment.config.resolver_nodes().collect();
     // Between two resolvers, the arrows of the name server cross no lane.
-    let mut nodes: Vec<_> = config.resolver_nodes().collect();
+    let mut nodes = moment.subject.choose(&resolvers, RESOLVERS_MAX);
     nodes.insert(nodes.len().div_ceil(2), original.node);
-    let mut lanes = timeline(nodes, &["question", "address", "no-such-name"]);
+    let mut lanes = timeline(nodes.clone(), MESSAGES);
     lanes.title = Some(Phrase::new("copies").with("name", name));
     lanes.bars = original.bars();
-    describe_original(&mut lanes, moment, original.node);
-    for (place, &(time, node, told)) in notes.iter().enumerate() {
-        let is_remembered = REMEMBERING.contains(&told.kind);
-        if is_remembered || LEARNING.contains(&told.kind) {
-            let value = told.args[if is_remembered { 1 } else { 2 }];
-            let tint = if original.had(value, time) { Tint::Good } else { Tint::Warning };
-            let mut event = LaneEvent::new(node, time, None, tint);
-            // Beside another resolver, the first answer of all is no news.
-            if !lanes.events.is_empty() || config.resolvers == 1 {
-                let words = Phrase::new(if tint == Tint::Good { "tells" } else { "tells-old" });
-                event.stamp.push(Cell::new(words.with("value", value), tint, true));
-            }
-            lanes.events.push(event);
-            lanes.arrows.push(LaneArrow::received(node, time, None, Tint::Quiet));
+    lanes.bars.iter_mut().skip(1).for_each(|bar| bar.cell.text.id = Some("new-address"));
+    for node in nodes {
+        let status = if node == original.node { "has-original" } else { "has-copies" };
+        picture.cards[node.index()].status = Some(Phrase::new(status));
+        // The bars say what the messages carry.
+        for arrival in arrivals(moment.past, &INFO, node, MESSAGES) {
+            lanes.arrows.push(LaneArrow::received(node, arrival.time, None, Tint::Quiet));
         }
-        let (true, [_, Value::Span(ttl), address, _]) = (LEARNING.contains(&told.kind), told.args)
-        else {
-            continue;
-        };
-        // The time to live counts from the query.
-        let asked = notes[..place].iter().rfind(|it| it.1 == node && it.2.kind == note::ASKS);
-        let asked = asked.map_or(time, |it| it.0);
-        if asked + config.kept_for(ttl) <= time {
-            continue;
+    }
+    for (place, told) in notes.iter().enumerate() {
+        if LEARNING.contains(&told.kind) || REMEMBERING.contains(&told.kind) {
+            lanes.events.push(answer(told, &original));
         }
-        let is_end = |it: &&PastNote| it.1 == node && !REMEMBERING.contains(&it.2.kind);
-        let (end, crash) =
-            (notes[place + 1..].iter().find(is_end), next_crash(&crashes, node, time));
-        let until = end.map(|it| it.0).into_iter().chain(crash).min();
-        let overdue = Some(asked + ttl).filter(|_| config.sabotage.stretch_ttl);
-        let overdue = overdue.filter(|it| time < *it && *it < until.unwrap_or(moment.now));
-
-        lanes.bars.extend(original.copy(node, address, time, overdue.or(until)));
-        if lanes.bands.is_empty() {
-            let mut band = Band::new(asked, Phrase::new("lives").with("ttl", ttl), Tint::Quiet);
-            band.until = until.into_iter().chain([asked + ttl]).min().filter(|it| *it < moment.now);
-            lanes.bands.push(band);
-        }
-        if let Some(from) = overdue {
-            let cell = Cell::new(Phrase::new("overdue"), Tint::Warning, true);
-            lanes.bars.push(bar(node, from, until, cell));
-        } else if let Some(end) = end.filter(|it| it.2.kind == note::FORGETS && Some(it.0) == until)
-        {
-            let words = Phrase::new("expires").with("ttl", config.kept_for(ttl));
-            lanes.events.push(LaneEvent::new(node, end.0, Some(words), Tint::Plain));
+        if LEARNING.contains(&told.kind) {
+            add_copy(moment, &original, &notes, place, &mut lanes);
         }
     }
     lanes.events.sort_by_key(|event| event.time);
-    lanes.bars.iter_mut().for_each(tone_down);
-    let most = Span(config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
-    to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, most]);
-    lanes
+    // A stale copy is allowed, so it is hollow.
+    lanes.bars.iter_mut().for_each(|it| it.cell.filled &= it.cell.text.id != Some("old-address"));
+    let longest = Span(moment.config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
+    to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, longest]);
+    picture.cards.iter_mut().for_each(|card| card.rows.clear());
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture.has_quiet_clients = true;
 }
 
-/// The later addresses of the owner are new ones, and the queries that it gets need no words.
-fn describe_original(lanes: &mut Lanes, moment: &Moment<'_>, owner: NodeId) {
-    let later = lanes.bars.iter_mut().skip(1);
-    for bar in later.filter(|it| it.cell.text != super::address_phrase(None)) {
-        bar.cell.text.id = Some("new-address");
+/// What a resolver has told a client.
+fn answer(told: &Noted, original: &Original) -> LaneEvent {
+    let address = told.value("address");
+    let is_true = original.had(address, told.time);
+    let (id, tint) = if is_true { ("tells", Tint::Good) } else { ("tells-old", Tint::Warning) };
+    let mut event = LaneEvent::new(told.node, told.time, None, tint);
+    event.stamp.push(Cell::new(Phrase::new(id).with("value", address), tint, true));
+    event
+}
+
+/// The copy that a resolver has learnt of by the note at this place, for as long as it has kept it.
+fn add_copy(
+    moment: &Moment<'_>,
+    original: &Original,
+    notes: &[Noted],
+    place: usize,
+    lanes: &mut Lanes,
+) {
+    let learnt @ Noted { node, time, .. } = notes[place];
+    let ttl = learnt.span("ttl").unwrap_or(Span::ZERO);
+    // The time to live counts from the query.
+    let query = notes[..place].iter().rfind(|it| it.node == node && it.kind == note::ASKS);
+    let asked = query.map_or(time, |query| query.time);
+    if asked + moment.config.kept_for(ttl) <= time {
+        return;
     }
-    let queries = arrivals(moment.past, &INFO, owner, &["question"]);
-    lanes
-        .arrows
-        .extend(queries.iter().map(|it| LaneArrow::received(owner, it.time, None, Tint::Quiet)));
-}
-
-/// A stale copy is allowed, so it is hollow. “No such name” has no colour of an address.
-fn tone_down(bar: &mut Bar) {
-    if bar.cell.text.id == Some("old-address") {
-        bar.cell.filled = false;
-    } else if bar.cell.text == super::address_phrase(None) {
-        bar.cell.tint = Tint::Quiet;
+    let end =
+        notes[place + 1..].iter().find(|it| it.node == node && !REMEMBERING.contains(&it.kind));
+    let crash = next_crash(&moment.past.crashes(), node, time);
+    let until = end.map(|end| end.time).into_iter().chain(crash).min();
+    let overdue = Some(asked + ttl).filter(|due| {
+        moment.config.sabotage.stretch_ttl && (time..until.unwrap_or(moment.now)).contains(due)
+    });
+    lanes.bars.extend(original.copy(node, learnt.value("address"), time, overdue.or(until)));
+    if let Some(from) = overdue {
+        let cell = Cell::new(Phrase::new("overdue"), Tint::Warning, true);
+        lanes.bars.push(bar(node, from, until, cell));
+    } else if let Some(end) = end.filter(|it| it.kind == note::FORGETS && Some(it.time) == until) {
+        let words = Phrase::new("expires").with("ttl", moment.config.kept_for(ttl));
+        lanes.events.push(LaneEvent::new(node, end.time, Some(words), Tint::Plain));
+    }
+    if lanes.bands.is_empty() {
+        let mut band = Band::new(asked, Phrase::new("lives").with("ttl", ttl), Tint::Quiet);
+        band.until = until.into_iter().chain([asked + ttl]).min().filter(|end| *end < moment.now);
+        lanes.bands.push(band);
     }
 }
 
 fn original(moment: &Moment<'_>, name: Value) -> Original {
-    let node = moment.config.server_of(Zone::Example);
-    let address = |of: &dyn Fn(DomainName) -> Value| {
-        let mut known = DomainName::at_first().chain(owner(moment).addresses.keys().copied());
-        known.find(|it| name == (*it).into()).map(of)
-    };
-    let first = address(&|it| it.first_address().into()).unwrap_or(Value::Nothing);
-    let changes = moment.past.notes(&[note::SETS]).into_iter().filter(|it| it.2.args[0] == name);
-    let changes = changes.map(|it| (it.0, it.2.args[1]));
-    let mut values = latest([(Time::ZERO, first)].into_iter().chain(changes).collect());
+    let (node, disk) = (moment.config.server_of(Zone::Example), owner(moment));
+    let mut names = DomainName::at_first().chain(disk.addresses.keys().copied());
+    let known = names.find(|known| name == (*known).into());
+    let first = (Time::ZERO, known.and_then(DomainName::first_address).into());
+    let changes = moment.notes(&[note::SETS]).into_iter().filter(|it| it.value("name") == name);
+    let changes = changes.map(|change| (change.time, change.value("address")));
+    let mut values = latest([first].into_iter().chain(changes).collect());
     // A crash may have undone the last change, or all of them.
-    let stored = address(&|it| owner(moment).address(it).into()).unwrap_or(first);
-    if let Some(&(since, _)) = values.last().filter(|it| it.1 != stored) {
+    let stored = known.and_then(|known| disk.address(known)).into();
+    if let Some(&(since, _)) = values.last().filter(|(_, address)| *address != stored) {
         values.extend(next_crash(&moment.past.crashes(), node, since).map(|time| (time, stored)));
     }
     Original { node, values, words: ["address", "old-address"] }

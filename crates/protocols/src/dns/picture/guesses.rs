@@ -1,119 +1,103 @@
-//! The numbers that the stranger tries, beside the number of the first resolver's latest query.
+//! The numbers that the stranger tries, beside the number of a resolver's latest query.
 
-use super::Moment;
+use super::{Moment, memory};
+use crate::dns::Message;
 use crate::dns::protocol_info::note;
 use crate::dns::stranger::GUESSES;
-use crate::dns::{Message, NameService, Node};
-use alloc::collections::BTreeSet;
-
+use crate::shared::declare::past_messages;
+use crate::shared::declare::service_cards::counted;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Content, Grid, InFlight, Phrase, Row, Tint, Trace,
+    Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint,
+    Trace,
 };
-use faultline_kernel::{NodeId, Value};
 
-const RESOLVER: NodeId = NodeId(0);
 /// The guesses stand in a square.
 const COLUMNS: u32 = 4;
 
-pub(super) struct Guesses {
-    stranger: NodeId,
-    /// The number of the query.
-    query: Option<u32>,
-    /// Whether the stranger has sent any answer yet.
-    has_begun: bool,
-    /// The numbers of the answers that are on their way to an open query.
-    flying: BTreeSet<u32>,
-    /// Whether the query got its answer from the stranger.
-    is_guessed: bool,
-    /// The name server from which it got its answer.
+struct Query {
+    number: u64,
+    /// The node whose answer was taken.
     answered_by: Option<NodeId>,
 }
 
-impl Guesses {
-    pub(super) fn of(moment: &Moment<'_>, stranger: NodeId) -> Self {
-        let (past, memory) = (moment.past, &moment.storages[RESOLVER.index()].node);
-        let lookups = if let Some(Node::Resolver(it)) = memory { Some(&it.lookups) } else { None };
-        let open = lookups.into_iter().flatten().max_by_key(|it| it.1.since).map(|it| *it.0);
-        // No node remembers the number of a query that is over, but its answer had it.
-        let answers = past.notes(&[note::LEARNS, note::LEARNS_NONE]);
-        let answered = answers.iter().rfind(|it| it.1 == RESOLVER && open.is_none()).map(|it| it.0);
-        let closed = answered.and_then(|time| {
-            let fields = past.carried(RESOLVER, time);
-            let (_, Value::Number(number)) = fields.iter().find(|it| it.0 == "number")? else {
-                return None;
-            };
-            u32::try_from(*number).ok()
-        });
-        let answer = past.arrivals(RESOLVER).into_iter().rfind(|it| Some(it.time) == answered);
-        let guess = |&(from, to, message): &InFlight<'_, NameService>| match *message {
-            Message::Reply { number, .. } if (from, to) == (stranger, RESOLVER) => Some(number),
-            Message::Reply { .. } | Message::Question { .. } => None,
-        };
-        Self {
-            stranger,
-            query: open.or(closed),
-            has_begun: !past.notes(&[note::FORGES]).is_empty(),
-            flying: moment.in_flight.iter().filter(|_| open.is_some()).filter_map(guess).collect(),
-            is_guessed: answer.is_some_and(|it| it.from == stranger),
-            answered_by: answer.map(|it| it.from).filter(|it| *it != stranger),
+pub(super) fn show(
+    moment: &Moment<'_>,
+    stranger: NodeId,
+    resolver: NodeId,
+    picture: &mut Illustration,
+) {
+    let query = latest_query(moment, resolver);
+    let (number, answered_by) =
+        (query.as_ref().map(|it| it.number), query.and_then(|it| it.answered_by));
+    let about = |id| Phrase::new(id).with("number", number);
+    let has_begun = !moment.notes(&[note::FORGES]).is_empty();
+    let mut flying: Vec<u32> = Vec::new();
+    for &(from, to, message) in moment.in_flight.iter().filter(|_| answered_by.is_none()) {
+        if let Message::Reply { number, .. } = *message
+            && (from, to) == (stranger, resolver)
+        {
+            flying.push(number);
         }
     }
 
-    /// The way of the forged answers, with what has come of them.
-    pub(super) fn trace(&self) -> Trace {
-        let arrow = Trace::arrow(self.stranger, RESOLVER, Tint::Warning);
-        match self.query {
-            Some(number) if self.is_guessed => arrow.saying(Phrase::new("hit").with("n", number)),
-            Some(GUESSES..) if self.has_begun && self.flying.is_empty() => {
-                arrow.saying(Phrase::new("missed").with("count", GUESSES))
-            }
-            Some(_) if !self.flying.is_empty() => {
-                arrow.saying(Phrase::new("flying").with("count", self.flying.len() as u64))
-            }
-            Some(_) | None => Trace::line(self.stranger, RESOLVER).weak(),
+    // Of the resolver's links, only those of the answers that compete are drawn.
+    let forged = Trace::arrow(stranger, resolver, Tint::Warning);
+    let traces = picture.traces.get_or_insert_default();
+    traces.retain(|trace| trace.is_arrow);
+    traces.iter_mut().for_each(|delegation| delegation.words = None);
+    traces.push(match number {
+        _ if answered_by == Some(stranger) => forged.saying(about("guess-fits")),
+        Some(_) if !flying.is_empty() => forged.saying(counted("forged-answers", flying.len())),
+        Some(number) if has_begun && number >= GUESSES.into() => {
+            forged.saying(Phrase::new("wrong-numbers").with("count", GUESSES))
         }
+        Some(_) | None => Trace::line(stranger, resolver).weak(),
+    });
+    if let Some(server) = answered_by.filter(|node| *node != stranger) {
+        traces.push(Trace::arrow(server, resolver, Tint::Good).saying(about("true-answer")));
     }
 
-    fn cell(&self, number: u32) -> Option<Cell> {
-        let (tint, filled) = match self.flying.contains(&number) {
-            _ if self.query == Some(number) => (Tint::Warning, true),
-            true => (Tint::Warning, false),
-            false => (Tint::Quiet, false),
-        };
-        let mut cell = Cell::new(Phrase::of(number), tint, filled);
-        cell.is_struck = tint == Tint::Quiet;
-        self.has_begun.then_some(cell)
-    }
+    picture.cards.iter_mut().for_each(|card| card.rows.truncate(1));
+    let tint = if answered_by == Some(stranger) { Tint::Warning } else { Tint::Hue(1) };
+    let needed = number.map_or(Content::Nothing, |_| Content::Words(about("query-number"), tint));
+    picture.cards[resolver.index()].rows.insert(0, Row::memory("query", needed));
+    let tally = about(if number.is_some() { "needs-number" } else { "no-query" });
+    picture.tally = Some((tally, Tint::Plain));
+    picture.figure = Some(Figure::Grid(grid(stranger, |guess| {
+        let fits = number == Some(guess.into());
+        let has_failed = !fits && !flying.contains(&guess);
+        let tint = if has_failed { Tint::Quiet } else { Tint::Warning };
+        let mut cell = Cell::new(Phrase::of(guess), tint, fits);
+        cell.is_struck = has_failed;
+        has_begun.then_some(cell)
+    })));
+    picture.figure_place = FigurePlace::Right(30);
+    picture.density = Some(Density::Dense);
+    picture.has_quiet_clients = true;
+    picture.has_much_traffic = true;
+}
 
-    /// The row of the resolver with the number that an answer needs.
-    pub(super) fn row(&self) -> Row {
-        let tint = if self.is_guessed { Tint::Warning } else { Tint::Hue(1) };
-        let words = |it| Content::Words(Phrase::new("number").with("n", it), tint);
-        Row::memory("query", self.query.map_or(Content::Nothing, words))
+fn latest_query(moment: &Moment<'_>, resolver: NodeId) -> Option<Query> {
+    let open = memory(moment, resolver).into_iter().flat_map(|memory| &memory.lookups);
+    if let Some((&number, _)) = open.max_by_key(|(_, lookup)| lookup.since) {
+        return Some(Query { number: number.into(), answered_by: None });
     }
+    // No node remembers the number of a query that is over, but its answer had it.
+    let mut results = moment.notes(&[note::LEARNS, note::LEARNS_NONE]).into_iter();
+    let time = results.rfind(|result| result.node == resolver)?.time;
+    let answer = moment.past.arrivals(resolver).into_iter().rfind(|it| it.time == time)?;
+    let number = past_messages::number(&moment.past.carried(resolver, time), "number")?;
+    Some(Query { number, answered_by: Some(answer.from) })
+}
 
-    /// The server whose answer to the latest query was taken, with the number that it had.
-    pub(super) fn true_answer(&self) -> Option<Trace> {
-        let words = Phrase::new("true-answer").with("n", self.query?);
-        Some(Trace::arrow(self.answered_by?, RESOLVER, Tint::Good).saying(words))
+fn grid(stranger: NodeId, cell: impl Fn(u32) -> Option<Cell>) -> Grid {
+    let rows = (0..GUESSES / COLUMNS).map(|_| (Phrase::default(), Some(stranger)));
+    let mut grid = Grid::with_rows(Phrase::new("guesses").with("count", GUESSES), rows.collect());
+    for column in 0..COLUMNS {
+        let cells = (0..GUESSES / COLUMNS).map(|row| cell(row * COLUMNS + column));
+        grid.columns.push(Column::new(Phrase::default(), cells.collect()));
     }
-
-    /// Each guess below the number that it needs. Those that have failed are struck out.
-    pub(super) fn grid(&self) -> Grid {
-        let rows = (0..GUESSES / COLUMNS).map(|_| (Phrase::default(), Some(self.stranger)));
-        let title = Phrase::new("numbers").with("count", GUESSES);
-        let mut grid = Grid::with_rows(title, rows.collect());
-        let column = |place: u32| {
-            let cells = (0..GUESSES / COLUMNS).map(|row| self.cell(row * COLUMNS + place));
-            Column::new(Phrase::default(), cells.collect())
-        };
-        grid.columns = (0..COLUMNS).map(column).collect();
-        grid
-    }
-
-    /// What decides, as a line above the nodes.
-    pub(super) fn tally(&self) -> (Phrase, Tint) {
-        let words = Phrase::new(if self.query.is_some() { "needs-number" } else { "no-query" });
-        (words.with("n", self.query), Tint::Plain)
-    }
+    grid
 }
