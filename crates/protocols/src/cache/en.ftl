@@ -106,10 +106,11 @@ cache-knob-leases = with purges: an edge keeps no page that it had asked for bef
 
 ## The picture
 
-cache-picture-focus = Copies, hits and misses
-cache-picture-focus-waits = How long readers wait
-cache-picture-focus-places = What a full cache evicts
+cache-picture-focus = Edges, origin and readers
 cache-picture-focus-copies = One page over time
+cache-picture-focus-fetches = Hits, misses and fetches over time
+cache-picture-focus-places = What a full cache evicts
+
 cache-picture-edge = { $letter ->
     [none] Edge
    *[other] Edge { $letter }
@@ -117,94 +118,94 @@ cache-picture-edge = { $letter ->
 cache-picture-origin = Origin
 cache-picture-client = Reader { $client }
 cache-picture-origin-status = { $count ->
-    [0] has all pages
+    [0] far away
     [one] 1 fetch to do
    *[other] { $count } fetches to do
     }
-cache-picture-counts = hits { $hits }, misses { $misses }
+cache-picture-edge-status = { $count ->
+    [0] near the readers
+    [one] near the readers
+   *[other] has { $count } copies
+    }
+cache-picture-serves-old = serves an old page
+cache-picture-has-original = the original
+cache-picture-has-cache = has a cache
 cache-picture-page = page { $page }
-cache-picture-version = version { $version }
-cache-picture-stale = old version { $version }
 cache-picture-all-pages = all pages
-cache-picture-other-pages = other pages
-cache-picture-more = { $count } more pages
+cache-picture-version = version { $value }
+cache-picture-old-version = old version { $value }
 cache-picture-cache = cache
 cache-picture-is-empty = empty
-cache-picture-queue = queue
-cache-picture-waiting = waiting
-cache-picture-unsaved = not at origin
-cache-picture-requests = Each request, in order
-cache-picture-edges = Edges
-cache-picture-waited = Waited
-cache-picture-evicted = Evicted
-cache-picture-at-once = 0 ms
-cache-picture-hit = hit
-cache-picture-stale-hit = stale hit
-cache-picture-miss = miss
-cache-picture-joins = joins
-cache-picture-write = write
+
+cache-picture-waits = How long each reader waited
+cache-picture-read-of-page = { $outcome ->
+    [waits] page { $page }: waits
+    [miss] page { $page }: miss
+    [joins] page { $page }: joins
+   *[hit] page { $page }: hit
+    }
+cache-picture-read-at-edge = { $outcome ->
+    [waits] { $edge }: waits
+    [miss] { $edge }: from { $origin }
+    [joins] { $edge }: joins
+   *[hit] { $edge }: from its copy
+    }
+cache-picture-millis = { $count } ms
+
 cache-picture-lifetime = Milliseconds that page { $page } has left at { $edge }
 cache-picture-renewed = each hit renews it
 cache-picture-by-rule = counted from the fetch
-cache-picture-waits = How long each reader waited
-cache-picture-reader = { $what }: { $outcome }
-cache-picture-still-waits = waits
-cache-picture-millis = { $count } ms
-cache-picture-in-turn = { $count } fetches in turn
-cache-picture-original = the original
-cache-picture-copy = has a cache
-cache-picture-copies = Page { $page }
-cache-picture-is = version { $value }
-cache-picture-was = version { $value }, stale
-cache-picture-serves = a reader gets version { $version }
-cache-picture-expires = expires
-cache-picture-in-memory = comment { $number } in memory
-cache-picture-is-lost = comment { $number } lost
-cache-picture-places = The same requests in two caches
-cache-picture-this-cache = { $count } places
-cache-picture-focus-fetches = Hits, misses and fetches over time
-cache-picture-has-copy = has a copy
-cache-picture-own-copy = copy
-cache-picture-fetch = fetch { $number }
-cache-picture-from-origin = from { $origin }
-cache-picture-from-copy = from its copy
-cache-picture-some-hit = { $count ->
-    [one] hit: no wait
-   *[other] { $count } hits: no wait
-    }
-cache-picture-some-miss = { $count ->
-    [one] miss: { $millis } ms
-   *[other] { $count } misses: up to { $millis } ms
-    }
-cache-picture-some-join = { $count ->
-    [one] 1 more waits for it
-   *[other] { $count } more wait for it
-    }
-cache-picture-is-near = near the readers
-cache-picture-is-far = far away
-cache-picture-serves-old = serves an old page
 cache-picture-should-expire = should expire
-cache-picture-never-again = waits for page { $page }, and does not ask again
+
+cache-picture-copies = Page { $page }
+cache-picture-stale-version = version { $value }, stale
+cache-picture-serves = a reader gets version { $version }
 cache-picture-expires-after = expires after { $ttl }
 cache-picture-deletes = deleted
-cache-picture-asked-for = the pages that were asked for, in order
-cache-picture-misses = { $count ->
-    [one] 1 miss
-   *[other] { $count } misses
-    }
-cache-picture-some-open = { $count ->
-    [one] miss
-   *[other] { $count } misses
-    }
 cache-picture-has-comments = { $value ->
     [1] no comment
     [2] has one comment
    *[other] version { $value }
     }
-cache-picture-purge = Purge
+cache-picture-in-memory = comment { $number } in memory
+cache-picture-is-lost = comment { $number } lost
+
+cache-picture-dots-are-readers = Each miss or hit is a reader who wants a page
+cache-picture-queue = queue
+cache-picture-waiting = waiting
+cache-picture-has-copy = has a copy
+cache-picture-expires = expires
+cache-picture-fetch = fetch { $number }
+cache-picture-never-again = waits for page { $page }, and does not ask again
+cache-picture-hits = { $count ->
+    [one] hit: no wait
+   *[other] { $count } hits: no wait
+    }
+cache-picture-open-misses = { $count ->
+    [one] miss
+   *[other] { $count } misses
+    }
+cache-picture-slow-misses = { $count ->
+    [one] miss: { $millis } ms
+   *[other] { $count } misses: up to { $millis } ms
+    }
+cache-picture-joined-reads = { $count ->
+    [one] 1 more waits for it
+   *[other] { $count } more wait for it
+    }
 cache-picture-readers-wait = { $count } readers wait
-cache-picture-nth-write = comment { $number }
-cache-picture-dot-readers = Each miss or hit is a reader who wants a page
+
+cache-picture-two-caches = The same requests in two caches
+cache-picture-places = { $count ->
+    [one] 1 place
+   *[other] { $count } places
+    }
+cache-picture-misses = { $count ->
+    [one] 1 miss
+   *[other] { $count } misses
+    }
+cache-picture-asked-for = the pages that were asked for, in order
+cache-picture-hit = hit
+cache-picture-miss = miss
 cache-picture-evicts = evicts { $page }
 cache-picture-to-come = to come
-cache-picture-readers-in-turn = { $count } readers, served one after the other

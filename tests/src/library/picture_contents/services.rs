@@ -68,7 +68,7 @@ fn a_cache_shows_its_places_and_how_often_a_smaller_one_would_miss() {
 #[test]
 fn a_stampede_is_eight_waits_which_coalescing_makes_short() {
     for (story, longest) in [("all-at-once", 410), ("coalescing", 75)] {
-        let keys = json!({ "focus": "waits" });
+        let keys = json!({ "focus": "" });
         let Some(picture) = changed("cache", story, &keys, 1_500_000) else { return };
         let millis = |text: &&str| text.strip_suffix(" ms")?.parse::<u32>().ok();
         let waits: Vec<u32> = figure(&picture).iter().filter_map(millis).collect();

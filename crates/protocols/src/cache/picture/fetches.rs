@@ -1,115 +1,72 @@
 //! Hits and misses over time: which requests reach the origin, and the work that they cause there.
 
-use super::Moment;
+use super::copies::{Held, held, last_page};
+use super::requests::{READING, Visit, visits};
+use super::{EDGE_TINT, Moment, ORIGIN_TINT, strip, waiting};
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_lanes::{arrivals, band, bar, next_crash, timeline};
+use crate::shared::declare::service_cards::{counted, dots};
+use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
 use alloc::vec::Vec;
+use core::iter::repeat;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
+    Band, Bar, Card, Cell, LaneArrow, LaneEvent, Lanes, Phrase, Row, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
 /// How many readers of a single edge have a lane, unless they may queue at the origin.
 const READERS: u8 = 2;
-/// The axis is linear, so that waits are true. It shows so much time.
+/// Without such lanes the axis is linear, so that waits are true. It shows so much time.
 const WINDOW_MIN: Span = Span::millis(20);
 const WINDOW_MAX: Span = Span::seconds(1);
-const MICROS_PER_MILLI: u64 = 1_000;
 
-pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
-    let config = moment.config;
-    let mut lanes = timeline(config.edge_nodes().chain([ORIGIN]).collect(), &["fetch", "page"]);
+pub(super) fn lanes(moment: &Moment<'_>, edges: Vec<NodeId>, cards: &mut [Card]) -> Lanes {
+    strip(cards);
+    let (config, reads) = (moment.config, latest(visits(moment, READING)));
+    let mut lanes = timeline([&edges[..], &[ORIGIN]].concat(), &["fetch", "page"]);
+    let copies = held(moment, last_page(moment));
+    for edge in edges {
+        let stuck = stuck(moment, edge, &reads);
+        lanes.bars.extend(stuck.map_or_else(|| copy_bars(edge, &copies), |bar| Vec::from([bar])));
+        for page in arrivals(moment.past, &INFO, edge, &["page"]) {
+            lanes.arrows.push(LaneArrow::received(edge, page.time, None, ORIGIN_TINT));
+        }
+    }
+    if let Some(work) = config.work {
+        lanes.bars.extend(work_bars(moment, work));
+        for (node, card) in moment.node_ids().into_iter().zip(cards) {
+            let (label, tint) =
+                if node == ORIGIN { ("queue", Tint::Warning) } else { ("waiting", EDGE_TINT) };
+            card.rows.push(Row::memory(label, dots(repeat(tint), waiting(moment, node))));
+        }
+    }
     if config.edges == 1 && config.work.is_none() {
         lanes.clients_above = READERS;
         lanes.times_operations = true;
-    }
-    lanes.title = config.work.map(|_| Phrase::new("dot-readers"));
-    // Where a question may stay unanswered for ever, the subject is that wait.
-    let is_lossy = config.sabotage.ask_once;
-    lanes.bars = if is_lossy { Vec::new() } else { super::copies::held(moment) };
-    for page in arrivals(moment.past, &INFO, NodeId(1), &["page"]) {
-        lanes.arrows.push(LaneArrow::received(NodeId(1), page.time, None, Tint::Hue(2)));
-    }
-    lanes.bars.extend(config.work.map(|work| work_bars(moment, work)).unwrap_or_default());
-    let notes = latest(moment.past.notes(&[note::HITS, note::MISSES, note::JOINS, note::EXPIRES]));
-    if is_lossy {
-        lanes.bars.extend(unanswered(moment, &notes));
-        return lanes;
-    }
-    // It begins shortly before the last expiry.
-    let begin = notes.iter().rfind(|it| it.2.kind == note::EXPIRES).or(notes.first());
-    let since = begin.map_or(0, |it| moment.now.since(it.0).0);
-    lanes.window = Some(Span((since + since / 6).clamp(WINDOW_MIN.0, WINDOW_MAX.0)));
-    let requests = latest(moment.past.requests());
-    let wait = |(time, edge, _): &PastNote| {
-        let request = requests.iter().rfind(|it| (it.asked, it.node) == (*time, *edge));
-        request.and_then(|it| it.answer).map_or(moment.now, |it| it.0).since(*time).0
-    };
-    lanes.bands.extend(config.work.and_then(|_| readers_wait(moment, &requests)));
-    // Like events in a row are named once, with their number and the longest wait.
-    for row in notes.chunk_by(|a, b| (a.1, a.2.kind) == (b.1, b.2.kind)) {
-        let longest =
-            (row.iter().map(wait).max().unwrap_or(0) + MICROS_PER_MILLI / 2) / MICROS_PER_MILLI;
-        for (count, (time, edge, told)) in (1..).zip(row) {
-            let (id, tint) = match told.kind {
-                note::HITS => ("some-hit", Tint::Good),
-                note::MISSES => ("some-miss", Tint::Warning),
-                note::JOINS => ("some-join", Tint::Hue(1)),
-                _ => ("expires", Tint::Plain),
-            };
-            let is_open = |it: &PastRequest| it.node == *edge && it.answer.is_none();
-            let id = match told.kind {
-                note::MISSES if requests.iter().any(is_open) => "some-open",
-                _ => id,
-            };
-            let words = (count == row.len()).then(|| counted(id, count).with("millis", longest));
-            lanes.events.push(LaneEvent::new(*edge, *time, words, tint));
-        }
+    } else {
+        add_readers(moment, &reads, &mut lanes);
     }
     lanes
 }
 
-/// The latest time in which readers have waited without a break, if they were several.
-fn readers_wait(moment: &Moment<'_>, requests: &[PastRequest]) -> Option<Band> {
-    let (mut from, mut until, mut count) = (Time::ZERO, Time::ZERO, 0);
-    for request in requests.iter().filter(|it| it.node != ORIGIN) {
-        let end = request.answer.map_or(moment.now, |it| it.0);
-        if end == request.asked {
-            continue;
-        }
-        if request.asked >= until {
-            (from, count) = (request.asked, 0);
-        }
-        (until, count) = (until.max(end), count + 1);
-    }
-    let end = Some(until).filter(|it| *it < moment.now);
-    let is_earlier = |it: &PastRequest| {
-        it.asked >= from
-            && it.answer.is_some_and(|answer| (it.asked + Span(1)..until).contains(&answer.0))
-    };
-    let id = if requests.iter().any(is_earlier) { "readers-in-turn" } else { "readers-wait" };
-    let mut band = band(from, end, counted(id, count));
-    band.tint = Tint::Quiet;
-    (count > 1).then_some(band)
+/// The oldest miss of an edge that has no answer, if the edge never asks again.
+fn stuck(moment: &Moment<'_>, edge: NodeId, reads: &[Visit]) -> Option<Bar> {
+    let crashes = moment.past.crashes();
+    let mut open = reads.iter().filter(|read| read.edge == edge && read.answered.is_none());
+    let oldest = open.find(|read| next_crash(&crashes, edge, read.asked).is_none())?;
+    let cell = Cell::new(Phrase::new("never-again").with("page", oldest.page), Tint::Warning, true);
+    moment.config.sabotage.ask_once.then(|| Bar::new(edge, oldest.asked, cell))
 }
 
-/// For each edge, its oldest miss that has no answer.
-fn unanswered(moment: &Moment<'_>, notes: &[PastNote]) -> Vec<Bar> {
-    let (requests, crashes) = (latest(moment.past.requests()), moment.past.crashes());
-    let oldest = |edge| {
-        let &(time, _, told) = notes.iter().find(|(time, node, told)| {
-            let is_it = |it: &PastRequest| (it.asked, it.node, it.answer) == (*time, edge, None);
-            (*node, told.kind) == (edge, note::MISSES)
-                && requests.iter().any(is_it)
-                && next_crash(&crashes, edge, *time).is_none()
-        })?;
-        let words = Phrase::new("never-again").with("page", told.args[0]);
-        Some(bar(edge, time, None, Cell::new(words, Tint::Warning, true)))
-    };
-    moment.config.edge_nodes().filter_map(oldest).collect()
+/// When an edge had a copy. Copies that end together are one bar.
+fn copy_bars(edge: NodeId, copies: &[Held]) -> Vec<Bar> {
+    let cell = Cell::new(Phrase::new("has-copy"), ORIGIN_TINT, true);
+    let own = copies.iter().filter(|copy| copy.edge == edge);
+    let mut bars: Vec<Bar> =
+        own.map(|copy| bar(edge, copy.from, copy.until, cell.clone())).collect();
+    bars.dedup_by_key(|bar| bar.until);
+    bars
 }
 
 /// The origin does one fetch after the other. Those of one queue are numbered.
@@ -127,4 +84,45 @@ fn work_bars(moment: &Moment<'_>, work: Span) -> Vec<Bar> {
         }
     }
     bars
+}
+
+/// A dot for each reader since the last expiry. Like ones in a row are named once, with their
+/// number and the longest wait.
+fn add_readers(moment: &Moment<'_>, reads: &[Visit], lanes: &mut Lanes) {
+    lanes.title = Some(Phrase::new("dots-are-readers"));
+    for row in reads.chunk_by(|one, next| one.edge == next.edge && one.kind == next.kind) {
+        let (id, tint) = match row[0].kind {
+            note::MISSES if row.iter().any(|it| it.answered.is_none()) => {
+                ("open-misses", Tint::Warning)
+            }
+            note::MISSES => ("slow-misses", Tint::Warning),
+            note::JOINS => ("joined-reads", EDGE_TINT),
+            _ => ("hits", Tint::Good),
+        };
+        let longest = row.iter().map(|read| read.millis(moment.now)).max();
+        for (count, read) in (1..).zip(row) {
+            let words = (count == row.len()).then(|| counted(id, count).with("millis", longest));
+            lanes.events.push(LaneEvent::new(read.edge, read.asked, words, tint));
+        }
+    }
+    let expiries = latest(moment.notes(&[note::EXPIRES]));
+    for expiry in &expiries {
+        let words = Some(Phrase::new("expires"));
+        lanes.events.push(LaneEvent::new(expiry.node, expiry.time, words, Tint::Plain));
+    }
+    lanes.events.sort_by_key(|event| event.time);
+    let begin = expiries.last().map(|it| it.time).or(reads.first().map(|read| read.asked));
+    let since = begin.map_or(0, |begin| moment.now.since(begin).0);
+    lanes.window = Some(Span((since + since / 6).clamp(WINDOW_MIN.0, WINDOW_MAX.0)));
+    lanes.bands.extend(common_wait(reads));
+}
+
+/// The time in which the last reader who had to wait did so together with others.
+fn common_wait(reads: &[Visit]) -> Option<Band> {
+    let last = reads.iter().rfind(|read| read.answered != Some(read.asked))?;
+    let waiting = reads.iter().filter(|read| read.answered.is_none_or(|end| last.asked < end));
+    let words = counted("readers-wait", waiting.clone().count());
+    let mut band = Band::new(waiting.clone().next()?.asked, words, Tint::Quiet);
+    band.until = last.answered;
+    (waiting.count() > 1).then_some(band)
 }

@@ -1,6 +1,5 @@
-//! The picture: the copies at each edge with their time to live, the versions at the origin, and a
-//! table of the latest hits and misses, or the curve of a time to live that hits renew. The focuses
-//! show the waits of readers, the places of a cache, or copies or fetches over time.
+//! The pictures: the copies at each edge and the versions at the origin, how long readers wait, and
+//! what a full cache evicts.
 
 mod copies;
 mod fetches;
@@ -9,179 +8,124 @@ mod places;
 mod requests;
 
 use super::config::ORIGIN;
-use super::{Caching, Config, Disk, Edge, Node, Origin};
-use crate::shared::declare::service_cards::{cells, counted, dots, lettered};
-use crate::shared::declare::service_lanes::TIMELINE_STAGE;
+use super::{Caching, Edge, Node};
+use crate::shared::declare::service_cards::{counted, lettered};
 use alloc::vec;
-use core::iter::repeat;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
+    Card, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
     Structure, Tint, Trace,
 };
-use faultline_kernel::{Time, Value};
-
-/// How many copies the card of an edge lists if it has much space, and otherwise.
-const COPIES_MAX: [usize; 2] = [4, 2];
-/// How many changed pages the card of the origin lists.
-const CHANGED_MAX: usize = 2;
-/// With more edges, the picture needs all of any stage.
-const MAGNIFIED_EDGES_MAX: u32 = 2;
+use faultline_kernel::{Choice, NodeId, NodeSpec};
 
 type Moment<'a> = Illustrated<'a, Caching>;
 
+/// So many edges have a lane. With more of them, the picture needs all of any stage.
+const EDGES_SHOWN: usize = 2;
+const EDGE_TINT: Tint = Tint::Hue(1);
+const ORIGIN_TINT: Tint = Tint::Hue(2);
+
+#[derive(Clone, Copy, Choice)]
+pub(super) enum View {
+    /// Edges and origin, with how long the latest readers have waited. Where hits renew a copy, it
+    /// has the time that the copy has left instead.
+    Readers,
+    /// The versions of one page over time, and the copies of it.
+    Copies,
+    /// Hits and misses over time, and the work that they cause at the origin.
+    Fetches,
+    /// What a full cache evicts, beside a smaller one.
+    Places,
+}
+
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
-    // Beside a figure that is the subject, cards have one row or none.
-    let (figure, place, rows) = match moment.focus {
-        "waits" => {
-            let share = if config.work.is_some() { 52 } else { 36 };
-            (Figure::Bars(requests::waits(moment)), FigurePlace::Below(share), 1)
+    let edges: Vec<NodeId> = config.edge_nodes().collect();
+    let shown = moment.subject.choose(&edges, EDGES_SHOWN);
+    let mut cards = vec![origin_card(moment)];
+    cards.extend(moment.members.iter().skip(1).map(|member| edge_card(moment, member)));
+    picture.density = (edges.len() <= EDGES_SHOWN).then_some(Density::Medium);
+    picture.figure_place = FigurePlace::Alone;
+    picture.figure = Some(match moment.view() {
+        View::Readers if config.sabotage.renew_on_use => {
+            picture.figure_place = FigurePlace::Below(68);
+            Figure::Chart(lifetime::chart(moment))
         }
-        "places" => (Figure::Tree(places::board(moment)), FigurePlace::Alone, 0),
-        "copies" => (Figure::Lanes(copies::over_time(moment)), FigurePlace::Alone, 0),
-        "fetches" => (Figure::Lanes(fetches::lanes(moment)), FigurePlace::Alone, 0),
-        _ if config.sabotage.renew_on_use => {
-            (Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(68), 1)
+        View::Readers => {
+            picture.figure_place = FigurePlace::Below(if config.work.is_some() { 52 } else { 36 });
+            Figure::Bars(requests::waits(moment))
         }
-        _ => (Figure::Grid(requests::grid(moment)), FigurePlace::Below(28), usize::MAX),
-    };
-    let (pages, is_brief) = (&moment.storages[ORIGIN.index()].disk, rows <= 1);
-    for ((member, node, _), clock) in moment.nodes().zip(moment.clocks) {
-        let edge = |edge: &Edge| edge_card(config, member.rank, edge, pages, (*clock, is_brief));
-        let mut card = match node {
-            Some(Node::Origin(origin)) => origin_card(config, origin, pages),
-            Some(Node::Edge(it)) => edge(it),
-            None if member.id == ORIGIN => origin_card(config, &Origin::default(), pages),
-            None => edge(&Edge::default()),
-        };
-        card.rows.truncate(rows);
-        if moment.focus == "waits" && config.work.is_none() {
-            show_page(&mut card, node, pages);
+        View::Copies => Figure::Lanes(copies::lanes(moment, shown, &mut cards)),
+        View::Fetches => Figure::Lanes(fetches::lanes(moment, shown, &mut cards)),
+        View::Places => {
+            Figure::Tree(places::board(moment, moment.subject.first_of(&edges).unwrap_or(edges[0])))
         }
-        if place == FigurePlace::Alone {
-            card.is_filled &= member.id == ORIGIN;
-            card.status = Some(Phrase::new(if member.id == ORIGIN { "original" } else { "copy" }));
-        }
-        if moment.focus == "fetches" && config.work.is_some() {
-            card.rows.push(queue_row(member.id == ORIGIN, node));
-        }
-        picture.cards.push(card);
-    }
-    picture.structure = Structure::Tiers(vec![config.edge_nodes().collect(), vec![ORIGIN]]);
-    picture.traces = Some(config.edge_nodes().map(|edge| Trace::line(edge, ORIGIN)).collect());
-    (picture.figure, picture.figure_place) = (Some(figure), place);
-    picture.has_quiet_clients = is_brief;
-    let is_sparse = is_brief && config.edges <= MAGNIFIED_EDGES_MAX;
-    let stage = if moment.focus == "places" { [820, 470] } else { TIMELINE_STAGE };
-    picture.stage_needed = is_sparse.then_some(stage);
+    });
+    picture.cards = cards;
+    picture.traces = Some(edges.iter().map(|edge| Trace::line(*edge, ORIGIN)).collect());
+    picture.structure = Structure::Tiers(vec![edges, vec![ORIGIN]]);
+    picture.has_quiet_clients = true;
     picture
 }
 
-/// Beside the waits it matters where the page is: the original and its copies look the same.
-fn show_page(card: &mut Card, node: Option<&Node>, pages: &Disk) {
-    let (label, cell) = match node {
-        Some(Node::Edge(edge)) => {
-            let cell = edge.cache.entries().last().map(|copy| {
-                let is_stale = copy.value != pages.version(copy.key);
-                let tint = if is_stale { Tint::Warning } else { Tint::Hue(2) };
-                Cell::new(page_phrase(copy.key), tint, true)
-            });
-            card.is_filled = cell.is_some();
-            card.status = Some(Phrase::new("is-near"));
-            ("own-copy", cell)
-        }
-        Some(Node::Origin(_)) => {
-            card.status = Some(Phrase::new("is-far"));
-            ("original", Some(Cell::new(Phrase::new("all-pages"), Tint::Hue(2), true)))
-        }
-        None => return,
-    };
-    let empty = Content::Words(Phrase::new("is-empty"), Tint::Quiet);
-    card.rows = vec![Row::memory(label, cell.map_or(empty, |it| Content::Cells(vec![it], 0)))];
+fn memory<'a>(moment: &Moment<'a>, edge: NodeId) -> Option<&'a Edge> {
+    if let Node::Edge(memory) = moment.memory(edge)? { Some(memory) } else { None }
 }
 
-/// The fetches that wait at the origin, or the readers that wait at an edge.
-fn queue_row(is_origin: bool, node: Option<&Node>) -> Row {
-    let count = match node {
-        Some(Node::Origin(it)) => it.queue.len(),
-        Some(Node::Edge(it)) => it.reads.len(),
+/// How many fetches wait at the origin, or how many readers at an edge.
+fn waiting(moment: &Moment<'_>, node: NodeId) -> usize {
+    match moment.memory(node) {
+        Some(Node::Origin(origin)) => origin.queue.len(),
+        Some(Node::Edge(edge)) => edge.reads.len(),
         None => 0,
-    };
-    let (label, tint) =
-        if is_origin { ("queue", Tint::Warning) } else { ("waiting", Tint::Hue(1)) };
-    Row::memory(label, dots(repeat(tint), count))
-}
-
-fn page_phrase(page: impl Into<Value>) -> Phrase {
-    Phrase::new("page").with("page", page)
-}
-
-fn origin_card(config: &Config, origin: &Origin, pages: &Disk) -> Card {
-    let mut card = Card::new(Sign::new("Database"), Some(Phrase::new("origin")));
-    card.status = Some(counted("origin-status", origin.queue.len()));
-    card.is_filled = origin.queue.len() > 1;
-    card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(2) });
-    let version = |label: Phrase, version: u32| {
-        Row::new(label, Content::plain(Phrase::new("version").with("version", version))).on_disk()
-    };
-    let changed = pages.pages.iter().take(CHANGED_MAX);
-    card.rows = changed.map(|(page, number)| version(page_phrase(*page), *number)).collect();
-    card.rows.push(match pages.pages.len() {
-        0 => version(Phrase::new("all-pages"), 1),
-        1..=CHANGED_MAX => version(Phrase::new("other-pages"), 1),
-        all => Row::new(counted("more", all - CHANGED_MAX), Content::Blank),
-    });
-    card.rows.resize_with(CHANGED_MAX + 1, Row::blank);
-    if config.work.is_some() {
-        let queue = dots(repeat(Tint::Warning), origin.queue.len());
-        card.rows.insert(0, Row::memory("queue", queue));
     }
+}
+
+/// Beside lanes a card only says what kind of node it is.
+fn strip(cards: &mut [Card]) {
+    for card in cards.iter_mut() {
+        card.rows.clear();
+        card.status = Some(Phrase::new("has-cache"));
+        card.tint = Some(EDGE_TINT);
+        card.is_filled = false;
+    }
+    cards[ORIGIN.index()].status = Some(Phrase::new("has-original"));
+    cards[ORIGIN.index()].tint = Some(ORIGIN_TINT);
+}
+
+fn origin_card(moment: &Moment<'_>) -> Card {
+    let mut card = Card::new(Sign::new("Database"), Some(Phrase::new("origin")));
+    card.status = Some(counted("origin-status", waiting(moment, ORIGIN)));
+    card.tint = Some(ORIGIN_TINT);
+    let changed = moment.storages[ORIGIN.index()].disk.pages.last_key_value();
+    let label = changed
+        .map_or(Phrase::new("all-pages"), |(page, _)| Phrase::new("page").with("page", *page));
+    let version = Phrase::new("version").with("value", changed.map_or(1, |(_, version)| *version));
+    card.rows.push(Row::new(label, Content::plain(version)).on_disk());
     card
 }
 
-/// A brief card has only the latest copy.
-fn edge_card(
-    config: &Config,
-    rank: u32,
-    edge: &Edge,
-    pages: &Disk,
-    (now, is_brief): (Time, bool),
-) -> Card {
-    let mut card = Card::new(Sign::new("Zap"), Some(lettered("edge", rank, config.edges)));
-    card.status = Some(Phrase::new("counts").with("hits", edge.hits).with("misses", edge.misses));
-    card.tint = Some(Tint::Hue(1));
-    let (copies, lines) = (edge.cache.entries(), COPIES_MAX[usize::from(config.edges > 1)]);
-    let copies = &copies[if is_brief { copies.len().saturating_sub(1) } else { 0 }..];
-    let lines = lines.min(config.capacity);
-    // If not all have space, the first line counts those that are evicted first.
-    let hidden = if copies.len() > lines { copies.len() + 1 - lines } else { 0 };
-    if copies.is_empty() {
+/// An edge shows its latest copy, and is filled while it has one.
+fn edge_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
+    let name = lettered("edge", member.rank, moment.config.edges);
+    let mut card = Card::new(Sign::new("Zap"), Some(name));
+    let copies = memory(moment, member.id).map_or(&[][..], |edge| edge.cache.entries());
+    card.status = Some(counted("edge-status", copies.len()));
+    card.tint = Some(EDGE_TINT);
+    let Some(copy) = copies.last() else {
         card.rows.push(Row::memory("cache", Content::Words(Phrase::new("is-empty"), Tint::Quiet)));
-    } else if hidden > 0 {
-        card.rows.push(Row::new(counted("more", hidden), Content::Blank));
-    }
-    for copy in &copies[hidden..] {
-        let is_stale = copy.value != pages.version(copy.key);
-        let (id, tint) = if is_stale { ("stale", Tint::Warning) } else { ("version", Tint::Good) };
-        if is_stale && is_brief {
-            (card.tint, card.is_filled) = (Some(Tint::Warning), true);
-            card.status = Some(Phrase::new("serves-old"));
-        }
-        let version = Content::Words(Phrase::new(id).with("version", copy.value), tint);
-        let row = Row::new(page_phrase(copy.key), version);
-        card.rows.push(row.with_bar(copy.expires.since(now).0, config.ttl.0));
-    }
-    card.rows.resize_with(lines, Row::blank);
-    if is_brief {
         return card;
+    };
+    card.is_filled = true;
+    let mut version = Content::Words(Phrase::new("version").with("value", copy.value), Tint::Good);
+    if copy.value != moment.storages[ORIGIN.index()].disk.version(copy.key) {
+        version =
+            Content::Words(Phrase::new("old-version").with("value", copy.value), Tint::Warning);
+        card.status = Some(Phrase::new("serves-old"));
+        card.tint = Some(Tint::Warning);
     }
-    if config.sabotage.write_back {
-        let unsent = edge.writes.values().map(|it| page_phrase(it.page));
-        let unsent = cells(unsent.map(|it| Cell::new(it, Tint::Warning, false)), edge.writes.len());
-        card.rows.insert(0, Row::memory("unsaved", unsent));
-    }
-    // Where the origin takes its time, those who wait matter most.
-    let place = if config.work.is_some() { 0 } else { card.rows.len() };
-    card.rows.insert(place, Row::memory("waiting", dots(repeat(Tint::Hue(1)), edge.reads.len())));
+    let left = copy.expires.since(moment.clocks[member.id.index()]);
+    let row = Row::new(Phrase::new("page").with("page", copy.key), version);
+    card.rows.push(row.with_bar(left.0, moment.config.ttl.0));
     card
 }
