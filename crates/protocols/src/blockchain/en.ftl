@@ -136,12 +136,12 @@ blockchain-picture-block = Block { $height }
 blockchain-picture-next-block = Next block?
 blockchain-picture-mined = being mined
 blockchain-picture-in-secret = mined in secret
-blockchain-picture-by = by { $miner }
-blockchain-picture-payment = coin { $coin } to { $receiver ->
-    [shop] shop
-   *[other] self
+blockchain-picture-found-by = by { $miner }
+blockchain-picture-payment = { $receiver ->
+    [shop] coin { $coin } to shop
+   *[other] coin { $coin } to self
     }
-blockchain-picture-more = and { $count } more
+blockchain-picture-more-payments = and { $count } more
 blockchain-picture-confirmations = { $count ->
     [one] 1 confirmation
    *[other] { $count } confirmations
@@ -160,23 +160,14 @@ blockchain-picture-abandoned = abandoned
 blockchain-picture-ignores = ignores block { $height }
 blockchain-picture-focus = The chain and the miners
 blockchain-picture-focus-chain = The chain, large
-blockchain-picture-focus-coins = The payments with one coin
 blockchain-picture-focus-copies = Two copies of the chain
-blockchain-picture-height = { $height }
 blockchain-picture-undone = undone: shop not paid
 blockchain-picture-spent-twice = the same coin, twice
 blockchain-picture-dropped = Dropped
 blockchain-picture-is-spent = the coin is already spent
-blockchain-picture-heard-first = 1st
-blockchain-picture-heard-second = 2nd
-blockchain-picture-counts = The longest chain
+blockchain-picture-longest-chain = The longest chain
 blockchain-picture-is-rival = its own
 blockchain-picture-is-ignored = ignored
-blockchain-picture-receiver = to { $receiver ->
-    [shop] shop
-   *[other] self
-    }
-blockchain-picture-has-heard = has heard:
 blockchain-picture-copy-of = { $miner }’s copy
 blockchain-picture-is-missing = missing
 blockchain-picture-and-so-on = …
@@ -188,5 +179,4 @@ blockchain-picture-owner = { $receiver ->
    *[other] The customer has
     }
 blockchain-picture-focus-coin = The way of one coin
-blockchain-picture-nth-confirmation = { $place } confirmation
 blockchain-picture-heard-it-first = Heard of it first

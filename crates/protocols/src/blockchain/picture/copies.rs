@@ -1,71 +1,69 @@
-//! Two copies of the chain: the longest, and below it that of the miner furthest behind.
+//! The longest chain, and below it the copy of the selected or faulty miner, or else of the one
+//! that is furthest behind.
 
-use super::{Miner, RIVAL, trunk};
-use crate::blockchain::Blockchain;
-use crate::blockchain::protocol_info::note;
+use super::{BLOCKS_MAX, Miner, Moment, RIVAL, heading, trunk};
 use crate::shared::declare::board::{add_box, add_label, bare, part, struck};
 use alloc::vec::Vec;
-use faultline_kernel::Value;
-use faultline_kernel::illustration::{Cell, Illustrated, Phrase, Tint, Tree};
+use faultline_kernel::illustration::{Cell, Phrase, Tint, Tree};
 
 /// How many heights are shown at each end of the stretch in which the copies differ.
 const END: u32 = 4;
-/// How many blocks of a miner's own branch are looked at.
-const BRANCH_MAX: usize = 96;
+/// Blocks are never wider than in a row of so many.
+const COLUMNS_MIN: usize = 7;
 
 /// The heights from the last common block on. `None` stands for those that are left out.
-fn heights(longest: &Miner<'_>, last: &Miner<'_>) -> Vec<Option<u32>> {
-    let mut own = last.blocks.back_from(last.tip).take(BRANCH_MAX);
-    let common = own.find(|it| longest.blocks.is_on_chain(longest.tip, it.id));
+fn heights(longest: &Miner<'_>, miner: &Miner<'_>) -> Vec<Option<u32>> {
+    let mut own = miner.blocks.back_from(miner.tip).take(BLOCKS_MAX);
+    let common = own.find(|block| longest.blocks.is_on_chain(longest.tip, block.id));
     let top = longest.tip.height;
-    let first = common.map_or(0, |it| it.id.height).min(top.saturating_sub(END)).max(1);
+    let first = common.map_or(0, |block| block.id.height).min(top.saturating_sub(END)).max(1);
     if top < first + 2 * END {
         return (first..=top).map(Some).collect();
     }
     (first..first + END).map(Some).chain([None]).chain((top + 2 - END..=top).map(Some)).collect()
 }
 
-pub(super) fn board(moment: &Illustrated<'_, Blockchain>, miners: &[Miner<'_>]) -> Tree {
+pub(super) fn board(moment: &Moment<'_>, miners: &[Miner<'_>]) -> Tree {
     let mut board = Tree::new(Phrase::new("blocks"));
-    let longest = miners.iter().max_by_key(|it| it.tip.height);
-    let Some((longest, last)) = longest.zip(miners.iter().min_by_key(|it| it.tip.height)) else {
+    let required = moment.subject.required.first().map(|node| &miners[node.index()]);
+    let miner = required.or(miners.iter().min_by_key(|miner| miner.tip.height));
+    let Some((miner, longest)) = miner.zip(miners.iter().max_by_key(|it| it.tip.height)) else {
         return board;
     };
-    add_label(&mut board, [0, 6, 10, 28], Phrase::new("counts"));
-    add_label(&mut board, [0, 50, 10, 28], Phrase::new("copy-of").with("miner", last.id));
-    let ignored = moment.past.notes(&[note::IGNORES_BLOCK]).into_iter().rfind(|it| it.1 == last.id);
-    let [ignored, lacked] = [0, 1].map(|arg| ignored.map(|it| it.2.args[arg]));
-    let (heights, mut before) = (heights(longest, last), [None; 2]);
+    add_label(&mut board, [0, 6, 10, 28], Phrase::new("longest-chain"));
+    add_label(&mut board, [0, 50, 10, 28], Phrase::new("copy-of").with("miner", miner.id));
+    let (heights, mut before) = (heights(longest, miner), None);
     for (place, height) in heights.iter().enumerate() {
-        let [left, width] = part([11, 89], place, heights.len().max(7), 22);
+        let [left, width] = part([11, 89], place, heights.len().max(COLUMNS_MIN), 22);
         let Some(height) = *height else {
             add_label(&mut board, [left, 6, width, 28], Phrase::new("and-so-on"));
-            before = [None; 2];
+            before = None;
             continue;
         };
-        let named =
-            |tint, filled| Cell::new(Phrase::new("block").with("height", height), tint, filled);
-        let upper =
-            add_box(&mut board, [left, 10, width, 20], named(trunk(), true), Vec::new(), None);
+        let common = heading(height, trunk(), true);
+        let upper = add_box(&mut board, [left, 10, width, 20], common.clone(), Vec::new(), None);
         let own =
-            last.blocks.back_from(last.tip).take(BRANCH_MAX).find(|it| it.id.height == height);
-        let is_it = |it: Option<Value>| it == Some(height.into());
+            miner.blocks.back_from(miner.tip).take(BLOCKS_MAX).find(|it| it.id.height == height);
+        let was_ignored = |name| miner.ignored.is_some_and(|it| it.value(name) == height.into());
         let (cell, line) = match own {
-            Some(it) if longest.blocks.is_on_chain(longest.tip, it.id) => {
-                (named(trunk(), true), None)
+            Some(own) if longest.blocks.is_on_chain(longest.tip, own.id) => (common, None),
+            Some(_) => (heading(height, RIVAL, true), Some("is-rival")),
+            None if was_ignored("height") => {
+                (heading(height, Tint::Warning, true), Some("is-ignored"))
             }
-            Some(_) => (named(RIVAL, true), Some("is-rival")),
-            None if is_it(ignored) => (named(Tint::Warning, true), Some("is-ignored")),
-            None if is_it(lacked) => (struck(named(Tint::Warning, false)), Some("is-missing")),
+            None if was_ignored("parent") => {
+                (struck(heading(height, Tint::Warning, false)), Some("is-missing"))
+            }
             None => (struck(Cell::new(Phrase::default(), Tint::Quiet, false)), None),
         };
         let area = if line.is_some() { [left, 50, width, 28] } else { [left, 54, width, 20] };
-        let look =
+        let pointer =
             cell.filled.then(|| bare(if own.is_some() { Tint::Plain } else { Tint::Warning }));
         let lower = add_box(&mut board, area, cell, Vec::new(), line.map(Phrase::new));
-        board.arrows.extend(before[0].map(|to| (upper, to, bare(Tint::Plain))));
-        board.arrows.extend(before[1].zip(look).map(|(to, look)| (lower, to, look)));
-        before = [Some(upper), Some(lower)];
+        if let Some((upper_parent, lower_parent)) = before.replace((upper, lower)) {
+            board.arrows.push((upper, upper_parent, bare(Tint::Plain)));
+            board.arrows.extend(pointer.map(|look| (lower, lower_parent, look)));
+        }
     }
     board
 }
