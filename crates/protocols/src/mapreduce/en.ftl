@@ -132,59 +132,66 @@ mapreduce-knob-scatter_words = the counts of a word go to several reduce tasks
 
 ## The picture
 
+mapreduce-picture-focus = The data
+mapreduce-picture-focus-word = One word
+mapreduce-picture-focus-schedule = The schedule
+
 mapreduce-picture-coordinator = Coordinator
-mapreduce-picture-worker = Worker { $letter }
-mapreduce-picture-task = { $kind } { $number }
-mapreduce-picture-backup = backup { $number }
-mapreduce-picture-is-idle = idle
+mapreduce-picture-worker = { $letter ->
+    [none] Worker
+   *[other] Worker { $letter }
+    }
 mapreduce-picture-has-no-job = has no job
 mapreduce-picture-maps-done = { $done } of { $all } maps
 mapreduce-picture-reduces-done = { $done } of { $all } reduces
 mapreduce-picture-job-is-done = job done
-mapreduce-picture-taken-for-failed = presumed dead
+mapreduce-picture-is-idle = idle
+mapreduce-picture-task = { $kind ->
+    [map] map { $number }
+   *[reduce] reduce { $number }
+    }
+mapreduce-picture-task-lost = { $kind ->
+    [map] map { $number }: lost
+   *[reduce] reduce { $number }: lost
+    }
+
 mapreduce-picture-flow = How often does each word occur?
 mapreduce-picture-input = The text, in pieces
 mapreduce-picture-map-phase = Map: count
-mapreduce-picture-reduce-phase = Reduce: add up
-mapreduce-picture-letters = { $task }: { $first } to { $last }
-mapreduce-picture-count = { $word } { $count }
-mapreduce-picture-waiting = to do
+mapreduce-picture-shuffle-phase = Shuffle, then reduce: add up
+mapreduce-picture-map-at = map { $number }, { $worker }
+mapreduce-picture-other-rule = map { $number }: other rule
+mapreduce-picture-reduce-letters = reduce { $number }: { $first } to { $last }
+mapreduce-picture-word-count = { $word } { $count }
+mapreduce-picture-to-do = to do
 mapreduce-picture-counting = counting
-mapreduce-picture-lost = lost with { $worker }
-mapreduce-picture-again = redo { $number }
-mapreduce-picture-is-lost = { $task }: lost
+mapreduce-picture-lost-with = lost with { $worker }
+mapreduce-picture-still-listed = still listed as done
+
+mapreduce-picture-one-word = One word: “{ $word }” is in the text { $count }×
+mapreduce-picture-answers = Answers
+mapreduce-picture-reduce-phase = Reduce: add up
+mapreduce-picture-result = Result
+mapreduce-picture-times = { $count } × “{ $word }”
+mapreduce-picture-goes-to = for reduce { $number }
+mapreduce-picture-answer = answer { $number }
+mapreduce-picture-answer-under-way = answer { $number }, on its way
+mapreduce-picture-asked-again = { $worker } asked again
+mapreduce-picture-sum = { $terms } = { $count }
+mapreduce-picture-on-worker = on { $worker }
+mapreduce-picture-no-result = no result
+mapreduce-picture-should-be = should be { $count } × “{ $word }”
+
 mapreduce-picture-job = the job
 mapreduce-picture-job-took = the job: done in { $time }
-mapreduce-picture-report = “done”
-mapreduce-picture-is-unused = its counts are never read
-mapreduce-picture-other-rule = { $task }: other rule
-mapreduce-picture-gives-up = { $worker } silent for { $waited }: taken for dead
-mapreduce-picture-focus = The data
-mapreduce-picture-focus-schedule = The schedule
-mapreduce-picture-one-word = One word: “{ $word }” is in the text { $count }×
-mapreduce-picture-times = { $count } × “{ $word }”
-mapreduce-picture-should-be = should be { $count } × “{ $word }”
-mapreduce-picture-focus-word = One word
-mapreduce-picture-focus-pieces = The pieces over time
-mapreduce-picture-pieces = Who counts which piece of the text
-mapreduce-picture-piece = “{ $text }”
-mapreduce-picture-is-busy = busy
-mapreduce-picture-waits = { $task } waits
-mapreduce-picture-progress = { $task }: { $percent } % done
+mapreduce-picture-job-lost = the job: lost
+mapreduce-picture-backup = backup { $number }
+mapreduce-picture-redo = redo { $number }
+mapreduce-picture-map-progress = map { $number }: { $percent } % done
+mapreduce-picture-reduce-waits = reduce { $number } waits
 mapreduce-picture-idles = idle for { $time }
+mapreduce-picture-is-unused = its counts are never read
+mapreduce-picture-report = “done”
+mapreduce-picture-gives-up = { $worker } silent for { $waited }: taken for dead
 mapreduce-picture-wasted = wasted
 mapreduce-picture-asks-again = the client asks again
-mapreduce-picture-answers = Answers
-mapreduce-picture-result = Result
-mapreduce-picture-listed = still listed as done
-mapreduce-picture-at = { $task }, { $worker }
-mapreduce-picture-alone = { $task }
-mapreduce-picture-answer = answer { $number }
-mapreduce-picture-under-way = answer { $number }, on its way
-mapreduce-picture-not-yet = no result
-mapreduce-picture-sum = { $terms } = { $count }
-mapreduce-picture-entries = { $count } entries for { $words } words
-mapreduce-picture-shuffle-phase = Shuffle, then reduce: add up
-mapreduce-picture-by = on { $worker }
-mapreduce-picture-asked-again = { $worker } asked again
-mapreduce-picture-goes-to = for { $task }

@@ -47,7 +47,7 @@ pub use worker::{TaskPhase, Worker, WorkerTask};
 
 use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -59,6 +59,7 @@ pub type ThisProtocol = MapReduce;
 impl faultline_kernel::Protocol for MapReduce {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = ();

@@ -1,86 +1,87 @@
-//! What a schedule loses: the progress of a slow worker, the time in which others wait for it or
-//! for counts, and the work of a job that its coordinator has forgotten.
+//! The last two jobs, and each time that a worker was given one of their tasks.
 
-use super::schedule::REDUCE;
-use crate::mapreduce::MapReduce;
+use super::Moment;
+use crate::mapreduce::Task;
 use crate::mapreduce::config::COORDINATOR;
-use crate::mapreduce::protocol_info::{INFO, note};
-use crate::shared::declare::service_lanes::{arrivals, band, bar};
+use crate::mapreduce::protocol_info::note;
+use crate::shared::declare::service_lanes::next_crash;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, Illustrated, LaneEvent, Lanes, Phrase, Tint};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::illustration::Noted;
+use faultline_kernel::{NodeId, Time};
 
-type Moment<'a> = Illustrated<'a, MapReduce>;
-
-pub(super) fn mark(moment: &Moment<'_>, lanes: &mut Lanes) {
-    mark_reading(moment, lanes);
-    mark_straggler(moment, lanes);
-    mark_forgotten_job(lanes);
-    lanes.bars.sort_by_key(|it| it.from);
-    lanes.events.sort_by_key(|it| it.time);
+/// The work of a node on a task; or, without a task, that of the coordinator on a job.
+pub(super) struct Attempt {
+    pub(super) node: NodeId,
+    pub(super) task: Option<Task>,
+    /// When its job began.
+    pub(super) job: Time,
+    pub(super) from: Time,
+    pub(super) until: Option<Time>,
+    pub(super) is_backup: bool,
+    /// Whether it is a map task that another worker has had before.
+    pub(super) is_repeated: bool,
+    pub(super) is_finished: bool,
+    /// Whether a crash has ended it, or has taken the counts that it made.
+    pub(super) is_lost: bool,
 }
 
-/// A reduce task that has read for longer than two tasks take is shown to wait.
-fn mark_reading(moment: &Moment<'_>, lanes: &mut Lanes) {
-    let (ready, mut work) = (moment.past.notes(&[note::HAS_ALL_PARTS]), Vec::new());
-    for task in lanes.bars.iter_mut().filter(|it| it.cell.tint == REDUCE) {
-        let end = task.until.unwrap_or(moment.now);
-        let read = ready.iter().find(|it| it.1 == task.node && (task.from..=end).contains(&it.0));
-        let read = read.map(|it| it.0);
-        if read.unwrap_or(end).since(task.from).0 > moment.config.work.0 * 3 / 2 {
-            work.extend(read.map(|read| bar(task.node, read, task.until, task.cell.clone())));
-            let words = Phrase::new("waits").with_phrase("task", task.cell.text.clone());
-            (task.cell, task.until) = (Cell::new(words, Tint::Quiet, false), read.or(task.until));
+impl Attempt {
+    pub(super) fn is_map(&self) -> bool {
+        matches!(self.task, Some(Task::Map(_)))
+    }
+
+    pub(super) fn is_reduce(&self) -> bool {
+        matches!(self.task, Some(Task::Reduce(_)))
+    }
+}
+
+fn task_of(told: &Noted) -> Option<Task> {
+    let index = u32::try_from(told.number("number")?.checked_sub(1)?).ok()?;
+    let [map_kind, _] = Task::Map(index).named();
+    Some(if told.value("kind") == map_kind { Task::Map(index) } else { Task::Reduce(index) })
+}
+
+/// The earliest comes first.
+pub(super) fn all(moment: &Moment<'_>) -> Vec<Attempt> {
+    let endings = [note::FINISHES, note::IS_DONE];
+    let notes =
+        moment.notes(&[&endings[..], &[note::BEGINS, note::ASSIGNS, note::BACKS_UP]].concat());
+    let mut begins = (0..notes.len()).filter(|place| notes[*place].kind == note::BEGINS);
+    let (mut all, mut job) = (Vec::<Attempt>::new(), Time::ZERO);
+    for told in &notes[begins.nth_back(1).unwrap_or(0)..] {
+        let (node, is_ending) =
+            (told.node_id("worker").unwrap_or(told.node), endings.contains(&told.kind));
+        if let Some(open) = all.iter_mut().rfind(|it| it.node == node && it.until.is_none()) {
+            open.until = Some(told.time);
+            open.is_finished = is_ending;
         }
-    }
-    lanes.bars.extend(work);
-}
-
-/// The slow worker says how far it has come, and the others how long they have had nothing to do.
-fn mark_straggler(moment: &Moment<'_>, lanes: &mut Lanes) {
-    let Some(slow) = moment.config.slow_worker else { return };
-    let assigned = arrivals(moment.past, &INFO, slow, &["map"]);
-    for task in lanes.bars.iter_mut().filter(|it| it.node == slow && it.until.is_none()) {
-        let Some(begin) = assigned.iter().find(|it| it.time >= task.from) else { continue };
-        let percent = moment.now.since(begin.time).0 * 100 / moment.config.work_of(slow).0.max(1);
-        let words = Phrase::new("progress").with_phrase("task", task.cell.text.clone());
-        task.cell.text = words.with("percent", percent.min(99));
-    }
-    let job = lanes.bars.iter().rfind(|it| it.node == COORDINATOR).map(|it| (it.from, it.until));
-    let Some((begin, end)) = job else { return };
-    let mut idle = Vec::new();
-    for worker in moment.config.workers().filter(|it| moment.storages[it.index()].node.is_some()) {
-        let own: Vec<&Bar> = lanes.bars.iter().filter(|it| it.node == worker).collect();
-        for (place, task) in own.iter().enumerate().filter(|it| it.1.from >= begin) {
-            let Some(from) = task.until else { continue };
-            // Once the reduce tasks have begun, nobody waits for a map task any more.
-            let reduces = lanes.bars.iter().filter(|it| it.cell.tint == REDUCE && it.from >= begin);
-            let next = own.get(place + 1).map(|it| it.from);
-            let until = reduces.map(|it| it.from).chain(next).chain(end).min();
-            let time = Span(until.unwrap_or(moment.now).0.saturating_sub(from.0));
-            if time > moment.config.work {
-                let cell = Cell::new(Phrase::new("idles").with("time", time), Tint::Quiet, false);
-                idle.push(bar(worker, from, until, cell));
-            }
+        if is_ending {
+            continue;
         }
+        if node == COORDINATOR {
+            job = told.time;
+        }
+        let task = task_of(told);
+        let is_repeated = all.iter().any(|it| it.is_map() && it.job == job && it.task == task);
+        let (from, is_backup) = (told.time, told.kind == note::BACKS_UP);
+        all.push(Attempt {
+            node,
+            task,
+            job,
+            from,
+            until: None,
+            is_backup,
+            is_repeated,
+            is_finished: false,
+            is_lost: false,
+        });
     }
-    lanes.bars.extend(idle);
-}
-
-/// Once a job that was lost is asked for again, all that was done for it is wasted.
-fn mark_forgotten_job(lanes: &mut Lanes) {
-    let jobs: Vec<&Bar> = lanes.bars.iter().filter(|it| it.node == COORDINATOR).collect();
-    let [lost, again] = jobs[..] else { return };
-    if lost.cell.tint != Tint::Warning {
-        return;
+    let crashes = moment.past.crashes();
+    for attempt in &mut all {
+        let Some(crash) = next_crash(&crashes, attempt.node, attempt.from) else { continue };
+        // The counts of a map task are in the memory of its worker alone.
+        attempt.is_lost = attempt.is_map() || attempt.until.is_none_or(|until| crash < until);
+        attempt.until = attempt.until.into_iter().chain([crash]).min();
     }
-    let (first, second) = (lost.from, again.from);
-    let mut last: Time = first;
-    for task in lanes.bars.iter_mut().filter(|it| it.node != COORDINATOR && it.from < second) {
-        (task.cell.tint, task.cell.filled) = (Tint::Quiet, false);
-        last = last.max(task.until.unwrap_or(second));
-    }
-    lanes.bands.push(band(first, Some(last), Phrase::new("wasted")));
-    let words = Some(Phrase::new("asks-again"));
-    lanes.events.push(LaneEvent::new(COORDINATOR, second, words, Tint::Plain));
+    all
 }

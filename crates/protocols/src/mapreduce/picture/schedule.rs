@@ -1,175 +1,165 @@
-//! Which worker had which task when, from the assignment until it had finished, and what the
-//! coordinator made of it.
+//! Which worker had which task when, what the coordinator made of it, and what time was lost.
 
-use super::coordinator;
+use super::attempts::{self, Attempt};
+use super::{Moment, about_task, coordinator};
 use crate::mapreduce::config::COORDINATOR;
 use crate::mapreduce::protocol_info::{INFO, note};
-use crate::mapreduce::{Content, MapReduce, Task};
+use crate::mapreduce::{Content, Task};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
-use crate::shared::declare::service_lanes;
-use alloc::vec::Vec;
+use crate::shared::declare::service_lanes::{band, bar};
+use faultline_kernel::Time;
 use faultline_kernel::illustration::{
-    Arrival, Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
 
 pub(super) const MAP: Tint = Tint::Hue(1);
-pub(super) const REDUCE: Tint = Tint::Good;
-/// A task that another worker has had before.
+const REDUCE: Tint = Tint::Good;
 const REPEATED: Tint = Tint::Hue(2);
 /// How many arrivals at a node the past has at most.
 const ARRIVALS_KNOWN: usize = 512;
 
-pub(super) fn lanes(moment: &Illustrated<'_, MapReduce>) -> Lanes {
-    let mut lanes = Lanes::new(moment.members.iter().map(|it| it.id).collect());
+pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
+    let (mut lanes, attempts) = (Lanes::new(moment.node_ids()), attempts::all(moment));
     lanes.messages = LaneMessages::None;
-    let of_tasks = [note::ASSIGNS, note::BACKS_UP, note::FINISHES];
-    let of_job = [note::BEGINS, note::IS_DONE, note::TAKES_FOR_FAILED];
-    let notes = moment.past.notes(&[of_tasks, of_job].concat());
-    // The last two jobs.
-    let mut begins = notes.iter().enumerate().filter(|(_, it)| it.2.kind == note::BEGINS);
-    let first = begins.nth_back(1).map_or(0, |it| it.0);
-    let mut given = Vec::new();
-    for (time, by, note) in &notes[first..] {
-        let [kind, number, third, fourth] = note.args;
-        let (id, worker) = match (note.kind, third, fourth) {
-            (note::ASSIGNS, Value::Node(worker), _) => ("task", worker),
-            (note::BACKS_UP, _, Value::Node(worker)) => ("backup", worker),
-            (note::BEGINS, ..) => {
-                given.clear();
-                end(&mut lanes, COORDINATOR, *time, false);
-                let cell = Cell::new(Phrase::new("job"), Tint::Plain, false);
-                lanes.bars.push(Bar::new(COORDINATOR, *time, cell));
-                continue;
-            }
-            (note::TAKES_FOR_FAILED, ..) => {
-                let words = Phrase::new("gives-up").with("worker", kind).with("waited", number);
-                lanes.events.push(LaneEvent::new(COORDINATOR, *time, Some(words), Tint::Warning));
-                continue;
-            }
-            _ => {
-                end(&mut lanes, *by, *time, true);
-                continue;
-            }
-        };
-        end(&mut lanes, worker, *time, false);
-        let (is_repeated, is_map) = (given.contains(&(kind, number)), is_map(kind));
-        let (id, tint) = match is_repeated {
-            true if is_map => (if id == "task" { "again" } else { id }, REPEATED),
-            _ if moment.config.slow_worker == Some(worker) => (id, Tint::Warning),
-            _ => (id, if is_map { MAP } else { REDUCE }),
-        };
-        given.push((kind, number));
-        if tint == REPEATED {
-            lanes.arrows.extend(order(moment, worker, *time));
+    for attempt in &attempts {
+        let mut own = bar(attempt.node, attempt.from, attempt.until, cell(moment, attempt));
+        lanes.bars.extend(wait_for_counts(moment, attempt, &mut own));
+        lanes.bars.extend(Some(own).filter(|own| own.until != Some(own.from)));
+        lanes.bars.extend(aftermath(moment, attempt, &attempts));
+        if let Some(time) = order_arrival(moment, attempt).filter(|_| attempt.is_repeated) {
+            let order = LaneArrow::received(attempt.node, time, None, REPEATED);
+            lanes.arrows.push(order.with_peer(COORDINATOR).stressed());
         }
-        let mut words = Phrase::new(id).with("kind", kind).with("number", number);
-        if let (("pieces", "task", true), Value::Number(number)) =
-            ((moment.focus, id, is_map), number)
-        {
-            let piece = u32::try_from(number.saturating_sub(1)).unwrap_or(0);
-            words = Phrase::new("piece").with_phrase("text", super::flow::piece_text(piece));
-        }
-        lanes.bars.push(Bar::new(worker, *time, Cell::new(words, tint, false)));
     }
-    if moment.focus == "pieces" {
-        lanes.title = Some(Phrase::new("pieces"));
-        lanes.arrows = shuffle(moment);
+    for told in latest(moment.notes(&[note::TAKES_FOR_FAILED])) {
+        let words = Phrase::new("gives-up").with("worker", told.value("worker"));
+        let words = Some(words.with("waited", told.value("waited")));
+        lanes.events.push(LaneEvent::new(COORDINATOR, told.time, words, Tint::Warning));
     }
-    mark_reports(moment, &mut lanes);
-    mark_crashes(moment, &mut lanes);
-    super::waits::mark(moment, &mut lanes);
+    add_lost_reports(moment, &attempts, &mut lanes);
+    mark_forgotten_job(&attempts, &mut lanes);
+    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.events.sort_by_key(|event| event.time);
     lanes
 }
 
-/// The message that has brought a worker a task which another has had before.
-fn order(moment: &Illustrated<'_, MapReduce>, worker: NodeId, sent: Time) -> Option<LaneArrow> {
-    let came = arrived(moment.past, &INFO, worker, "map").into_iter().find(|it| it.time >= sent)?;
-    Some(LaneArrow::received(worker, came.time, None, REPEATED).with_peer(COORDINATOR).stressed())
+/// When a map task reached its worker.
+fn order_arrival(moment: &Moment<'_>, attempt: &Attempt) -> Option<Time> {
+    let orders = arrived(moment.past, &INFO, attempt.node, "map");
+    orders.iter().map(|order| order.time).find(|time| attempt.is_map() && *time >= attempt.from)
 }
 
-/// The counts that have reached the first worker from the others.
-fn shuffle(moment: &Illustrated<'_, MapReduce>) -> Vec<LaneArrow> {
-    let first = NodeId(COORDINATOR.0 + 1);
-    let counts = latest(arrived(moment.past, &INFO, first, "output")).into_iter();
-    let arrow = |it: Arrival| LaneArrow::received(first, it.time, None, REDUCE).with_peer(it.from);
-    counts.map(|it| arrow(it).stressed()).collect()
-}
-
-/// A finished job says how long it took. Of the last job: a report that did not arrive is an arrow,
-/// and in the end the counts that were taken from another worker are grey.
-fn mark_reports(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
-    let mut begin = Time::ZERO;
-    for bar in lanes.bars.iter_mut().filter(|bar| bar.node == COORDINATOR) {
-        begin = bar.from;
-        if let Some(until) = bar.until.filter(|_| bar.cell.filled) {
-            bar.cell.text = Phrase::new("job-took").with("time", until.since(bar.from));
-        }
+/// The bar of an attempt is filled once it is finished. A slow worker says how far it has come.
+fn cell(moment: &Moment<'_>, attempt: &Attempt) -> Cell {
+    let Some(task) = attempt.task else {
+        return match attempt.until.filter(|_| attempt.is_finished) {
+            _ if attempt.is_lost => Cell::new(Phrase::new("job-lost"), Tint::Warning, false),
+            Some(end) => Cell::new(
+                Phrase::new("job-took").with("time", end.since(attempt.from)),
+                Tint::Plain,
+                true,
+            ),
+            None => Cell::new(Phrase::new("job"), Tint::Plain, false),
+        };
+    };
+    let is_slow = moment.config.slow_worker == Some(attempt.node);
+    if is_slow
+        && attempt.until.is_none()
+        && let Some(begin) = order_arrival(moment, attempt)
+    {
+        let percent = moment.now.since(begin).0 * 100 / moment.config.work_of(attempt.node).0;
+        let words = about_task("map-progress", task).with("percent", percent.min(99));
+        return Cell::new(words, Tint::Warning, false);
     }
+    let (id, tint) = match task {
+        _ if attempt.is_lost => ("task-lost", Tint::Warning),
+        _ if attempt.is_backup => ("backup", REPEATED),
+        _ if attempt.is_repeated => ("redo", REPEATED),
+        _ if is_slow => ("task", Tint::Warning),
+        Task::Map(_) => ("task", MAP),
+        Task::Reduce(_) => ("task", REDUCE),
+    };
+    Cell::new(about_task(id, task), tint, attempt.is_finished && !attempt.is_lost)
+}
+
+/// A reduce task that has read for much longer than a task takes is shown to wait, and its own bar
+/// begins after that.
+fn wait_for_counts(moment: &Moment<'_>, attempt: &Attempt, own: &mut Bar) -> Option<Bar> {
+    let task = attempt.task.filter(|_| attempt.is_reduce() && !attempt.is_lost)?;
+    let end = attempt.until.unwrap_or(moment.now);
+    let mut ready = moment.notes(&[note::HAS_ALL_PARTS]).into_iter();
+    let ready = ready.find(|it| it.node == attempt.node && (attempt.from..=end).contains(&it.time));
+    let until = ready.map(|ready| ready.time).or(attempt.until);
+    if until.unwrap_or(end).since(attempt.from).0 <= moment.config.work.0 * 3 / 2 {
+        return None;
+    }
+    own.from = until.unwrap_or(end);
+    if until.is_none() {
+        own.until = Some(end);
+    }
+    let cell = Cell::new(about_task("reduce-waits", task), Tint::Quiet, false);
+    Some(bar(attempt.node, attempt.from, until, cell))
+}
+
+/// What follows a finished map task: that its counts were not used, or a long wait for a straggler.
+fn aftermath(moment: &Moment<'_>, attempt: &Attempt, all: &[Attempt]) -> Option<Bar> {
+    let (Some(Task::Map(piece)), Some(from)) = (attempt.task, attempt.until) else { return None };
+    let job = &coordinator(moment)?.job;
+    if !attempt.is_finished || attempt.is_lost || all.last()?.job != attempt.job {
+        return None;
+    }
+    let mut later = all.iter().filter(|other| other.from >= from);
+    let holder = job.map_output.get(piece as usize)?;
+    let (until, words) = if job.client.is_none() && *holder != Some(attempt.node) {
+        let next = later.find(|next| next.node == attempt.node);
+        (next.map(|next| next.from), Phrase::new("is-unused"))
+    } else {
+        // Once the reduce tasks have begun, nobody waits for a map task any more.
+        let next = later.find(|next| next.node == attempt.node || next.is_reduce());
+        let until = next.map(|next| next.from);
+        let time = until.unwrap_or(moment.now).since(from);
+        let is_held_up =
+            moment.config.slow_worker.is_some() && (until.is_some() || job.client.is_some());
+        (is_held_up && time > moment.config.work).then_some(())?;
+        (until, Phrase::new("idles").with("time", time))
+    };
+    Some(bar(attempt.node, from, until, Cell::new(words, Tint::Quiet, false)))
+}
+
+/// An arrow for each report of the last job that has not arrived. A recent one has words.
+fn add_lost_reports(moment: &Moment<'_>, attempts: &[Attempt], lanes: &mut Lanes) {
+    let Some(job) = attempts.last().map(|last| last.job) else { return };
     // Of a long run only the latest arrivals are known.
     let known = moment.past.arrivals(COORDINATOR);
-    let known = known.first().filter(|_| known.len() >= ARRIVALS_KNOWN).map_or(begin, |it| it.time);
-    let reports = arrived(moment.past, &INFO, COORDINATOR, "map-done");
-    let holders = coordinator(moment).map_or(&[][..], |it| &it.job.map_output);
-    let is_over = coordinator(moment).is_some_and(|it| it.job.client.is_none());
-    let mut unused = Vec::new();
-    for (time, worker, said) in moment.past.notes(&[note::FINISHES]) {
-        let [kind, Value::Number(number @ 1..), ..] = said.args else { continue };
-        let Ok(piece) = u32::try_from(number - 1) else { continue };
-        if !is_map(kind) || time < begin.max(known) {
-            continue;
-        }
+    let known = known.first().filter(|_| known.len() >= ARRIVALS_KNOWN).map_or(job, |it| it.time);
+    let (reports, mut words) =
+        (arrived(moment.past, &INFO, COORDINATOR, "map-done"), Some(Phrase::new("report")));
+    for attempt in attempts.iter().filter(|it| it.is_map() && it.is_finished) {
+        let Some(sent) = attempt.until.filter(|sent| *sent >= job.max(known)) else { continue };
         let is_under_way = moment.in_flight.iter().any(|(from, _, message)| {
-            *from == worker && matches!(message.content, Content::Done { .. })
+            *from == attempt.node && matches!(message.content, Content::Done { .. })
         });
-        if !is_under_way && !reports.iter().any(|it| it.from == worker && it.time >= time) {
-            let is_first = lanes.arrows.iter().all(|it| it.tint != Tint::Warning);
-            let words = (is_first && moment.now.since(time) <= moment.config.work)
-                .then(|| Phrase::new("report"));
-            let arrow = LaneArrow::sent(worker, time, words, Tint::Warning);
+        if !is_under_way && !reports.iter().any(|it| it.from == attempt.node && it.time >= sent) {
+            let words = words.take().filter(|_| moment.now.since(sent) <= moment.config.work);
+            let arrow = LaneArrow::sent(attempt.node, sent, words, Tint::Warning);
             lanes.arrows.push(arrow.with_peer(COORDINATOR).stressed());
         }
-        let holder = holders.get(piece as usize).copied().flatten();
-        let has_it = moment.storages[worker.index()].node.is_some();
-        let bar = lanes.bars.iter_mut().find(|it| (it.node, it.until) == (worker, Some(time)));
-        if let Some(bar) =
-            bar.filter(|_| is_over && has_it && holder.is_some_and(|it| it != worker))
-        {
-            bar.cell = Cell::new(bar.cell.text.clone(), Tint::Quiet, false);
-            let cell = Cell::new(Phrase::new("is-unused"), Tint::Quiet, false);
-            let next = lanes.bars.iter().find(|it| it.node == worker && it.from >= time);
-            unused.push(service_lanes::bar(worker, time, next.map(|it| it.from), cell));
-        }
-    }
-    lanes.bars.extend(unused);
-}
-
-fn mark_crashes(moment: &Illustrated<'_, MapReduce>, lanes: &mut Lanes) {
-    for (time, node) in moment.past.crashes() {
-        // What a node has finished is in its memory alone.
-        for bar in lanes.bars.iter_mut().filter(|bar| bar.node == node && bar.from <= time) {
-            if bar.until.is_none_or(|it| it > time)
-                || bar.cell.tint != REDUCE && node != COORDINATOR
-            {
-                bar.until = Some(bar.until.map_or(time, |it| it.min(time)));
-                let words = Phrase::new("is-lost").with_phrase("task", bar.cell.text.clone());
-                if bar.cell.text.id != words.id {
-                    bar.cell = Cell::new(words, Tint::Warning, false);
-                }
-            }
-        }
     }
 }
 
-fn is_map(kind: Value) -> bool {
-    Task::Map(0).named()[0] == kind
-}
-
-/// The last task of a node ends. It is filled if the node has finished it.
-fn end(lanes: &mut Lanes, node: NodeId, time: Time, is_finished: bool) {
-    let last = lanes.bars.iter_mut().rev().find(|bar| bar.node == node);
-    if let Some(bar) = last.filter(|bar| bar.until.is_none()) {
-        (bar.until, bar.cell.filled) = (Some(time), is_finished);
+/// Once a job that was lost is asked for again, all that was done for it is wasted.
+fn mark_forgotten_job(attempts: &[Attempt], lanes: &mut Lanes) {
+    let mut jobs = attempts.iter().filter(|attempt| attempt.task.is_none());
+    let Some((lost, again)) = jobs.next().filter(|job| job.is_lost).zip(jobs.next()) else {
+        return;
+    };
+    let mut end = lost.from;
+    for task in lanes.bars.iter_mut().filter(|it| it.node != COORDINATOR && it.from < again.from) {
+        task.cell = Cell::new(task.cell.text.clone(), Tint::Quiet, false);
+        end = end.max(task.until.unwrap_or(again.from));
     }
+    lanes.bands.push(band(lost.from, Some(end), Phrase::new("wasted")));
+    let words = Some(Phrase::new("asks-again"));
+    lanes.events.push(LaneEvent::new(COORDINATOR, again.from, words, Tint::Plain));
 }
