@@ -41,7 +41,7 @@ pub use store::StoreRecord;
 pub use worker::{Lease, TaskPhase, WorkerTask};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -53,6 +53,7 @@ pub type ThisProtocol = Locks;
 impl faultline_kernel::Protocol for Locks {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

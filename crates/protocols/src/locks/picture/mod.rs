@@ -1,176 +1,185 @@
-//! The picture: lanes with the leases, and the number in the store.
+//! The views: lanes with the leases, their holders, and what these do at the store.
 
-mod leases;
-mod restarts;
+mod cards;
 mod rulers;
+mod service_lane;
 mod store_lane;
+mod worker_lanes;
 
-use super::config::{LOCK_SERVICE, STORE};
-use super::{Config, Disk, Locks, Node, TaskPhase, WorkerTask};
+use super::Locks;
+use super::config::{LOCK_SERVICE, STORE, Sabotage};
+use super::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::latest;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint,
+    Density, Figure, FigurePlace, Illustrated, Illustration, LaneEvent, LaneMessages, Lanes, Noted,
+    Tint,
 };
-use faultline_kernel::{NodeId, NodeSpec, ShortText, Span, Time, Value};
+use faultline_kernel::{Choice, NodeId, Span, Time};
 
-/// What the lanes are about.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum View {
-    All,
-    /// The lock service with its disk, without the store.
-    Requests,
-    /// How long leases last, without the store and without tokens.
-    Leases,
-    /// The leases, and the tokens at the store.
+type Moment<'a> = Illustrated<'a, Locks>;
+
+/// How many workers have a lane.
+const WORKERS_MAX: usize = 4;
+/// With more lanes than these, a picture is dense.
+const FEW_LANES: usize = 4;
+/// A time axis that is to scale shows at most so many leases.
+const LEASES_SHOWN: u64 = 3;
+
+/// The views.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
+pub(super) enum View {
+    /// Who holds the lock with which token, and what the store makes of these tokens.
     Tokens,
-    /// A lease as a ruler on the lanes of both sides, each by its own clock.
-    Clocks,
-    /// A plain lock: neither leases nor tokens.
+    /// A plain lock without tokens: who waits, who reads and who writes.
     Writes,
-    /// The holders and the store, but not who waits.
-    Holders,
+    /// The lock service with its disk and its timer, and the requests of the workers.
+    Leases,
+    /// One lease as two rulers, each by the clock of the node that counts it.
+    Clocks,
 }
 
-impl View {
-    fn of(focus: &str) -> Self {
-        match focus {
-            "requests" => Self::Requests,
-            "leases" => Self::Leases,
-            "tokens" => Self::Tokens,
-            "clocks" => Self::Clocks,
-            "writes" => Self::Writes,
-            "holders" => Self::Holders,
-            _ => Self::All,
-        }
-    }
-
-    fn has_tokens(self) -> bool {
-        !matches!(self, Self::Leases | Self::Writes)
-    }
-
-    /// Whether the store's lane shows its highest token instead of its number.
-    fn has_fence(self, config: &Config) -> bool {
-        let checks = !config.compare_and_set && !config.sabotage.ignore_tokens;
-        checks && !config.sabotage.read_without_token && self.is_of_holders()
-    }
-
-    /// Whether it leaves out who waits.
-    fn is_of_holders(self) -> bool {
-        matches!(self, Self::Tokens | Self::Holders | Self::Clocks)
-    }
+/// How lanes speak of the lock.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wording {
+    Tokens,
+    Plain,
 }
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Locks>) -> Illustration {
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
+    let notes = latest(moment.notes(&kinds));
     let mut picture = Illustration::default();
-    picture.has_quiet_clients = true;
-    let view = View::of(moment.focus);
-    for ((member, node, disk), clock) in moment.nodes().zip(moment.clocks) {
-        let mut card = card(moment.config, view, member, node, disk);
-        let is_timed = member.id == LOCK_SERVICE && matches!(view, View::Requests | View::Leases);
-        if is_timed && !moment.config.compare_and_set {
-            card.rows.push(lease_row(moment.config, node, *clock));
+    picture.cards = cards::cards(moment);
+    let lanes = match moment.view::<View>() {
+        _ if moment.config.compare_and_set => without_lock(moment, &notes),
+        View::Tokens => tokens(moment, &notes),
+        View::Writes => writes(moment, &notes),
+        View::Leases => {
+            picture.cards[LOCK_SERVICE.index()].rows = cards::service_rows(moment);
+            leases(moment, &notes)
         }
-        picture.cards.push(card);
-    }
-    picture.hue_field = Some("token");
-    picture.figure = Some(Figure::Lanes(leases::lanes(moment, view)));
-    picture.stage_needed = match (moment.config.workers, moment.config.compare_and_set) {
-        (..=2, true) => Some([740, 440]),
-        (..=2, false) => Some([780, 460]),
-        _ => None,
+        View::Clocks => clocks(moment, &notes),
     };
+    let has_tall_card = picture.cards.iter().any(|card| card.rows.len() > 1);
+    let is_dense = has_tall_card || lanes.nodes.len() > FEW_LANES;
+    picture.density = Some(if is_dense { Density::Dense } else { Density::Medium });
+    picture.has_quiet_clients = true;
+    picture.hue_field = Some("token");
+    picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
 }
 
-/// A token has the same colour everywhere.
-fn tint(token: Value) -> Tint {
-    if let Value::Number(token @ 1..) = token { Tint::Hue(token) } else { Tint::Plain }
+/// With compare-and-set there is no lock, so all views show the workers and the store.
+fn without_lock(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
+    let mut lanes = new_lanes(around(moment, STORE), &["value", "write", "refused"]);
+    worker_lanes::add(&mut lanes, moment, notes, Wording::Plain);
+    store_lane::add_numbers(&mut lanes, moment, notes, Wording::Plain);
+    lanes
 }
 
-/// Without a lock there are no tokens to give a worker its colour.
-fn own_tint(worker: NodeId) -> Tint {
-    Tint::Hue(worker.0.saturating_sub(STORE.0).into())
-}
-
-/// How much of a lease is over by the clock of this node.
-fn lease_row(config: &Config, node: Option<&Node>, clock: Time) -> Row {
-    let service = if let Some(Node::LockService(it)) = node { Some(it) } else { None };
-    let until = service.filter(|it| it.record.holder.is_some()).map(|it| it.until);
-    let used = until.map(|until| Span((clock.0 + config.lease.0).saturating_sub(until.0)));
-    let words = used.map(|it| Phrase::new("used").with("used", it.0 / 1000));
-    let content = words.map_or(Content::Nothing, |it| Content::plain(it.with("all", config.lease)));
-    let part = used.map_or(0, |it| it.0.min(config.lease.0));
-    Row::memory("timer", content).with_bar(part, config.lease.0)
-}
-
-fn token(token: u64) -> Content {
-    if token == 0 { Content::Nothing } else { Content::Words(Phrase::of(token), Tint::Hue(token)) }
-}
-
-fn card(config: &Config, view: View, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
-    let named = |sign, id| Card::new(sign, Some(Phrase::new(id)));
-    let mut card = match member.id {
-        LOCK_SERVICE => {
-            let record =
-                if let Some(Node::LockService(it)) = node { &it.record } else { &disk.lock };
-            let mut card = named(Sign::new("KeyRound"), "service");
-            card.status = Some(match record.holder {
-                _ if config.compare_and_set => Phrase::new("unused"),
-                Some(_) => Phrase::new("lent"),
-                None => Phrase::new("free"),
-            });
-            let holder =
-                record.holder.map_or(Content::Nothing, |it| Content::plain(Phrase::of(it)));
-            card.rows =
-                [Row::disk("holder", holder), Row::disk("last-token", token(record.token))].into();
-            card.rows
-                .retain(|_| !config.compare_and_set && matches!(view, View::All | View::Requests));
-            card
-        }
-        STORE => {
-            let record = if let Some(Node::Store(record)) = node { record } else { &disk.store };
-            let mut card = named(Sign::new("Database"), "store");
-            card.status = Some(match record.additions.saturating_sub(record.value) {
-                0 if config.sabotage.ignore_tokens => Phrase::new("checks-nothing"),
-                0 => Phrase::new("keeps"),
-                _ => Phrase::new("should-be")
-                    .with("value", record.value)
-                    .with("right", record.additions),
-            });
-            card.tint = (record.additions > record.value).then_some(Tint::Warning);
-            card.is_filled = card.tint.is_some();
-            card.rows.push(Row::disk("number", Content::plain(Phrase::of(record.value))));
-            card.rows.push(Row::disk("highest-token", token(record.highest_token)));
-            card.rows.truncate(if config.compare_and_set || view != View::All { 1 } else { 2 });
-            card
-        }
-        _ => worker_card(member, task(node)),
+fn tokens(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
+    let sabotage = moment.config.sabotage;
+    // Of a read, the request is drawn if its token matters, and else the answer.
+    let messages = match sabotage.ignore_tokens {
+        true => &["grant", "value", "write"],
+        false => &["grant", "read", "write"],
     };
-    if member.id > STORE && card.is_filled && matches!(view, View::Requests | View::Leases) {
-        card.status = Some(Phrase::new("holds-lock"));
+    let mut lanes = with_lock(moment, notes, messages);
+    worker_lanes::mark_overdue(&mut lanes, notes);
+    service_lane::plan_expiry(&mut lanes, moment, notes);
+    keep_to_scale(&mut lanes, moment, notes);
+    lanes
+}
+
+fn clocks(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
+    let mut lanes = with_lock(moment, notes, &["grant", "write"]);
+    rulers::add(&mut lanes, moment, notes);
+    keep_to_scale(&mut lanes, moment, notes);
+    lanes
+}
+
+/// The leases, their holders and the store, without the workers that wait.
+fn with_lock(moment: &Moment<'_>, notes: &[Noted], messages: &'static [&'static str]) -> Lanes {
+    let mut lanes = new_lanes(from_service_to_store(moment), messages);
+    let mut notes = notes.to_vec();
+    notes.retain(|noted| noted.kind != note::ASKS_FOR_LOCK);
+    worker_lanes::add(&mut lanes, moment, &notes, Wording::Tokens);
+    service_lane::add(&mut lanes, moment, &notes, Wording::Tokens);
+    let sabotage = moment.config.sabotage;
+    match sabotage.ignore_tokens || sabotage.read_without_token {
+        true => store_lane::add_numbers(&mut lanes, moment, &notes, Wording::Tokens),
+        false => store_lane::add_fences(&mut lanes, moment, &notes),
     }
-    card.tint.get_or_insert(Tint::Plain);
-    card
+    lanes
 }
 
-fn task(node: Option<&Node>) -> Option<&WorkerTask> {
-    if let Some(Node::Worker(task)) = node { task.as_ref() } else { None }
+fn writes(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
+    let messages = &["grant", "release", "value", "write", "refused"];
+    let mut lanes = new_lanes(from_service_to_store(moment), messages);
+    worker_lanes::add(&mut lanes, moment, notes, Wording::Plain);
+    service_lane::add(&mut lanes, moment, notes, Wording::Plain);
+    store_lane::add_numbers(&mut lanes, moment, notes, Wording::Plain);
+    // Beside reads and writes, there is space only for the requests since the last write.
+    let written = notes.iter().rfind(|noted| noted.kind == note::STORES);
+    service_lane::add_requests(&mut lanes, notes, written.map_or(Time::ZERO, |noted| noted.time));
+    lanes
 }
 
-fn worker_card(member: &NodeSpec, task: Option<&WorkerTask>) -> Card {
-    let letter = char::from_u32(u32::from('A') + member.rank).unwrap_or('?');
-    let name = Phrase::new("worker").with("letter", ShortText::format(format_args!("{letter}")));
-    let mut card = Card::new(Sign::new("Laptop"), Some(name));
-    card.status = task.map(|task| match task.phase {
-        TaskPhase::Asking(_) | TaskPhase::WaitsForLock => Phrase::new("wants-lock"),
-        TaskPhase::Reading => Phrase::new("reads"),
-        TaskPhase::Working(value) => Phrase::new("works").with("value", value),
-        TaskPhase::Checked(old) | TaskPhase::Writing(old) => {
-            Phrase::new("writes").with("value", old.saturating_add(1))
-        }
-    });
-    let own = task.map_or(0, WorkerTask::token);
-    card.is_filled = own > 0;
-    card.tint = Some(tint(own.into()));
-    card
+fn leases(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
+    let messages = &["acquire", "taken", "grant", "release"];
+    let mut lanes = new_lanes(around(moment, LOCK_SERVICE), messages);
+    worker_lanes::add(&mut lanes, moment, notes, Wording::Tokens);
+    // A worker checks its lease for the sake of the store, which has no lane here.
+    lanes.events.retain(|event| event.tint == Tint::Warning);
+    service_lane::add(&mut lanes, moment, notes, Wording::Tokens);
+    service_lane::add_requests(&mut lanes, notes, Time::ZERO);
+    service_lane::plan_expiry(&mut lanes, moment, notes);
+    keep_to_scale(&mut lanes, moment, notes);
+    lanes
+}
+
+fn new_lanes(nodes: Vec<NodeId>, messages: &'static [&'static str]) -> Lanes {
+    let mut lanes = Lanes::new(nodes);
+    lanes.sets_others_aside = true;
+    lanes.messages = LaneMessages::Only(messages);
+    lanes
+}
+
+fn workers(moment: &Moment<'_>) -> Vec<NodeId> {
+    let mut workers = moment.node_ids();
+    workers.retain(|node| *node > STORE);
+    moment.subject.choose(&workers, WORKERS_MAX)
+}
+
+fn from_service_to_store(moment: &Moment<'_>) -> Vec<NodeId> {
+    [&[LOCK_SERVICE], workers(moment).as_slice(), &[STORE]].concat()
+}
+
+/// If the workers talk to only one node, that stands between them, so that few arrows cross.
+fn around(moment: &Moment<'_>, middle: NodeId) -> Vec<NodeId> {
+    let mut nodes = workers(moment);
+    nodes.insert(nodes.len().div_ceil(2), middle);
+    nodes
+}
+
+/// Unless a rule is broken, what matters is how long leases and pauses last. So equal times get
+/// equal widths.
+fn keep_to_scale(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
+    let lease = moment.config.lease.0;
+    let whole = notes.first().map_or(Span::ZERO, |first| moment.now.since(first.time));
+    let window = Span(whole.0.clamp(lease / 4, LEASES_SHOWN * lease));
+    lanes.window = (moment.config.sabotage == Sabotage::default()).then_some(window);
+}
+
+/// A token has the same colour everywhere. Without one, a worker has a colour of its own.
+fn tint(worker: NodeId, token: u64) -> Tint {
+    Tint::Hue(if token > 0 { token } else { worker.0.saturating_sub(STORE.0).into() })
+}
+
+/// Adds an event at its place in the order of times.
+fn insert_event(lanes: &mut Lanes, event: LaneEvent) {
+    let place = lanes.events.partition_point(|earlier| earlier.time <= event.time);
+    lanes.events.insert(place, event);
 }

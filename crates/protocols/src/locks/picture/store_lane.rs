@@ -1,16 +1,14 @@
 //! The store's lane: its number or its highest token along the time, and what reads and writes say.
 
+use super::super::Message;
 use super::super::config::STORE;
 use super::super::protocol_info::{INFO, note};
-use super::super::{Config, Locks, Message};
-use super::{View, own_tint, tint};
+use super::{Moment, Wording, insert_event, tint};
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
-};
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::{NodeId, Time};
 
 /// How many reads and how many writes get their tokens as words: the latest.
 const WORDED_MAX: usize = 8;
@@ -24,153 +22,140 @@ struct Access {
     token: u64,
 }
 
-fn accesses(moment: &Illustrated<'_, Locks>) -> Vec<Access> {
+fn accesses(moment: &Moment<'_>) -> Vec<Access> {
     let mut accesses: Vec<Access> = Vec::new();
     for id in ["read", "write"] {
-        let all = arrived(moment.past, &INFO, STORE, id);
-        for arrival in &all[all.len().saturating_sub(WORDED_MAX)..] {
-            let (time, fields) = (arrival.time, moment.past.carried(STORE, arrival.time));
-            let (value, token) = (number(&fields, "value"), number(&fields, "token").unwrap_or(0));
+        for arrival in arrived(moment.past, &INFO, STORE, id).iter().rev().take(WORDED_MAX) {
+            let fields = moment.past.carried(STORE, arrival.time);
+            let value = number(&fields, "value");
+            let token = number(&fields, "token").unwrap_or(0);
             if value.is_some() == (id == "write") {
-                let place = accesses.partition_point(|it| it.time <= time);
-                accesses.insert(place, Access { time, from: arrival.from, value, token });
+                accesses.push(Access { time: arrival.time, from: arrival.from, value, token });
             }
         }
     }
+    accesses.sort_by_key(|access| access.time);
     accesses
 }
 
-/// Adds the store's bars and events to lanes that have those of the workers.
-pub(super) fn add(
-    lanes: &mut Lanes,
-    moment: &Illustrated<'_, Locks>,
-    view: View,
-    notes: &[PastNote],
-) {
-    let (config, accesses) = (moment.config, accesses(moment));
-    let Some(&(begin, ..)) = notes.first() else { return };
-    // Without a lock, the first note is the answer to the first read.
-    let begin = accesses.first().map_or(begin, |it| it.time.min(begin));
-    let is_fence = view.has_fence(config);
-    match is_fence {
-        true => add_fences(lanes, moment, &accesses),
-        false => add_numbers(lanes, moment, notes, begin),
+fn event(time: Time, words: Phrase, tint: Tint) -> LaneEvent {
+    LaneEvent::new(STORE, time, Some(words), tint)
+}
+
+/// A bar for each number, in the colour of its writer, and the tokens that the store lets pass.
+pub(super) fn add_numbers(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted], say: Wording) {
+    let accesses = accesses(moment);
+    // The first number is known if it was read before any write, or is still there.
+    let mut before = match notes.iter().find(|it| matches!(it.kind, note::WORKS | note::STORES)) {
+        Some(first) => first.number("value").filter(|_| first.kind == note::WORKS),
+        None => Some(moment.storages[STORE.index()].disk.store.value.into()),
+    };
+    let times = notes.iter().map(|noted| noted.time).chain(accesses.iter().map(|it| it.time));
+    if let (Some(begin), Some(value)) = (times.min(), before) {
+        switch(
+            &mut lanes.bars,
+            STORE,
+            begin,
+            Some(Cell::new(Phrase::of(value), Tint::Plain, false)),
+        );
     }
-    let mut before = Value::Nothing;
-    for &(time, _, told) in notes.iter().filter(|it| it.1 == STORE) {
-        let [first, second, third, _] = told.args;
-        let event = |words, tint| LaneEvent::new(STORE, time, Some(words), tint);
-        let event = match told.kind {
-            note::STORES if is_fence => match core::mem::replace(&mut before, first) == first {
-                true => event(Phrase::new("stores-again").with("value", first), Tint::Warning),
-                false => match overtaken(&accesses, time) {
-                    Some(old) => event(Phrase::new("accepts").with("token", old), Tint::Warning),
-                    None => event(Phrase::new("stores").with("value", first), Tint::Good),
-                },
-            },
-            note::STORES if view.is_of_holders() => {
-                let Some(old) = overtaken(&accesses, time) else { continue };
-                event(Phrase::new("accepts").with("token", old), Tint::Warning)
+    for write in notes.iter().filter(|noted| noted.kind == note::STORES) {
+        let value = write.number("value");
+        let mut of_writer = lanes.bars.iter().filter(|bar| Some(bar.node) == write.node_id("of"));
+        let work = of_writer.rfind(|bar| bar.from <= write.time);
+        let cell = match value == before {
+            true => {
+                Cell::new(Phrase::new("number-again").with("value", value), Tint::Warning, true)
             }
-            note::REFUSES_TOKEN => {
-                let words = Phrase::new("old-token").with("token", second).with("highest", third);
-                event(words, Tint::Warning).refusal()
+            false => {
+                Cell::new(Phrase::of(value), work.map_or(Tint::Plain, |bar| bar.cell.tint), true)
             }
-            note::REFUSES_VALUE => {
-                event(Phrase::new("changed").with("value", third), Tint::Warning).refusal()
-            }
+        };
+        switch(&mut lanes.bars, STORE, write.time, Some(cell));
+        before = value;
+    }
+    for (place, access) in accesses.iter().enumerate() {
+        let highest = accesses[..place].iter().map(|earlier| earlier.token).max();
+        let is_stored = notes.iter().any(|it| it.kind == note::STORES && it.time == access.time);
+        let is_unnoted = access.value.is_none() && moment.config.sabotage.read_without_token;
+        let id = match highest {
+            Some(highest) if is_stored && access.token < highest => "accepts-old-token",
+            Some(highest) if is_unnoted && access.token > highest => "ignores-token",
             _ => continue,
         };
-        insert(lanes, event);
+        let words = Phrase::new(id).with("token", access.token);
+        insert_event(lanes, event(access.time, words, Tint::Warning));
     }
-    add_words(lanes, moment, view, &accesses);
-}
-
-fn insert(lanes: &mut Lanes, event: LaneEvent) {
-    let place = lanes.events.partition_point(|it| it.time <= event.time);
-    lanes.events.insert(place, event);
-}
-
-/// The token of the write at this time, if a higher one has reached the store before.
-fn overtaken(accesses: &[Access], time: Time) -> Option<u64> {
-    let token = accesses.iter().find(|it| it.time == time)?.token;
-    accesses.iter().any(|it| it.time < time && it.token > token).then_some(token)
-}
-
-/// A bar for each number, in the colour of its writer.
-fn add_numbers(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, notes: &[PastNote], at: Time) {
-    let mut writes = notes.iter().filter(|it| it.2.kind == note::STORES).peekable();
-    // The first number is known if it was read before any write, or is still there.
-    let read = notes.iter().find(|it| matches!(it.2.kind, note::WORKS | note::STORES));
-    let mut before = match (read.filter(|it| it.2.kind == note::WORKS), writes.peek()) {
-        (Some(read), _) => Some(read.2.args[0]),
-        (None, None) => Some(moment.storages[STORE.index()].disk.store.value.into()),
-        (None, Some(_)) => None,
-    };
-    let first = before.map(|value| Cell::new(Phrase::of(value), Tint::Plain, false));
-    switch(&mut lanes.bars, STORE, at, first);
-    for &(time, _, told) in writes {
-        let [value, writer, ..] = told.args;
-        let mut earlier = lanes.bars.iter().rev().filter(|it| it.from <= time);
-        let own = earlier.find(|it| writer == it.node.into()).map(|it| it.cell.tint);
-        let cell = match before.replace(value) == Some(value) {
-            true => Cell::new(Phrase::new("again").with("value", value), Tint::Warning, true),
-            false => Cell::new(Phrase::of(value), own.unwrap_or(Tint::Plain), true),
-        };
-        switch(&mut lanes.bars, STORE, time, Some(cell));
-    }
+    add_accesses(lanes, moment, notes, &accesses, say);
 }
 
 /// A bar for each highest token, unless the latest accesses do not explain the present one.
-fn add_fences(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, accesses: &[Access]) {
-    let (mut bars, mut highest) = (Vec::new(), 0);
-    for access in accesses {
+pub(super) fn add_fences(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
+    let accesses = accesses(moment);
+    let mut bars = Vec::new();
+    let mut highest = 0;
+    for access in &accesses {
         if access.token > highest {
             highest = access.token;
-            let words = Phrase::new("fence").with("token", highest);
-            let cell = Cell::new(words, Tint::Hue(highest), false);
-            switch(&mut bars, STORE, access.time, Some(cell));
+            let words = Phrase::new("saw-token").with("token", highest);
+            switch(
+                &mut bars,
+                STORE,
+                access.time,
+                Some(Cell::new(words, Tint::Hue(highest), false)),
+            );
         }
     }
     if highest == moment.storages[STORE.index()].disk.store.highest_token {
         lanes.bars.extend(bars);
     }
-}
-
-/// What a write says, or without a value a read.
-fn said(config: &Config, view: View, value: Option<u64>, token: u64) -> Option<Phrase> {
-    let id = match value {
-        None if token == 0 => "sent-read",
-        None => "read-with",
-        Some(_) if token > 0 && view.has_tokens() => "write-with",
-        Some(_) if token > 0 || config.sabotage.ignore_changes => "write",
-        Some(_) => "write-if",
-    };
-    let words = Phrase::new(id).with("token", token).with("value", value);
-    Some(words.with("old", value.map(|value| value.saturating_sub(1))))
-}
-
-/// Reads and writes say on which condition they hold: their token, or the old number.
-fn add_words(lanes: &mut Lanes, moment: &Illustrated<'_, Locks>, view: View, all: &[Access]) {
-    let config = moment.config;
-    let colour = |from, token: u64| if token == 0 { own_tint(from) } else { tint(token.into()) };
-    for (place, &Access { time, from, value, token }) in all.iter().enumerate() {
-        let words = said(config, view, value, token);
-        let arrow = LaneArrow::received(STORE, time, words, colour(from, token));
-        lanes.arrows.push(arrow.with_peer(from));
-        let is_ignored = config.sabotage.read_without_token && value.is_none();
-        if is_ignored && all[..place].last().is_some_and(|it| it.token < token) {
-            let words = Some(Phrase::new("not-noted").with("token", token));
-            insert(lanes, LaneEvent::new(STORE, time, words, Tint::Warning));
-        }
+    for write in notes.iter().filter(|noted| noted.kind == note::STORES) {
+        let words = Phrase::new("stores").with("value", write.value("value"));
+        insert_event(lanes, event(write.time, words, Tint::Good));
     }
-    let to_store = || moment.in_flight.iter().filter(|it| it.1 == STORE).take(2 * WORDED_MAX);
+    add_accesses(lanes, moment, notes, &accesses, Wording::Tokens);
+}
+
+/// Reads and writes say on which condition they hold, and refusals why it did not.
+fn add_accesses(
+    lanes: &mut Lanes,
+    moment: &Moment<'_>,
+    notes: &[Noted],
+    accesses: &[Access],
+    wording: Wording,
+) {
+    let words = |value: Option<u64>, token: u64| {
+        let id = match value {
+            None if token == 0 => "sent-read",
+            None => "read-with-token",
+            Some(_) if wording == Wording::Tokens => "write-with-token",
+            Some(_) if token > 0 || moment.config.sabotage.ignore_changes => "writes",
+            Some(_) => "write-if-unchanged",
+        };
+        let old = value.map(|value| value.saturating_sub(1));
+        Some(Phrase::new(id).with("token", token).with("value", value).with("old", old))
+    };
+    for &Access { time, from, value, token } in accesses {
+        let arrow = LaneArrow::received(STORE, time, words(value, token), tint(from, token));
+        lanes.arrows.push(arrow.with_peer(from));
+    }
+    let to_store = || moment.in_flight.iter().filter(|(_, to, _)| *to == STORE).take(WORDED_MAX);
     for &(from, _, message) in to_store() {
         if let Message::Write { token, value, .. } = *message
-            && to_store().filter(|it| it.0 == from).count() == 1
+            && to_store().filter(|(sender, ..)| *sender == from).count() == 1
         {
-            let words = said(config, view, Some(value.into()), token);
-            lanes.arrows.push(LaneArrow::in_flight(from, STORE, words, colour(from, token)));
+            let words = words(Some(value.into()), token);
+            lanes.arrows.push(LaneArrow::in_flight(from, STORE, words, tint(from, token)));
         }
+    }
+    for noted in notes {
+        let words = match noted.kind {
+            note::REFUSES_TOKEN => Phrase::new("refuses-token")
+                .with("token", noted.value("token"))
+                .with("highest", noted.value("highest")),
+            note::REFUSES_VALUE => Phrase::new("refuses-value").with("value", noted.value("value")),
+            _ => continue,
+        };
+        insert_event(lanes, event(noted.time, words, Tint::Warning).refusal());
     }
 }
