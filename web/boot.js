@@ -2,7 +2,7 @@
 // A panic ends the WebAssembly program, so this screen is plain JavaScript.
 //
 // `loading/loader.d.ts` describes how the program gets its files. What stands here suffices for
-// `trunk serve`; `cargo xtask build` puts a script of `loading/` before it, which knows better.
+// `cargo xtask serve` and Trunk; `cargo xtask build` puts a script of `loading/` before it.
 
 const meta = (name) => document.querySelector(`meta[name="${name}"]`).content;
 let hasStopped = false;

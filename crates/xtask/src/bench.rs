@@ -3,7 +3,9 @@
 //! Each benchmark is a program that prints such lines itself; this file only builds and starts it,
 //! so that a new measurement touches one place.
 
-use crate::{browser, build, package, paths, setup, shell, sizes, test, wasm_opt};
+use crate::{
+    browser, build, development_check, package, paths, setup, shell, sizes, test, wasm_opt,
+};
 use anyhow::{Result, bail};
 use serde_json::json;
 use std::fs;
@@ -98,15 +100,22 @@ pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
 }
 
 /// The nightly test: more seeds than `cargo xtask test` has time for, optimised but with
-/// assertions, the long tests at full length, and the check of the packages. Fails if a property
-/// was violated or a test fails.
+/// assertions, the long tests at full length, and the checks of the packages and of the servers for
+/// development. Fails if a property was violated or a test fails.
 pub(crate) fn nightly(arguments: &[String]) -> Result<ExitCode> {
     let passed = match arguments {
         [] => {
-            let passed = random_runs(arguments)? & test::at_full_length()?;
-            passed & (package::check::run(&[])?.failed == 0)
+            let mut passed = random_runs(arguments)? & test::at_full_length()?;
+            passed &= package::check::run(&[])?.failed == 0;
+            for server in development_check::SERVERS {
+                passed &= development_check::passes(server)?;
+            }
+            passed
         }
         [name] if name == "tests" => test::at_full_length()?,
+        [name] if development_check::SERVERS.contains(&name.as_str()) => {
+            development_check::passes(name)?
+        }
         _ => random_runs(arguments)?,
     };
     Ok(if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE })

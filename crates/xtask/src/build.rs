@@ -24,7 +24,7 @@ const FINGERPRINT: &str = ".built-from";
 pub(crate) const BINDGEN: &str = "faultline-bindgen";
 
 /// It writes the files with the texts about concepts.
-const CONCEPTS: &str = "faultline-concepts";
+pub(crate) const CONCEPTS: &str = "faultline-concepts";
 
 /// The crate of the page.
 pub(crate) const PAGE: &str = "faultline-web";
@@ -48,7 +48,7 @@ pub(crate) fn ensure_built(debug_names: bool) -> Result<()> {
         return Ok(());
     }
     eprintln!(
-        "Building the page: about five minutes the first time on two cores, then one or two."
+        "Building the page: about eight minutes the first time on two cores, then up to six."
     );
     let started = Instant::now();
     let before = build_fingerprint::of_files(&sources()?)?;
@@ -87,7 +87,7 @@ fn fingerprint_of_sources(debug_names: bool) -> Result<u64> {
 }
 
 /// What the page is built from, without the lock file.
-fn sources() -> Result<Vec<PathBuf>> {
+pub(crate) fn sources() -> Result<Vec<PathBuf>> {
     let mut files: Vec<PathBuf> =
         ["Cargo.toml", "Trunk.toml", "index.html", "docs/scenario.schema.json"]
             .map(paths::in_repo)
@@ -177,6 +177,12 @@ fn build_tools() -> Result<()> {
 }
 
 fn run_tool(name: &str, arguments: &[&OsStr]) -> Result<()> {
+    shell::run_quietly(tool(name).args(arguments), name)
+}
+
+/// A command for one of the tools, which must have been built.
+pub(crate) fn tool(name: &str) -> Command {
     let mut tool = Command::new(paths::target().join("debug").join(name));
-    shell::run_quietly(tool.current_dir(paths::root()).args(arguments), name)
+    tool.current_dir(paths::root());
+    tool
 }

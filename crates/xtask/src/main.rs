@@ -13,6 +13,7 @@ mod browser;
 mod build;
 mod chunk_loader;
 mod compiler_wrapper;
+mod development_check;
 mod fuzz;
 mod refused_env_vars;
 mod released_programs;
@@ -41,7 +42,10 @@ use std::process::ExitCode;
 const HELP: &str = "\
 cargo xtask <command>
 
-  serve [--port N]       build the page if needed and serve it on this machine
+  serve [--port N]       build the page quickly, serve it on this machine, and reload it whenever
+                         a file changes
+  serve --release [--port N]
+                         serve dist/, after building it if needed
   build [--debug-names]  build the page into dist/
   test [filter…]         run every check, or the stages or tests that a filter names
   test --protocol NAME [filter…]
@@ -57,6 +61,8 @@ cargo xtask <command>
                          (all of them) or `consensus` (more runs of Raft and Paxos); without one,
                          all of these
   nightly tests          the long tests at full length; `nightly` alone runs these, too
+  nightly serve          try the page of `serve` in a browser, while files change
+  nightly trunk          the same for `trunk serve`; `nightly` alone does both, too
   package [name…] [--profile NAME]
                          the packages of a release, in target/packages/; with FAULTLINE_SITE
                          around the site in that folder, and not a new build of the page
@@ -66,7 +72,7 @@ cargo xtask <command>
   lint-scripts           lint JavaScript and Python and check their types, as the stage lint does
   new-protocol NAME      copy the protocol echo under another name
   catalogue              declare the modules of the protocols after a change to catalogue.toml
-  setup                  install what is missing, and nothing else
+  setup [page]           install what is missing, or only what building the page needs
 
 Stages of test: tidy format lint no-std unit release protocol wasm page browser.
 Benchmarks: native growth checkers real-time traces node chromium page.
@@ -94,9 +100,10 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         rustc if compiler_wrapper::is_compiler(rustc) => {
             return compiler_wrapper::compile(rustc, rest);
         }
+        "setup" if rest == ["page"] => setup::install_for_page()?,
         "setup" => setup::install_all()?,
         "build" => build::run(flag(rest, "--debug-names")?)?,
-        "serve" => serve::run(port(rest)?)?,
+        "serve" => serve::run(rest)?,
         "test" if rest.iter().any(|word| word == protocol_test::OPTION) => {
             return protocol_test::run(rest);
         }
@@ -126,17 +133,6 @@ fn flag(arguments: &[String], name: &str) -> Result<bool> {
         [] => Ok(false),
         [given] if given == name => Ok(true),
         _ => bail!("the only argument here is {name}"),
-    }
-}
-
-fn port(arguments: &[String]) -> Result<Option<u16>> {
-    match arguments {
-        [] => Ok(None),
-        [name, number] if name == "--port" => match number.parse() {
-            Ok(port) => Ok(Some(port)),
-            Err(_) => bail!("--port wants a number from 0 to 65535, not {number:?}"),
-        },
-        _ => bail!("the only argument here is --port N"),
     }
 }
 

@@ -25,15 +25,49 @@ impl WasmProgramFiles {
     }
 }
 
+/// The names of a program and its script in the folder of a page.
+pub(crate) struct ProgramNames {
+    pub(crate) script: String,
+    pub(crate) program: String,
+}
+
 /// Writes the page around this program into `dist/`.
 pub(crate) fn write(program: &WasmProgramFiles) -> Result<()> {
     let dist = paths::dist();
-    if dist.exists() {
-        fs::remove_dir_all(&dist).context("the old page cannot be removed")?;
+    make_empty(&dist)?;
+    write_index(&dist, &add_program(&dist, program)?, "").map(drop)
+}
+
+/// Makes the folder of a page, without what was in it.
+pub(crate) fn make_empty(folder: &Path) -> Result<()> {
+    if folder.exists() {
+        fs::remove_dir_all(folder).context("the old page cannot be removed")?;
     }
-    fs::create_dir_all(&dist)?;
+    Ok(fs::create_dir_all(folder)?)
+}
+
+/// Copies a program, its chunks and its script into the folder of a page.
+pub(crate) fn add_program(folder: &Path, program: &WasmProgramFiles) -> Result<ProgramNames> {
+    let mut script = fs::read_to_string(&program.script)?;
+    for chunk in &program.chunks {
+        let name = chunk_loader::file_name(chunk);
+        let file = add_file(folder, &name, &fs::read(chunk)?)?;
+        // With `./`, because the name of one chunk may end with that of another.
+        let [name, file] = [name, file].map(|name| format!("./{name}"));
+        ensure!(script.contains(&name), "the script does not load {name}");
+        script = script.replace(&name, &file);
+    }
+    Ok(ProgramNames {
+        script: add_file(folder, "page.js", script.as_bytes())?,
+        program: add_file(folder, "page.wasm", &fs::read(&program.program)?)?,
+    })
+}
+
+/// Writes `index.html`, with further elements in its head, and the files that it names. Gives the
+/// name of the style sheet.
+pub(crate) fn write_index(folder: &Path, names: &ProgramNames, elements: &str) -> Result<String> {
     let source = fs::read_to_string(paths::in_repo("index.html"))?;
-    let mut page = PageBuilder::default();
+    let mut page = PageBuilder { folder, html: String::new(), styles: String::new() };
     let mut rest = source.as_str();
     while let Some((before, asset)) = next_asset(rest)? {
         page.html.push_str(before);
@@ -43,32 +77,24 @@ pub(crate) fn write(program: &WasmProgramFiles) -> Result<()> {
     }
     page.html.push_str(rest);
     // One style sheet instead of twelve: fewer requests before the first picture.
-    let sheet = add_file("page.css", page.styles.as_bytes())?;
+    let sheet = add_file(folder, "page.css", page.styles.as_bytes())?;
     page.add_to_head(&format!("<link rel=\"stylesheet\" href=\"./{sheet}\" />"))?;
-    let mut script = fs::read_to_string(&program.script)?;
-    for chunk in &program.chunks {
-        let name = chunk_loader::file_name(chunk);
-        let file = add_file(&name, &fs::read(chunk)?)?;
-        // With `./`, because the name of one chunk may end with that of another.
-        let [name, file] = [name, file].map(|name| format!("./{name}"));
-        ensure!(script.contains(&name), "the script does not load {name}");
-        script = script.replace(&name, &file);
-    }
-    let script = add_file("page.js", script.as_bytes())?;
-    let program = add_file("page.wasm", &fs::read(&program.program)?)?;
-    page.add_to_head(&program_links()?.replace("{js}", &script).replace("{wasm}", &program))?;
+    let links = program_links()?.replace("{js}", &names.script).replace("{wasm}", &names.program);
+    page.add_to_head(&links)?;
+    page.add_to_head(elements)?;
     page.set_version()?;
-    page.write()
+    page.write()?;
+    Ok(sheet)
 }
 
 /// The page while it is put together.
-#[derive(Default)]
-struct PageBuilder {
+struct PageBuilder<'a> {
+    folder: &'a Path,
     html: String,
     styles: String,
 }
 
-impl PageBuilder {
+impl PageBuilder<'_> {
     /// Copies what an element of `index.html` names; gives the element that replaces it.
     fn add_asset(&mut self, asset: &AssetElement<'_>) -> Result<String> {
         let path = asset.attribute("href").or_else(|| asset.attribute("src"));
@@ -84,11 +110,11 @@ impl PageBuilder {
             }
             // Other sites and files name it, so it gets no hash.
             Some("copy-file") => {
-                fs::write(paths::dist().join(file_name), read()?).context("a copy for dist/")?;
+                fs::write(self.folder.join(file_name), read()?).context("a copy for the page")?;
                 String::new()
             }
             Some("icon") | None => {
-                let name = add_file(file_name, &read()?)?;
+                let name = add_file(self.folder, file_name, &read()?)?;
                 asset.text.replace(" data-trunk", "").replace(path, &format!("./{name}"))
             }
             Some(other) => bail!("index.html asks for {other:?}, which is not known here"),
@@ -117,7 +143,7 @@ impl PageBuilder {
         // Lines that held nothing but an asset are empty now.
         let lines = self.html.lines().filter(|line| !line.trim().is_empty());
         let html = lines.flat_map(|line| [line, "\n"]).collect::<String>();
-        fs::write(paths::dist().join("index.html"), html).context("dist/index.html")
+        fs::write(self.folder.join("index.html"), html).context("the index.html of the page")
     }
 }
 
@@ -157,11 +183,11 @@ fn program_links() -> Result<String> {
 
 /// Writes a file of the page under a name that changes with its contents, so that browsers may
 /// keep it for ever; gives the name.
-fn add_file(name: &str, contents: &[u8]) -> Result<String> {
+fn add_file(folder: &Path, name: &str, contents: &[u8]) -> Result<String> {
     let hash = build_fingerprint::of_bytes(contents);
     let (stem, extension) = name.rsplit_once('.').context("a file of the page has an extension")?;
     let name = format!("{stem}-{hash:016x}.{extension}");
-    fs::write(paths::dist().join(&name), contents).with_context(|| name.clone())?;
+    fs::write(folder.join(&name), contents).with_context(|| name.clone())?;
     Ok(name)
 }
 

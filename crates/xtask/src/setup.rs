@@ -6,6 +6,10 @@ use std::fs;
 use std::path::Path;
 
 const CARGO_FUZZ_VERSION: &str = "0.13.2";
+/// As in `Trunk.toml`.
+const TRUNK_VERSION: &str = "0.21.14";
+/// As in `Cargo.toml`.
+const WASM_BINDGEN_VERSION: &str = "0.2.130";
 /// Older test runners of Node do not know `--test-concurrency` and `--test-timeout`.
 const NODE_VERSION_MIN: &str = "20.11";
 /// The rustup components that the tests need.
@@ -44,6 +48,20 @@ pub(crate) fn install_for_page() -> Result<()> {
 /// Installs what fuzzing needs.
 pub(crate) fn install_for_fuzz() -> Result<()> {
     install_cargo_tool("cargo-fuzz", "cargo-fuzz", CARGO_FUZZ_VERSION, &["--locked"])
+}
+
+/// Installs Trunk and wasm-bindgen, unless they are on the path. Without the second, Trunk would
+/// download a program from GitHub.
+pub(crate) fn install_for_trunk() -> Result<()> {
+    for (package, binary, version) in [
+        ("trunk", "trunk", TRUNK_VERSION),
+        ("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION),
+    ] {
+        if version_of(binary).as_deref() != Some(version) {
+            install_cargo_tool(package, binary, version, &["--locked", "--bin", binary])?;
+        }
+    }
+    Ok(())
 }
 
 /// Installs what the tests need.
@@ -145,10 +163,14 @@ fn install_cargo_tool(package: &str, binary: &str, version: &str, extra: &[&str]
     }
 }
 
-/// The version of a tool in the project's folder, as it prints it: `cargo-fuzz 0.13.2`.
+/// The version of a tool in the project's folder.
 fn installed_version(binary: &str) -> Option<String> {
-    let path = paths::tools().join("bin").join(binary);
-    let told = shell::stdout_of(shell::command(path.to_str()?).arg("--version")).ok()?;
+    version_of(paths::tools().join("bin").join(binary).to_str()?)
+}
+
+/// The version of a program, as it prints it: `cargo-fuzz 0.13.2`.
+fn version_of(program: &str) -> Option<String> {
+    let told = shell::stdout_of(shell::command(program).arg("--version")).ok()?;
     Some(told.split_whitespace().nth(1)?.to_owned())
 }
 
@@ -191,6 +213,13 @@ mod tests {
             major_minor("1.97.0-nightly") > major_minor("1.95")
                 && major_minor("2.0.0") > major_minor("1.95")
         );
+    }
+
+    #[test]
+    fn trunk_and_wasm_bindgen_have_the_versions_that_the_project_asks_for() {
+        let read = |file| fs::read_to_string(paths::in_repo(file)).expect("it is there");
+        assert!(read("Trunk.toml").contains(&format!("trunk-version = \"{TRUNK_VERSION}\"")));
+        assert!(read("Cargo.toml").contains(&format!("bindgen = \"={WASM_BINDGEN_VERSION}\"")));
     }
 
     #[test]

@@ -1,0 +1,24 @@
+// Adds one part to the page of `cargo xtask serve`.
+//
+//     node web/pack/quick.mjs editor|single-file FOLDER
+
+import { renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { EDITOR, bundleEditor } from "./editor.mjs";
+import { readPlainPage } from "./plain-page.mjs";
+import { singleFile } from "./single-file.mjs";
+import { replaced } from "./tools.mjs";
+
+const WATCH_SCRIPT = /<script src="\.\/watch\.js"[^>]*><\/script>/;
+
+const [part, folder] = process.argv.slice(2);
+if (part === "editor") {
+  writeFileSync(join(folder, EDITOR), await bundleEditor());
+} else {
+  const page = await readPlainPage(folder);
+  const html = await singleFile({ ...page, html: replaced(page.html, WATCH_SCRIPT, "") });
+  // The server is running, and must not send half of the file.
+  const unfinished = join(folder, ".faultline.html");
+  writeFileSync(unfinished, html);
+  renameSync(unfinished, join(folder, "faultline.html"));
+}

@@ -1,0 +1,20 @@
+// The last step of a build by Trunk: adds the editor, and lets Trunk's own script reload the page.
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { EDITOR, bundleEditor } from "./editor.mjs";
+import { replaced } from "./tools.mjs";
+
+/** Trunk puts this on its inline script, and its server replaces it with a fresh nonce. */
+const NONCE = "{{__TRUNK NONCE__}}";
+
+const folder = process.env.TRUNK_STAGING_DIR;
+if (!folder) throw new Error("Trunk runs this script, and names the folder in TRUNK_STAGING_DIR");
+writeFileSync(join(folder, EDITOR), await bundleEditor());
+
+const index = join(folder, "index.html");
+const html = readFileSync(index, "utf8");
+// Only the page of `trunk serve` has that script.
+if (html.includes(`<script nonce="${NONCE}">`)) {
+  writeFileSync(index, replaced(html, "script-src ", `script-src 'nonce-${NONCE}' `));
+}
