@@ -47,6 +47,10 @@ echo-knob-patience_ms = time without a reply after which a node asks again
 
 ## The picture
 
+echo-picture-focus = Overview
+echo-picture-focus-timeline = Timeline
+echo-picture-focus-replies = Replies
+echo-picture-replies-of-each = Replies since each node started
 echo-picture-waits-for = waits for
 echo-picture-retry = retry in
 echo-picture-replies = { $count ->
