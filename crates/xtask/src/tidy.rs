@@ -1,6 +1,7 @@
 //! `cargo xtask tidy`: rules for the repository that no compiler checks.
 
 mod crates;
+mod features;
 mod function_length;
 mod imports;
 mod layers;
@@ -87,6 +88,9 @@ const RULES: &[Rule] = &[
     }),
     ("imports between folders run one way", |workspace| layers::violations(&workspace.sources)),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),
+    ("the program has the standard library wherever its tests have it", |workspace| {
+        features::missing_std(&workspace.metadata)
+    }),
     ("every dependency is explained", |workspace| {
         crates::unexplained_dependencies(&workspace.metadata, &workspace.sources)
     }),
