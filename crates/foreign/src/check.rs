@@ -7,6 +7,7 @@ mod registers;
 mod replies;
 mod reply_flaws;
 mod service_level;
+mod summary;
 #[cfg(test)]
 mod tests;
 mod transactions;
@@ -20,6 +21,8 @@ use crate::verdict::{Fault, Finding, Verdict};
 use crate::workload::Workload;
 use crate::workload_kind::WorkloadKind;
 use serde_json::Value;
+use std::borrow::Cow;
+use summary::{Summary, summaries};
 
 /// What a test demands beyond its workload.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,9 +68,14 @@ pub fn check_plan(
     demands: &Demands,
     server_messages: u64,
 ) -> Verdict {
-    let remarks = remarks_on_replies(plan.workload, history);
-    let history = &without_omissions(plan.workload, history);
-    let mut check = Check { history, verdict: Verdict::default() };
+    let given = summaries(plan.workload, history);
+    let remarks = reply_flaws::remarks(plan.workload, history, &given);
+    let history = &reply_flaws::with_omissions_unknown(plan.workload, history, &given);
+    let summaries = &match history {
+        Cow::Borrowed(_) => given,
+        Cow::Owned(changed) => summaries(plan.workload, changed),
+    };
+    let mut check = Check { history, summaries, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
     let mut figures = match plan.workload {
         WorkloadKind::Echo => replies::check_echoes(&mut check),
@@ -94,6 +102,8 @@ pub fn check_plan(
 /// A history, and what was found in it so far.
 struct Check<'a> {
     history: &'a [Operation],
+    /// One for each operation.
+    summaries: &'a [Summary<'a>],
     verdict: Verdict,
 }
 
@@ -103,7 +113,8 @@ impl<'a> Check<'a> {
         &self,
         kind: &'static str,
     ) -> impl Iterator<Item = (usize, &'a Operation)> + use<'a> {
-        self.history.iter().enumerate().filter(move |(_, operation)| operation.kind() == kind)
+        let summaries = self.summaries;
+        self.history.iter().enumerate().filter(move |(place, _)| summaries[*place].kind == kind)
     }
 
     /// Those of them that have succeeded, each with this field of its reply.

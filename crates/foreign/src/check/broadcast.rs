@@ -31,6 +31,8 @@ struct Element {
     message: u64,
     /// The operation that broadcast it.
     broadcast: usize,
+    /// When that began.
+    asked_us: u64,
     /// When a client first learned that a node has it, and in which operation.
     known: Option<(u64, usize)>,
     /// The first read that has it.
@@ -56,7 +58,7 @@ pub(super) fn check(check: &mut Check<'_>, names: &Names, demands: &Demands) -> 
         for message in messages {
             let element = whole(message).and_then(|it| Some(&mut elements[*places.get(&it)?]));
             match element {
-                Some(it) if check.history[it.broadcast].asked_us <= operation.last_us() => {
+                Some(it) if it.asked_us <= operation.last_us() => {
                     let now = (operation.last_us(), read);
                     it.known = Some(it.known.map_or(now, |known| known.min(now)));
                     it.first_present = Some(read);
@@ -92,10 +94,11 @@ pub(super) fn check(check: &mut Check<'_>, names: &Names, demands: &Demands) -> 
 
 fn elements(check: &Check<'_>, names: &Names) -> Vec<Element> {
     let elements = check.of_kind(names.request).filter_map(|(broadcast, operation)| {
-        let is_acknowledged = operation.outcome() == Outcome::Ok;
+        let is_acknowledged = check.summaries[broadcast].outcome == Outcome::Ok;
         Some(Element {
             message: whole(&operation.request[names.item])?,
             broadcast,
+            asked_us: operation.asked_us,
             known: is_acknowledged.then_some((operation.last_us(), broadcast)),
             first_present: None,
             last_absent: None,

@@ -24,7 +24,8 @@ struct Sums {
 pub(super) fn check(check: &mut Check<'_>) -> Value {
     let sums = Sums::of(check);
     let mut reads = Vec::new();
-    for (place, read, value) in check.results("read", "value").filter(|it| it.1.is_final) {
+    for (place, read) in check.of_kind("read").filter(|(_, read)| read.is_final) {
+        let Some(value) = read.result().and_then(|reply| reply.get("value")) else { continue };
         reads.push(value.clone());
         if value.is_number() && !integer(value).is_some_and(|it| sums.contains(it)) {
             let text = format!("At the end {} counts {value}, but {}.", read.node, sums.describe());
@@ -43,7 +44,8 @@ pub(super) fn check(check: &mut Check<'_>) -> Value {
 impl Sums {
     fn of(check: &Check<'_>) -> Self {
         let deltas = |outcome: Outcome| {
-            let adds = check.of_kind("add").filter(move |(_, add)| add.outcome() == outcome);
+            let adds = check.of_kind("add");
+            let adds = adds.filter(move |(place, _)| check.summaries[*place].outcome == outcome);
             adds.filter_map(|(_, add)| integer(&add.request["delta"]))
         };
         let sure = deltas(Outcome::Ok).fold(0, i64::saturating_add);

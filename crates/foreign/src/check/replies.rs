@@ -1,7 +1,9 @@
 //! What single replies show: their form, echoes, and ids.
 
+use super::summary::Summary;
 use super::{Check, seconds};
 use crate::message::excerpt;
+use crate::operation::Operation;
 use crate::verdict::Fault;
 use crate::workload_kind::WorkloadKind;
 use serde_json::{Value, json};
@@ -29,16 +31,25 @@ fn is_list(value: &Value) -> bool {
     value.is_array() || value.is_null()
 }
 
+/// What the reply of an operation lacks, if it is malformed.
+pub(super) fn lack(workload: WorkloadKind, operation: &Operation) -> Option<String> {
+    let (reply, kind) = (operation.reply.as_ref()?, operation.kind());
+    match (operation.result(), form(workload, kind)) {
+        (Some(_), Some((field, what, fits))) if !reply.get(field).is_some_and(fits) => {
+            Some(format!("it has no {what} “{field}”"))
+        }
+        (Some(_), _) => None,
+        (None, _) if operation.error_code().is_some() => None,
+        (None, _) => Some(format!("its type must be “{kind}_ok” or “error”")),
+    }
+}
+
 pub(super) fn check_forms(check: &mut Check<'_>, workload: WorkloadKind) {
-    for (place, operation) in check.history.iter().enumerate() {
-        let (Some(reply), kind) = (&operation.reply, operation.kind()) else { continue };
-        let lack = match (operation.result(), form(workload, kind)) {
-            (Some(_), Some((field, what, fits))) if !reply.get(field).is_some_and(fits) => {
-                format!("it has no {what} “{field}”")
-            }
-            (Some(_), _) => continue,
-            (None, _) if operation.error_code().is_some() => continue,
-            (None, _) => format!("its type must be “{kind}_ok” or “error”"),
+    let summaries = check.summaries.iter().enumerate();
+    for (place, Summary { kind, .. }) in summaries.filter(|(_, summary)| summary.is_malformed) {
+        let operation = &check.history[place];
+        let Some((reply, lack)) = operation.reply.as_ref().zip(lack(workload, operation)) else {
+            continue;
         };
         let (node, reply) = (&operation.node, excerpt(&reply.to_string()));
         let text = format!("{node} answers {kind} with {reply}, but {lack}.");

@@ -1,6 +1,7 @@
 //! Flaws of replies that do not decide a test, but that Maelstrom's schemas report as malformed.
 //! Maelstrom takes the outcome of such an operation for unknown.
 
+use super::summary::{Summary, summaries};
 use crate::message::{error_body, excerpt};
 use crate::operation::Operation;
 use crate::workload_kind::WorkloadKind;
@@ -14,23 +15,59 @@ const COMMON_FIELDS: [&str; 3] = ["type", "in_reply_to", "msg_id"];
 const CRASH: u64 = 13;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Flaw {
+pub(super) enum Flaw {
     OtherField,
     MsgIdIsNoInteger,
     CountIsNoInteger,
     Omission,
 }
 
+/// Whether a reply has the field with its result.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ResultField {
+    Present,
+    /// It is left out, as Go's `omitempty` does with 0 and with an empty list.
+    Omitted,
+    /// The request has no such result, or the verdict cannot do without it.
+    Other,
+}
+
+impl ResultField {
+    pub(super) fn of(workload: WorkloadKind, operation: &Operation) -> Self {
+        let kind = operation.kind();
+        let Some(field) = result_field(workload, kind) else { return Self::Other };
+        let Some(reply) = operation.result() else { return Self::Other };
+        // Go also writes a map without entries as `null`. That is a result only where a list or any
+        // value belongs.
+        let refuses_null = workload == WorkloadKind::Kafka || is_counter(workload);
+        if reply.get(field).is_some_and(|result| !(refuses_null && result.is_null())) {
+            Self::Present
+        } else if kind != "echo" && !(operation.is_final && kind == "read") {
+            Self::Omitted
+        } else {
+            Self::Other
+        }
+    }
+}
+
 /// What Maelstrom would object to in replies that are accepted here: a sentence for each kind of
 /// flaw and type of request, with the first example.
 #[must_use]
 pub fn remarks_on_replies(workload: WorkloadKind, history: &[Operation]) -> Vec<String> {
-    let omissions = omissions(workload, history);
+    remarks(workload, history, &summaries(workload, history))
+}
+
+pub(super) fn remarks(
+    workload: WorkloadKind,
+    history: &[Operation],
+    summaries: &[Summary<'_>],
+) -> Vec<String> {
+    let omissions = omissions(summaries);
     let mut found: BTreeMap<(&str, Flaw), (&Operation, usize)> = BTreeMap::new();
-    for (place, operation) in history.iter().enumerate() {
+    for (place, (operation, summary)) in history.iter().zip(summaries).enumerate() {
         let omission = omissions.binary_search(&place).ok().map(|_| Flaw::Omission);
-        if let Some(flaw) = omission.or_else(|| flaw_of(workload, operation)) {
-            found.entry((operation.kind(), flaw)).or_insert((operation, 0)).1 += 1;
+        if let Some(flaw) = omission.or(summary.flaw) {
+            found.entry((summary.kind, flaw)).or_insert((operation, 0)).1 += 1;
         }
     }
     found
@@ -42,8 +79,16 @@ pub fn remarks_on_replies(workload: WorkloadKind, history: &[Operation]) -> Vec<
 /// The history as it is checked: the outcome of a reply that leaves out its result is unknown.
 #[must_use]
 pub fn without_omissions(workload: WorkloadKind, history: &[Operation]) -> Cow<'_, [Operation]> {
+    with_omissions_unknown(workload, history, &summaries(workload, history))
+}
+
+pub(super) fn with_omissions_unknown<'a>(
+    workload: WorkloadKind,
+    history: &'a [Operation],
+    summaries: &[Summary<'_>],
+) -> Cow<'a, [Operation]> {
     let mut checked = Cow::Borrowed(history);
-    for place in omissions(workload, history) {
+    for place in omissions(summaries) {
         let field = result_field(workload, history[place].kind()).unwrap_or_default();
         let error = error_body(CRASH, &format!("the reply has no {field}"));
         checked.to_mut()[place].reply = Some(error);
@@ -51,27 +96,22 @@ pub fn without_omissions(workload: WorkloadKind, history: &[Operation]) -> Cow<'
     checked
 }
 
-/// The places of the replies that leave out their result, as Go's `omitempty` does with 0 and with
-/// an empty list. They stay malformed if no reply of their type has it, or if the verdict needs it.
-fn omissions(workload: WorkloadKind, history: &[Operation]) -> Vec<usize> {
+/// The places of the replies that leave out their result. They stay malformed if no reply of their
+/// type has it.
+fn omissions(summaries: &[Summary<'_>]) -> Vec<usize> {
     let (mut omissions, mut sound_kinds) = (Vec::new(), BTreeSet::new());
     // It is asked for seldom, and its result is often empty, so every reply may lack it.
     sound_kinds.insert("list_committed_offsets");
-    for (place, operation) in history.iter().enumerate() {
-        let kind = operation.kind();
-        let Some((reply, field)) = operation.result().zip(result_field(workload, kind)) else {
-            continue;
-        };
-        // Go also writes a map without entries as `null`. That is a result only where a list or any
-        // value belongs.
-        let refuses_null = workload == WorkloadKind::Kafka || is_counter(workload);
-        if reply.get(field).is_some_and(|result| !(refuses_null && result.is_null())) {
-            sound_kinds.insert(kind);
-        } else if kind != "echo" && !(operation.is_final && kind == "read") {
-            omissions.push(place);
+    for (place, summary) in summaries.iter().enumerate() {
+        match summary.result_field {
+            ResultField::Present => {
+                sound_kinds.insert(summary.kind);
+            }
+            ResultField::Omitted => omissions.push(place),
+            ResultField::Other => {}
         }
     }
-    omissions.retain(|place| sound_kinds.contains(history[*place].kind()));
+    omissions.retain(|place| sound_kinds.contains(summaries[*place].kind));
     omissions
 }
 
@@ -100,7 +140,7 @@ fn other_field(workload: WorkloadKind, operation: &Operation) -> Option<&str> {
     fields.find(|field| !COMMON_FIELDS.contains(field) && Some(*field) != result)
 }
 
-fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<Flaw> {
+pub(super) fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<Flaw> {
     let reply = operation.result()?;
     if other_field(workload, operation).is_some() {
         Some(Flaw::OtherField)

@@ -1,5 +1,6 @@
 //! What holds for every workload: how many requests succeed, and at the cost of how many messages.
 
+use super::summary::Summary;
 use super::{Check, Demands};
 use crate::message::excerpt;
 use crate::operation::{Operation, Outcome};
@@ -8,10 +9,10 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
 pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u64) {
-    let history = check.history;
-    let mut by_kind: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
-    for operation in history {
-        by_kind.entry(operation.kind()).or_default().push(operation);
+    let (history, summaries) = (check.history, check.summaries);
+    let mut by_kind: BTreeMap<&str, Vec<&Summary<'_>>> = BTreeMap::new();
+    for summary in summaries {
+        by_kind.entry(summary.kind).or_default().push(summary);
     }
     let mut works = !history.is_empty();
     if !works {
@@ -19,14 +20,14 @@ pub(super) fn check(check: &mut Check<'_>, demands: &Demands, server_messages: u
     }
     for (kind, operations) in &by_kind {
         // Maelstrom passes a log whose committed offsets are never listed; it gets a remark.
-        if *kind != "list_committed_offsets" && !operations.iter().any(|it| it.is_served()) {
+        if *kind != "list_committed_offsets" && !operations.iter().any(|it| it.is_served) {
             works = false;
-            let first = history.iter().position(|it| it.kind() == *kind).unwrap_or(0);
+            let first = summaries.iter().position(|it| it.kind == *kind).unwrap_or(0);
             let text = format!("No {kind} has succeeded. {}", why_not(&history[first]));
             check.blame(Fault::Undecided, first, None, text);
         }
     }
-    let mut stats = counts(&history.iter().collect::<Vec<_>>());
+    let mut stats = counts(&summaries.iter().collect::<Vec<_>>());
     let each = by_kind.iter().map(|(kind, operations)| ((*kind).to_owned(), counts(operations)));
     stats["by-f"] = each.collect::<Map<_, _>>().into();
     stats["valid?"] = works.into();
@@ -57,8 +58,8 @@ fn why_not(operation: &Operation) -> String {
     }
 }
 
-fn counts(operations: &[&Operation]) -> Value {
-    let count = |outcome| operations.iter().filter(|it| it.outcome() == outcome).count();
+fn counts(operations: &[&Summary<'_>]) -> Value {
+    let count = |outcome| operations.iter().filter(|it| it.outcome == outcome).count();
     json!({
         "count": operations.len(),
         "ok-count": count(Outcome::Ok),
@@ -68,10 +69,10 @@ fn counts(operations: &[&Operation]) -> Value {
 }
 
 fn check_availability(check: &mut Check<'_>, demanded_ppm: u32) {
-    let history = check.history;
-    let (count, served) = (history.len(), history.iter().filter(|it| it.is_served()).count());
+    let (history, summaries) = (check.history, check.summaries);
+    let (count, served) = (history.len(), summaries.iter().filter(|it| it.is_served).count());
     let is_enough = served as u64 * 1_000_000 >= count as u64 * u64::from(demanded_ppm);
-    if let Some(first) = history.iter().position(|it| !it.is_served()).filter(|_| !is_enough) {
+    if let Some(first) = summaries.iter().position(|it| !it.is_served).filter(|_| !is_enough) {
         let needed = (count as u64 * u64::from(demanded_ppm)).div_ceil(1_000_000);
         let why = why_not(&history[first]);
         let text = format!("Of {count} requests {served} have succeeded, and {needed} must. {why}");
