@@ -85,7 +85,7 @@ test("another figure of the first protocol is loaded when it is chosen or linked
   await choice.waitFor();
   assert.deepEqual(ownFiles(files), ["page"]);
   const loaded = page.waitForResponse(/\/raft-/);
-  await choice.selectOption("terms");
+  await choice.selectOption("timeline");
   await loaded;
   const lane = page.locator(".picture .in-figure").first();
   await page.waitForURL(/s1=/);

@@ -34,18 +34,8 @@
     - combobox "Picture":
       - option "Servers and logs" [selected]
       - option "What clients see"
-      - option "The logs, compared"
-      - option "The copies"
-      - option "Writes over time"
-      - option "The logs, without terms"
-      - option "A new server catches up"
-      - option "How long requests take"
-      - option "The end of a lease"
-      - option "The logs, large"
-      - option "The lists of voters"
-      - option "One service"
-      - option "The parts of a snapshot"
-      - option "Leaders and leases over time"
+      - option "Logs and voters"
+      - option "Leaders and writes over time"
       - option "Who voted for whom"
   - list "What the diagram says":
     - listitem: n1, term 1, follower, voted for, n4, timeout

@@ -112,6 +112,7 @@ pub type ThisProtocol = Raft;
 
 impl faultline_kernel::Protocol for Raft {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;
@@ -198,11 +199,11 @@ impl faultline_kernel::Protocol for Raft {
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
-        picture::illustrate::<true>(moment)
+        picture::illustrate(moment)
     }
 
     fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
-        picture::illustrate::<false>(moment)
+        picture::illustrate_usual(moment)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -45,7 +45,7 @@ fn many_routine_messages_stay_if_a_step_points_at_them() {
 fn a_heartbeat_of_an_old_term_renews_no_promise() {
     // n3 begins a later term alone, and then hears n1 again.
     let keys = json!({
-        "focus": "terms",
+        "focus": "timeline",
         "config": { "servers": 3, "read_mode": 2 },
         "inputs": [
             elect_n1(),

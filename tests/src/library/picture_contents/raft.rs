@@ -98,7 +98,8 @@ fn a_deleted_entry_leaves_a_trace() {
 #[test]
 fn entries_wait_behind_a_full_window() {
     let Some(picture) = picture_at("raft", "flow-control", 340_500) else { return };
-    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["waiting", "6"]));
+    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["under way", "2 of 2"]));
+    assert!(in_row(&picture, 0).contains(&"waiting: 6"));
 }
 
 #[test]
@@ -163,7 +164,7 @@ fn the_time_between_two_leaders_is_measured() {
         return;
     }
     let mut session = open(&library_scenario("raft", "removed-disrupts").expect("it is there"));
-    session.set_focus("terms");
+    session.set_focus("timeline");
     go_to(&mut session, Time(480_000));
     let picture = session.picture(Point::new(900.0, 520.0));
     assert!(in_figure(&picture).contains(&"no leader for 163 ms"));
@@ -177,11 +178,11 @@ fn only_a_removed_server_has_its_silence_measured() {
 }
 
 #[test]
-fn every_entry_has_its_count_of_copies() {
+fn the_last_commit_and_the_next_entry_have_their_counts_of_copies() {
     let Some(picture) = picture_at("raft", "entry-by-entry", 540_000) else { return };
     let mut counts = in_figure(&picture);
     counts.retain(|it| it.ends_with(" of 5"));
-    assert_eq!(counts, ["5 of 5", "5 of 5", "4 of 5", "3 of 5", "2 of 5"]);
+    assert_eq!(counts, ["3 of 5", "2 of 5"]);
 }
 
 #[test]

@@ -1,0 +1,181 @@
+//! The lists of voters as areas, which overlap while the configuration changes (§6), and who is on
+//! whose side.
+
+use super::super::super::quorum::{ServerSet, majority};
+use super::super::super::{Configuration, Node, Role, note};
+use super::super::past::{self, number};
+use super::super::servers::{self, Server, is_majority, running};
+use super::super::{Moment, share};
+use super::frames::next_to_commit;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Illustration, Noted, Phrase, Region, Sign, Tint};
+
+/// More areas than these could not be told apart.
+const AREAS_MAX: usize = 3;
+/// The colours of the old list, the new one, and both together.
+const OLD: Tint = Tint::Hue(1);
+pub(super) const NEW: Tint = Tint::Hue(2);
+pub(super) const JOINT: Tint = Tint::Hue(3);
+
+/// A list of voters with its look.
+struct List {
+    voters: ServerSet,
+    name: Phrase,
+    tint: Tint,
+}
+
+/// What is being decided: an election, or an entry that is not safe yet.
+#[derive(Clone, Copy)]
+struct Decision<'a> {
+    decider: Server<'a>,
+    is_election: bool,
+    in_favour: ServerSet,
+}
+
+/// Whether not all servers were voters at the start, or a leader has changed the list.
+pub(super) fn have_changed(moment: &Moment<'_>) -> bool {
+    let changes = [note::CHANGES_CONFIGURATION, note::CHANGES_JOINTLY];
+    moment.config.group < moment.config.servers || !past::notes(moment, &changes).is_empty()
+}
+
+/// Draws the lists, or who is behind each of several servers that lead or are candidates. By lists
+/// that differ, these may be majorities that do not overlap, as in Figure 10 of the paper.
+pub(super) fn add_areas(moment: &Moment<'_>, picture: &mut Illustration) {
+    let rivals: Vec<_> = running(moment).filter(|server| contends(server.node)).collect();
+    if rivals.len() > 1 && servers::leader(moment).is_some() {
+        picture.regions.extend(rivals.iter().take(AREAS_MAX).map(|rival| side_of(moment, *rival)));
+    } else {
+        let decision = decision(moment, rivals.last().copied());
+        let areas = lists(moment).into_iter().take(AREAS_MAX).map(|list| area(list, decision));
+        picture.regions.extend(areas);
+        let learners = servers::in_force(moment).learners.iter().collect();
+        picture.regions.push(Region::new(Phrase::new("learners"), learners, Tint::Plain));
+        if let Some(Decision { decider, is_election: true, in_favour }) = decision {
+            for voter in in_favour.iter().filter(|voter| *voter != decider.id) {
+                let card = &mut picture.cards[voter.index()];
+                card.sign = Some(Sign::new("Check"));
+                card.status = Some(Phrase::new("has-voted-for").with("candidate", decider.id));
+            }
+        }
+    }
+    picture.regions.extend(miscounted(moment));
+}
+
+fn contends(node: &Node) -> bool {
+    match &node.role {
+        Role::Leader(_) => true,
+        Role::Candidate(candidate) => !candidate.is_pre_vote,
+        Role::Follower => false,
+    }
+}
+
+/// Whether a server's latest support is its votes. The first election is not worth showing.
+fn is_being_elected(moment: &Moment<'_>, server: Server<'_>) -> bool {
+    server.node.current_term > 1 && (!server.leads() || past::is_new_leader(moment, server))
+}
+
+/// How many of a list are in favour, with the first message if that is a majority.
+fn verdict([enough, too_few]: [&'static str; 2], list: ServerSet, in_favour: ServerSet) -> Phrase {
+    let id = if is_majority(list, in_favour) { enough } else { too_few };
+    share(id, list.intersection(in_favour).count(), list.count())
+}
+
+/// The servers of its term that have confirmed an entry to a server, or until one has, those whose
+/// votes it has.
+fn side_of(moment: &Moment<'_>, rival: Server<'_>) -> Region {
+    let backers = match rival.node.leader_state() {
+        Some(leader) if !is_being_elected(moment, rival) => running(moment)
+            .filter(|other| other.node.current_term == rival.node.current_term)
+            .map(|other| other.id)
+            .filter(|other| *other == rival.id || leader.peers[other.index()].match_index > 0)
+            .collect(),
+        _ => past::votes(moment, rival.id),
+    };
+    let list = rival.node.configuration().all_voters();
+    let name = verdict(["side-is-majority", "side-is-too-few"], list, backers);
+    let servers = backers.intersection(list).iter().collect();
+    Region::new(name.with("server", rival.id), servers, Tint::node(rival.id)).tight()
+}
+
+fn decision<'a>(moment: &Moment<'a>, contender: Option<Server<'a>>) -> Option<Decision<'a>> {
+    if let Some(decider) = contender.filter(|server| is_being_elected(moment, *server)) {
+        let in_favour = past::votes(moment, decider.id);
+        return Some(Decision { decider, is_election: true, in_favour });
+    }
+    // While a server joins slowly, the frames in the logs count the copies.
+    let decider = servers::foremost(moment).filter(|_| !super::joins_slowly(moment.config))?;
+    let open = next_to_commit(moment, decider);
+    let index = open.unwrap_or(decider.node.log.last_index());
+    let in_favour = decider.holders(moment, index);
+    let is_unsafe = open.is_some() || !decider.node.configuration().is_quorum(in_favour);
+    is_unsafe.then_some(Decision { decider, is_election: false, in_favour })
+}
+
+/// The lists of the foremost server, and of those who lead, are candidates, have made a list, or
+/// follow a leader that is not on theirs.
+fn lists(moment: &Moment<'_>) -> Vec<List> {
+    let changes = past::notes(moment, &[note::CHANGES_CONFIGURATION]);
+    let maker = |node: &Node| -> Option<NodeId> {
+        let (index, _) = *node.configurations.last()?;
+        let term = u64::from(node.log.term_at(index)?);
+        let is_its = |it: &&Noted| number(it, "index") == index && number(it, "term") == term;
+        changes.iter().rfind(is_its).map(|change| change.node)
+    };
+    let in_force = servers::in_force(moment).all_voters();
+    let leader = servers::leader(moment);
+    let matters = |server: &Server<'_>| {
+        let lacks_leader =
+            leader.is_some_and(|it| !server.node.configuration().members().contains(it.id));
+        let differs = server.node.role != Role::Follower || lacks_leader;
+        (differs && in_force.contains(server.id))
+            || server.leads()
+            || maker(server.node) == Some(server.id)
+    };
+    let mut lists: Vec<List> = Vec::new();
+    for Server { id, node } in running(moment).filter(matters).chain(servers::foremost(moment)) {
+        let Configuration { voters, old, .. } = node.configuration();
+        let (name, tint) = match node.configurations.last().filter(|_| moment.config.joint) {
+            Some((0, _)) => ("old-list", OLD),
+            Some(_) => ("new-list", NEW),
+            None => ("list-of", maker(node).map_or(Tint::Plain, Tint::node)),
+        };
+        for (voters, name, tint) in [(old, "old-list", OLD), (voters, name, tint)] {
+            if !voters.is_empty() && lists.iter().all(|list| list.voters != voters) {
+                lists.push(List { voters, name: Phrase::new(name).with("server", id), tint });
+            }
+        }
+    }
+    if let ([only], false) = (&mut lists[..], moment.config.joint) {
+        only.name = Phrase::new("voters");
+    }
+    lists
+}
+
+/// The area of a list says how many are in favour if it decides, and else how many it would take.
+fn area(List { voters, name, tint }: List, decision: Option<Decision<'_>>) -> Region {
+    let decides = |decision: &Decision<'_>| {
+        let own = decision.decider.node.configuration();
+        voters == own.old || voters == own.voters
+    };
+    let count = match decision.filter(decides) {
+        Some(Decision { is_election: true, in_favour, .. }) => {
+            verdict(["votes-are-majority", "votes-are-too-few"], voters, in_favour)
+        }
+        Some(Decision { in_favour, .. }) => {
+            verdict(["copies-are-majority", "copies-are-too-few"], voters, in_favour)
+        }
+        None => share("majority-of-list", majority(voters.count()), voters.count()),
+    };
+    Region::new(count.with_phrase("name", name), voters.iter().collect(), tint).tight()
+}
+
+/// The servers by whose copies one has committed its own removal, if they are no majority.
+fn miscounted(moment: &Moment<'_>) -> Option<Region> {
+    let left = past::notes(moment, &[note::LEAVES]).pop()?;
+    let server = Server { id: left.node, node: moment.memory(left.node)? };
+    let holders = server.holders(moment, number(&left, "index"));
+    let name = Phrase::new("miscounted").with("server", server.id).with("count", holders.count());
+    let region = Region::new(name, holders.iter().collect(), Tint::Warning).tight();
+    (!server.node.configuration().is_quorum(holders)).then_some(region)
+}

@@ -1,0 +1,166 @@
+//! The run along the time, as in Figure 5 of the paper. Every lane says when its server led or was
+//! a candidate. What is drawn over that depends on what the run turns on: leases, a slow disk, a
+//! stream of writes, or else the elections.
+
+mod elections;
+mod leases;
+mod pipeline;
+mod writes;
+
+use super::super::quorum::majority;
+use super::super::{Config, Configuration, ReadMode, Role, note};
+use super::past::{self, CANDIDACIES, number};
+use super::servers::{self, log_of};
+use super::{DETAILED_SERVERS_MAX, Moment, cards, overview, share};
+use crate::shared::declare::lane_bars::{end_at, latest, latest_states, switch};
+use alloc::{vec, vec::Vec};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Density, Figure, FigurePlace, Illustration, LaneEvent, LaneMessages, Lanes,
+    Phrase, Row, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time};
+
+/// The notes with which a server changes its role, other than by starting an election.
+const ROLE_CHANGES: [u8; 7] = [
+    note::STARTS_PRE_VOTE,
+    note::BECOMES_LEADER,
+    note::FOLLOWS_WINNER,
+    note::ENDS_CANDIDACY,
+    note::STEPS_DOWN,
+    note::LOSES_QUORUM,
+    note::LEAVES,
+];
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let usual = overview::without_figure(moment).cards;
+    let mut picture = cards::picture(moment, &|me| rows(moment, me, &usual[me.index()].rows[0]));
+    let mut lanes = Lanes::new(lane_order(moment));
+    lanes.bars = roles(moment);
+    lanes.clients_above = client_lanes(moment.config);
+    if moment.members.len() > DETAILED_SERVERS_MAX {
+        add_commits(moment, &mut lanes);
+    } else if moment.config.read_mode == ReadMode::Lease {
+        leases::add(moment, &mut lanes);
+    } else if let Some(write) = writes::on_slow_disks(moment) {
+        writes::add_disks(moment, &mut lanes, &write);
+    } else if let Some(stream) = pipeline::stream(moment) {
+        pipeline::add(moment, &mut lanes, &stream);
+    } else {
+        elections::add(moment, &mut lanes);
+        writes::add_latest(moment, &mut lanes);
+    }
+    lanes.events.sort_by_key(|event| event.time);
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture.has_quiet_clients = true;
+    picture.density = picture.density.and(Some(Density::Dense));
+    picture
+}
+
+/// Clients have lanes if there is space, unless what they were told stands on those of the servers.
+fn client_lanes(config: &Config) -> u8 {
+    match config.servers as usize {
+        _ if config.read_mode == ReadMode::Lease || replies_overlap(config) => 0,
+        ..=3 => 2,
+        servers => (servers <= DETAILED_SERVERS_MAX).into(),
+    }
+}
+
+/// Whether replies overlap with later messages, or with the writes that they confirm.
+fn replies_overlap(config: &Config) -> bool {
+    config.window > 1 || config.sabotage.answer_before_saving
+}
+
+/// `votes` is the usual row with the votes of a candidate.
+fn rows(moment: &Moment<'_>, me: NodeId, votes: &Row) -> Vec<Row> {
+    let is_candidate = moment.memory(me).is_some_and(|it| matches!(it.role, Role::Candidate(_)));
+    if moment.config.read_mode == ReadMode::Lease {
+        leases::rows(moment, me)
+    } else if is_candidate {
+        vec![votes.clone()]
+    } else {
+        vec![pipeline::window(moment, me).unwrap_or_else(|| cards::duty(moment, me))]
+    }
+}
+
+/// Where replies overlap, the subject has the lane in the middle, so that its arrows do not cross.
+fn lane_order(moment: &Moment<'_>) -> Vec<NodeId> {
+    let mut servers = moment.node_ids();
+    if let Some(subject) = moment.subject.first_of(&servers)
+        && replies_overlap(moment.config)
+        && servers.len() <= DETAILED_SERVERS_MAX
+    {
+        servers.remove(subject.index());
+        servers.insert(servers.len() / 2, subject);
+    }
+    servers
+}
+
+/// A filled bar for each leader, and a hollow one for each candidate.
+fn roles(moment: &Moment<'_>) -> Vec<Bar> {
+    let mut bars = Vec::new();
+    for change in latest_states(moment.notes(&[&CANDIDACIES[..], &ROLE_CHANGES].concat())) {
+        let term = number(&change, "term");
+        let cell = match change.kind {
+            note::BECOMES_LEADER => {
+                Some(Cell::new(Phrase::new("leads").with("term", term), Tint::Hue(term), true))
+            }
+            note::STARTS_PRE_VOTE => Some(hollow("asks-first", Tint::Warning)),
+            kind => CANDIDACIES.contains(&kind).then(|| hollow("candidate", Tint::Hue(term))),
+        };
+        switch(&mut bars, change.node, change.time, cell);
+    }
+    end_at(&mut bars, &latest(moment.past.crashes()));
+    bars
+}
+
+fn hollow(id: &'static str, tint: Tint) -> Cell {
+    Cell::new(Phrase::new(id), tint, false)
+}
+
+/// Between many servers arrows would hide the rest. So they have a dot for each commit, the times
+/// without one, and the changes of the majority.
+fn add_commits(moment: &Moment<'_>, lanes: &mut Lanes) {
+    lanes.messages = LaneMessages::None;
+    lanes.bars.retain(|bar| bar.cell.filled);
+    lanes.bars.iter_mut().for_each(|bar| bar.cell = hollow("leader", bar.cell.tint));
+    let commits = past::notes(moment, &[note::COMMITS]);
+    for (place, commit) in commits.iter().enumerate() {
+        let words = (place == 0).then(|| Phrase::new("commit"));
+        lanes.events.push(LaneEvent::new(commit.node, commit.time, words, Tint::Good));
+    }
+    let times = commits.iter().map(|commit| (commit.time, commit.time));
+    lanes.bands = gaps(moment, times, moment.config.election_timeout.min, "no-commit", Tint::Plain);
+    let mut before = Configuration::of_first(moment.config.group).voters;
+    for change in past::notes(moment, &[note::CHANGES_CONFIGURATION]) {
+        let entry = log_of(moment, change.node).entry(number(&change, "index"));
+        let list = entry.and_then(|entry| entry.command.configuration());
+        let voters = list.unwrap_or_else(|| servers::in_force(moment)).voters;
+        let words = share("new-majority", majority(voters.count()), voters.count());
+        let added = voters.without(before).iter().next().unwrap_or(change.node);
+        lanes.events.push(LaneEvent::new(added, change.time, Some(words), Tint::Plain));
+        before = voters;
+    }
+}
+
+/// The times between and after these periods, if they are longer than `least`.
+fn gaps(
+    moment: &Moment<'_>,
+    periods: impl Iterator<Item = (Time, Time)>,
+    least: Span,
+    id: &'static str,
+    tint: Tint,
+) -> Vec<Band> {
+    let mut bands = Vec::new();
+    let mut last_end: Option<Time> = None;
+    for (from, until) in periods.chain([(moment.now, moment.now)]) {
+        if let Some(begin) = last_end.filter(|end| *end + least < from) {
+            let mut band =
+                Band::new(begin, Phrase::new(id).with("duration", from.since(begin)), tint);
+            band.until = Some(from);
+            bands.push(band);
+        }
+        last_end = last_end.max(Some(until));
+    }
+    bands
+}
