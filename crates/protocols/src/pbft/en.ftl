@@ -209,7 +209,7 @@ pbft-picture-may-lie = may say anything
 pbft-picture-prepares = prepares
 pbft-picture-commits = commits
 pbft-picture-view-changes = agree
-pbft-picture-executed = log
+pbft-picture-log = log
 pbft-picture-no-op = no-op
 pbft-picture-reads = read { $key }
 pbft-picture-is-idle = idle
@@ -253,10 +253,10 @@ pbft-picture-numbers = The order of requests at each correct replica
 pbft-picture-number = number { $number }
 pbft-picture-is-executed = executed
 pbft-picture-not-executed = not yet
-pbft-picture-only-told = not prepared
+pbft-picture-not-prepared = not prepared
 pbft-picture-votes = { $count } of { $enough } votes
 pbft-picture-agree = agree
-pbft-picture-believes-number = told #{ $number }: { $command }
+pbft-picture-is-told = told #{ $number }: { $command }
 pbft-picture-has-executed = executed { $command }
 pbft-picture-has = has { $variables }
 pbft-picture-result = { $result ->
@@ -267,22 +267,16 @@ pbft-picture-equal-replies = { $count ->
     [one] a single reply
    *[other] { $count } equal replies
     }
-pbft-picture-waits = { $command } waits { $time }
-pbft-picture-differ = stories differ
+pbft-picture-waits = { $command } waits { $duration }
+pbft-picture-stories-differ = stories differ
 pbft-picture-executed-early = executed early
 pbft-picture-timeout = timeout
 pbft-picture-expired = expired
-pbft-picture-unheeded = { $node } stays
-pbft-picture-unanswered = no answer: { $time }
+pbft-picture-unanswered = no answer: { $duration }
 pbft-picture-heard = { $node } heard these { $count }
 pbft-picture-new-order = new view: #{ $number } is { $command }
 pbft-picture-reported = { $count ->
     [0] no report
     [one] 1 report
    *[other] { $count } reports
-    }
-pbft-picture-how-many = { $count ->
-    [0] nothing
-    [one] 1 request
-   *[other] { $count } requests
     }

@@ -1,166 +1,150 @@
 //! The replicas around their primary, and a table of the request that has each number at each one.
 
-use super::{Moment, correct, replica, saying, shorten_cards, stories, story};
-use crate::pbft::Config;
-use crate::pbft::message::ViewChange;
-use crate::pbft::node_state::{Node, Replica, Slot};
+use super::super::Config;
+use super::super::message::ViewChange;
+use super::super::node_state::{Replica, Slot};
+use super::{
+    Moment, Numbered, below_clients, cards, clients, correct, replica, stories, story, supporters,
+};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Content, Figure, FigurePlace, Grid, Illustration, Phrase, Region, Row, Structure,
+    Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Region, Row,
     Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Span};
 
-/// Two clients above four replicas, of which the first primary stands on top.
-const PLACES: [[u8; 2]; 6] = [[2, 2], [0, 5], [2, 8], [4, 5], [0, 0], [4, 0]];
 /// How many of the latest numbers the table has, and for how many it always has slots.
 const NUMBERS_MAX: u64 = 6;
 const SLOTS: usize = 3;
 
-pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
-    let (config, count) = (moment.config, moment.members.len());
-    shorten_cards(moment, picture);
-    picture.structure = match config.f == 1 && count <= PLACES.len() {
-        true => Structure::Places(PLACES[..count].into()),
-        false => Structure::Ring,
-    };
-    add_rows(moment, picture);
+/// A new primary, and the votes for it that it has counted.
+struct Change<'a> {
+    primary: NodeId,
+    replica: &'a Replica,
+    heard: Vec<&'a ViewChange>,
+}
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let (config, mut picture) = (moment.config, cards::with_requests(moment));
+    // A ring that begins at the top, and goes down on the left.
+    let count = u8::try_from(config.replicas()).unwrap_or(u8::MAX);
+    picture.structure = below_clients(config, |rank| {
+        let column = if rank == 0 || 2 * rank == count { 2 } else { 4 * (2 * rank / count) };
+        [column, 2 + 3 * rank.min(count - rank)]
+    });
+    for (me, replica) in correct(moment) {
+        let card = &mut picture.cards[me.index()];
+        if let Some(told) = story(config, replica) {
+            card.status = Some(told.words("is-told"));
+            card.tint = Some(told.tint());
+        }
+        let timer = match moment.memory(me) {
+            None => Content::Blank,
+            _ if replica.changing => Content::Words(Phrase::new("expired"), Tint::Warning),
+            _ if replica.loses_patience => Content::Timer,
+            _ => Content::Nothing,
+        };
+        card.rows.push(Row::memory("timeout", timer));
+    }
+    for (me, card) in moment.node_ids().into_iter().zip(&mut picture.cards) {
+        if config.is_traitor(me) {
+            card.rows.push(Row::memory("may-lie", Content::Blank));
+        } else if !config.is_replica(me) && moment.subject.required.contains(&me) {
+            card.rows.push(cards::replies(moment, me));
+        }
+    }
+    let mut traces = [stories(moment), differences(moment), stalled(moment)].concat();
     let change = last_change(moment);
-    let news = change.iter().flat_map(|it| new_view(moment, it)).collect();
-    let traces = [stories(moment), differences(moment), reports(moment), news, stalled(moment)];
-    picture.traces = Some(traces.concat());
-    if let Some(Change { primary, heard }) = &change {
+    traces.extend(change.iter().flat_map(|change| handover(moment, change)));
+    picture.traces = Some(traces);
+    let change = change.filter(|change| !change.replica.changing);
+    if let Some(Change { primary, heard, .. }) = &change {
         let name = Phrase::new("heard").with("node", *primary).with("count", heard.len() as u64);
-        let nodes = heard.iter().map(|it| it.from).collect();
+        let nodes = heard.iter().map(|vote| vote.from).collect();
         picture.regions.push(Region::new(name, nodes, Tint::Good).tight());
     }
     picture.figure = Some(Figure::Grid(table(moment, change.as_ref())));
     picture.figure_place = FigurePlace::Right(42);
-    picture.has_much_traffic = true;
-    picture.stage_needed = Some([860, 500]);
+    picture.density = (config.f == 1).then_some(Density::Dense);
+    picture
 }
 
-/// What each backup was told by a traitor, and its timer.
-fn add_rows(moment: &Moment<'_>, picture: &mut Illustration) {
-    for (me, replica) in correct(moment) {
-        let card = &mut picture.cards[me.index()];
-        if let Some((number, command)) = story(moment, replica) {
-            let cell = kv_picture::command(command, false);
-            let status = Phrase::new("believes-number").with("number", number);
-            (card.status, card.tint) =
-                (Some(status.with_phrase("command", cell.text)), Some(cell.tint));
-        }
-        let word = |id| Content::Words(Phrase::new(id), Tint::Warning);
-        let mut requests = moment.past.requests().into_iter().filter(|it| it.answer.is_none());
-        let patience = moment.config.patience(0);
-        let is_overdue = !replica.waiting.is_empty()
-            && requests.any(|it| moment.now.since(it.asked).0 > 2 * patience.0);
-        let timer = match replica.changing {
-            _ if moment.storages[me.index()].node.is_none() => Content::Blank,
-            true => word("expired"),
-            false if moment.config.sabotage.keep_primary && is_overdue => {
-                let words =
-                    Phrase::new("unheeded").with("node", moment.config.primary(replica.view));
-                Content::Words(words, Tint::Warning)
-            }
-            false if replica.loses_patience => Content::Timer,
-            false => Content::Nothing,
-        };
-        card.rows.push(Row::memory("timeout", timer));
-    }
-}
-
-/// An arrow from each client that waits for a primary which is never replaced, and for how long.
+/// An arrow to the primary from each client that has waited twice as long as the backups should.
 fn stalled(moment: &Moment<'_>) -> Vec<Trace> {
-    let (config, requests) = (moment.config, moment.past.requests());
-    let arrow = |(member, node, _): (&NodeSpec, Option<&Node>, _)| {
-        let Node::Client(client) = node.filter(|_| config.sabotage.keep_primary)? else {
-            return None;
-        };
-        let cell = kv_picture::command(client.queue.front()?.1, false);
-        let asked = requests.iter().find(|it| it.node == member.id && it.answer.is_none())?.asked;
-        let waited = Span::millis(moment.now.since(asked).0 / 1_000);
-        let words = Phrase::new("unanswered").with("time", waited);
-        Some(Trace::arrow(member.id, config.primary(0), cell.tint).saying(words))
-    };
-    moment.nodes().filter_map(arrow).collect()
-}
-
-/// A new primary, and the votes for it that it has counted.
-struct Change<'a> {
-    primary: NodeId,
-    heard: Vec<&'a ViewChange>,
-}
-
-/// The last change of the view, until its primary has gone on to other requests.
-fn last_change<'a>(moment: &Moment<'a>) -> Option<Change<'a>> {
-    let is_primary = |it: &(NodeId, &Replica)| moment.config.primary(it.1.view) == it.0;
-    let (primary, replica) =
-        correct(moment).into_iter().filter(is_primary).max_by_key(|it| it.1.view)?;
-    let proof = replica.new_view.iter().flat_map(|changes| changes.iter());
-    let heard: Vec<&ViewChange> = proof.filter(|it| it.view == replica.view).collect();
-    let last = heard.iter().filter_map(|it| it.prepared.last()).map(|it| it.number).max()?;
-    (replica.executed <= last + 1).then_some(Change { primary, heard })
-}
-
-/// The first number of a new view, as each replica has heard it.
-fn new_view(moment: &Moment<'_>, change: &Change<'_>) -> Vec<Trace> {
-    let number = change.heard.iter().map(|it| it.stable.number).max().unwrap_or(0) + 1;
-    let has_begun = replica(moment, change.primary).is_some_and(|it| it.changes == 0);
-    let arrow = |(me, replica): (NodeId, &Replica)| {
-        let is_in_view = !replica.changing && replica.view == change.heard.first()?.view;
-        let command = replica.log.get(&number)?.proposal.filter(|_| is_in_view && has_begun)?;
-        Some(saying("new-order", [change.primary, me], number, command))
-    };
-    correct(moment).into_iter().filter_map(arrow).collect()
+    let view = correct(moment).map(|(_, replica)| replica.view).max().unwrap_or(0);
+    let arrows = clients(moment).filter_map(|(me, client)| {
+        let (_, command) = client.queue.front()?;
+        let waited = cards::waited(moment, me);
+        let tint = kv_picture::command(*command, false).tint;
+        let words = Phrase::new("unanswered").with("duration", waited);
+        let arrow = Trace::arrow(me, moment.config.primary(view), tint).saying(words);
+        (waited.0 > 2 * moment.config.patience(0).0).then_some(arrow)
+    });
+    arrows.collect()
 }
 
 /// A line between two backups next to each other, once one has heard that the other was told
 /// something else.
 fn differences(moment: &Moment<'_>) -> Vec<Trace> {
-    let line = |pair: &[(NodeId, &Replica)]| {
-        let &[(one, first), (other, second)] = pair else { return None };
-        let (number, command) = story(moment, first)?;
-        let has_heard = second.log.get(&number)?.prepares.get(&one) == Some(&command);
-        let mut line = Trace::line(one, other).saying(Phrase::new("differ"));
+    let pairs = correct(moment).zip(correct(moment).skip(1));
+    let lines = pairs.filter_map(|((one, first), (other, second))| {
+        let told = story(moment.config, first)?;
+        let has_heard = second.log.get(&told.number)?.prepares.get(&one) == Some(&told.command);
+        let mut line = Trace::line(one, other).saying(Phrase::new("stories-differ"));
         line.tint = Tint::Warning;
-        (has_heard && story(moment, second)? != (number, command)).then_some(line)
-    };
-    correct(moment).windows(2).filter_map(line).collect()
+        (has_heard && story(moment.config, second)? != told).then_some(line)
+    });
+    lines.collect()
 }
 
-/// The last request that each replica has reported as prepared to a new primary, until that one has
-/// executed a request.
-fn reports(moment: &Moment<'_>) -> Vec<Trace> {
-    let mut traces = Vec::new();
-    for (me, replica) in correct(moment) {
-        if moment.config.primary(replica.view) == me && replica.changes > 0 {
-            let proof = replica.new_view.iter().flat_map(|changes| changes.iter());
-            let so_far = replica.view_changes.values().filter(|_| replica.changing);
-            for change in proof.chain(so_far).filter(|it| it.view == replica.view) {
-                let last = change.prepared.last().filter(|_| change.from != me);
-                let ends = [change.from, me];
-                traces.extend(last.map(|it| saying("reports", ends, it.number, it.command)));
-            }
-        }
+/// The last change of the view in which a request was reported as prepared, until its primary has
+/// gone on to other requests.
+fn last_change<'a>(moment: &Moment<'a>) -> Option<Change<'a>> {
+    let primaries = correct(moment).filter(|(me, it)| moment.config.primary(it.view) == *me);
+    let (primary, replica) = primaries.max_by_key(|(_, replica)| replica.view)?;
+    let proof = replica.new_view.iter().flat_map(|votes| votes.iter());
+    let so_far = replica.view_changes.values().filter(|_| replica.changing);
+    let heard: Vec<_> = proof.chain(so_far).filter(|vote| vote.view == replica.view).collect();
+    let last = heard.iter().filter_map(|vote| Some(vote.prepared.last()?.number)).max()?;
+    (replica.executed <= last + 1).then_some(Change { primary, replica, heard })
+}
+
+/// What each replica has last prepared, as it told the new primary. Once that one has executed a
+/// request: the first number of the new view, as each replica has heard it.
+fn handover(moment: &Moment<'_>, change: &Change<'_>) -> Vec<Trace> {
+    let Change { primary, replica: own, heard } = change;
+    if own.changes > 0 {
+        let reports = heard.iter().filter(|vote| vote.from != *primary).filter_map(|vote| {
+            let last = vote.prepared.last()?;
+            let request = Numbered { number: last.number, command: last.command };
+            Some(request.arrow("reports", vote.from, *primary))
+        });
+        return reports.collect();
     }
-    traces
+    let number = heard.iter().map(|vote| vote.stable.number).max().unwrap_or(0) + 1;
+    let in_view = correct(moment).filter(|(_, it)| !it.changing && it.view == own.view);
+    let arrows = in_view.filter(|(me, _)| me != primary).filter_map(|(me, replica)| {
+        let command = replica.log.get(&number)?.proposal?;
+        Some(Numbered { number, command }.arrow("new-order", *primary, me))
+    });
+    arrows.collect()
 }
 
 /// What a traitor believes says nothing about what it does, so it has no row.
 fn table(moment: &Moment<'_>, change: Option<&Change<'_>>) -> Grid {
     let config = moment.config;
-    let ids = moment.members.iter().map(|member| member.id);
-    let ids: Vec<NodeId> =
-        ids.filter(|id| config.is_replica(*id) && !config.is_traitor(*id)).collect();
-    let last = |(_, replica): (NodeId, &Replica)| {
+    let mut ids = moment.node_ids();
+    ids.retain(|id| config.is_replica(*id) && !config.is_traitor(*id));
+    let last = correct(moment).filter_map(|(_, replica)| {
         let mut slots = replica.log.iter();
         slots.rfind(|(_, slot)| cell(config, replica, slot).is_some()).map(|(number, _)| *number)
-    };
-    let last = correct(moment).into_iter().filter_map(last).max().unwrap_or(1);
+    });
+    let last = last.max().unwrap_or(1);
     let mut grid = Grid::new(Phrase::new("numbers"), &ids).with_key("is-executed", "not-executed");
     grid.slots = SLOTS;
+    let reports =
+        || change.iter().flat_map(|change| &change.heard).flat_map(|it| it.prepared.iter());
     for number in last.saturating_sub(NUMBERS_MAX) + 1..=last {
         let cell = |id: &NodeId| {
             let replica = replica(moment, *id)?;
@@ -168,20 +152,11 @@ fn table(moment: &Moment<'_>, change: Option<&Change<'_>>) -> Grid {
         };
         let heading = Phrase::new("number").with("number", number);
         let mut column = Column::new(heading, ids.iter().map(cell).collect());
-        if let Some(Change { heard, .. }) = change {
-            let reports = |it: &&&ViewChange| it.prepared.iter().any(|it| it.number == number);
-            let is_old = heard.iter().any(|it| it.prepared.iter().any(|it| it.number >= number));
-            let words =
-                Phrase::new("reported").with("count", heard.iter().filter(reports).count() as u64);
-            column.quorum = is_old.then(|| (Vec::new(), words));
+        if reports().any(|report| report.number >= number) {
+            let count = reports().filter(|report| report.number == number).count() as u64;
+            column.quorum = Some((Vec::new(), Phrase::new("reported").with("count", count)));
         }
         grid.columns.push(column);
-    }
-    if config.sabotage.keep_primary {
-        let count = |id: &NodeId| replica(moment, *id).map_or(0, |it| it.executed);
-        let result = |id| Vec::from([Phrase::new("how-many").with("count", count(id))]);
-        grid.results = Some((Phrase::new("is-executed"), ids.iter().map(result).collect()));
-        grid.slots = 0;
     }
     grid
 }
@@ -195,14 +170,10 @@ fn cell(config: &Config, replica: &Replica, slot: &Slot) -> Option<Cell> {
         Some(_) if slot.committed.is_none() => Phrase::new("executed-early"),
         Some(_) => Phrase::new("is-executed"),
         None if prepared == Some(command) => Phrase::new("prepared"),
-        None if replica.changing => Phrase::new("only-told"),
-        None => {
-            // The primary's pre-prepare counts as a prepare.
-            let primary = config.primary(replica.view);
-            let others = slot.prepares.iter().filter(|it| *it.1 == command && *it.0 != primary);
-            let votes = Phrase::new("votes").with("count", others.count() as u64 + 1);
-            votes.with("enough", config.quorum() as u64)
-        }
+        None if replica.changing => Phrase::new("not-prepared"),
+        None => Phrase::new("votes")
+            .with("count", supporters(config.primary(replica.view), slot, command).len() as u64)
+            .with("enough", config.quorum() as u64),
     });
     Some(cell)
 }

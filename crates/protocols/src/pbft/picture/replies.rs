@@ -1,62 +1,56 @@
 //! What each replica has told a client about its last request, and which replies are the same.
 
-use super::{Moment, correct, shorten_cards};
-use crate::pbft::node_state::{Client, Node};
-use crate::pbft::show;
+use super::super::show;
+use super::cards::{self, reply_tint};
+use super::{Moment, clients, correct};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Illustration, Phrase, Region, Structure, Tint, Trace};
+use faultline_kernel::illustration::{
+    Density, Illustration, Phrase, Region, Structure, Tint, Trace,
+};
 
 /// How many variables the heading of a replica lists.
 const VARIABLES_MAX: usize = 2;
 
-pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
-    let config = moment.config;
-    let ids = moment.members.iter().map(|member| member.id);
-    let (replicas, clients): (Vec<NodeId>, _) = ids.partition(|id| config.is_replica(*id));
-    let replies = clients.iter().map(|id| picture.cards[id.index()].rows.clone());
-    let replies: Vec<_> = replies.collect();
-    shorten_cards(moment, picture);
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let (config, mut picture) = (moment.config, cards::headings(moment));
+    let (replicas, all_clients): (Vec<NodeId>, _) =
+        moment.node_ids().into_iter().partition(|id| config.is_replica(*id));
     for (me, replica) in correct(moment) {
         let variables = kv_picture::variables(&replica.store).into_iter().take(VARIABLES_MAX);
         let list = Phrase::list(variables.map(|cell| cell.text));
-        let status = Phrase::new("has").with_phrase("variables", list.clone());
-        picture.cards[me.index()].status = (list != Phrase::default()).then_some(status);
+        picture.cards[me.index()].status =
+            (!list.args.is_empty()).then(|| Phrase::new("has").with_phrase("variables", list));
     }
-    let mut traces = Vec::new();
-    for (id, rows) in clients.iter().zip(replies) {
-        picture.cards[id.index()].rows = rows;
-        if let Some(Node::Client(client)) = &moment.storages[id.index()].node {
-            show_client(moment, (*id, client), picture, &mut traces);
-        }
+    for me in &all_clients {
+        picture.cards[me.index()].rows.push(cards::replies(moment, *me));
     }
-    picture.traces = Some(traces);
-    picture.structure = Structure::Tiers([replicas, clients].into());
-    picture.stage_needed = (config.f == 1).then_some([660, 400]);
+    // The arrows to several clients would cross, so they lead to the subject or to the latest one.
+    let latest = moment.past.requests().pop().map(|request| request.node);
+    picture.traces = Some(Vec::new());
+    if let Some(me) = moment.subject.first_of(&all_clients).or(latest) {
+        add_replies(moment, me, &mut picture);
+    }
+    picture.structure = Structure::Tiers([replicas, all_clients].into());
+    picture.density = (config.f == 1).then_some(Density::Sparse);
+    picture
 }
 
-fn show_client(
-    moment: &Moment<'_>,
-    (me, client): (NodeId, &Client),
-    picture: &mut Illustration,
-    traces: &mut Vec<Trace>,
-) {
-    let config = moment.config;
-    let tint = |replica| if config.is_traitor(replica) { Tint::Warning } else { Tint::Good };
-    for (from, (outcome, _)) in &client.replies {
-        let words = Phrase::new("result").with("result", show::result(*outcome));
-        traces.push(Trace::arrow(*from, me, tint(*from)).saying(words));
-    }
+fn add_replies(moment: &Moment<'_>, me: NodeId, picture: &mut Illustration) {
+    let Some((_, client)) = clients(moment).find(|(id, _)| *id == me) else { return };
+    let arrows = client.replies.iter().map(|(from, (result, _))| {
+        let words = Phrase::new("result").with("result", show::result(*result));
+        Trace::arrow(*from, me, reply_tint(moment.config, *from)).saying(words)
+    });
+    picture.traces = Some(arrows.collect());
     let Some((_, believed)) = client.believed.filter(|_| client.queue.is_empty()) else { return };
-    let equal = client.replies.iter().filter(|(_, (outcome, _))| *outcome == believed);
+    let equal = client.replies.iter().filter(|(_, (result, _))| *result == believed);
     let equal: Vec<NodeId> = equal.map(|(from, _)| *from).collect();
-    let is_lie = equal.iter().all(|from| config.is_traitor(*from));
+    let is_lie = equal.iter().all(|from| moment.config.is_traitor(*from));
     let tint = if is_lie { Tint::Warning } else { Tint::Good };
-    let card = &mut picture.cards[me.index()];
-    (card.tint, card.is_filled) = (Some(tint), true);
-    if config.clients == 1 {
-        let name = Phrase::new("equal-replies").with("count", equal.len() as u64);
-        picture.regions.push(Region::new(name, equal, tint));
-    }
+    picture.cards[me.index()].tint = Some(tint);
+    picture.cards[me.index()].is_filled = true;
+    let name = Phrase::new("equal-replies").with("count", equal.len() as u64);
+    picture.regions.push(Region::new(name, equal, tint));
 }
