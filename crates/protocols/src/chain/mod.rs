@@ -103,6 +103,7 @@ impl ReplicaGroup for Chain {
 
 impl faultline_kernel::Protocol for Chain {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;

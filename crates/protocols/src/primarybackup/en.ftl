@@ -171,6 +171,7 @@ primarybackup-knob-obey_old_views = backups also obey the primary of an old view
 ## The picture
 
 primarybackup-picture-focus = Servers and their copies
+primarybackup-picture-focus-clients = What clients see
 primarybackup-picture-focus-history = Timeline of clients and servers
 primarybackup-picture-view = view { $view }
 primarybackup-picture-no-view = knows no view
@@ -192,14 +193,13 @@ primarybackup-picture-drops = deletes { $count ->
     }
 primarybackup-picture-sent-new-view = New view
 primarybackup-picture-has = has { $update }
-primarybackup-picture-silence = no ping from { $server } for { $time }
+primarybackup-picture-silence = no ping from { $server } for { $duration }
 primarybackup-picture-old-view = old view { $view }
-primarybackup-picture-backups = backups
 primarybackup-picture-is-repeat = { $update } is a repeat
 primarybackup-picture-waits = has { $update }, waits for { $backups }
-primarybackup-picture-no-primary = no primary for { $time }
+primarybackup-picture-no-primary = no primary for { $duration }
 primarybackup-picture-drops-one = deletes { $update }
-primarybackup-picture-differ = Split brain: { $first } at { $one }, but { $second } at { $other }
+primarybackup-picture-split-brain = Split brain: { $first } at { $one }, but { $second } at { $other }
 primarybackup-picture-primaries = { $count ->
     [0] No server acts as the primary
     [one] One server acts as the primary
@@ -209,7 +209,6 @@ primarybackup-picture-leads = leads
 primarybackup-picture-logs = The updates on each disk
 primarybackup-picture-update = update { $number }
 primarybackup-picture-is-dropped = { $server } is dropped
-primarybackup-picture-is-no-primary = only a backup
 primarybackup-picture-all-data = All data
 primarybackup-picture-thinks-it-leads = thinks it leads
 primarybackup-picture-only-copy = only { $server } has { $update }

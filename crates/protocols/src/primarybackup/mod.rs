@@ -105,6 +105,7 @@ impl ReplicaGroup for PrimaryBackup {
 
 impl faultline_kernel::Protocol for PrimaryBackup {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;

@@ -2,225 +2,197 @@
 
 use super::super::protocol_info::{INFO, note};
 use super::{Moment, awaited, server};
+use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_cards::{millis, newest};
 use crate::shared::declare::service_lanes::{arrivals, band, bar, next_crash};
 use crate::shared::kv::kv_picture;
-use crate::shared::replication::group_lanes;
+use crate::shared::replication::group_lanes::{self, Stored, shortly_before};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
-/// How many of the latest writes may have a bar for their wait, and of the repeats an event.
+/// How many of the latest writes may have a bar for their wait.
 const WAITS_MAX: usize = 4;
-/// How long before a crash, or the request that it has hit, the lanes begin.
-const LEAD: Span = Span(10_000);
-/// How long before the copy for a server that is back.
-const BEFORE_RETURN: Span = Span(60_000);
+/// How long before the copy for a server that is back the lanes begin.
+const BEFORE_RETURN: Span = Span::millis(60);
 
-/// What became of each update, and when another server took over.
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
-    let relaxations = moment.config.relaxations;
-    // Confirmations matter only where the wait for them is the subject.
-    let messages: &[&str] = match relaxations.asynchronous {
-        true => &["update", "copy"],
-        false if relaxations.local_reads => &["update", "copy"],
-        false => &["update", "confirm", "new-view", "refuse"],
-    };
-    let mut lanes = kv_picture::history(moment.config.group.servers().collect(), messages);
-    // With these, the view service is not what goes wrong.
-    lanes.sets_others_aside = relaxations.local_reads || relaxations.asynchronous;
-    // An update that is sent again adds nothing to the first attempt.
+    let (group, relaxations) = (&moment.config.group, moment.config.relaxations);
+    let writes = moment.notes(&[note::WRITES, note::ANSWERS_EARLY]);
+    let stored = group_lanes::stored(moment, group, &writes, &moment.notes(&[note::REFUSES]));
+    let messages = &["update", "confirm", "new-view", "refuse"];
+    let mut lanes = kv_picture::history(group.servers().collect(), messages);
+    lanes.bars = group_lanes::holdings(&stored, &moment.past.crashes());
+    lanes.bands = outages(moment);
+    let events = latest(moment.notes(&[note::DROPS_UPDATES, note::KNOWS_REQUEST]));
+    lanes.events = events.iter().map(|note| event(note, &stored)).collect();
+    kv_picture::add_events(&mut lanes, takeovers(moment).into_iter());
+    // Updates that are sent again add nothing, and nor do the confirmations of copies.
     let hidden = |node, time| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
-    let again = moment.past.notes(&[note::SENDS_AGAIN]).into_iter();
-    lanes.arrows = again.map(|it| hidden(it.1, it.0)).collect();
-    let silent = moment.past.notes(&[note::IS_SILENT]);
-    let writes = moment.past.notes(&[note::WRITES, note::ANSWERS_EARLY]);
-    let group = &moment.config.group;
-    let stored = group_lanes::stored(moment, group, &writes, &moment.past.notes(&[note::REFUSES]));
-    if lanes.sets_others_aside {
-        lanes.bars = group_lanes::holdings(&stored, &moment.past.crashes());
+    let repeats = latest(moment.notes(&[note::SENDS_AGAIN]));
+    lanes.arrows.extend(repeats.iter().map(|note| hidden(note.node, note.time)));
+    for node in group.servers() {
+        let copy = arrivals(moment.past, &INFO, node, &["copy"]).pop();
+        lanes.arrows.extend(copy.map(|copy| hidden(node, copy.time)));
+    }
+    if relaxations.asynchronous || relaxations.local_reads {
+        // Clients can see that the copies lag, whatever the view service and confirmations do.
+        lanes.messages = LaneMessages::Only(&["update"]);
+        lanes.sets_others_aside = true;
         lanes.since = group_lanes::after_first(&moment.past.requests());
-        lanes.bands.extend(lag(moment, &writes, &stored));
-        // A copy of all data matters only where it changes what a server has.
-        for node in group.servers() {
-            let copies =
-                arrivals(moment.past, &INFO, node, &["copy"]).into_iter().rev().take(WAITS_MAX);
-            let idle = copies
-                .filter(|copy| stored.iter().all(|it| (it.node, it.time) != (node, copy.time)));
-            lanes.arrows.extend(
-                idle.map(|it| LaneArrow::received(node, it.time, None, Tint::Quiet).hidden()),
-            );
-        }
+        lanes.bands.extend(writes.last().and_then(|write| lag(moment, write, &stored)));
     } else {
-        // Copies have no arrows, so their confirmations would come unasked.
-        for node in group.servers() {
-            let copies = arrivals(moment.past, &INFO, node, &["copy"]).pop();
-            lanes.arrows.extend(copies.map(|it| hidden(node, it.time)));
-        }
-        let silence = |it: Band| {
-            bar(group.view_service(), it.from, it.until, Cell::new(it.words, it.tint, false))
-        };
-        lanes.bars.extend(group_lanes::silences(&silent).map(silence));
-        let latest = &writes[writes.len().saturating_sub(WAITS_MAX)..];
-        lanes.bars.extend(latest.iter().filter_map(|write| wait(moment, write, &silent)));
-        lanes.times_operations = lanes.bars.iter().any(|it| it.cell.filled && it.until.is_some());
-        lanes.is_to_scale = lanes.times_operations;
-        // A request that is repeated has a second number, and changes nothing.
-        let is_new = |(place, own): &(usize, &group_lanes::Stored)| {
-            stored[..*place]
-                .iter()
-                .rfind(|it| it.node == own.node)
-                .is_none_or(|it| it.update != own.update)
-        };
-        let changes: Vec<_> = stored.iter().enumerate().filter(is_new).map(|it| *it.1).collect();
-        let mut held = group_lanes::holdings(&changes, &moment.past.crashes());
-        held.retain(|own| lanes.bars.iter().all(|it| it.node != own.node));
-        lanes.bars.extend(held);
+        lanes.since = since_outage(moment, lanes.bands.last());
+        add_waits(moment, &writes, &mut lanes);
     }
-    add_outages(moment, &stored, &mut lanes);
-    if !lanes.sets_others_aside {
-        add_consequences(moment, &silent, &mut lanes);
-        add_returns(moment, &stored, &mut lanes);
-    }
+    add_copies(moment, &stored, &mut lanes);
     lanes
 }
 
-/// The time in which the copies of the last write differ: from an early answer until a backup has
-/// it, or with local reads from the first backup that has it to the last.
-fn lag(moment: &Moment<'_>, writes: &[PastNote], stored: &[group_lanes::Stored]) -> Option<Band> {
-    let &(written, primary, told) = writes.last()?;
-    let is_copy = |it: &&group_lanes::Stored| {
-        it.node != primary && it.time >= written && it.update == told.args[0]
+/// A time from which on a server was the primary of a view.
+#[derive(Clone, Copy)]
+struct Reign {
+    primary: NodeId,
+    since: Time,
+}
+
+/// The first server is the primary from the start.
+fn reigns(moment: &Moment<'_>) -> Vec<Reign> {
+    let first =
+        moment.config.group.servers().next().map(|primary| Reign { primary, since: Time::ZERO });
+    let later = moment.notes(&[note::BECOMES_PRIMARY]).into_iter();
+    latest(
+        first
+            .into_iter()
+            .chain(later.map(|it| Reign { primary: it.node, since: it.time }))
+            .collect(),
+    )
+}
+
+/// The moments at which another server became the primary.
+fn takeovers(moment: &Moment<'_>) -> Vec<LaneEvent> {
+    let mut reigns = reigns(moment);
+    reigns.dedup_by_key(|reign| reign.primary);
+    let words = || Some(Phrase::new("takes-over"));
+    reigns
+        .iter()
+        .skip(1)
+        .map(|it| LaneEvent::new(it.primary, it.since, words(), Tint::Plain))
+        .collect()
+}
+
+/// The times from the crash of a primary until there was one again.
+fn outages(moment: &Moment<'_>) -> Vec<Band> {
+    let (reigns, crashes) = (reigns(moment), moment.past.crashes());
+    let outage = |(place, reign): (usize, &Reign)| {
+        let until = reigns.get(place + 1).map(|next| next.since);
+        let crash = next_crash(&crashes, reign.primary, reign.since)?;
+        let duration = Span::millis(millis(until.unwrap_or(moment.now).since(crash)));
+        let words = Phrase::new("no-primary").with("duration", duration);
+        until.is_none_or(|end| crash < end).then(|| band(crash, until, words))
     };
-    let copies: Vec<_> = stored.iter().filter(is_copy).collect();
-    // A takeover has a band of its own, and a new primary settles which updates count.
-    let takeovers = moment.past.notes(&[note::BECOMES_PRIMARY]);
-    let is_over = takeovers.iter().any(|it| it.0 > written);
-    if is_over || !moment.past.crashes().is_empty() {
+    reigns.iter().enumerate().filter_map(outage).collect()
+}
+
+/// A request that is recognised as a repeat, or the updates that a former primary deletes.
+fn event(note: &Noted, stored: &[Stored]) -> LaneEvent {
+    let event = |words, tint| LaneEvent::new(note.node, note.time, Some(words), tint);
+    if note.kind == note::KNOWS_REQUEST {
+        return event(Phrase::new("is-repeat").with("update", note.value("update")), Tint::Good);
+    }
+    let last = stored.iter().rfind(|it| it.node == note.node && it.time < note.time);
+    let words = match last.filter(|_| note.number("count") == Some(1)) {
+        Some(last) => Phrase::new("drops-one").with("update", last.update),
+        None => Phrase::new("drops").with("count", note.value("count")),
+    };
+    event(words, Tint::Warning).refusal()
+}
+
+/// The time in which the copies of a write differ: from an early answer until a backup has it, or
+/// else from the first backup that has it to the last.
+fn lag(moment: &Moment<'_>, write: &Noted, stored: &[Stored]) -> Option<Band> {
+    // An outage has a band of its own, and a new primary settles which updates count.
+    let is_settled = takeovers(moment).last().is_some_and(|last| last.time > write.time);
+    if is_settled || !moment.past.crashes().is_empty() {
         return None;
     }
-    if moment.config.relaxations.asynchronous {
-        let words = Phrase::new("only-copy").with("server", primary).with("update", told.args[0]);
-        return Some(band(written, copies.first().map(|it| it.time), words));
+    let update = write.value("update");
+    let is_copy =
+        |it: &&Stored| it.node != write.node && it.time >= write.time && it.update == update;
+    let copies: Vec<Time> = stored.iter().filter(is_copy).map(|copy| copy.time).collect();
+    if write.kind == note::ANSWERS_EARLY {
+        let words = Phrase::new("only-copy").with("server", write.node).with("update", update);
+        return Some(band(write.time, copies.first().copied(), words));
     }
     let is_complete = copies.len() + 1 >= moment.config.group.servers().count();
-    let until = copies.last().filter(|_| is_complete).map(|it| it.time);
-    let from = copies.first().map(|it| it.time).filter(|it| Some(*it) != until)?;
+    let until = copies.last().copied().filter(|_| is_complete);
+    let from = copies.first().copied().filter(|first| Some(*first) != until)?;
     Some(band(from, until, Phrase::new("backups-differ")))
 }
 
-/// The times without a primary, who took over, and what a former primary has deleted.
-fn add_outages(moment: &Moment<'_>, stored: &[group_lanes::Stored], lanes: &mut Lanes) {
-    let (mut primary, mut since) = (NodeId(0), Time::ZERO);
-    let crashes = moment.past.crashes();
-    let outage = |primary, since, until: Option<Time>| {
-        let crash =
-            next_crash(&crashes, primary, since).filter(|it| until.is_none_or(|end| *it < end))?;
-        let time = Span::millis(until.unwrap_or(moment.now).since(crash).0 / 1_000);
-        Some(band(crash, until, Phrase::new("no-primary").with("time", time)))
-    };
-    for (time, node, note) in moment.past.notes(&[note::DROPS_UPDATES, note::BECOMES_PRIMARY]) {
-        let event = |words, tint| LaneEvent::new(node, time, Some(words), tint);
-        if note.kind == note::DROPS_UPDATES {
-            let words = Phrase::new("drops").with("count", note.args[0]);
-            let last = stored.iter().rfind(|it| it.node == node && it.time < time);
-            let last = last.filter(|_| note.args[0] == 1_u64.into());
-            let words = last.map_or(words, |it| Phrase::new("drops-one").with("update", it.update));
-            lanes.events.push(event(words, Tint::Warning).refusal());
-            continue;
-        }
-        lanes.bands.extend(outage(primary, since, Some(time)));
-        lanes
-            .events
-            .extend((node != primary).then(|| event(Phrase::new("takes-over"), Tint::Plain)));
-        (primary, since) = (node, time);
-    }
-    lanes.bands.extend(outage(primary, since, None));
+/// Where the lanes begin after an outage: with the request that was repeated, or else with the one
+/// that the crash has hit, or else with the crash once a client has asked.
+fn since_outage(moment: &Moment<'_>, outage: Option<&Band>) -> Option<Time> {
+    let (crash, requests) = (outage?.from, moment.past.requests());
+    let repeat = moment.notes(&[note::KNOWS_REQUEST]).pop().filter(|repeat| repeat.time > crash);
+    let repeated = repeat.and_then(|repeat| requests.iter().rfind(|it| it.asked <= repeat.time));
+    let open = requests.iter().find(|it| it.answer.is_none_or(|(answered, ..)| crash < answered));
+    let since = repeated.map(|it| it.asked).or(open.map(|it| it.asked.min(crash)));
+    since.map(shortly_before)
 }
 
-/// What new views say, what servers make of requests after a crash, and where the lanes begin then.
-fn add_consequences(moment: &Moment<'_>, silent: &[PastNote], lanes: &mut Lanes) {
-    let repeats = moment.past.notes(&[note::KNOWS_REQUEST]).into_iter().rev().take(WAITS_MAX);
-    let repeat = |(time, node, told): PastNote| {
-        let words = Phrase::new("is-repeat").with("update", told.args[0]);
-        LaneEvent::new(node, time, Some(words), Tint::Good)
-    };
-    kv_picture::add_events(lanes, repeats.map(repeat));
-    let Some(&Band { from: crash, until, .. }) = lanes.bands.last() else {
-        for (time, service, told) in silent.iter().rev().take(WAITS_MAX) {
-            let is_down = moment.past.crashes().iter().any(|it| told.args[0] == it.1.into());
-            let words = Phrase::new("is-dropped").with("server", told.args[0]);
-            let news = LaneArrow::sent(*service, *time, Some(words), Tint::Plain);
-            // Where it ends a wait, only the message to the server that waits is drawn.
-            let waiting = lanes.bars.iter().rfind(|it| it.cell.filled && it.from <= *time);
-            let waiting = waiting.filter(|it| it.until.is_none_or(|end| *time <= end));
-            let to = |server: NodeId| match waiting {
-                Some(bar) if bar.node != server => news.clone().with_peer(server).hidden(),
-                Some(_) | None => news.clone().with_peer(server),
-            };
-            lanes.arrows.extend(moment.config.group.servers().filter(|_| is_down).map(to));
-        }
-        return;
-    };
-    // After the takeover, the confirmations that the old primary has missed are no news.
-    for node in moment.config.group.servers().filter(|_| until.is_some()) {
-        let updates = arrivals(moment.past, &INFO, node, &["update"]);
-        let last = updates.iter().rfind(|it| until.is_some_and(|until| it.time < until));
-        let last = last.filter(|it| crash.since(it.time.min(crash)) < LEAD);
-        lanes
-            .arrows
-            .extend(last.map(|it| LaneArrow::sent(node, it.time, None, Tint::Quiet).hidden()));
+/// The silences that the view service waits out, and the writes that wait for a backup meanwhile.
+fn add_waits(moment: &Moment<'_>, writes: &[Noted], lanes: &mut Lanes) {
+    let silences = moment.notes(&[note::IS_SILENT]);
+    let waits = newest(writes, WAITS_MAX).iter().filter_map(|write| wait(moment, write, &silences));
+    for wait in waits {
+        lanes.bars.retain(|bar| (bar.node, bar.from) != (wait.node, wait.from));
+        lanes.times_operations |= wait.until.is_some();
+        lanes.bars.push(wait);
     }
-    let requests = moment.past.requests();
-    let hit =
-        requests.iter().find(|it| it.asked <= crash && it.answer.is_none_or(|it| crash < it.0));
-    let begin =
-        hit.map(|it| it.asked).or(requests.last().filter(|it| it.asked > crash).map(|_| crash));
-    let repeated = moment.past.notes(&[note::KNOWS_REQUEST]).pop().filter(|it| it.0 > crash);
-    let again = repeated.and_then(|repeat| requests.iter().rfind(|it| it.asked <= repeat.0));
-    let begin = again.map(|it| it.asked).or(begin);
-    lanes.since = begin.map(|it| Time(it.0.saturating_sub(LEAD.0)));
-    let is_refused = |kind: u8| !INFO.answers[usize::from(kind)].done;
-    let refused = requests.iter().rev().take(WAITS_MAX).filter(|it| {
-        let is_then = crash < it.asked && until.is_none_or(|until| it.asked < until);
-        is_then && it.answer.is_some_and(|(time, kind, _)| time == it.asked && is_refused(kind))
-    });
-    let words = || Some(Phrase::new("is-no-primary"));
-    let refused =
-        refused.filter(|it| next_crash(&moment.past.crashes(), it.node, Time::ZERO).is_none());
-    let events =
-        refused.map(|it| LaneEvent::new(it.node, it.asked, words(), Tint::Warning).refusal());
-    kv_picture::add_events(lanes, events);
+    lanes.is_to_scale = lanes.times_operations;
+    // Without an outage, the news of a view is which backup it lacks.
+    for silence in newest(&silences, WAITS_MAX).iter().filter(|_| lanes.bands.is_empty()) {
+        let words = Phrase::new("is-dropped").with("server", silence.value("server"));
+        lanes.arrows.push(LaneArrow::sent(silence.node, silence.time, Some(words), Tint::Plain));
+    }
+    let service = moment.config.group.view_service();
+    for Band { from, until, words, tint, .. } in group_lanes::silences(&silences) {
+        lanes.bars.push(bar(service, from, until, Cell::new(words, tint, false)));
+    }
 }
 
 /// The time for which a write has waited for a backup that is down, or was dropped meanwhile.
-fn wait(moment: &Moment<'_>, &(from, node, note): &PastNote, silent: &[PastNote]) -> Option<Bar> {
-    let confirmed = moment.past.notes(&[note::IS_CONFIRMED]);
-    let is_it = |it: &&PastNote| it.0 >= from && it.1 == node && it.2.args[1] == note.args[1];
-    let until = confirmed.iter().find(is_it).map(|it| it.0);
-    let backups = match until {
-        Some(until) => silent.iter().find(|it| (from..until).contains(&it.0))?.2.args[0],
-        None => awaited(server(moment, node)?)?.into(),
+fn wait(moment: &Moment<'_>, write: &Noted, silences: &[Noted]) -> Option<Bar> {
+    let is_its = |it: &Noted| {
+        it.time >= write.time
+            && it.node == write.node
+            && it.value("number") == write.value("number")
     };
-    let words = Phrase::new("waits").with("update", note.args[0]).with("backups", backups);
-    Some(bar(node, from, until, Cell::new(words, Tint::Warning, true)))
+    let until = moment.notes(&[note::IS_CONFIRMED]).into_iter().find(is_its).map(|it| it.time);
+    let backups = match until {
+        Some(end) => {
+            silences.iter().find(|it| (write.time..end).contains(&it.time))?.value("server")
+        }
+        None => awaited(server(moment, write.node)?)?.into(),
+    };
+    let words = Phrase::new("waits").with("update", write.value("update")).with("backups", backups);
+    Some(bar(write.node, write.time, until, Cell::new(words, Tint::Warning, true)))
 }
 
-/// The copy of all data that a server has got after its last crash. The lanes begin shortly before.
-fn add_returns(moment: &Moment<'_>, stored: &[group_lanes::Stored], lanes: &mut Lanes) {
+/// The copies of all data that change what a server has. The lanes begin shortly before the copy
+/// for a server that had crashed.
+fn add_copies(moment: &Moment<'_>, stored: &[Stored], lanes: &mut Lanes) {
     let crashes = moment.past.crashes();
-    for node in moment.config.group.servers() {
-        let Some(&(crash, _)) = crashes.iter().rfind(|it| it.1 == node) else { continue };
-        let copy = arrivals(moment.past, &INFO, node, &["copy"]).pop();
-        let Some(time) = copy.map(|it| it.time).filter(|it| *it > crash) else { continue };
+    let changes = group_lanes::changes(stored, &crashes);
+    let is_copy = |it: &&Stored| it.copied_from.is_some() && it.update != Value::Nothing;
+    for &Stored { node, time, .. } in changes.iter().filter(is_copy) {
         let words = Some(Phrase::new("all-data"));
         lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain).stressed());
-        lanes.since = lanes.since.max(Some(Time(time.0.saturating_sub(BEFORE_RETURN.0))));
-        if lanes.bars.iter().all(|it| it.node != node || it.from < time) {
-            let own = stored.iter().rfind(|it| it.node == node);
-            let again = own.map(|it| group_lanes::Stored { time, ..*it });
-            lanes.bars.extend(group_lanes::holdings(again.as_slice(), &[]));
+        if next_crash(&crashes, node, Time::ZERO).is_some_and(|crash| crash < time) {
+            lanes.since = lanes.since.max(Some(Time(time.0.saturating_sub(BEFORE_RETURN.0))));
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::shared::replication::replica_group::{Disk, names};
 use crate::shared::replication::view_service::ViewService;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Card, Content, LaneEvent, PastNote, Phrase, Row, Sign, Tint};
+use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
 
 /// How many updates a row lists; no card has space for more.
 const UPDATES_MAX: u64 = 6;
@@ -65,10 +65,4 @@ pub(crate) fn mark_dropped(
         card.tint = Some(Tint::Warning);
     }
     old.is_some()
-}
-
-/// The moment of a note `is-silent` on the lane of the view service.
-pub(crate) fn silence((time, node, note): &PastNote) -> LaneEvent {
-    let words = Phrase::new("is-silent").with("server", note.args[0]);
-    LaneEvent::new(*node, *time, Some(words), Tint::Warning)
 }
