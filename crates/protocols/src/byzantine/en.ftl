@@ -124,31 +124,24 @@ byzantine-picture-commander = Cmdr
 byzantine-picture-client = King
 byzantine-picture-from = from { $general }
 byzantine-picture-majority = { $order ->
-    [attack] attacks
-   *[retreat] retreats
-}: { $count } of { $of }
+    [attack] attacks: { $count } of { $whole }
+   *[retreat] retreats: { $count } of { $whole }
+}
 byzantine-picture-order = “{ $order }”
 byzantine-picture-report = he said “{ $order }”
 byzantine-picture-lie = lie: he said “{ $order }”
 byzantine-picture-signed = signed: “{ $order }”
 byzantine-picture-forgery = forged: “{ $order }”
-byzantine-picture-signed-orders = The signatures on each order
-byzantine-picture-valid = valid
 byzantine-picture-unchecked = not checked
-byzantine-picture-forged = forged: ignored
-byzantine-picture-believed = forged: believed
 byzantine-picture-reports = What each loyal lieutenant has from whom
 byzantine-picture-majorities = What most reports say that each one said
 byzantine-picture-silent = silent
 byzantine-picture-himself = self
-byzantine-picture-received = { $count ->
-    [one] 1 message has arrived
-   *[other] { $count } messages have arrived
-}
 byzantine-picture-focus = All generals
-byzantine-picture-focus-one-lieutenant = What one lieutenant hears
+byzantine-picture-focus-lieutenant = What one lieutenant hears
+byzantine-picture-focus-timeline = Messages over time
 byzantine-picture-tie = a tie, so retreats
-byzantine-picture-signed-twice = countersigned: “{ $order }”
+byzantine-picture-countersigned = countersigned: “{ $order }”
 byzantine-picture-received-by = { $count ->
     [one] { $general } has got 1 message
    *[other] { $general } has got { $count } messages
@@ -166,7 +159,7 @@ byzantine-picture-most = majority
 byzantine-picture-said = { $general } said
 byzantine-picture-via = via { $general }
 byzantine-picture-is-traitor = traitor
-byzantine-picture-count = { $count } of { $of }
+byzantine-picture-share = { $count } of { $whole }
 byzantine-picture-two-orders = two orders, so retreats
 byzantine-picture-ignored = ignored
 byzantine-picture-forged-by = forged by { $general }
