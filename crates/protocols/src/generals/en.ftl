@@ -89,9 +89,9 @@ generals-picture-ready = will attack
 generals-picture-attacks = attacks
 generals-picture-stays = stays in camp
 generals-picture-confirmations = confirmed
-generals-picture-count = { $wanted ->
+generals-picture-confirmation-count = { $wanted ->
     [0] no need
-   *[other] { $has } of { $wanted }
+   *[other] { $count } of { $wanted }
 }
 generals-picture-client = King
 generals-picture-message = { $number ->
@@ -109,7 +109,7 @@ generals-picture-night = { $number ->
     [3] third night
    *[other] another night
 }
-generals-picture-focus = Messengers
+generals-picture-focus = Messages over time
 generals-picture-focus-messengers = Each messenger
 generals-picture-focus-nights = How the nights end
 generals-picture-nights = { $nights ->
@@ -125,7 +125,7 @@ generals-picture-night-count = { $count ->
    *[other] { $count } nights
 }
 generals-picture-messengers = Messengers of A and B, caught ones first
-generals-picture-sending = night { $night }: { $number ->
+generals-picture-sending = night { $night }: { $general ->
     [1] A
    *[other] B
 }
@@ -141,9 +141,8 @@ generals-picture-rule = { $wanted ->
 generals-picture-plans-caught = { $caught } of { $sent } plans caught
 generals-picture-replies-caught = { $caught } of { $sent } confirmations caught
 generals-picture-got-through = { $number ->
-    [1] plan
-   *[other] confirmation
-}: { $count } of { $all } arrive
-generals-picture-under-way = { $on-way } of { $all } still on their way
+    [1] plan: { $count } of { $all } arrive
+   *[other] confirmation: { $count } of { $all } arrive
+}
+generals-picture-under-way = { $count } of { $all } still on their way
 generals-picture-at-risk = may attack alone
-generals-picture-awaits = not sure until it is confirmed

@@ -44,6 +44,7 @@ pub type ThisProtocol = Generals;
 
 impl faultline_kernel::Protocol for Generals {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;
