@@ -53,13 +53,14 @@ pub(crate) fn install_for_fuzz() -> Result<()> {
 /// Installs Trunk and wasm-bindgen, unless they are on the path. Without the second, Trunk would
 /// download a program from GitHub.
 pub(crate) fn install_for_trunk() -> Result<()> {
-    for (package, binary, version) in [
-        ("trunk", "trunk", TRUNK_VERSION),
-        ("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION),
-    ] {
-        if version_of(binary).as_deref() != Some(version) {
-            install_cargo_tool(package, binary, version, &["--locked", "--bin", binary])?;
-        }
+    if version_of("trunk").as_deref() != Some(TRUNK_VERSION) {
+        install_cargo_tool("trunk", "trunk", TRUNK_VERSION, &["--locked"])?;
+    }
+    if version_of("wasm-bindgen").as_deref() != Some(WASM_BINDGEN_VERSION) {
+        // Only its test runner needs the default feature, TLS. Its lock file would ask for the
+        // crates of TLS all the same, and the crate that does the work is pinned without it.
+        let options = ["--no-default-features", "--bin", "wasm-bindgen"];
+        install_cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION, &options)?;
     }
     Ok(())
 }
