@@ -19,7 +19,7 @@ pub(super) fn add(moment: &Moment<'_>, grid: &mut Grid, committed: u64, is_brief
             let list = leader.node.configuration();
             let is_last_commit = index == committed
                 && index == leader.node.commit_index
-                && (is_brief || is_write(leader, index) || has_just_committed(moment, leader))
+                && (is_brief || is_of_interest(moment, leader, index))
                 && list == leader.node.configuration_at(index);
             let is_next = are_open_counted && next_to_commit(moment, leader) == Some(index);
             // Of two leaders' entries at one index, a write matters more.
@@ -46,6 +46,13 @@ pub(super) fn next_to_commit(moment: &Moment<'_>, server: Server<'_>) -> Option<
 
 fn is_write(server: Server<'_>, index: u64) -> bool {
     server.node.log.entry(index).is_some_and(|entry| entry.command.written_key().is_some())
+}
+
+/// A committed entry that is no write gives way to the entries that follow it.
+fn is_of_interest(moment: &Moment<'_>, leader: Server<'_>, index: u64) -> bool {
+    is_write(leader, index)
+        || index == leader.node.log.last_index()
+        || has_just_committed(moment, leader)
 }
 
 fn has_just_committed(moment: &Moment<'_>, leader: Server<'_>) -> bool {
