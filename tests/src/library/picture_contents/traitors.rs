@@ -1,8 +1,11 @@
 //! The pictures of generals, of replicas that lie, of chains of blocks, and of anti-entropy.
 
-use crate::library::pictures::{picture_at, texts};
-use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Shape, Subject};
+use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Picture, Point, Shape, Subject};
+use faultline_lab::{Scenario, library_scenario};
+use serde_json::json;
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::Node(NodeId(number - 1)))
@@ -154,6 +157,20 @@ fn a_lieutenant_outvotes_a_traitor_who_does_not_tell_all_the_same() {
     assert_eq!([link(&picture, 5, 2), link(&picture, 5, 7)], [["attack"], ["silent"]]);
     assert!(row(&picture, 5).ends_with(&["3 of 5", "retreat"]), "{:?}", row(&picture, 5));
     assert_has(&figure(&picture), &["5 of 6"]);
+}
+
+#[test]
+fn the_table_of_reports_is_that_of_the_lieutenant_in_the_subject() {
+    let Ok(story) = library_scenario("byzantine", "seven-generals") else { return };
+    let mut written = serde_json::to_value(story).expect("a scenario is JSON");
+    written["subject"] = json!(["n6"]);
+    let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
+    session.tell_story();
+    go_to(&mut session, Time(240_000));
+    let picture = session.picture(Point::new(900.0, 520.0));
+    assert!(figure(&picture).iter().any(|text| text.starts_with("Finn attacks, after")));
+    assert_has(&row(&picture, 2), &["Ben said"]);
+    assert!(row(&picture, 6).is_empty());
 }
 
 #[test]
