@@ -159,10 +159,11 @@ queue-knob-deliver_once = the broker never delivers a payment again
 
 ## The picture
 
-queue-picture-focus = The queue and its length
+queue-picture-focus = What has come, and what is done
 queue-picture-focus-timeline = Each payment over time
 queue-picture-focus-consumers = One payment over time
-queue-picture-focus-first = The first consumer over time
+queue-picture-focus-partitions = The partitions over time
+queue-picture-focus-places = The places of the queue
 queue-picture-producer = Producer
 queue-picture-broker = Broker
 queue-picture-consumer = Consumer { $number }
@@ -180,18 +181,13 @@ queue-picture-is-full = queue is full
 queue-picture-queue = queue
 queue-picture-dead-letters = dead letters
 queue-picture-is-idle = idle
-queue-picture-checks = works on { $payment }
-queue-picture-checks-slowly = slow on { $payment }
-queue-picture-has-failed = failed on { $payment }
-queue-picture-has = has { $payment }
+queue-picture-has = has { $payments }
 queue-picture-recorded = { $count } recorded
+queue-picture-is-recorded = has { $payment }
+queue-picture-is-not-recorded = no { $payment } yet
 queue-picture-has-duplicate = has { $payment } twice
-queue-picture-lengths = Payments in the queue
-queue-picture-capacity = { $count ->
-    [0] full
-   *[other] full: { $count } refused
-    }
-queue-picture-keeps = keeps { $payment }
+queue-picture-capacity = full
+queue-picture-keeps = keeps { $payments }
 queue-picture-deletes = deletes { $payment }
 queue-picture-fails = try { $count } fails
 queue-picture-sets-aside = dead letter: { $payment }
@@ -202,13 +198,9 @@ queue-picture-awaits = keeps { $payment }, waits for an ack: { $waited } of { $l
 queue-picture-sent-acknowledge = ack
 queue-picture-partition = partition { $number }
 queue-picture-holds-back = { $payment } waits for { $first }
-queue-picture-focus-partitions = The partitions over time
-queue-picture-focus-contents = What has come, and what is done
-queue-picture-fetches = takes the next
 queue-picture-works = works on { $payment }
 queue-picture-works-slowly = works slowly on { $payment }
-queue-picture-lacks = no { $payment } yet
-queue-picture-remembers = remembers { $payment }
+queue-picture-remembers = remembers { $payments }
 queue-picture-again = { $payment } again
 queue-picture-payment = payment { $payment }
 queue-picture-acknowledges = Ack { $payment }
@@ -221,7 +213,6 @@ queue-picture-waiting = in the queue
 queue-picture-accepted = accepted
 queue-picture-done = recorded
 queue-picture-refused = refused
-queue-picture-focus-places = The places of the queue
 queue-picture-places = The way of the payments
 queue-picture-the-queue = The broker’s queue
 queue-picture-full-queue = The queue is full
@@ -235,9 +226,14 @@ queue-picture-failures = { $count ->
 queue-picture-were-refused = Refused: { $count }
 queue-picture-try-later = full: try later
 queue-picture-the-dead-letters = Dead letters
-queue-picture-after-tries = after { $count } tries
+queue-picture-after-tries = { $count ->
+    [one] after 1 try
+   *[other] after { $count } tries
+    }
 queue-picture-records = record { $payment }
 queue-picture-records-again = record { $payment } again
 queue-picture-only-copy = { $payment } dies with it
 queue-picture-sends = sends payments
 queue-picture-gets-next = gets the next
+queue-picture-is-slow = slow on { $payment }
+queue-picture-is-down = crashed

@@ -55,8 +55,8 @@ pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, ProtocolRequest, RequestId,
-    StripCell,
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, ProtocolRequest,
+    RequestId, StripCell,
 };
 
 /// The protocol.
@@ -69,6 +69,7 @@ pub type ThisProtocol = MessageQueue;
 impl faultline_kernel::Protocol for MessageQueue {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

@@ -1,6 +1,6 @@
 //! States that last, as bars on the lanes of a picture.
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bar, Cell, Past};
 use faultline_kernel::{NodeId, Time};
@@ -22,6 +22,23 @@ pub(crate) fn state_bars(
         if let Some(cell) = state {
             open.insert(node, bars.len());
             bars.push(Bar::new(node, time, cell));
+        }
+    }
+    bars
+}
+
+/// The bars of a node whose state may change at these times. One lasts while the state is the same.
+pub(crate) fn sampled_bars(
+    node: NodeId,
+    times: &BTreeSet<Time>,
+    state_at: impl Fn(Time) -> Option<Cell>,
+) -> Vec<Bar> {
+    let mut bars: Vec<Bar> = Vec::new();
+    for &time in times {
+        let state = state_at(time);
+        let lasting = bars.last().filter(|bar| bar.until.is_none()).map(|bar| &bar.cell);
+        if lasting != state.as_ref() {
+            super::lane_bars::switch(&mut bars, node, time, state);
         }
     }
     bars
