@@ -52,7 +52,9 @@ pub use subscriber::Subscriber;
 pub use topic::{Filter, Topic};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -64,6 +66,7 @@ pub type ThisProtocol = PubSub;
 impl faultline_kernel::Protocol for PubSub {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

@@ -1,185 +1,188 @@
-//! The picture: the subscriptions, the broker's queue for each subscriber, and the events that each
-//! has processed. The other focuses have only the topics or the queues, or are timelines.
+//! The views of publish and subscribe, and the cards and links that they share.
 
 mod queues;
 mod timeline;
 
 use super::config::{BROKER, PUBLISHER};
-use super::{BrokerRecord, Config, Disk, Event, Filter, Node, PubSub, Topic};
+use super::{BrokerRecord, Event, Filter, Node, PubSub, Session, Subscriber, Topic};
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
-use crate::shared::declare::service_lanes::TIMELINE_STAGE;
-use alloc::vec;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint,
-    Trace,
+    Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
+    Sign, Tint, Trace,
 };
-use faultline_kernel::{NodeId, NodeSpec, Value};
+use faultline_kernel::{Choice, NodeId, NodeSpec, Value};
 
+/// So many subscribers have space in a magnified picture, on lanes and on a board.
+const FEW_SUBSCRIBERS: usize = 3;
 /// The card of the broker lists the queues of so many subscribers.
 const QUEUES_MAX: usize = 6;
-/// With more subscribers, the picture needs all of any stage.
-const MAGNIFIED_SUBSCRIBERS_MAX: u32 = 3;
 
 type Moment<'a> = Illustrated<'a, PubSub>;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Focus {
-    Usual,
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
+pub(super) enum View {
+    /// The subscriptions, the broker's queues, and what each subscriber has processed.
+    Overview,
     /// Which topics each subscriber wants, and which it got.
     Topics,
-    /// The deliveries to all subscribers.
+    /// The deliveries to several subscribers along the time.
     Deliveries,
-    /// Those to the first subscriber, and the numbers that it knows.
-    First,
-    /// Those to the last subscriber, which may come late.
-    Last,
-    /// How long the subscribers work.
-    Work,
+    /// The deliveries to one subscriber along the time.
+    Subscriber,
+    /// The queue of each subscriber beside its work.
+    Queues,
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let (config, mut picture) = (moment.config, Illustration::default());
-    let focus = match moment.focus {
-        "topics" => Focus::Topics,
-        "deliveries" => Focus::Deliveries,
-        "first" => Focus::First,
-        "last" => Focus::Last,
-        "work" | "queues" => Focus::Work,
-        _ => Focus::Usual,
-    };
-    let record = &moment.storages[BROKER.index()].disk.broker;
-    for (member, node, disk) in moment.nodes() {
-        picture.cards.push(match member.id {
-            PUBLISHER => publisher_card(node),
-            BROKER => broker_card(config, record, focus),
-            _ => subscriber_card(moment, focus, (member, node, disk)),
-        });
+    let mut picture = graph(moment);
+    picture.figure_place = FigurePlace::Alone;
+    match moment.view::<View>() {
+        View::Overview => add_contents(&mut picture, moment),
+        View::Topics => add_topics(&mut picture, moment),
+        View::Deliveries => picture.figure = Some(Figure::Lanes(timeline::of_several(moment))),
+        View::Subscriber => picture.figure = Some(Figure::Lanes(timeline::of_one(moment))),
+        View::Queues => picture.figure = Some(Figure::Tree(queues::board(moment))),
     }
-    let subscription = |subscriber: NodeId| match record
-        .sessions
-        .iter()
-        .find(|session| session.subscriber == subscriber)
-    {
-        Some(_) if focus == Focus::Topics => Trace::line(BROKER, subscriber),
-        Some(it) => Trace::arrow(BROKER, subscriber, Tint::Quiet).saying(Phrase::of(it.filter)),
-        None => Trace::line(BROKER, subscriber).weak(),
-    };
-    let subscriptions = config.subscriber_nodes().map(subscription);
-    picture.traces = Some(subscriptions.chain([Trace::line(PUBLISHER, BROKER)]).collect());
-    if !matches!(focus, Focus::Usual | Focus::Topics) {
-        picture.figure = Some(match moment.focus {
-            "queues" => Figure::Tree(queues::board(moment)),
-            _ => Figure::Lanes(timeline::lanes(moment, focus)),
-        });
-        picture.figure_place = FigurePlace::Alone;
-        picture.has_quiet_clients = true;
-    }
-    picture.has_quiet_clients |= focus == Focus::Topics;
-    let is_sparse = config.subscribers <= MAGNIFIED_SUBSCRIBERS_MAX;
-    picture.stage_needed = is_sparse.then_some(TIMELINE_STAGE);
     picture
 }
 
-fn event_phrase(id: &'static str, event: Value) -> Phrase {
+fn subscribers(moment: &Moment<'_>) -> Vec<NodeId> {
+    moment.config.subscriber_nodes().collect()
+}
+
+fn record<'a>(moment: &Moment<'a>) -> &'a BrokerRecord {
+    &moment.storages[BROKER.index()].disk.broker
+}
+
+fn session<'a>(moment: &Moment<'a>, node: NodeId) -> Option<&'a Session> {
+    record(moment).sessions.iter().find(|session| session.subscriber == node)
+}
+
+/// The events that the broker keeps for a subscriber.
+fn queue_for<'a>(moment: &Moment<'a>, node: NodeId) -> &'a [Event] {
+    session(moment, node).map_or(&[], |session| &session.queue)
+}
+
+fn subscriber<'a>(moment: &Moment<'a>, node: NodeId) -> Option<&'a Subscriber> {
+    if let Node::Subscriber(subscriber) = moment.memory(node)? { Some(subscriber) } else { None }
+}
+
+fn at_work<'a>(moment: &Moment<'a>, node: NodeId) -> Option<&'a Event> {
+    subscriber(moment, node)?.queue.front()
+}
+
+fn processed<'a>(moment: &Moment<'a>, node: NodeId) -> &'a [Event] {
+    &moment.storages[node.index()].disk.processed
+}
+
+/// The event on which a subscriber works, or else the last that it has processed.
+fn last_event<'a>(moment: &Moment<'a>, node: NodeId) -> Option<&'a Event> {
+    at_work(moment, node).or(processed(moment, node).last())
+}
+
+fn about(id: &'static str, event: impl Into<Value>) -> Phrase {
     Phrase::new(id).with("event", event)
 }
 
-/// An event in the colour of its topic. If it is the only one of its row, it says what it is.
-fn cell(event: Event, row_len: usize, filled: bool) -> Cell {
-    let id = match event.topic {
-        _ if row_len > 1 => "event",
-        Topic::NewOrder => "new-order",
-        Topic::PaidOrder => "paid-order",
-        Topic::Price => "price",
-    };
-    Cell::new(event_phrase(id, event.number.into()), Tint::Hue(event.topic as u64 + 1), filled)
-}
-
-fn events<'a>(all: impl ExactSizeIterator<Item = &'a Event>, filled: bool) -> Content {
-    let len = all.len();
-    cells(all.map(|event| cell(*event, len, filled)), len)
-}
-
-fn publisher_card(node: Option<&Node>) -> Card {
-    let mut card = Card::new(Sign::new("Store"), Some(Phrase::new("publisher")));
-    let last = if let Some(Node::Publisher(it)) = node { it.last_published } else { None };
-    card.status = last.map(|event| event_phrase("published", event.number.into()));
-    card
-}
-
-fn broker_card(config: &Config, record: &BrokerRecord, focus: Focus) -> Card {
-    let mut card = Card::new(Sign::new("Share2"), Some(Phrase::new("broker")));
-    let has_queues = config.level.acknowledges();
-    card.status = Some(Phrase::new(match focus {
-        Focus::Topics | Focus::Last => "passes-on",
-        _ if has_queues => "has-queues",
-        Focus::Usual | Focus::Deliveries | Focus::First | Focus::Work => "sends-once",
-    }));
-    if focus == Focus::Usual {
-        let listed = config.subscriber_nodes().take(if has_queues { QUEUES_MAX } else { 0 });
-        let queue = |it: NodeId| Row::new(Phrase::of(it), queue_of(record, it)).on_disk();
-        card.rows = listed.map(queue).collect();
-        card.rows.push(Row::disk("retained", events(record.retained.iter(), true)));
+/// The nodes without rows, and their links. That of a node without a subscription is weak.
+fn graph(moment: &Moment<'_>) -> Illustration {
+    let mut publisher = Card::new(Sign::new("Store"), Some(Phrase::new("publisher")));
+    if let Some(Node::Publisher(memory)) = moment.memory(PUBLISHER) {
+        publisher.status = memory.last_published.map(|event| about("published", event.number));
     }
-    card
+    let mut broker = Card::new(Sign::new("Share2"), Some(Phrase::new("broker")));
+    let has_queues = moment.config.level.acknowledges();
+    broker.status = Some(Phrase::new(if has_queues { "has-queues" } else { "sends-once" }));
+    let members = moment.members.iter().filter(|member| member.class == "subscriber");
+    let cards = members.map(|member| subscriber_card(moment, member));
+    let link = |node: NodeId| match session(moment, node) {
+        Some(_) => Trace::line(BROKER, node),
+        None => Trace::line(BROKER, node).weak(),
+    };
+    let links = moment.config.subscriber_nodes().map(link);
+    let mut picture = Illustration::default();
+    picture.cards = [publisher, broker].into_iter().chain(cards).collect();
+    picture.traces = Some(links.chain([Trace::line(PUBLISHER, BROKER)]).collect());
+    picture.density = (subscribers(moment).len() <= FEW_SUBSCRIBERS).then_some(Density::Medium);
+    picture.has_quiet_clients = true;
+    picture
 }
 
-fn queue_of(record: &BrokerRecord, subscriber: NodeId) -> Content {
-    let session = record.sessions.iter().find(|session| session.subscriber == subscriber);
-    session.map_or(Content::Nothing, |it| events(it.queue.iter(), false))
-}
-
-fn subscriber_card(
-    moment: &Moment<'_>,
-    focus: Focus,
-    (member, node, disk): (&NodeSpec, Option<&Node>, &Disk),
-) -> Card {
-    let filter = moment.config.filter_of(member.id);
-    let (sign, name, job, wish) = match filter {
-        Filter::NewOrders => (Sign::new("Mail"), "mailer", "mails", "wants-new"),
-        Filter::Orders => (Sign::new("Package"), "warehouse", "packs", "wants-orders"),
-        Filter::Everything => (Sign::new("ChartColumn"), "analytics", "counts", "wants-all"),
+/// It warns if the subscriber has got an event twice, or one that it does not want.
+fn subscriber_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
+    let (filter, processed) = (moment.config.filter_of(member.id), processed(moment, member.id));
+    let (sign, name, job) = match filter {
+        Filter::NewOrders => (Sign::new("Mail"), "mailer", counted("has-mailed", processed.len())),
+        Filter::Orders => (Sign::new("Package"), "warehouse", Phrase::new("packs")),
+        Filter::Everything => (Sign::new("ChartColumn"), "analytics", Phrase::new("counts")),
     };
     let round = member.rank as usize / Filter::ALL.len();
     let mut card = Card::new(sign, Some(counted(name, round + 1)));
-    let subscriber = if let Some(Node::Subscriber(it)) = node { Some(it) } else { None };
-    let (processed, number) = (&disk.processed, |event: &Event| event.number);
-    let working = subscriber.and_then(|it| it.queue.front());
-    let last = working.or(processed.last());
-    let is_unwanted = last.is_some_and(|event| !filter.matches(event.topic));
-    card.is_filled = is_unwanted || last_repeated(processed, number).is_some();
-    let first = moment.config.subscriber_nodes().next().map(|it| moment.config.work_of(it));
-    let is_slow = focus == Focus::Work && first < Some(moment.config.work_of(member.id));
-    card.tint = (card.is_filled || is_slow).then_some(Tint::Warning);
-    card.status = Some(match working {
-        _ if !subscriber.is_some_and(|it| it.subscribed) => Phrase::new("has-no-subscription"),
-        _ if focus == Focus::Work => {
-            Phrase::new("needs").with("work", moment.config.work_of(member.id))
-        }
-        _ if focus == Focus::Topics => Phrase::new(wish),
-        Some(event) => event_phrase("works", event.number.into()),
-        None if focus == Focus::First => counted("has-mailed", processed.len()),
-        None => Phrase::new(job),
+    let is_unwanted = last_event(moment, member.id).is_some_and(|it| !filter.matches(it.topic));
+    card.is_filled = is_unwanted || last_repeated(processed, |event| event.number).is_some();
+    card.tint = card.is_filled.then_some(Tint::Warning);
+    let is_subscribed = subscriber(moment, member.id).is_some_and(|it| it.subscribed);
+    card.status = Some(match at_work(moment, member.id) {
+        _ if !is_subscribed => Phrase::new("has-no-subscription"),
+        Some(event) => about("works", event.number),
+        None => job,
     });
-    card.rows = match focus {
-        Focus::Topics => {
-            let tint = if is_unwanted { Tint::Warning } else { Tint::Good };
-            let got = last.map(|event| Cell::new(Phrase::of(event.topic), tint, true));
-            let wants = Row::memory("wants", Content::plain(Phrase::of(filter)));
-            vec![wants, Row::disk("got", Content::Cells(got.into_iter().collect(), 0))]
-        }
-        Focus::Work => {
-            let sessions = &moment.storages[BROKER.index()].disk.broker.sessions;
-            let queue = sessions.iter().find(|it| it.subscriber == member.id).map(|it| &it.queue);
-            let all =
-                queue.into_iter().flatten().map(|it| timeline::numbered(it.number.into(), true));
-            vec![Row::disk("queue", cells(all, queue.map_or(0, |it| it.len())))]
-        }
-        // A row on disk would seem to be the numbers, whose place the lane shows.
-        Focus::First | Focus::Last => vec![],
-        Focus::Usual | Focus::Deliveries => {
-            vec![Row::disk("done", log(processed, number, |it| cell(*it, processed.len(), true)))]
-        }
-    };
     card
+}
+
+/// An event in the colour of its topic. If it is the only one of its row, it says what it is.
+fn event_cell(event: Event, row: &[Event], filled: bool) -> Cell {
+    let words = match event.topic {
+        _ if row.len() > 1 => Phrase::of(event.number),
+        Topic::NewOrder => about("new-order", event.number),
+        Topic::PaidOrder => about("paid-order", event.number),
+        Topic::Price => about("price", event.number),
+    };
+    Cell::new(words, Tint::Hue(event.topic as u64 + 1), filled)
+}
+
+/// What the broker keeps, the filter on each link, and what each subscriber has processed.
+fn add_contents(picture: &mut Illustration, moment: &Moment<'_>) {
+    let events = |row: &[Event], filled| {
+        cells(row.iter().map(|event| event_cell(*event, row, filled)), row.len())
+    };
+    let rows = &mut picture.cards[BROKER.index()].rows;
+    if moment.config.level.acknowledges() {
+        for node in moment.subject.choose(&subscribers(moment), QUEUES_MAX) {
+            rows.push(Row::new(Phrase::of(node), events(queue_for(moment, node), false)).on_disk());
+        }
+    }
+    rows.push(Row::disk("retained", events(&record(moment).retained, true)));
+    for node in subscribers(moment) {
+        let row = processed(moment, node);
+        let done = log(row, |event| event.number, |event| event_cell(*event, row, true));
+        picture.cards[node.index()].rows.push(Row::disk("done", done));
+    }
+    for link in picture.traces.iter_mut().flatten() {
+        link.words = session(moment, link.to).map(|session| Phrase::of(session.filter));
+        link.is_arrow = link.words.is_some();
+    }
+    picture.has_quiet_clients = false;
+}
+
+/// The filter of each subscriber above the topic of its last event.
+fn add_topics(picture: &mut Illustration, moment: &Moment<'_>) {
+    picture.cards[BROKER.index()].status = Some(Phrase::new("passes-on"));
+    for node in subscribers(moment) {
+        let (card, filter) = (&mut picture.cards[node.index()], moment.config.filter_of(node));
+        if session(moment, node).is_some() {
+            card.status = Some(Phrase::new(match filter {
+                Filter::NewOrders => "wants-new",
+                Filter::Orders => "wants-orders",
+                Filter::Everything => "wants-all",
+            }));
+        }
+        let got = last_event(moment, node).map(|event| {
+            let tint = if filter.matches(event.topic) { Tint::Good } else { Tint::Warning };
+            Cell::new(Phrase::of(event.topic), tint, true)
+        });
+        card.rows.push(Row::memory("wants", Content::plain(Phrase::of(filter))));
+        card.rows.push(Row::disk("got", Content::Cells(got.into_iter().collect(), 0)));
+    }
 }

@@ -1,72 +1,76 @@
 //! The broker's queue for each subscriber, and what each has processed, with the times.
 
-use super::Moment;
-use super::timeline::numbered;
-use crate::pubsub::Node;
+use super::{FEW_SUBSCRIBERS, Moment, at_work, queue_for, subscribers};
+use crate::pubsub::Event;
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::note;
-use crate::shared::declare::board::{add_box, bare, captioned, in_line, part};
-use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::board::{add_box, bare, captioned, in_line, part, slot, struck};
+use crate::shared::declare::service_cards::{counted, millis, newest};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Phrase, Tint, Tree};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::{NodeId, Span, Time};
 
-/// How many events a box has, and how many subscribers are shown: the last ones.
-const EVENTS: usize = 5;
-const SUBSCRIBERS_MAX: usize = 3;
+/// How many events a box shows.
+const EVENTS_MAX: usize = 5;
 
 pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let (config, mut board) = (moment.config, Tree::new(Phrase::new("queues")));
-    let all: Vec<_> = config.subscriber_nodes().collect();
-    let shown = &all[all.len().saturating_sub(SUBSCRIBERS_MAX)..];
-    let published = moment.past.notes(&[note::PUBLISHES]).len();
+    let published = Some(counted("events", moment.notes(&[note::PUBLISHES]).len()));
     let name = Cell::new(Phrase::of(PUBLISHER), Tint::Quiet, false);
-    let shop =
-        add_box(&mut board, [0, 0, 12, 24], name, Vec::new(), Some(counted("events", published)));
+    let shop = add_box(&mut board, [0, 0, 12, 24], name, Vec::new(), published);
     let name = Cell::new(Phrase::of(BROKER), Tint::Plain, true);
-    let broker =
-        add_box(&mut board, [0, 38, 12, 24], name, Vec::new(), Some(Phrase::new("copies-each")));
+    let copies = Some(Phrase::new("copies-each"));
+    let broker = add_box(&mut board, [0, 38, 12, 24], name, Vec::new(), copies);
     board.arrows.push((shop, broker, bare(Tint::Quiet)));
-    let processed = latest(moment.past.notes(&[note::PROCESSES, note::PROCESSES_AGAIN]));
-    let sessions = &moment.storages[BROKER.index()].disk.broker.sessions;
-    for (place, &subscriber) in shown.iter().enumerate() {
+    // Where there is no space for all, the slowest come first.
+    let mut candidates = subscribers(moment);
+    candidates.sort_by_key(|node| core::cmp::Reverse(config.work_of(*node)));
+    let mut shown = moment.subject.choose(&candidates, FEW_SUBSCRIBERS);
+    shown.sort();
+    for (place, &node) in shown.iter().enumerate() {
         let [top, height] = part([0, 100], place, shown.len(), 14);
-        let is_slow = config.work_of(subscriber) > config.work_of(all[0]);
-        let tint = if is_slow { Tint::Warning } else { Tint::Plain };
-        let own = sessions.iter().filter(|it| it.subscriber == subscriber).flat_map(|it| &it.queue);
-        let at_work = match &moment.storages[subscriber.index()].node {
-            Some(Node::Subscriber(it)) => it.queue.front().map(|it| it.number),
-            Some(_) | None => None,
-        };
-        // The broker keeps an event until it is acknowledged.
-        let waiting = own.clone().map(|it| {
-            let is_sent = Some(it.number) == at_work;
-            captioned(numbered(it.number.into(), !is_sent), is_sent.then(|| Phrase::new("is-sent")))
-        });
-        let waiting = in_line(waiting, EVENTS);
-        let name = Phrase::new("queue-for").with("subscriber", subscriber);
-        let more =
-            own.count().checked_sub(EVENTS).filter(|it| *it > 0).map(|it| counted("more", it));
-        let queue =
-            add_box(&mut board, [18, top, 32, height], Cell::new(name, tint, false), waiting, more);
-        let done = processed.iter().filter(|it| it.1 == subscriber).map(|(time, _, told)| {
-            let millis = Span::millis(time.since(Time::ZERO).0 / Span::millis(1).0);
-            captioned(
-                numbered(told.args[0], true),
-                Some(Phrase::new("done-at").with("time", millis)),
-            )
-        });
-        let mut chips: Vec<Cell> = done.collect();
-        let working = at_work.map(|it| numbered(it.into(), false));
-        chips.extend(working.map(|it| captioned(it, Some(Phrase::new("is-at-it")))));
-        let chips = chips.split_off(chips.len().saturating_sub(EVENTS));
-        let mut chips = in_line(chips.into_iter(), EVENTS);
-        chips.reverse();
-        let name = Phrase::new("has-done").with("subscriber", subscriber);
-        let heading = Cell::new(name.with("work", config.work_of(subscriber)), tint, true);
-        let end = add_box(&mut board, [56, top, 44, height], heading, chips, None);
-        board.arrows.extend([(broker, queue, bare(Tint::Quiet)), (queue, end, bare(tint))]);
+        let tint = if config.work_of(node) > config.work { Tint::Warning } else { Tint::Plain };
+        let name = Cell::new(Phrase::new("queue-for").with("subscriber", node), tint, false);
+        let unlisted = queue_for(moment, node).len().saturating_sub(EVENTS_MAX);
+        let more = (unlisted > 0).then(|| counted("more", unlisted));
+        let queue = add_box(&mut board, [18, top, 32, height], name, waiting(moment, node), more);
+        let name = Phrase::new("needs").with("subscriber", node).with("work", config.work_of(node));
+        let name = Cell::new(name, tint, true);
+        let name = if moment.memory(node).is_some() { name } else { struck(name) };
+        let work = add_box(&mut board, [56, top, 44, height], name, done(moment, node), None);
+        board.arrows.extend([(broker, queue, bare(Tint::Quiet)), (queue, work, bare(tint))]);
     }
     board
+}
+
+/// An event in a colour of its own.
+fn numbered(event: u64, filled: bool, caption: Option<Phrase>) -> Cell {
+    captioned(Cell::new(Phrase::of(event), Tint::Hue(event), filled), caption)
+}
+
+/// The queue for a subscriber. An event stays in it until it is acknowledged.
+fn waiting(moment: &Moment<'_>, node: NodeId) -> Vec<Cell> {
+    let chip = |event: &Event| {
+        let is_sent = Some(event) == at_work(moment, node);
+        numbered(event.number.into(), !is_sent, is_sent.then(|| Phrase::new("is-sent")))
+    };
+    in_line(queue_for(moment, node).iter().map(chip), EVENTS_MAX)
+}
+
+/// The latest events that a subscriber has processed, and the one on which it works.
+fn done(moment: &Moment<'_>, node: NodeId) -> Vec<Cell> {
+    let mut notes = moment.notes(&[note::PROCESSES, note::PROCESSES_AGAIN]);
+    notes.retain(|note| note.node == node);
+    let mut chips = Vec::new();
+    for note in newest(&notes, EVENTS_MAX) {
+        let time = Span::millis(millis(note.time.since(Time::ZERO)));
+        let caption = Some(Phrase::new("done-at").with("time", time));
+        chips.extend(note.number("event").map(|event| numbered(event, true, caption)));
+    }
+    if let Some(event) = at_work(moment, node) {
+        chips.push(numbered(event.number.into(), false, Some(Phrase::new("is-at-work"))));
+    }
+    let mut chips = newest(&chips, EVENTS_MAX).to_vec();
+    chips.resize_with(EVENTS_MAX, slot);
+    chips
 }
