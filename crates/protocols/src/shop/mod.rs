@@ -42,7 +42,9 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -54,6 +56,7 @@ pub type ThisProtocol = Shop;
 impl faultline_kernel::Protocol for Shop {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

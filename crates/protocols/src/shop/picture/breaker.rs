@@ -1,0 +1,183 @@
+//! The circuit breaker over time: its state is a bar on the lane of the order service, and the
+//! calls for a charge leave that lane or stop at it.
+
+use super::waiting::{open_requests, queued};
+use super::{Moment, orders, show};
+use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::service_cards::{counted, dots};
+use crate::shared::declare::service_lanes::{arrivals, band, bar, timeline};
+use crate::shared::declare::state_bars::state_bars;
+use crate::shop::config::{GATEWAY, ORDERS, PAYMENT};
+use crate::shop::protocol_info::{INFO, note};
+use crate::shop::{Message, Step};
+use alloc::vec;
+use faultline_kernel::illustration::{
+    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes,
+    Phrase, Row, Sign, Tint,
+};
+use faultline_kernel::{Span, Time};
+
+/// The words and the colours of two states, on the card and on the lane.
+const CLOSED: (&str, Tint) = ("breaker-is-closed", Tint::Good);
+const HALF_OPEN: (&str, Tint) = ("is-half-open", Tint::Hue(1));
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Closed,
+    Open,
+    HalfOpen,
+}
+
+/// The state of the breaker, if the order service is up and has one.
+pub(super) fn state(moment: &Moment<'_>) -> Option<State> {
+    moment.config.breaker?;
+    Some(match orders(moment)?.breaker.open_until {
+        None => State::Closed,
+        Some(until) if moment.clocks[ORDERS.index()] < until => State::Open,
+        Some(_) => State::HalfOpen,
+    })
+}
+
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
+    let queue = queued(moment);
+    let queue = dots(queue.iter().map(|cell| cell.tint), queue.len());
+    picture.cards[GATEWAY.index()].rows.push(Row::memory("waiting", queue));
+    if let Some(state) = state(moment) {
+        let (sign, (id, tint)) = match state {
+            State::Closed => (Sign::new("Plug"), CLOSED),
+            State::Open => (Sign::new("Unplug"), ("breaker-is-open", Tint::Warning)),
+            State::HalfOpen => (Sign::new("Plug"), HALF_OPEN),
+        };
+        let card = &mut picture.cards[ORDERS.index()];
+        card.sign = Some(sign);
+        card.status = Some(Phrase::new(id));
+        card.tint = Some(tint);
+        card.is_filled = true;
+    }
+    let mut lanes = timeline(vec![GATEWAY, ORDERS, PAYMENT], &[]);
+    lanes.title = Some(Phrase::new("calls"));
+    lanes.messages = LaneMessages::Described;
+    if moment.config.breaker.is_some() {
+        add_states(&mut lanes, moment);
+    }
+    add_calls(&mut lanes, moment);
+    add_failures(&mut lanes, moment);
+    add_queueing(&mut lanes, moment);
+    lanes.window = Some(window(moment, lanes.bands.last()));
+    show(picture, Figure::Lanes(lanes), FigurePlace::Alone);
+}
+
+/// A little more than one pause of the breaker. Just after a pause, the short trial gets the space.
+fn window(moment: &Moment<'_>, last_pause: Option<&Band>) -> Span {
+    let Span(pause) = moment.config.breaker_pause;
+    match last_pause.and_then(|band| band.until).map(|end| moment.now.since(end)) {
+        Some(Span(since)) if since < pause / 3 => Span((2 * since).max(pause / 3)),
+        Some(_) | None => Span(moment.now.0.clamp(pause / 2, pause + pause / 4)),
+    }
+}
+
+fn was_open(lanes: &Lanes, time: Time) -> bool {
+    lanes.bands.iter().any(|band| band.from < time && band.until.is_none_or(|end| time < end))
+}
+
+/// The bars of the breaker. The calls that stop at an open one leave no space for words, so a band
+/// has them.
+fn add_states(lanes: &mut Lanes, moment: &Moment<'_>) {
+    let filled = |(id, tint)| Some(Cell::new(Phrase::new(id), tint, true));
+    let open = Cell::new(Phrase::default(), Tint::Warning, false);
+    let notes = moment.notes(&[note::OPENS_BREAKER, note::CLOSES_BREAKER]);
+    let mut changes = vec![(Time::ZERO, ORDERS, filled(CLOSED))];
+    let mut crashes = moment.past.crashes();
+    crashes.retain(|(_, node)| *node == ORDERS);
+    for (place, note) in notes.iter().enumerate() {
+        if note.kind == note::CLOSES_BREAKER {
+            changes.push((note.time, ORDERS, filled(("closed-again", Tint::Good))));
+            continue;
+        }
+        changes.push((note.time, ORDERS, Some(open.clone())));
+        let end = note.time + moment.config.breaker_pause;
+        let next = notes.get(place + 1).map_or(moment.now, |next| next.time);
+        if end < next && crashes.iter().all(|(time, _)| !(note.time..end).contains(time)) {
+            changes.push((end, ORDERS, filled(HALF_OPEN)));
+        }
+    }
+    // The breaker is in memory, so it is closed when the first order comes after a crash.
+    let arrived = arrivals(moment.past, &INFO, ORDERS, &["order"]);
+    for (crash, _) in latest(crashes) {
+        let first = arrived.iter().find(|order| order.time > crash);
+        changes.extend(first.map(|order| (order.time, ORDERS, filled(CLOSED))));
+    }
+    lanes.bars = latest(state_bars(changes, moment.past));
+    let pauses = lanes.bars.iter().filter(|bar| bar.cell == open);
+    lanes.bands = pauses.map(|bar| band(bar.from, bar.until, Phrase::new("blocks"))).collect();
+}
+
+/// Calls that took long are warnings, and meanwhile Payment has a bar. A trial has words.
+fn add_calls(lanes: &mut Lanes, moment: &Moment<'_>) {
+    let (trials, Span(timeout)) =
+        (latest(moment.notes(&[note::TRIES_AGAIN])), moment.config.timeout);
+    let (mut previous, mut was_slow) = (Time::ZERO, false);
+    for call in arrivals(moment.past, &INFO, PAYMENT, &["charge"]) {
+        let slow_since = call.asked.filter(|asked| call.time.since(*asked).0 > timeout / 2);
+        let tint = if slow_since.is_some() { Tint::Warning } else { Tint::Good };
+        let mut arrow = LaneArrow::received(PAYMENT, call.time, None, tint);
+        match (slow_since, lanes.bars.last_mut()) {
+            (Some(_), Some(slow)) if was_slow => slow.until = Some(call.time),
+            (Some(from), _) => {
+                let cell = Cell::new(Phrase::new("is-slow"), Tint::Warning, true);
+                lanes.bars.push(bar(PAYMENT, from, Some(call.time), cell));
+            }
+            (None, _) if trials.iter().any(|it| previous < it.time && it.time <= call.time) => {
+                arrow.words = Some(Phrase::new("trial"));
+                let reply = LaneArrow::sent(PAYMENT, call.time, Some(Phrase::new("in-time")), tint);
+                lanes.arrows.push(reply.stressed());
+            }
+            (None, _) => {}
+        }
+        // A call that arrives well after the breaker has opened would seem to have passed it.
+        if !(was_open(lanes, call.time) && was_open(lanes, call.time - Span(timeout / 10))) {
+            lanes.arrows.push(arrow);
+        }
+        previous = call.time;
+        was_slow = slow_since.is_some();
+    }
+    // Payment counts as slow for as long as further calls are on their way, unless they are trials.
+    let lasts = was_slow && trials.iter().all(|trial| trial.time < previous);
+    let is_called =
+        moment.in_flight.iter().any(|(.., it)| matches!(it, Message::Call(Step::Charge, _)));
+    if let Some(slow) = lanes.bars.last_mut().filter(|_| lasts && is_called) {
+        slow.until = None;
+    }
+}
+
+/// The timeouts that count toward opening, and the blocked calls. The last of a row has its number.
+fn add_failures(lanes: &mut Lanes, moment: &Moment<'_>) {
+    let mut count = 0;
+    for note in latest(moment.notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE])) {
+        let (id, tint) = match note.kind {
+            note::FAILS_AT_ONCE => ("blocked", Tint::Plain),
+            _ if was_open(lanes, note.time) => continue,
+            _ => ("timeouts", Tint::Warning),
+        };
+        match lanes.events.last_mut().filter(|last| last.tint == tint) {
+            Some(last) => last.words = None,
+            None => count = 0,
+        }
+        count += 1;
+        let mut event = LaneEvent::new(note.node, note.time, Some(counted(id, count)), tint);
+        event.is_refusal = note.kind == note::FAILS_AT_ONCE;
+        lanes.events.push(event);
+    }
+}
+
+/// A bar on the lane of the gateway from when it has more requests than workers until one is free.
+fn add_queueing(lanes: &mut Lanes, moment: &Moment<'_>) {
+    let (workers, mut is_queueing) = (moment.config.workers as u64, false);
+    let cell = Cell::new(Phrase::new("queues"), Tint::Warning, true);
+    for (time, count) in open_requests(moment, |_| true) {
+        if count != workers && is_queueing != (count > workers) {
+            is_queueing = count > workers;
+            switch(&mut lanes.bars, GATEWAY, time, is_queueing.then(|| cell.clone()));
+        }
+    }
+}
