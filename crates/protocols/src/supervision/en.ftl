@@ -130,11 +130,10 @@ supervision-knob-cleanup_ms = how long a worker needs to stop
 ## The picture
 
 supervision-picture-focus = The tree, with mailboxes
-supervision-picture-focus-tree = The tree alone
-supervision-picture-focus-addresses = The tree, with addresses
 supervision-picture-focus-failures = The tree, with failures
-supervision-picture-focus-mailbox = Orders at the first worker
-supervision-picture-focus-lives = Failures of the last worker
+supervision-picture-focus-restarts = The restarts over time
+supervision-picture-focus-mailbox = The mailbox of a worker
+supervision-picture-focus-chain = The addresses, before and after a failure
 supervision-picture-root = Root
 supervision-picture-supervisor = Supervisor
 supervision-picture-worker = Worker { $letter }
@@ -157,30 +156,24 @@ supervision-picture-mailbox = mailbox
 supervision-picture-order = #{ $order }
 supervision-picture-faulty = #{ $order } faulty
 supervision-picture-done = orders done
-supervision-picture-address = address
-supervision-picture-sends-to = sends to
-supervision-picture-at = { $letter }{ $life }
-supervision-picture-is-gone = gone
+supervision-picture-address = { $letter }{ $start }
+supervision-picture-sends-to = sends to { $address }
 supervision-picture-counter = Counter: { $count }
 supervision-picture-counts = { $before } → { $after }
 supervision-picture-runs = runs
 supervision-picture-restarts = restart { $count }
 supervision-picture-gives-up = gives up
 supervision-picture-works-on-faulty = on faulty order { $order }
-supervision-picture-focus-restarts = The restarts over time
 supervision-picture-runs-afresh = runs afresh
-supervision-picture-needs = needs
 supervision-picture-watches = supervises
 supervision-picture-of-limit = { $count }, limit { $limit }
 supervision-picture-is-down = The whole system is down
-supervision-picture-restarts-these = restarted
 supervision-picture-orders-lost = { $count ->
-    [one] 1 order
-   *[other] { $count } orders
-    } lost
+    [one] 1 order lost
+   *[other] { $count } orders lost
+    }
 supervision-picture-start = Start
 supervision-picture-stop = Stop
-supervision-picture-nth = { $number }. { $command }
 supervision-picture-reports = I have failed
 supervision-picture-waits = waits
 supervision-picture-turn = turn { $number }
@@ -189,10 +182,7 @@ supervision-picture-in-mailbox = { $count ->
     [one] 1 order waits
    *[other] { $count } orders wait
     }
-supervision-picture-runs-at = at address { $own }
-supervision-picture-runs-and-sends = at { $own }, sends to { $next }
-supervision-picture-order-for = Order for { $old }
-supervision-picture-order-lost = order for { $old } lost
+supervision-picture-order-lost = order for { $address } lost
 supervision-picture-fails = fails
 supervision-picture-is-not-told = is not told
 supervision-picture-one-at-a-time = { $worker } takes one order at a time
@@ -203,8 +193,10 @@ supervision-picture-updates = reads { $before }, adds 1, writes { $after }
 supervision-picture-has-no-order = has no order
 supervision-picture-is-private = only { $worker } can touch it
 supervision-picture-chain = Each life of a worker has an address of its own
-supervision-picture-focus-chain = The addresses, before and after a failure
-supervision-picture-sends-to-address = sends to { $old }
 supervision-picture-old-lives = started earlier
 supervision-picture-new-lives = after the restart
 supervision-picture-runs-on = still runs
+supervision-picture-restarted = restarted
+supervision-picture-numbered-start = { $number }. Start
+supervision-picture-numbered-stop = { $number }. Stop
+supervision-picture-has-crashed = crashed

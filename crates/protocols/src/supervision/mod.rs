@@ -49,7 +49,9 @@ pub use supervisor::{Child, ChildState, Supervisor};
 pub use worker::Worker;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -61,6 +63,7 @@ pub type ThisProtocol = Supervision;
 impl faultline_kernel::Protocol for Supervision {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

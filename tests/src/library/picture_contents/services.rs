@@ -129,6 +129,40 @@ fn a_broker_shows_what_it_keeps_and_a_subscriber_what_it_got() {
 }
 
 #[test]
+fn the_lanes_of_one_subscriber_are_those_of_the_one_that_crashed() {
+    let keys = json!({ "inputs": [
+        { "at_us": 40_000, "do": "crash", "node": "n4" },
+        { "at_us": 50_000, "do": "request", "node": "n1" },
+    ] });
+    let Some(picture) = changed("pubsub", "while-it-was-down", &keys, 300_000) else { return };
+    let has_lane = |node| picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
+    assert_eq!([2, 3, 4].map(NodeId).map(has_lane), [false, true, false]);
+    assert!(figure(&picture).contains(&"keeps event 1"), "{:?}", figure(&picture));
+}
+
+#[test]
+fn the_views_of_one_worker_are_about_the_one_that_gets_the_orders() {
+    for (view, words) in [("mailbox", "Worker C takes one order at a time"), ("restarts", "fails")]
+    {
+        let keys = json!({ "focus": view });
+        let Some(picture) = changed("supervision", "up-the-tree", &keys, 950_000) else { return };
+        assert!(figure(&picture).contains(&words), "{:?}", figure(&picture));
+    }
+}
+
+#[test]
+fn a_crash_breaks_the_chain_of_workers_as_a_failure_does() {
+    let keys = json!({ "inputs": [
+        { "at_us": 200_000, "do": "crash", "node": "n4" },
+        { "at_us": 220_000, "do": "restart", "node": "n4" },
+    ] });
+    let Some(picture) = changed("supervision", "middle-fails", &keys, 400_000) else { return };
+    for words in ["has failed", "B1", "B2", "sends to B2"] {
+        assert!(figure(&picture).contains(&words), "{words}: {:?}", figure(&picture));
+    }
+}
+
+#[test]
 fn mail_is_shown_at_the_server_that_is_responsible_for_it() {
     let Some(picture) = picture_at("mail", "until-morning", 501_000) else { return };
     assert_eq!([1, 2, 3].map(|it| card(&picture, it).contains("keeps")), [false, true, false]);

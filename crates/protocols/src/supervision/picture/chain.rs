@@ -1,123 +1,149 @@
 //! The chain of workers around the last failure: above the supervisor the lives that they had then,
 //! and below it those that have begun since.
 
-use super::{FIRST_WORKER, Moment, address_at, edges};
+use super::{Moment, RUNNING, commands, letter, running_worker, workers};
 use crate::shared::declare::board::{add_box, add_label, part, struck};
 use crate::supervision::config::SUPERVISOR;
-use crate::supervision::node_state::Node;
 use crate::supervision::protocol_info::note;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, PastNote, Phrase, Tint, Tree};
+use faultline_kernel::illustration::{Cell, Noted, Phrase, Tint, Tree};
 use faultline_kernel::{NodeId, Time};
 
 /// Where the workers begin beside the names of their rows, and their width together.
 const ACROSS: [usize; 2] = [10, 90];
 /// The percentage of the place of a worker that the arrows get.
 const GAP: usize = 46;
+/// The upper edges of the two rows.
+const BEFORE: usize = 0;
+const AFTER: usize = 70;
 
-/// One life of a worker.
-#[derive(Clone, Copy)]
-struct Shown {
-    /// Its box.
-    place: usize,
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Runs,
+    RunsOn,
+    RunsAfresh,
+    Stopped,
+    Failed,
+}
+
+/// One life of a worker, which has a box.
+struct Life {
+    worker: NodeId,
+    row: usize,
     began: Time,
-    runs: bool,
+    state: State,
 }
 
-struct Chain<'a> {
-    moment: &'a Moment<'a>,
-    begins: Vec<PastNote>,
-    board: Tree,
-}
-
-impl Chain<'_> {
-    fn add_life(
-        &mut self,
-        worker: NodeId,
-        top: usize,
-        began: Time,
-        state: (&'static str, Tint),
-    ) -> Shown {
-        let (rank, count) = (worker.index() - FIRST_WORKER.index(), self.moment.config.workers);
-        let [left, width] = part(ACROSS, rank, count as usize, GAP);
-        let runs = !matches!(state.0, "has-failed" | "is-stopped");
-        let address = address_at(self.moment, &self.begins, worker, began);
-        let cells = [Phrase::of(worker), address].map(|it| Cell::new(it, state.1, runs));
-        let [heading, chip] = cells.map(|it| if runs { it } else { struck(it) });
-        let (chips, line) = (Vec::from([chip]), Some(Phrase::new(state.0)));
-        let place = add_box(&mut self.board, [left, top, width, 30], heading, chips, line);
-        Shown { place, began, runs }
-    }
-
-    /// The way of orders from a life to one of the worker before it.
-    fn add_way(&mut self, (from, to): (Shown, Shown), before: NodeId, is_lost: bool) {
-        let address = address_at(self.moment, &self.begins, before, from.began);
-        let id = if is_lost { "order-lost" } else { "sends-to-address" };
-        let tint = match (from.runs, to.runs && to.began <= from.began) {
-            (false, _) => Tint::Quiet,
-            (_, false) => Tint::Warning,
-            (true, true) => Tint::Plain,
-        };
-        let mut look = Cell::new(Phrase::new(id).with_phrase("old", address), tint, from.runs);
-        look.is_struck = is_lost;
-        self.board.arrows.push((from.place, to.place, look));
+impl Life {
+    fn runs(&self) -> bool {
+        !matches!(self.state, State::Stopped | State::Failed)
     }
 }
 
 pub(super) fn board(moment: &Moment<'_>) -> Tree {
-    let failure = moment.past.notes(&[note::FAILS]).pop();
-    let since = failure.map_or(moment.now, |it| it.0);
-    let begins = moment.past.notes(&[note::BEGINS]);
-    let mut chain = Chain { moment, begins, board: Tree::new(Phrase::new("chain")) };
-    let name = Cell::new(Phrase::of(SUPERVISOR), Tint::Quiet, false);
-    let (commands, losses) =
-        (edges::commands(moment, since), moment.past.notes(&[note::ADDRESS_IS_GONE]));
-    let area = [ACROSS[0], 45, ACROSS[1], 10];
-    let supervisor = add_box(&mut chain.board, area, name, Vec::new(), None);
-    let mut before: [Option<Shown>; 2] = [None; 2];
-    for worker in (0..moment.config.workers).map(|it| NodeId(FIRST_WORKER.0 + it)) {
-        let node = moment.storages[worker.index()].node.as_ref();
-        let runs = node.map(Node::life).is_some_and(|it| it.is_running());
-        let own = || chain.begins.iter().filter(|it| it.1 == worker).map(|it| it.0);
-        let (earlier, later) = (own().rfind(|it| *it <= since), own().rfind(|it| *it > since));
-        let has_failed = failure.is_some_and(|it| it.1 == worker);
-        let state = match later {
-            _ if has_failed => ("has-failed", Tint::Warning),
-            None if runs => ("runs", Tint::Hue(1)),
-            Some(_) | None => ("is-stopped", Tint::Quiet),
+    let (workers, begins) = (workers(moment), moment.notes(&[note::BEGINS]));
+    let failures = moment.notes(&[note::FAILS]).into_iter().map(|note| (note.time, note.node));
+    let crashes = moment.past.crashes().into_iter().filter(|(_, node)| workers.contains(node));
+    let failure = failures.chain(crashes).max();
+    let since = failure.map_or(moment.now, |(time, _)| time);
+    let lives = lives(moment, &begins, since, failure.map(|(_, worker)| worker));
+    // An address is named by the number of its start: A1, A2 and so on.
+    let address = |worker: NodeId, time: Time| {
+        let later = begins.iter().filter(|it| it.node == worker && it.time > time).count() as u64;
+        let start = u64::from(moment.storages[worker.index()].disk.starts).saturating_sub(later);
+        Phrase::new("address").with("letter", letter(worker)).with("start", start)
+    };
+    let mut board = Tree::new(Phrase::new("chain"));
+    for life in &lives {
+        add_life(&mut board, &workers, life, address(life.worker, life.began));
+    }
+    let losses = moment.notes(&[note::ADDRESS_IS_GONE]);
+    for (from, life) in lives.iter().enumerate() {
+        let is_used = |other: &Life| other.row == life.row && other.worker.0 + 1 == life.worker.0;
+        let Some(to) = lives.iter().position(is_used).filter(|_| life.state != State::RunsOn)
+        else {
+            continue;
         };
-        let old = earlier.map(|began| chain.add_life(worker, 0, began, state));
-        let state = if runs { ("runs-afresh", Tint::Good) } else { ("is-stopped", Tint::Quiet) };
-        let new = later.map(|began| chain.add_life(worker, 70, began, state));
+        let is_own =
+            |loss: &Noted| loss.time > since && loss.node_id("sender") == Some(life.worker);
+        let is_lost = life.state == State::Runs && losses.iter().any(is_own);
+        let id = if is_lost { "order-lost" } else { "sends-to" };
+        let words = Phrase::new(id).with_phrase("address", address(lives[to].worker, life.began));
+        let tint = match life.runs() {
+            false => Tint::Quiet,
+            true if lives[to].runs() && lives[to].began <= life.began => Tint::Plain,
+            true => Tint::Warning,
+        };
+        let mut arrow = Cell::new(words, tint, life.runs());
+        arrow.is_struck = is_lost;
+        board.arrows.push((from, to, arrow));
+    }
+    add_supervisor(&mut board, moment, &lives, since);
+    add_label(&mut board, [0, BEFORE + 5, 9, 20], Phrase::new("old-lives"));
+    if lives.iter().any(|life| life.row == AFTER) {
+        add_label(&mut board, [0, AFTER + 5, 9, 20], Phrase::new("new-lives"));
+    }
+    board
+}
+
+fn lives(moment: &Moment<'_>, begins: &[Noted], since: Time, failed: Option<NodeId>) -> Vec<Life> {
+    let mut lives = Vec::new();
+    for worker in workers(moment) {
+        let runs = running_worker(moment, worker).is_some();
+        let starts = || begins.iter().filter(|note| note.node == worker).map(|note| note.time);
+        let (earlier, later) =
+            (starts().rfind(|it| *it <= since), starts().rfind(|it| *it > since));
+        let state = match later {
+            _ if failed == Some(worker) => State::Failed,
+            None if runs => State::Runs,
+            Some(_) | None => State::Stopped,
+        };
+        lives.extend(earlier.map(|began| Life { worker, row: BEFORE, began, state }));
         // One that runs on stands in both rows if the next has started anew and sends to it.
-        let is_needed = chain.begins.iter().any(|it| it.1.0 == worker.0 + 1 && it.0 > since);
-        let kept = earlier.filter(|_| is_needed && runs && later.is_none() && !has_failed);
-        let kept = kept.map(|began| chain.add_life(worker, 70, began, ("runs-on", Tint::Hue(1))));
-        let is_lost = losses.iter().any(|it| it.0 > since && it.2.args[0] == worker.into());
-        for (way, is_lost) in
-            [(old.zip(before[0]), is_lost && new.is_none()), (new.zip(before[1]), false)]
-        {
-            way.into_iter().for_each(|way| chain.add_way(way, NodeId(worker.0 - 1), is_lost));
-        }
-        let report = Cell::new(Phrase::new("fails"), Tint::Warning, true);
-        chain
-            .board
-            .arrows
-            .extend(old.filter(|_| has_failed).map(|it| (it.place, supervisor, report)));
-        for (life, is_start) in [(old.filter(|_| !has_failed), false), (new, true)] {
-            let command = commands.iter().rfind(|it| (it.actor, it.is_start) == (worker, is_start));
-            let tint = if is_start { Tint::Good } else { Tint::Plain };
-            let arrow = life.zip(command).map(|(life, it)| (life.place, it.words.clone()));
-            chain
-                .board
-                .arrows
-                .extend(arrow.map(|it| (supervisor, it.0, Cell::new(it.1, tint, true))));
-        }
-        before = [old, new.or(kept)];
+        let is_needed = begins.iter().any(|it| it.node.0 == worker.0 + 1 && it.time > since);
+        let (began, state) = match later {
+            Some(_) => (later, if runs { State::RunsAfresh } else { State::Stopped }),
+            None => (earlier.filter(|_| is_needed && state == State::Runs), State::RunsOn),
+        };
+        lives.extend(began.map(|began| Life { worker, row: AFTER, began, state }));
     }
-    add_label(&mut chain.board, [0, 5, 9, 20], Phrase::new("old-lives"));
-    if chain.begins.iter().any(|it| it.0 > since && it.1 >= FIRST_WORKER) {
-        add_label(&mut chain.board, [0, 75, 9, 20], Phrase::new("new-lives"));
+    lives
+}
+
+fn add_life(board: &mut Tree, workers: &[NodeId], life: &Life, address: Phrase) {
+    let (id, tint) = match life.state {
+        State::Runs => ("runs", RUNNING),
+        State::RunsOn => ("runs-on", RUNNING),
+        State::RunsAfresh => ("runs-afresh", Tint::Good),
+        State::Stopped => ("is-stopped", Tint::Quiet),
+        State::Failed => ("has-failed", Tint::Warning),
+    };
+    let cell = |words| match life.runs() {
+        true => Cell::new(words, tint, true),
+        false => struck(Cell::new(words, tint, false)),
+    };
+    let rank = workers.partition_point(|worker| *worker < life.worker);
+    let [left, width] = part(ACROSS, rank, workers.len(), GAP);
+    let (name, chips) = (cell(Phrase::of(life.worker)), Vec::from([cell(address)]));
+    add_box(board, [left, life.row, width, 30], name, chips, Some(Phrase::new(id)));
+}
+
+/// The supervisor between the rows, with the report of the failure and its commands.
+fn add_supervisor(board: &mut Tree, moment: &Moment<'_>, lives: &[Life], since: Time) {
+    let ([left, width], name) = (ACROSS, Cell::new(Phrase::of(SUPERVISOR), Tint::Quiet, false));
+    let supervisor = add_box(board, [left, 45, width, 10], name, Vec::new(), None);
+    let commands = commands(moment, since);
+    for (place, life) in lives.iter().enumerate() {
+        let is_start = life.row == AFTER;
+        let command =
+            commands.iter().rfind(|it| it.actor == life.worker && it.is_start == is_start);
+        if life.state == State::Failed {
+            // A crashed machine reports only when it is back.
+            let report = Cell::new(Phrase::new("fails"), Tint::Warning, true);
+            board.arrows.extend(moment.memory(life.worker).map(|_| (place, supervisor, report)));
+        } else if let Some(command) = command {
+            let arrow = Cell::new(command.words.clone(), command.tint, true);
+            board.arrows.push((supervisor, place, arrow));
+        }
     }
-    chain.board
 }

@@ -1,85 +1,86 @@
-//! The orders at the first worker: they wait in its mailbox, and one at a time changes its counter.
+//! The orders at one worker: they wait in its mailbox, and one at a time changes its counter.
 
-use super::{FIRST_WORKER, Moment};
+use super::{Moment, RUNNING, has_failed, running_worker, workers};
 use crate::shared::declare::board::{add_box, bare, captioned, in_line, slot};
-use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_cards::{counted, newest};
 use crate::supervision::Order;
-use crate::supervision::node_state::Node;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Phrase, Sign, Tint, Tree};
+use faultline_kernel::illustration::{Cell, PastRequest, Phrase, Sign, Tint, Tree};
 
 /// How many clients, orders and changes of the counter are shown.
 const SHOWN: usize = 5;
 
+/// The worker is the one that the subject requires, or else the one that was asked last.
+pub(super) fn board(moment: &Moment<'_>) -> Tree {
+    let (workers, mut requests) = (workers(moment), moment.past.requests());
+    let asked = requests.iter().map(|request| request.node).rfind(|node| workers.contains(node));
+    let required = moment.subject.required.iter().copied().find(|node| workers.contains(node));
+    let actor = required.or(asked).unwrap_or(moment.config.last_worker());
+    requests.retain(|request| request.node == actor);
+    let worker = running_worker(moment, actor);
+    let mut orders = worker.iter().flat_map(|worker| &worker.mailbox);
+    let (current, done) = (orders.next(), worker.map_or(0, |worker| worker.done));
+    let mut board = Tree::new(Phrase::new("one-at-a-time").with("worker", actor));
+
+    let name = Cell::new(Phrase::new("clients"), Tint::Quiet, false);
+    let chips = newest(&requests, SHOWN).iter().map(client).collect();
+    let clients = add_box(&mut board, [0, 0, 18, 66], name, chips, None);
+
+    let name = Cell::new(Phrase::new("the-mailbox"), RUNNING, false);
+    let count = Some(counted("in-mailbox", orders.clone().count()));
+    let chips = in_line(orders.map(|order| envelope(order, false)), SHOWN);
+    let mailbox = add_box(&mut board, [24, 14, 46, 34], name, chips, count);
+
+    let state = match worker {
+        Some(_) if current.is_some() => update("updates", done),
+        Some(_) => Phrase::new("has-no-order"),
+        None if moment.memory(actor).is_none() => Phrase::new("has-crashed"),
+        None if has_failed(moment, actor) => Phrase::new("has-failed"),
+        None => Phrase::new("is-stopped"),
+    };
+    let name = Cell::new(Phrase::of(actor), RUNNING, worker.is_some());
+    let chips = Vec::from([current.map_or_else(slot, |order| envelope(order, true))]);
+    let work = add_box(&mut board, [76, 10, 24, 42], name, chips, Some(state));
+
+    let name = Cell::new(Phrase::new("counter").with("count", done), Tint::Good, true);
+    let owner = Some(Phrase::new("is-private").with("worker", actor));
+    let counter =
+        add_box(&mut board, [40, 64, 60, 36], name, turns(done, current.is_some()), owner);
+
+    board.arrows.push((clients, mailbox, bare(Tint::Plain)));
+    board.arrows.push((mailbox, work, bare(RUNNING)));
+    board.arrows.push((work, counter, bare(Tint::Good)));
+    board
+}
+
 fn envelope(order: &Order, filled: bool) -> Cell {
-    let tint = if order.faulty { Tint::Warning } else { Tint::Hue(1) };
+    let tint = if order.faulty { Tint::Warning } else { RUNNING };
     let mut cell = Cell::new(Phrase::of(order.number()), tint, filled);
     cell.sign = Some(Sign::new("Mail"));
     cell
 }
 
-/// The latest clients of the worker. Those that have their answer are filled.
-fn clients(moment: &Moment<'_>) -> Vec<Cell> {
-    let mut asked = latest(moment.past.requests());
-    asked.retain(|it| it.node == FIRST_WORKER);
-    let client = |is_answered: bool| {
-        let (id, tint) =
-            if is_answered { ("answered", Tint::Good) } else { ("waits", Tint::Plain) };
-        let mut cell = Cell::new(Phrase::new(id), tint, is_answered);
-        cell.sign = Some(Sign::new("User"));
-        cell
+fn client(request: &PastRequest) -> Cell {
+    let mut cell = match request.answer {
+        Some(_) => Cell::new(Phrase::new("answered"), Tint::Good, true),
+        None => Cell::new(Phrase::new("waits"), Tint::Plain, false),
     };
-    asked[asked.len().saturating_sub(SHOWN)..]
-        .iter()
-        .map(|it| client(it.answer.is_some()))
-        .collect()
+    cell.sign = Some(Sign::new("User"));
+    cell
 }
 
-pub(super) fn board(moment: &Moment<'_>) -> Tree {
-    let worker = match &moment.storages[FIRST_WORKER.index()].node {
-        Some(Node::Worker(it)) if it.life.is_running() => Some(it),
-        Some(_) | None => None,
+fn update(id: &'static str, before: u32) -> Phrase {
+    Phrase::new(id).with("before", before).with("after", before + 1)
+}
+
+/// The latest changes of the counter. One that is under way is hollow.
+fn turns(done: u32, is_working: bool) -> Vec<Cell> {
+    let turn = |before: u32| {
+        let change = Cell::new(update("counts", before), Tint::Good, before < done);
+        captioned(change, Some(Phrase::new("turn").with("number", before + 1)))
     };
-    let (orders, done) = (worker.iter().flat_map(|it| &it.mailbox), worker.map_or(0, |it| it.done));
-    let mut board = Tree::new(Phrase::new("one-at-a-time").with("worker", FIRST_WORKER));
-    let named = |id, tint| Cell::new(Phrase::new(id).with("worker", FIRST_WORKER), tint, false);
-    let senders =
-        add_box(&mut board, [0, 0, 18, 66], named("clients", Tint::Quiet), clients(moment), None);
-    let waiting = in_line(orders.clone().skip(1).map(|it| envelope(it, false)), SHOWN);
-    let count = Phrase::new("in-mailbox").with("count", orders.clone().skip(1).count() as u64);
-    let mailbox = add_box(
-        &mut board,
-        [24, 14, 46, 34],
-        named("the-mailbox", Tint::Hue(1)),
-        waiting,
-        Some(count),
-    );
-    let current = orders.clone().next();
-    let work = Phrase::new("updates").with("before", done).with("after", done + 1);
-    let line = match worker {
-        Some(_) if current.is_some() => work,
-        Some(_) => Phrase::new("has-no-order"),
-        None => Phrase::new("is-stopped"),
-    };
-    let name = Cell::new(Phrase::of(FIRST_WORKER), Tint::Hue(1), worker.is_some());
-    let held = Vec::from([current.map_or_else(slot, |it| envelope(it, true))]);
-    let actor = add_box(&mut board, [76, 10, 24, 42], name, held, Some(line));
-    let change = |before: u32| {
-        let words = Phrase::new("counts").with("before", before).with("after", before + 1);
-        let turn = Phrase::new("turn").with("number", before + 1);
-        captioned(Cell::new(words, Tint::Good, before < done), Some(turn))
-    };
-    let turns = done + u32::from(current.is_some());
-    let changes = (turns.saturating_sub(SHOWN as u32)..turns).map(change);
-    let changes = changes.chain(core::iter::repeat_with(slot)).take(SHOWN).collect();
-    let heading = Cell::new(Phrase::new("counter").with("count", done), Tint::Good, true);
-    let owner = Phrase::new("is-private").with("worker", FIRST_WORKER);
-    let counter = add_box(&mut board, [40, 64, 60, 36], heading, changes, Some(owner));
-    let ways = [
-        (senders, mailbox, Tint::Plain),
-        (mailbox, actor, Tint::Hue(1)),
-        (actor, counter, Tint::Good),
-    ];
-    board.arrows.extend(ways.map(|(from, to, tint)| (from, to, bare(tint))));
-    board
+    let count = done + u32::from(is_working);
+    let mut turns: Vec<Cell> = (count.saturating_sub(SHOWN as u32)..count).map(turn).collect();
+    turns.resize_with(SHOWN, slot);
+    turns
 }

@@ -1,151 +1,141 @@
-//! Timelines: the restarts of all workers, and the lives of the last one.
+//! The lives of the workers along the time, and what their supervisors do about each failure.
 
-use super::{FIRST_WORKER, Moment, STRATEGIES, address_at, edges};
+use super::{
+    DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, running_worker,
+    workers,
+};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{arrivals, bar, timeline};
+use crate::shared::declare::service_lanes::{arrivals, bar, timeline, to_scale};
 use crate::shared::declare::state_bars::state_bars;
 use crate::supervision::config::{SUPERVISOR, Strategy, TOP};
-use crate::supervision::node_state::Node;
 use crate::supervision::protocol_info::{INFO, note};
-use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, Figure, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time, Value};
+use faultline_kernel::{NodeId, Span};
 
-/// How much time the lanes of lives show at most. Their axis is linear, so that uptimes are true.
-const WINDOW: Span = Span::seconds(1);
-/// How much of the time before the first failure they show.
-const LEAD: Span = Span::millis(70);
+/// How many workers have a lane if a failure concerns more than one.
+const WORKERS_MAX: usize = 4;
+/// The least and the most time that is shown of a series of failures.
+const SERIES_WINDOW: [Span; 2] = [Span::millis(200), Span::seconds(1)];
 
-/// The lives of the workers. Unless all start together anyway, each says which addresses it has.
-fn states(moment: &Moment<'_>, workers: &[NodeId], notes: &[PastNote]) -> Vec<Bar> {
-    let (begins, mut changes) = (moment.past.notes(&[note::BEGINS]), Vec::new());
-    let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
-    for &worker in workers {
-        for (place, (time, _, told)) in notes.iter().filter(|it| it.1 == worker).enumerate() {
-            let at = |worker| address_at(moment, &begins, worker, *time);
-            let words = match moment.config.strategy {
-                Strategy::OneForAll => Phrase::new(if place == 0 { "runs" } else { "runs-afresh" }),
-                _ if worker == FIRST_WORKER => {
-                    Phrase::new("runs-at").with_phrase("own", at(worker))
-                }
-                Strategy::OneForOne | Strategy::RestForOne => Phrase::new("runs-and-sends")
-                    .with_phrase("own", at(worker))
-                    .with_phrase("next", at(NodeId(worker.0 - 1))),
-            };
-            let state = match told.kind {
-                note::FAILS => cell("has-failed", Tint::Warning, true),
-                _ => Some(Cell::new(
-                    words,
-                    if place == 0 { Tint::Hue(1) } else { Tint::Good },
-                    place > 0,
-                )),
-            };
-            changes.push((*time, worker, state));
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
+    let is_alone = moment.config.strategy == Strategy::OneForOne;
+    let shown = shown_workers(moment, if is_alone { 1 } else { WORKERS_MAX });
+    // The root has a lane where the workers leave space for it.
+    let has_root = is_alone || moment.subject.required.contains(&TOP);
+    let supervisors = if has_root { &[TOP, SUPERVISOR][..] } else { &[SUPERVISOR] };
+    for &actor in supervisors {
+        picture.cards[actor.index()].rows.push(failures_row(moment, actor));
+    }
+    if let [worker] = shown[..] {
+        picture.cards[worker.index()].rows.push(counter_row(moment, worker));
+    }
+    let mut lanes = timeline([supervisors, &shown].concat(), &["exited", "stop", "kill", "start"]);
+    let mut notes = latest(moment.notes(&[note::BEGINS, note::FAILS]));
+    notes.retain(|note| shown.contains(&note.node));
+    lanes.bars = lives(moment, &shown, &notes);
+    notes.retain(|note| note.kind == note::FAILS);
+    match &notes[..] {
+        [] => {}
+        [failure] => add_restart(&mut lanes, moment, failure),
+        series @ [.., last] => {
+            add_series(&mut lanes, moment, series);
+            if running_worker(moment, last.node).is_some_and(|worker| worker.done == 0) {
+                picture.cards[last.node.index()].tint = Some(Tint::Warning);
+            }
         }
-        let stops = arrivals(moment.past, &INFO, worker, &["stop", "kill"]).into_iter();
-        changes.extend(stops.map(|it| (it.time, worker, cell("is-stopped", Tint::Quiet, false))));
+    }
+    hide_repeated_reports(&mut lanes, moment);
+    lanes.events.sort_by_key(|event| event.time);
+    picture.figure = Some(Figure::Lanes(lanes));
+}
+
+/// Within the subject the last workers come first: they take the orders of clients, whereas the
+/// first one is in any subject that ends with all of them being stopped.
+fn shown_workers(moment: &Moment<'_>, count: usize) -> Vec<NodeId> {
+    let mut subject = moment.subject.clone();
+    subject.nodes.sort_by(|one, other| other.cmp(one));
+    subject.nodes.extend(workers(moment).iter().rev());
+    subject.choose(&workers(moment), count)
+}
+
+fn lives(moment: &Moment<'_>, shown: &[NodeId], notes: &[Noted]) -> Vec<Bar> {
+    let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
+    let mut changes = Vec::new();
+    for &worker in shown {
+        for (place, note) in notes.iter().filter(|note| note.node == worker).enumerate() {
+            let state = match note.kind {
+                note::FAILS => cell("has-failed", Tint::Warning, true),
+                _ if place == 0 => cell("runs", RUNNING, false),
+                _ => cell("runs-afresh", Tint::Good, true),
+            };
+            changes.push((note.time, worker, state));
+        }
+        for stop in arrivals(moment.past, &INFO, worker, &["stop", "kill"]) {
+            changes.push((stop.time, worker, cell("is-stopped", Tint::Quiet, false)));
+        }
     }
     state_bars(changes, moment.past)
 }
 
-/// An order that was sent to an address which is gone ends in a warning.
-fn add_lost_orders(moment: &Moment<'_>, lanes: &mut Lanes) {
-    let begins = moment.past.notes(&[note::BEGINS]);
-    for (time, worker, told) in latest(moment.past.notes(&[note::ADDRESS_IS_GONE])) {
-        let Value::Node(sender) = told.args[0] else { continue };
-        let Some((began, ..)) = begins.iter().rfind(|it| it.1 == sender && it.0 < time) else {
-            continue;
-        };
-        let about = |id| {
-            Some(Phrase::new(id).with_phrase("old", address_at(moment, &begins, worker, *began)))
-        };
-        lanes.arrows.push(LaneArrow::received(worker, time, about("order-for"), Tint::Warning));
-        lanes.events.push(LaneEvent::new(worker, time, about("order-lost"), Tint::Warning));
-    }
-}
-
-/// When each worker ran, and who failed, was stopped and was started, in that order.
-pub(super) fn restarts(moment: &Moment<'_>) -> Lanes {
-    let past = moment.past;
-    let workers: Vec<_> =
-        (0..moment.config.workers).map(|it| NodeId(FIRST_WORKER.0 + it)).collect();
-    let nodes = [&[SUPERVISOR], &workers[..]].concat();
-    let mut lanes = timeline(nodes, &["exited", "stop", "kill", "start", "pass"]);
-    let notes = latest(past.notes(&[note::BEGINS, note::FAILS]));
-    lanes.bars = states(moment, &workers, &notes);
-    let failures = notes.iter().filter(|it| it.2.kind == note::FAILS);
-    if let Some((failure, ..)) = failures.clone().next() {
-        // How the tree was started at first is not the subject: the first lives begin together.
-        let firsts = lanes.bars.iter().map(|it| it.from).filter(|from| from < failure);
-        let begin = firsts.max().unwrap_or(*failure);
-        lanes.bars.iter_mut().for_each(|bar| bar.from = bar.from.max(begin));
-        lanes.bars.retain(|bar| bar.until.is_none_or(|until| until >= bar.from));
-        let starts = latest(past.notes(&[note::STARTS])).into_iter().filter(|it| it.0 < *failure);
-        lanes
-            .arrows
-            .extend(starts.map(|it| LaneArrow::sent(it.1, it.0, None, Tint::Quiet).hidden()));
+/// A single failure has its report and the commands that follow, in their order.
+fn add_restart(lanes: &mut Lanes, moment: &Moment<'_>, failure: &Noted) {
+    // How the tree was started is not the subject, so the first lives begin together.
+    let firsts = lanes.bars.iter().map(|bar| bar.from).filter(|from| *from < failure.time);
+    let begin = firsts.max().unwrap_or(failure.time);
+    lanes.bars.iter_mut().for_each(|bar| bar.from = bar.from.max(begin));
+    lanes.bars.retain(|bar| bar.until.is_none_or(|until| until >= bar.from));
+    for start in latest(moment.notes(&[note::STARTS])).iter().filter(|it| it.time < failure.time) {
+        lanes.arrows.push(LaneArrow::sent(start.node, start.time, None, Tint::Quiet).hidden());
     }
     let report = Some(Phrase::new("reports"));
-    lanes
-        .arrows
-        .extend(failures.map(|it| LaneArrow::sent(it.1, it.0, report.clone(), Tint::Warning)));
-    for it in edges::decision(moment).iter().flat_map(|it| edges::commands(moment, it.0)) {
-        let tint = if it.is_start { Tint::Good } else { Tint::Plain };
-        lanes.arrows.push(LaneArrow::received(it.actor, it.time, Some(it.words), tint));
+    lanes.arrows.push(LaneArrow::sent(failure.node, failure.time, report, Tint::Warning));
+    for command in commands(moment, failure.time) {
+        let words = Some(command.words);
+        lanes.arrows.push(LaneArrow::received(command.actor, command.time, words, command.tint));
     }
-    add_lost_orders(moment, &mut lanes);
-    // A worker repeats its signal until it is started.
-    let signals = arrivals(past, &INFO, SUPERVISOR, &["exited"]);
-    for pair in signals.windows(2).filter(|it| it[0].from == it[1].from) {
-        let (worker, between) = (pair[1].from, pair[0].time..pair[1].time);
-        let is_news = |it: &PastNote| it.1 == worker && it.2.kind == note::FAILS;
-        if !notes.iter().any(|it| is_news(it) && between.contains(&it.0)) {
-            let repeat = LaneArrow::received(SUPERVISOR, between.end, None, Tint::Quiet);
-            lanes.arrows.push(repeat.with_peer(worker).hidden());
-        }
-    }
-    lanes
 }
 
-/// When the last worker ran, and the failures that the supervisors hold against their limit.
-pub(super) fn lives(moment: &Moment<'_>) -> Lanes {
-    let (past, worker) = (moment.past, NodeId(SUPERVISOR.0 + moment.config.workers));
-    let mut lanes = timeline(vec![TOP, SUPERVISOR, worker], &["exited", "start"]);
-    let mut own = latest(past.notes(&[note::BEGINS, note::FAILS]));
-    own.retain(|it| it.1 == worker);
-    let failures = own.iter().filter(|it| it.2.kind == note::FAILS);
-    let first = failures.clone().next().map_or(Time::ZERO, |it| it.0);
-    lanes.window = Some(Span((moment.now.since(first).0 + LEAD.0).min(WINDOW.0).min(moment.now.0)));
-    for (time, ..) in failures {
-        lanes.events.push(LaneEvent::new(worker, *time, Some(Phrase::new("fails")), Tint::Warning));
-        lanes.arrows.push(LaneArrow::sent(worker, *time, None, Tint::Warning));
+/// Several failures stand on a true axis, and the supervisors count them against their limit.
+fn add_series(lanes: &mut Lanes, moment: &Moment<'_>, failures: &[Noted]) {
+    for &Noted { node, time, .. } in failures {
+        lanes.events.push(LaneEvent::new(node, time, Some(Phrase::new("fails")), Tint::Warning));
+        lanes.arrows.push(LaneArrow::sent(node, time, None, Tint::Warning));
     }
-    let starts = arrivals(past, &INFO, worker, &["start"]).into_iter();
-    lanes.arrows.extend(starts.map(|it| LaneArrow::received(worker, it.time, None, Tint::Hue(1))));
-    let runs = Cell::new(Phrase::new("runs"), Tint::Hue(1), false);
-    let own =
-        own.iter().map(|it| (it.0, worker, (it.2.kind == note::BEGINS).then(|| runs.clone())));
-    let stops = arrivals(past, &INFO, worker, &["stop", "kill"]);
-    lanes.bars = state_bars(own.chain(stops.iter().map(|it| (it.time, worker, None))), past);
-    let decisions = latest(past.notes(&[&STRATEGIES[..], &[note::GIVES_UP]].concat()));
+    for start in latest(moment.notes(&[note::BEGINS])) {
+        lanes.arrows.push(LaneArrow::received(start.node, start.time, None, RUNNING));
+    }
+    for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.tint == Tint::Good) {
+        bar.cell = Cell::new(Phrase::new("runs"), RUNNING, false);
+    }
+    to_scale(lanes, (failures[0].time, moment.now), SERIES_WINDOW);
+    let (decisions, limit) =
+        (latest(moment.notes(&DECISIONS)), u64::from(moment.config.restarts_max));
     for node in [TOP, SUPERVISOR] {
-        let Some(Node::Supervisor(it)) = &moment.storages[node.index()].node else { continue };
-        let own = decisions.iter().rev().filter(|it| it.1 == node);
-        let limit = moment.config.restarts_max as usize;
-        for (count, (time, _, told)) in (1..=it.restarts.len()).rev().zip(own) {
-            let id = if told.kind == note::GIVES_UP { "gives-up" } else { "restarts" };
-            let tint = if count > limit { Tint::Warning } else { Tint::Hue(1) };
-            let words = Phrase::new(id).with("count", count as u64);
-            lanes.events.push(LaneEvent::new(node, *time, Some(words), tint));
-            if count == limit + 1 && told.kind != note::GIVES_UP && node == SUPERVISOR {
+        let own = decisions.iter().rev().filter(|decision| decision.node == node);
+        for (count, decision) in (1..=failure_count(moment, node)).rev().zip(own) {
+            let gives_up = decision.kind == note::GIVES_UP;
+            let words =
+                Phrase::new(if gives_up { "gives-up" } else { "restarts" }).with("count", count);
+            let tint = if count > limit { Tint::Warning } else { RUNNING };
+            lanes.events.push(LaneEvent::new(node, decision.time, Some(words), tint));
+            if count == limit + 1 && !gives_up && node == SUPERVISOR {
                 let untold = Cell::new(Phrase::new("is-not-told"), Tint::Warning, false);
-                lanes.bars.push(bar(TOP, *time, None, untold));
+                lanes.bars.push(bar(TOP, decision.time, None, untold));
             }
         }
     }
-    lanes.events.sort_by_key(|event| event.time);
-    lanes
+}
+
+/// A worker repeats its report until it is started. Only the one that has an effect is drawn.
+fn hide_repeated_reports(lanes: &mut Lanes, moment: &Moment<'_>) {
+    let decisions = moment.notes(&DECISIONS);
+    for report in arrivals(moment.past, &INFO, SUPERVISOR, &["exited"]) {
+        if decisions.iter().all(|decision| decision.time != report.time) {
+            let repeat = LaneArrow::received(SUPERVISOR, report.time, None, Tint::Quiet);
+            lanes.arrows.push(repeat.with_peer(report.from).hidden());
+        }
+    }
 }
