@@ -59,8 +59,10 @@ fn for_target(module: Vec<u8>) -> Result<Vec<u8>> {
     if is_browser || module.is_empty() {
         return Ok(module);
     }
-    // Clippy links no program, so it need not wait for the compiler.
-    if cfg!(clippy) {
+    // `cargo clippy` links no program, so it need not wait for the compiler. `cfg!(clippy)` would
+    // also hold in the build of the tests, which clippy compiles.
+    println!("cargo::rerun-if-env-changed=CLIPPY_ARGS");
+    if env::var_os("CLIPPY_ARGS").is_some() {
         return Ok(Vec::new());
     }
     #[cfg(feature = "native")]

@@ -1,8 +1,12 @@
-//! Has the unit tests of our libraries compiled without optimisation.
+//! Stands between cargo and the compiler when our crates are built for the tests, and does two
+//! things that a profile of cargo cannot.
 //!
-//! A library is compiled twice for the tests: for the laws and goldens, which replay millions of
-//! events, and with its own unit tests, which take seconds. Optimising the second takes minutes,
-//! and a profile of cargo cannot tell the two apart. So cargo calls xtask in the place of rustc.
+//! It compiles with clippy, which is the compiler with more lints. One build then serves the tests
+//! and the stage `lint`, whereas `cargo clippy` would check every crate and dependency once more.
+//!
+//! It also leaves the unit tests of a library unoptimised. A library is compiled twice: for the
+//! laws and goldens, which replay millions of events, and with its own unit tests, which take
+//! seconds. Optimising the second would take minutes.
 
 use crate::shell;
 use anyhow::Result;
@@ -12,6 +16,7 @@ use std::sync::OnceLock;
 
 /// Lets this command of cargo compile the crates of the workspace through xtask.
 pub(crate) fn put_between(cargo: &mut Command) {
+    // Asked only once, because the stage `lint` replaces the file of the running program.
     static XTASK: OnceLock<Option<PathBuf>> = OnceLock::new();
     if let Some(xtask) = XTASK.get_or_init(|| std::env::current_exe().ok()) {
         cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask);
@@ -23,16 +28,22 @@ pub(crate) fn is_compiler(argument: &str) -> bool {
     Path::new(argument).file_stem().is_some_and(|name| name == "rustc")
 }
 
-/// Runs the compiler.
+/// Runs clippy, which takes the compiler as its first argument.
 pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
-    let mut compiler = Command::new(rustc);
-    compiler.args(arguments);
+    let mut compiler = Command::new(clippy_beside(rustc));
+    compiler.arg(rustc).args(arguments);
     if compiles_unit_tests(arguments) {
         // Of two levels the last one counts.
         compiler.args(["-C", "opt-level=0", "-C", "codegen-units=16"]);
     }
     let code = shell::run(&mut compiler)?.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
+}
+
+/// The clippy of the same toolchain. If the compiler is found on the path, so is clippy.
+fn clippy_beside(rustc: &str) -> PathBuf {
+    let rustc = Path::new(rustc);
+    rustc.with_file_name("clippy-driver").with_extension(rustc.extension().unwrap_or_default())
 }
 
 fn compiles_unit_tests(arguments: &[String]) -> bool {
@@ -54,5 +65,11 @@ mod tests {
         assert!(!is_left("crates/check/tests/oracle.rs --test -C opt-level=2"));
         assert!(is_compiler("/opt/rust/bin/rustc") && is_compiler("rustc.exe"));
         assert!(!is_compiler("test"));
+    }
+
+    #[test]
+    fn clippy_comes_from_the_toolchain_of_the_compiler() {
+        assert_eq!(clippy_beside("/opt/rust/bin/rustc"), Path::new("/opt/rust/bin/clippy-driver"));
+        assert_eq!(clippy_beside("rustc.exe"), Path::new("clippy-driver.exe"));
     }
 }

@@ -15,6 +15,7 @@ mod chunk_loader;
 mod compiler_wrapper;
 mod development_check;
 mod fuzz;
+mod lint;
 mod refused_env_vars;
 mod released_programs;
 mod stderr_summary;
@@ -74,7 +75,7 @@ cargo xtask <command>
   catalogue              declare the modules of the protocols after a change to catalogue.toml
   setup [page]           install what is missing, or only what building the page needs
 
-Stages of test: tidy format lint no-std unit release protocol wasm page browser.
+Stages of test: tidy format unit release lint no-std protocol wasm page browser.
 Benchmarks: native growth checkers real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.

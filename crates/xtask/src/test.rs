@@ -1,11 +1,10 @@
 //! `cargo xtask test`: runs every check and counts what passed.
 
 use crate::{
-    bench, browser, build, compiler_wrapper, new_protocol_check, paths, refused_env_vars,
+    bench, browser, build, compiler_wrapper, lint, new_protocol_check, paths, refused_env_vars,
     released_programs, setup, shell, tidy,
 };
 use anyhow::{Context, Result};
-use faultline_catalogue::SELECTION_VARIABLE;
 use std::io::{BufRead, BufReader};
 use std::process::{Command, ExitCode, Stdio};
 use std::thread::{self, JoinHandle};
@@ -48,14 +47,15 @@ impl TestCounts {
 /// A stage: its name, a description, and a function that receives the test filters.
 type Stage = (&'static str, &'static str, fn(&[String]) -> Result<TestCounts>);
 
-/// The quickest stages come first, and those that use one processor run beside the page's build.
+/// The quickest stages come first. `unit` is built beside the page, and the next four stages reuse
+/// what these two builds have compiled.
 const STAGES: [Stage; 10] = [
     ("tidy", "rules for the repository", |_| tidy::check()),
     ("format", "cargo fmt", |_| format()),
-    ("lint", "clippy, natively and for the page; JavaScript and Python", |_| lint()),
-    ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
     ("unit", "unit tests, goldens and laws", unit),
     ("release", "programs that were written against a release", |_| released_programs::check()),
+    ("lint", "clippy, natively and for the page; JavaScript and Python", |_| lint::check()),
+    ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
     ("protocol", "adding a protocol takes one folder and one entry", |_| {
         new_protocol_check::check()
     }),
@@ -96,13 +96,17 @@ pub(crate) fn at_full_length() -> Result<bool> {
     Ok(shell::run(&mut xtask)?.success())
 }
 
-/// Begins to build the page and the benchmark for WebAssembly. Both end with steps that use one
-/// processor: the other one runs tests meanwhile. What fails here fails again in its stage, which
-/// says so.
-fn build_early() -> JoinHandle<()> {
-    thread::spawn(|| {
+/// Begins to build the page, while the tests are built and run. What follows the page takes only
+/// the processor time that they leave. What fails here fails again in its stage, which says so.
+fn build_early(with_no_std: bool) -> JoinHandle<()> {
+    thread::spawn(move || {
         if build::ensure_built(false).is_ok() {
             let _ = bench::module(is_nightly());
+        }
+        if with_no_std {
+            for package in NO_STD_PACKAGES {
+                let _ = shell::capture(&mut no_std_check(shell::patient_command("cargo"), package));
+            }
         }
     })
 }
@@ -131,13 +135,11 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
             }
         });
     }
-    let mut early = None;
+    let wants_early_builds = NEED_EARLY_BUILDS.iter().all(|name| wanted(name));
+    let mut early = wants_early_builds.then(|| build_early(wanted("no-std")));
     let mut total = TestCounts::default();
     let mut slow = Vec::new();
     for (name, meaning, work) in STAGES.iter().filter(|(name, ..)| wanted(name)) {
-        if *name == "lint" && NEED_EARLY_BUILDS.iter().all(|name| wanted(name)) {
-            early = Some(build_early());
-        }
         if NEED_EARLY_BUILDS.contains(name)
             && let Some(builds) = early.take()
         {
@@ -167,41 +169,6 @@ fn format() -> Result<TestCounts> {
     run_check(shell::command("cargo").args(["fmt", "--all", "--check"]))
 }
 
-/// The engine's build script needs Cranelift, which takes minutes to compile. Clippy shares it with
-/// the unit tests if these, which it depends on, are compiled as the profile `test` has them.
-const OPTIMISED_BELOW_CRANELIFT: [&str; 3] = ["memchr", "serde", "serde_core"];
-
-fn lint() -> Result<TestCounts> {
-    let as_in_tests = OPTIMISED_BELOW_CRANELIFT
-        .map(|package| format!("--config=profile.dev.package.{package}.opt-level=2"));
-    let mut count = run_check(shell::command("cargo").arg("clippy").args(as_in_tests).args([
-        "--quiet",
-        "--workspace",
-        "--all-targets",
-        "--",
-        "-D",
-        "warnings",
-    ]))?;
-    // The protocols are the same for every target, and have just been linted. One that is in the
-    // first load and one in a chunk show both kinds of code that is generated for them.
-    let mut for_page = shell::command("cargo");
-    count.add(run_check(for_page.env(SELECTION_VARIABLE, "raft,echo").args([
-        "clippy",
-        "--quiet",
-        "--package",
-        "faultline-web",
-        "--features",
-        "chunks,faultline-lab/selection",
-        "--target",
-        setup::WASM_TARGET,
-        "--",
-        "-D",
-        "warnings",
-    ]))?);
-    count.add(crate::script_lint::check()?);
-    Ok(count)
-}
-
 /// A command of cargo for the packages and the profile of the unit tests. With other packages cargo
 /// would choose other features of the dependencies, and compile everything again.
 pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
@@ -212,32 +179,30 @@ pub(crate) fn cargo_as_for_tests(command: &str) -> Command {
 }
 
 fn unit(filters: &[String]) -> Result<TestCounts> {
-    // Tested as the page's build compiles it, so that its dependencies are compiled once.
-    let mut bindgen = build::cargo_for_tools("test");
-    bindgen.args(["--bin", build::BINDGEN]);
     let mut count = TestCounts::default();
-    for mut cargo in [cargo_as_for_tests("test"), bindgen] {
+    for mut cargo in [cargo_as_for_tests("test"), lint::cargo_for_bindgen("test")] {
         cargo.args(["--no-fail-fast", "--"]).args(filters);
         count.add(run_and_count(&mut cargo, parse_cargo_summary)?);
     }
     Ok(count)
 }
 
-/// `kernel` and `protocols` separately: the features of another crate could enable the standard
-/// library.
+/// They are checked separately: the features of another crate could enable the standard library.
+const NO_STD_PACKAGES: [&str; 2] = ["faultline-kernel", "faultline-protocols"];
+
 fn no_std_build() -> Result<TestCounts> {
     let mut count = TestCounts::default();
-    for package in ["faultline-kernel", "faultline-protocols"] {
-        count.add(run_check(shell::command("cargo").args([
-            "check",
-            "--quiet",
-            "--package",
-            package,
-            "--target",
-            setup::NO_STD_TARGET,
-        ]))?);
+    for package in NO_STD_PACKAGES {
+        count.add(run_check(&mut no_std_check(shell::command("cargo"), package))?);
     }
     Ok(count)
+}
+
+/// It uses the folder of the page's profile, where the build of the tests never waits for it.
+fn no_std_check(mut cargo: Command, package: &str) -> Command {
+    cargo.args(["check", "--quiet", "--profile", "web", "--target", setup::NO_STD_TARGET]);
+    cargo.args(["--package", package]);
+    cargo
 }
 
 /// Writes the log of every scenario, and of long runs with faults, in WebAssembly, compiled like
