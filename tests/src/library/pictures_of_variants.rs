@@ -83,9 +83,14 @@ pub(crate) fn variants(id: &str, story: &Scenario) -> Vec<Variant> {
     let at_us = times[0].0.saturating_sub(1);
     inputs.retain(|input| input["at_us"].as_u64() <= Some(at_us) || input["do"] == "request");
     let place = inputs.partition_point(|input| input["at_us"].as_u64() <= Some(at_us));
+    // A node that the story has crashed already stays down, and its crash is no news.
+    let is_switch = |input: &&Value| {
+        input["node"] == json!(victim) && (input["do"] == "crash" || input["do"] == "restart")
+    };
+    let is_running = inputs[..place].iter().rfind(is_switch).is_none_or(|it| it["do"] == "restart");
     inputs.insert(place, json!({ "at_us": at_us, "do": "crash", "node": victim }));
     untold["inputs"] = inputs.into();
-    let crashed = variant(format!("{victim} crashed"), &untold, Some(victim));
+    let crashed = variant(format!("{victim} crashed"), &untold, is_running.then_some(victim));
     exchanged.into_iter().chain(crashed).collect()
 }
 
