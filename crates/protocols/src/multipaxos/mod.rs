@@ -69,7 +69,7 @@ use crate::shared::kv::kv_requests;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
 
 /// The protocol.
@@ -82,6 +82,7 @@ pub type ThisProtocol = MultiPaxos;
 impl faultline_kernel::Protocol for MultiPaxos {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

@@ -193,80 +193,62 @@ paxos-badge = ballot { $number }
 ## The picture
 
 paxos-picture-focus = Table of ballots
-paxos-picture-focus-phases = The two phases
-paxos-picture-focus-timeline = The way of a value
+paxos-picture-focus-timeline = Timeline
 paxos-picture-focus-duel = Timeline of a duel
-paxos-picture-focus-numbers = Promises and ballot numbers
 paxos-picture-focus-decision = Proposals and the decision
 paxos-picture-focus-quorums = Quorums
 paxos-picture-proposer = Proposer { $letter }
 paxos-picture-acceptor = Acceptor { $number }
 paxos-picture-learner = Learner { $number }
 paxos-picture-ballot = ballot { $ballot }
-paxos-picture-prepares = { $value ->
-    [none] in ballot { $ballot }
-   *[other] wants { $value }
-    }
 paxos-picture-proposes = proposes { $value }
 paxos-picture-preempted = ballot { $ballot } refused
-paxos-picture-is-free = no promise
+paxos-picture-no-promise = no promise
 paxos-picture-promises = promises
 paxos-picture-accepted = accepted
 paxos-picture-wants = wants
-paxos-picture-chosen = learned
-paxos-picture-waits = is listening
+paxos-picture-learned = learned
+paxos-picture-listens = is listening
 paxos-picture-knows = knows: { $value }
-paxos-picture-is-bound = refuses below { $ballot }
-paxos-picture-two-values = { $first }, { $last }
+paxos-picture-refuses-below = refuses below { $ballot }
 paxos-picture-reports = reports
 paxos-picture-refused = refused
-paxos-picture-is-chosen = chosen
 paxos-picture-prepare = Prepare { $ballot }
 paxos-picture-has-promised = promised { $ballot }
 paxos-picture-forgets = forgot promise { $ballot }
 paxos-picture-learns = learns { $value }
 paxos-picture-backs-off = waits
 paxos-picture-gives-way = gives way
-paxos-picture-hears-no-leader = two leaders
-paxos-picture-hears-leader = one leader
-paxos-picture-chosen-band = { $value } is chosen
-paxos-picture-chosen-too = { $value } is chosen too
-paxos-picture-ballots = What the acceptors answered
-paxos-picture-accept = Accept { $ballot }
+paxos-picture-two-leaders = two leaders
+paxos-picture-one-leader = one leader
+paxos-picture-is-chosen = { $value } is chosen
+paxos-picture-is-chosen-too = { $value } is chosen too
+paxos-picture-table-title = What the acceptors answered
 paxos-picture-no-report = promise
-paxos-picture-proposal = proposes { $value }
-paxos-picture-has-accepted = accepted { $value } in ballot { $ballot }
 paxos-picture-phase-1 = Phase 1
 paxos-picture-phase-2 = Phase 2
-paxos-picture-needs = A ballot needs { $promises } of { $acceptors } promises, then { $votes } of { $acceptors } votes
+paxos-picture-quorum-sizes = A ballot needs { $promises } of { $acceptors } promises, then { $votes } of { $acceptors } votes
 paxos-picture-chose = chose { $value } in ballot { $ballot }
 paxos-picture-promisers = promised ballot { $ballot }
-paxos-picture-request = Accept { $value }
-paxos-picture-waited = waits { $time }
+paxos-picture-accept-value = Accept { $value }
+paxos-picture-random-wait = waits { $time }
 paxos-picture-is-idle = has no request
-paxos-picture-reply-promise = Promise { $ballot }
-paxos-picture-reply-accepted = Accepted
-paxos-picture-too-low = { $promised ->
+paxos-picture-promise = Promise { $ballot }
+paxos-picture-accepted-reply = Accepted
+paxos-picture-refused-by-promise = { $promised ->
     [none] { $value } refused
    *[other] { $value } refused: promised { $promised }
     }
 paxos-picture-decides = decides { $value }
-paxos-picture-attempt = { $value ->
-    [none] ballot { $ballot }
-   *[other] ballot { $ballot }, wants { $value }
-    }
-paxos-picture-decided = { $value ->
-    [none] undecided
-   *[other] has decided
-    }
-paxos-picture-proposed = Accept { $ballot }: { $value }
-paxos-picture-comes-late = Prepare { $ballot } is too late
-paxos-picture-reply-report = Promise, reports { $value }
+paxos-picture-decided = has decided
+paxos-picture-accept = Accept { $ballot }: { $value }
+paxos-picture-prepare-too-late = Prepare { $ballot } is too late
+paxos-picture-promise-reports = Promise, reports { $value }
 paxos-picture-ignored = ignored
 paxos-picture-enough-promises = { $count } of { $acceptors } promises
 paxos-picture-enough-votes = { $count } of { $acceptors }: { $value } is chosen
 paxos-picture-score = Ballots: { $ballots }. Values chosen: { $chosen }.
-paxos-picture-silence = hears no heartbeat
+paxos-picture-hears-no-heartbeat = hears no heartbeat
 paxos-picture-leads = leader
 paxos-picture-leads-too = leader too
 paxos-picture-own-ballots = ballots { $first }, { $second }, { $third } …
@@ -275,27 +257,22 @@ paxos-picture-as-acceptor = acceptor
 paxos-picture-as-learner = learner
 paxos-picture-holds = has { $value }
 paxos-picture-replies = { $count }, needs { $enough }
-paxos-picture-unaware = these { $count } know nothing of { $value }
+paxos-picture-unaware = { $count ->
+    [one] this one knows nothing of { $value }
+   *[other] these { $count } know nothing of { $value }
+    }
 paxos-picture-votes-for = votes { $value }
 paxos-picture-decision = Decision: { $value }
-paxos-picture-candidates = Different values proposed: { $count }
-paxos-picture-focus-votes = Promises and votes
-paxos-picture-focus-reports = What the proposers have heard
-paxos-picture-focus-leaders = Who leads
-paxos-picture-has-voted = accepted { $value }
+paxos-picture-proposed-values = Different values proposed: { $count }
+paxos-picture-has-accepted = accepted { $value }
 paxos-picture-uses = uses
 paxos-picture-promised = promised
-paxos-picture-forgotten = { $ballot }, forgotten
-paxos-picture-is-beaten = ballot { $ballot } failed
-paxos-picture-refuses = refused { $value }
-paxos-picture-unheard = not heard
-paxos-picture-no-vote = reported none
-paxos-picture-ignores = { $value }: ignored
+paxos-picture-lost-promise = { $ballot }, forgotten
+paxos-picture-ballot-failed = ballot { $ballot } failed
+paxos-picture-has-refused = refused { $value }
 paxos-picture-may-have-chosen = { $proposer }’s doubt: did these choose { $value }?
-paxos-picture-answers = asked for { $wish }, answers { $value }
-paxos-picture-its-vote = its vote
+paxos-picture-late-answer = asked for { $wish }, answers { $value }
 paxos-picture-reported = reported { $value }
-paxos-picture-focus-proposals = The proposals side by side
 paxos-picture-value-chosen = { $value } chosen
 paxos-picture-promised-to = promised to
 paxos-picture-has-restarted = restarted, promise lost
@@ -303,3 +280,10 @@ paxos-picture-broke-promise = broke its promise
 paxos-picture-won = Ballot { $ballot } has chosen { $value }.
 paxos-picture-hands-over = Propose it for me
 paxos-picture-heartbeat = heartbeat
+paxos-picture-wants-value = wants { $value }
+paxos-picture-in-ballot = in ballot { $ballot }
+paxos-picture-value-refused = { $value } refused
+paxos-picture-undecided = undecided
+paxos-picture-reports-heading = Promise { $ballot }
+paxos-picture-is-forgotten = forgotten
+paxos-picture-will-refuse = will refuse

@@ -57,7 +57,9 @@ pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -69,6 +71,7 @@ pub type ThisProtocol = Paxos;
 impl faultline_kernel::Protocol for Paxos {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

@@ -38,10 +38,10 @@ fn has_pole(picture: &Picture, start: &str) -> bool {
 
 #[test]
 fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
-    let Some(before) = usual_at("paxos", "ignored-report", 90_000) else { return };
-    let Some(after) = usual_at("paxos", "ignored-report", 196_000) else { return };
-    assert!(place(&after, "Prepare 2").left > place(&after, "Prepare 1").right);
-    assert_eq!(place(&before, "Prepare 1"), place(&after, "Prepare 1"));
+    let Some(before) = usual_at("multipaxos", "one-leader", 147_000) else { return };
+    let Some(after) = usual_at("multipaxos", "one-leader", 267_000) else { return };
+    assert!(place(&after, "slot 2").left > place(&after, "slot 1").right);
+    assert_eq!(place(&before, "slot 1"), place(&after, "slot 1"));
 }
 
 #[test]

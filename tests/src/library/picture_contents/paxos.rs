@@ -84,18 +84,16 @@ fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen(
     let before = session.picture(LAPTOP);
     let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
     assert!(messages.contains(&"Promise 2, reports blue"), "{messages:?}");
-    let card = texts(&before, |it| it == Subject::Node(NodeId(2)));
-    assert!(card.ends_with(&["Acceptor 1", "refuses below 2", "accepted", "blue"]), "{card:?}");
-    assert_eq!(row(&before, 3), ["Acceptor 1", "promise", "blue", "reports", "blue"]);
-    assert_eq!(counts(&before, ["Accept 2", "chosen"]), [1, 0]);
+    assert_eq!(row(&before, 3), ["Acceptor 1", "blue", "reports", "blue"]);
+    assert_eq!(counts(&before, ["ballot 2", "blue chosen"]), [1, 0]);
     go_to(&mut session, Time(196_000));
-    let words = ["blue", "Accept 2", "chosen"];
+    let words = ["blue", "ballot 2", "blue chosen"];
     assert_eq!(counts(&session.picture(LAPTOP), words), [5, 1, 1]);
 }
 
 #[test]
 fn a_forgotten_promise_is_marked() {
-    for (focus, word) in [("ballots", "no promise"), ("votes", "forgotten")] {
+    for (focus, word) in [("timeline", "no promise"), ("votes", "forgotten")] {
         let Some(mut session) = focused("multipaxos", "forgotten-promise", focus, |_| {}) else {
             break;
         };
@@ -120,9 +118,8 @@ fn an_acceptor_that_forgets_its_promise_is_in_two_majorities() {
 #[test]
 fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
     let Some(picture) = picture_at("paxos", "adopted-value", 179_000) else { return };
-    let mut card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
-    card.retain(|it| it.starts_with("reported") || it.ends_with("heard"));
-    assert_eq!(card, ["reported blue", "not heard", "reported none"]);
+    let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
+    assert!(["red", "ballot 1", "reported blue"].iter().all(|it| card.contains(it)), "{card:?}");
     assert_eq!(areas(&picture), [[3, 4]]);
 }
 
@@ -143,14 +140,14 @@ fn a_server_with_all_roles_has_a_row_for_each_and_ballots_of_its_own() {
 #[test]
 fn a_vote_that_no_disk_has_yet_chooses_nothing() {
     let slow_disks = |scenario: &mut Scenario| scenario.network.disk_us = [40_000; 2];
-    let Some(mut session) = usual("paxos", "two-phases", slow_disks) else { return };
+    let Some(mut session) = focused("paxos", "two-phases", "quorums", slow_disks) else { return };
     let mut seen = [false; 2];
     for millis in (0..400).step_by(5) {
         go_to(&mut session, Time(millis * 1_000));
         let picture = session.picture(LAPTOP);
         let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
         let saved = on_cards.iter().filter(|text| **text == "blue").count();
-        let is_chosen = texts(&picture, |it| it == Subject::Figure).contains(&"chosen");
+        let is_chosen = counts(&picture, ["chose blue in ballot 1"]) == [1];
         assert!(saved >= 2 || !is_chosen, "at {millis} ms");
         seen[usize::from(is_chosen)] = true;
     }
@@ -168,7 +165,7 @@ fn a_value_is_chosen_with_the_vote_that_completes_a_majority() {
 #[test]
 fn a_duel_has_promises_and_refusals_and_no_vote() {
     let Some(picture) = picture_at("paxos", "duelling-proposers", 102_000) else { return };
-    let words = ["promised 2", "blue refused", "red refused", "has blue", "has red"];
+    let words = ["promised 2", "blue refused", "red refused", "accepted blue", "accepted red"];
     assert_eq!(counts(&picture, words), [1, 1, 1, 0, 0]);
 }
 
@@ -180,7 +177,7 @@ fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
 
 #[test]
 fn a_row_says_what_a_new_leader_has_found_for_each_slot() {
-    for (time_us, count) in [(256_000, [1, 0]), (276_000, [1, 1])] {
+    for (time_us, count) in [(256_000, [0, 0]), (276_000, [2, 1])] {
         let Some(picture) = picture_at("multipaxos", "new-leader-holes", time_us) else { return };
         assert_eq!(counts(&picture, ["reported", "nothing"]), count);
     }
@@ -227,10 +224,10 @@ fn phase_1_has_one_band_however_many_slots_follow() {
 }
 
 #[test]
-fn a_refusal_names_the_promise() {
-    let Some(mut session) = focused("paxos", "stale-accept", "numbers", |_| {}) else { return };
+fn the_first_refusal_of_a_proposal_names_the_promise() {
+    let Some(mut session) = focused("paxos", "stale-accept", "timeline", |_| {}) else { return };
     go_to(&mut session, Time(312_000));
-    assert_eq!(counts(&session.picture(LAPTOP), ["blue refused: promised 2"]), [3]);
+    assert_eq!(counts(&session.picture(LAPTOP), ["blue refused: promised 2"]), [1]);
 }
 
 #[test]

@@ -46,11 +46,11 @@ fn status(node: &Node) -> Phrase {
         return Phrase::new("knows").with("value", vote.value);
     }
     match &node.role {
-        Role::Proposer(it) => match it.client_value {
-            Some(value) => Phrase::new("wishes").with("value", value),
+        Role::Proposer(proposer) => match proposer.client_value {
+            Some(value) => Phrase::new("wants").with("value", value),
             None => Phrase::new("is-idle"),
         },
-        Role::Learner(_) => Phrase::new("waits"),
+        Role::Learner(_) => Phrase::new("undecided"),
         Role::Acceptor(acceptor) => acceptor_status(acceptor),
         Role::Coordinator(coordinator) => {
             let phrase = match coordinator.phase {
@@ -69,7 +69,7 @@ fn acceptor_status(acceptor: &Acceptor) -> Phrase {
     match (acceptor.accepted, acceptor.promised) {
         _ if show::may_accept_any(acceptor) => Phrase::new("takes-any"),
         (Some(vote), _) => Phrase::new("holds").with("value", vote.value),
-        (None, Ballot::NONE) => Phrase::new("is-free"),
-        (None, promised) => Phrase::new("is-bound").with("ballot", promised),
+        (None, Ballot::NONE) => Phrase::new("no-promise"),
+        (None, promised) => Phrase::new("has-promised").with("ballot", promised),
     }
 }

@@ -2,205 +2,213 @@
 //! node waited for have arrows.
 
 use super::super::coordinator::is_fast;
+use super::super::protocol_info::INFO;
 use super::Moment;
-use crate::shared::consensus::ballot_deeds::{Act, Deed, Deeds};
-use crate::shared::consensus::ballot_lanes::stages;
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, distinct, last_of};
+use crate::shared::consensus::ballot_lanes::{begin_band, end_band, just_before};
 use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// How many of the latest deeds are drawn.
 const DEEDS_MAX: usize = 64;
-/// How much is shown of the time before the first proposal.
-const MARGIN: Span = Span::millis(1);
+/// How many proposers have a lane, unless only one matters or the reader asks for more.
+const PROPOSERS_MAX: usize = 2;
+/// The message delays of a fast round, and those of one with a collision.
+const FAST_DELAYS: usize = 2;
+const DELAYS_MAX: usize = 4;
 
-pub(super) fn lanes(moment: &Moment<'_>, deeds: &Deeds) -> Lanes {
+pub(super) fn lanes(moment: &Moment<'_>, ballots: &Ballots) -> Lanes {
     let roles = moment.config.roles;
+    let proposers = Vec::from_iter(nodes(roles.proposers()));
+    // Only a story, which has no decisive event, knows in advance that one proposer is enough.
+    let named = proposers.iter().filter(|it| moment.subject.nodes.contains(it)).count();
+    let count = if named == 1 && moment.subject.event.is_none() { 1 } else { PROPOSERS_MAX };
+    let mut order = moment.subject.choose(&proposers, count);
     // Further proposers stand below the acceptors, so that their arrows cross no others.
-    let (all, is_one) = (roles.proposers(), moment.focus == "fast-path");
-    let (first, others) = (all.start..all.start + 1, all.start + 1..all.end);
-    let order = match is_one {
-        true => [roles.coordinators(), first, roles.acceptors(), roles.learners(), 0..0],
-        false => [first, roles.acceptors(), others, roles.coordinators(), roles.learners()],
-    };
-    let mut lanes = Lanes::new(order.into_iter().flat_map(nodes).collect());
-    (lanes.messages, lanes.is_to_scale) = (LaneMessages::Described, true);
+    order.splice(1..1, ballots.acceptors.iter().copied());
+    order.extend(nodes(roles.coordinators()).chain(nodes(roles.learners())));
+    let mut lanes = Lanes::new(order);
+    lanes.messages = LaneMessages::Described;
+    lanes.is_to_scale = true;
     lanes.sets_others_aside = true;
-    lanes.bands = delays(deeds, roles.acceptors().len());
-    lanes.since = lanes.bands.first().map(|band| Time(band.from.0.saturating_sub(MARGIN.0)));
-    let shown = &deeds.0[deeds.0.len().saturating_sub(DEEDS_MAX)..];
-    for (place, deed) in shown.iter().enumerate() {
-        add(moment, &mut lanes, deed, &shown[place + 1..]);
+    lanes.bands = delays(ballots);
+    lanes.since = lanes.bands.first().map(|band| just_before(band.from));
+    lanes.title = Some(score(moment, ballots));
+    let deeds = last_of(&ballots.deeds, DEEDS_MAX);
+    let has_rivals = distinct(deeds.iter().filter_map(Deed::vote)).len() > 1;
+    for (place, deed) in deeds.iter().enumerate() {
+        let later = &deeds[place + 1..];
+        if let Act::Sends(value) = deed.act {
+            add_sending(&mut lanes, moment, deed, value, later);
+        } else if deed.begins_phase_2() && Some(deed.time) >= lanes.since {
+            add_proposal(&mut lanes, ballots, deed, later);
+        } else if let Some(value) = deed.vote() {
+            add_vote(&mut lanes, moment, deed, later, has_rivals.then_some(value));
+        }
     }
-    for (count, node) in nodes(roles.learners()).enumerate() {
-        count_votes(moment, &mut lanes, shown, node, count == 0);
+    let learners: Vec<NodeId> = nodes(roles.learners()).collect();
+    for learner in moment.subject.choose(&learners, 1) {
+        add_learning(&mut lanes, moment, deeds, learner);
     }
-    lanes.events.sort_by_key(|event| event.time);
-    lanes.title = Some(score(moment, shown));
     lanes
 }
 
-fn add(moment: &Moment<'_>, lanes: &mut Lanes, deed: &Deed, later: &[Deed]) {
-    let roles = moment.config.roles;
-    let words = |id, value: Value| Phrase::new(id).with("ballot", deed.ballot).with("value", value);
-    let next_round = later.iter().find(|it| matches!(it.act, Act::Proposes(_)));
-    let is_settled = later.iter().any(|it| matches!(it.act, Act::Learns(_)));
-    let sent =
-        |words, tint, peer| LaneArrow::sent(deed.node, deed.time, words, tint).with_peer(peer);
-    if let Act::Sends(value) = deed.act {
-        let is_for = |it: &Deed| it.act == Act::Accepts(value) && is_fast(it.ballot);
-        // Once another round has begun, the way of its last vote stands for all.
-        let last = later.iter().rfind(|it| is_for(it)).filter(|_| next_round.is_some());
-        for acceptor in nodes(roles.acceptors()) {
-            let is_vote = |it: &&Deed| it.node == acceptor && matches!(it.act, Act::Accepts(_));
-            if later.iter().find(is_vote).is_none_or(is_for) {
-                let arrow = sent(Some(Phrase::of(value)), Tint::Of(value), acceptor).stressed();
-                lanes.arrows.extend(last.is_none_or(|it| it.node == acceptor).then_some(arrow));
-                continue;
-            }
-            // It was turned away. One example is enough, and only until the next round.
-            let is_first = lanes.events.iter().all(|it| !it.is_refusal);
-            let mut arrivals = moment.past.arrivals(acceptor).into_iter();
-            let late = arrivals.find(|it| it.from == deed.node && it.time > deed.time);
-            if let Some(late) = late.filter(|_| is_first && next_round.is_none()) {
-                lanes.arrows.push(sent(None, Tint::Quiet, acceptor));
-                let words = Some(words("too-late", value));
-                let event = LaneEvent::new(acceptor, late.time, words, Tint::Of(value));
-                lanes.events.push(event.refusal());
-            }
-        }
-    } else if let Act::Proposes(value) = deed.act {
-        if lanes.since.is_some_and(|since| deed.time < since) {
-            return;
-        }
-        let (id, event) =
-            if value == Value::Nothing { ("take-any", "opens") } else { ("accept", "settles") };
-        // Once the value is known, the bars of the votes say it.
-        let label = (!is_settled).then(|| words(id, value));
-        let arrows = nodes(roles.acceptors()).map(|it| sent(label.clone(), Tint::Of(value), it));
-        lanes.arrows.extend(arrows.map(LaneArrow::stressed));
-        let tint = if value == Value::Nothing { Tint::Plain } else { Tint::Warning };
-        lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words(event, value)), tint));
-    } else if let Act::Accepts(value) = deed.act {
-        let is_void = next_round.is_some_and(|it| it.ballot > deed.ballot);
-        let id = if is_fast(deed.ballot) { "has-voted" } else { "has-accepted" };
-        let cell = Cell::new(words(id, value), Tint::Of(value), !is_void);
-        // With one value there is nothing to compare, and bars would hide its way.
-        match moment.focus == "fast-path" {
-            true => lanes.events.push(LaneEvent::new(deed.node, deed.time, None, cell.tint)),
-            false => switch(&mut lanes.bars, deed.node, deed.time, Some(cell)),
-        }
-        // The votes that told a coordinator of a collision.
-        if let Some(next) = next_round.filter(|it| it.ballot.0 == deed.ballot.0 + 1) {
-            let mut heard = votes_heard(moment, next.node);
-            let is_heard =
-                heard.any(|it| it.1 == deed.node && it.0 > deed.time && it.0 <= next.time);
-            let is_last = later.iter().all(|it| (it.act, it.ballot) != (deed.act, deed.ballot));
-            let is_shown = is_heard && (is_last || !is_settled);
-            lanes.arrows.extend(is_shown.then(|| sent(None, Tint::Of(value), next.node)));
+fn sent(deed: &Deed, to: NodeId, words: Option<Phrase>, tint: Tint) -> LaneArrow {
+    LaneArrow::sent(deed.node, deed.time, words, tint).with_peer(to)
+}
+
+/// A value on its way from a proposer to the acceptors that take it.
+fn add_sending(lanes: &mut Lanes, moment: &Moment<'_>, deed: &Deed, value: Value, later: &[Deed]) {
+    let is_for = |vote: &Deed| vote.vote() == Some(value) && is_fast(vote.ballot);
+    let is_over = later.iter().any(Deed::begins_phase_2);
+    // Once another round has begun, the way of its last vote stands for all.
+    let last = later.iter().rfind(|vote| is_over && is_for(vote));
+    for acceptor in nodes(moment.config.roles.acceptors()) {
+        if later.iter().find(|it| it.node == acceptor && it.vote().is_some()).is_none_or(is_for) {
+            let arrow = sent(deed, acceptor, Some(Phrase::of(value)), Tint::Of(value)).stressed();
+            lanes.arrows.extend(last.is_none_or(|last| last.node == acceptor).then_some(arrow));
+        } else if !is_over && lanes.events.iter().all(|event| !event.is_refusal) {
+            // It was turned away. One example is enough.
+            let arrivals = moment.past.arrivals(acceptor);
+            let late = arrivals.iter().find(|it| it.from == deed.node && it.time > deed.time);
+            let Some(late) = late else { continue };
+            lanes.arrows.push(sent(deed, acceptor, None, Tint::Quiet));
+            let words = Some(Phrase::new("too-late").with("value", value));
+            lanes
+                .events
+                .push(LaneEvent::new(acceptor, late.time, words, Tint::Of(value)).refusal());
         }
     }
 }
 
-/// When a node heard of whose vote.
-fn votes_heard(moment: &Moment<'_>, node: NodeId) -> impl Iterator<Item = (Time, NodeId)> {
-    let kinds = <super::FastPaxos as faultline_kernel::Protocol>::INFO.messages;
-    let votes = moment.past.arrivals(node).into_iter();
-    votes.filter(|it| kinds[usize::from(it.kind)].id == "accepted").map(|it| (it.time, it.from))
+/// A coordinator opens a fast round, or proposes a value itself.
+fn add_proposal(lanes: &mut Lanes, ballots: &Ballots, deed: &Deed, later: &[Deed]) {
+    let value = deed.proposal().unwrap_or(Value::Nothing);
+    let words = |id| Some(Phrase::new(id).with("ballot", deed.ballot).with("value", value));
+    let has_phase_1 = ballots.starts().any(|start| start.ballot == deed.ballot);
+    let (message, event, tint) = match deed.proposal() {
+        None => ("take-any", "opens", Tint::Plain),
+        Some(_) if has_phase_1 => ("accept", "proposes", Tint::Plain),
+        Some(_) => ("accept", "sees-collision", Tint::Warning),
+    };
+    lanes.events.push(LaneEvent::new(deed.node, deed.time, words(event), tint));
+    // Once the value is known, the bars of the votes say it.
+    let label = words(message).filter(|_| !later.iter().any(Deed::is_learning));
+    let arrow = |to: &NodeId| sent(deed, *to, label.clone(), Tint::Of(value)).stressed();
+    lanes.arrows.extend(ballots.acceptors.iter().map(arrow));
 }
 
-/// The votes of the latest round on their way to a learner, until it has enough. Those of
-/// a collision tell it nothing.
-fn count_votes(
-    moment: &Moment<'_>,
+/// A vote is a bar where there are values to compare, and else a dot, which hides no arrow.
+fn add_vote(
     lanes: &mut Lanes,
-    deeds: &[Deed],
-    learner: NodeId,
-    has_arrows: bool,
+    moment: &Moment<'_>,
+    vote: &Deed,
+    later: &[Deed],
+    bar: Option<Value>,
 ) {
-    let learned = deeds.iter().find(|it| it.node == learner && matches!(it.act, Act::Learns(_)));
-    let votes = deeds.iter().filter(|it| matches!(it.act, Act::Accepts(_)));
-    let votes = votes.filter(|it| learned.is_none_or(|end| it.time < end.time));
-    let round = deeds.iter().filter(|it| matches!(it.act, Act::Proposes(_)));
-    let round =
-        round.filter(|it| learned.is_none_or(|end| it.time < end.time)).map(|it| it.ballot).max();
-    let votes: Vec<&Deed> = votes.filter(|it| Some(it.ballot) == round).collect();
-    let Some(&&Deed { act: act @ Act::Accepts(value), ballot, .. }) = votes.first() else { return };
-    if votes.iter().any(|it| it.act != act) {
-        return;
+    let tint = vote.vote().map_or(Tint::Plain, Tint::Of);
+    let next_round = later.iter().find(|deed| deed.begins_phase_2() && deed.ballot > vote.ballot);
+    if let Some(value) = bar {
+        let in_round = Phrase::new("has-accepted").with("ballot", vote.ballot).with("value", value);
+        let words = if is_fast(vote.ballot) { Phrase::of(value) } else { in_round };
+        let cell = Cell::new(words, tint, next_round.is_none());
+        switch(&mut lanes.bars, vote.node, vote.time, Some(cell));
+    } else {
+        lanes.events.push(LaneEvent::new(vote.node, vote.time, None, tint));
     }
-    let heard: Vec<_> = votes_heard(moment, learner).collect();
-    for vote in votes {
-        let arrival = heard.iter().find(|it| it.1 == vote.node && it.0 > vote.time).map(|it| it.0);
-        if learned.is_none_or(|end| arrival.is_some_and(|it| it <= end.time)) {
-            let words = learned.is_none().then(|| Phrase::new("vote").with("value", value));
-            let arrow = LaneArrow::sent(vote.node, vote.time, words, Tint::Of(value)).stressed();
-            lanes.arrows.extend(has_arrows.then(|| arrow.with_peer(learner)));
+    // The votes that told a coordinator of a collision. In the end, one of each value is enough.
+    if let Some(next) = next_round.filter(|next| next.ballot.0 == vote.ballot.0 + 1) {
+        let is_last = !later.iter().any(|it| it.act == vote.act && it.ballot == vote.ballot);
+        if is_heard(moment, vote, next) && (is_last || !later.iter().any(Deed::is_learning)) {
+            lanes.arrows.push(sent(vote, next.node, None, tint));
         }
     }
-    if let Some(learned) = learned.filter(|end| heard.iter().any(|it| it.0 == end.time)) {
-        let words = Phrase::new("has-enough").with("count", moment.config.quorum(ballot).enough);
+}
+
+/// Whether a node had heard of a vote when it did this deed.
+fn is_heard(moment: &Moment<'_>, vote: &Deed, deed: &Deed) -> bool {
+    let heard = arrived(moment.past, &INFO, deed.node, "accepted");
+    heard.iter().any(|it| it.from == vote.node && it.time > vote.time && it.time <= deed.time)
+}
+
+/// The votes of the latest round on their way to a learner, until it has enough. Those of a
+/// collision tell it nothing.
+fn add_learning(lanes: &mut Lanes, moment: &Moment<'_>, deeds: &[Deed], learner: NodeId) {
+    let end = deeds.iter().position(|deed| deed.node == learner && deed.is_learning());
+    let (before, learning) = (&deeds[..end.unwrap_or(deeds.len())], end.map(|end| &deeds[end]));
+    let round = before.iter().filter(|deed| deed.begins_phase_2()).map(|deed| deed.ballot).max();
+    let Some(round) = round else { return };
+    let votes = || before.iter().filter(|deed| deed.ballot == round && deed.vote().is_some());
+    let [value] = distinct(votes().filter_map(Deed::vote))[..] else { return };
+    for vote in votes().filter(|vote| learning.is_none_or(|end| is_heard(moment, vote, end))) {
+        let words = learning.is_none().then(|| Phrase::new("vote").with("value", value));
+        lanes.arrows.push(sent(vote, learner, words, Tint::Of(value)).stressed());
+    }
+    if let Some(learning) = learning.filter(|end| end.act == Act::Learns(value)) {
+        let words = Phrase::new("enough-votes").with("count", moment.config.quorum(round).enough);
         let cell = Cell::new(words.with("value", value), Tint::Of(value), true);
-        switch(&mut lanes.bars, learner, learned.time, Some(cell));
+        switch(&mut lanes.bars, learner, learning.time, Some(cell));
     }
 }
 
 /// The votes of the latest round that has any, and how many it needed once it is over.
-fn score(moment: &Moment<'_>, deeds: &[Deed]) -> Phrase {
-    let proposals = deeds.iter().filter(|it| matches!(it.act, Act::Proposes(_)));
-    let Some(last) = proposals.map(|it| it.ballot).max() else { return Phrase::new("no-round") };
-    let votes = deeds.iter().filter(|it| matches!(it.act, Act::Accepts(_)));
-    let round = votes.map(|it| it.ballot).max().unwrap_or(last);
-    let mut counts: Vec<(Value, u64)> = Vec::new();
-    for deed in deeds.iter().filter(|it| it.ballot == round) {
-        let Act::Accepts(value) = deed.act else { continue };
-        match counts.iter_mut().find(|it| it.0 == value) {
-            Some(known) => known.1 += 1,
-            None => counts.push((value, 1)),
-        }
-    }
-    let count = |(value, count): (Value, u64)| {
+fn score(moment: &Moment<'_>, ballots: &Ballots) -> Phrase {
+    let highest =
+        |test: fn(&&Deed) -> bool| ballots.deeds.iter().filter(test).map(|it| it.ballot).max();
+    let Some(last) = highest(|deed| deed.begins_phase_2()) else { return Phrase::new("no-round") };
+    let round = highest(|deed| deed.vote().is_some()).unwrap_or(last);
+    let votes = || ballots.in_ballot(round).filter_map(Deed::vote);
+    let count = |value: Value| {
+        let count = votes().filter(|vote| *vote == value).count() as u64;
         Phrase::new("votes-for").with("value", value).with("count", count)
     };
-    let name = Phrase::new(if is_fast(round) { "fast" } else { "classic-round" });
-    let is_learned = deeds.iter().any(|it| matches!(it.act, Act::Learns(_)));
-    let id = if round < last || is_learned { "final-score" } else { "score" };
-    let title = Phrase::new(if counts.is_empty() { "no-votes" } else { id });
-    let title = title.with("enough", moment.config.quorum(round).enough);
-    let title = title.with_phrase("round", name.with("ballot", round));
-    title.with_phrase("votes", Phrase::list(counts.into_iter().map(count)))
+    let [fast, classic] = if votes().next().is_none() {
+        ["no-fast-votes", "no-classic-votes"]
+    } else if round < last || ballots.deeds.iter().any(Deed::is_learning) {
+        ["final-fast-score", "final-classic-score"]
+    } else {
+        ["fast-score", "classic-score"]
+    };
+    Phrase::new(if is_fast(round) { fast } else { classic })
+        .with("ballot", round)
+        .with("enough", moment.config.quorum(round).enough)
+        .with_phrase("votes", Phrase::list(distinct(votes()).into_iter().map(count)))
 }
 
 /// A band for each message delay from the first proposal on, until a node knows the chosen value or
 /// a timeout starts another round. One to the acceptors ends with the last of their votes.
-fn delays(deeds: &Deeds, acceptors: usize) -> Vec<Band> {
-    let (mut beginnings, mut end, mut votes) = (Vec::new(), None, Vec::new());
-    let mut begin = |time| {
-        let number = beginnings.len() as u64 + 1;
-        let tint = if number <= 2 { Tint::Good } else { Tint::Warning };
-        beginnings.extend(
-            (number <= 4).then(|| (time, Phrase::new("delay").with("number", number), tint)),
-        );
-    };
-    let mut later = deeds.0.iter().skip_while(|deed| !matches!(deed.act, Act::Sends(_)));
-    later.next().into_iter().for_each(|first| begin(first.time));
-    for deed in later {
-        let is_over = matches!(deed.act, Act::Learns(_) | Act::Starts);
-        let is_proposal = matches!(deed.act, Act::Proposes(_));
-        votes.extend(matches!(deed.act, Act::Accepts(_)).then_some(deed.time));
-        if is_over || is_proposal || votes.len() >= acceptors {
-            votes.drain(..).next_back().into_iter().for_each(&mut begin);
+fn delays(ballots: &Ballots) -> Vec<Band> {
+    let mut deeds = ballots.deeds.iter().skip_while(|deed| !matches!(deed.act, Act::Sends(_)));
+    let mut beginnings = Vec::from_iter(deeds.next().map(|first| first.time));
+    let (mut votes, mut end) = (Vec::<Time>::new(), None);
+    for deed in deeds {
+        let is_over = deed.is_learning() || deed.act == Act::Starts;
+        votes.extend(deed.vote().map(|_| deed.time));
+        if is_over || deed.begins_phase_2() || votes.len() >= ballots.acceptors.len() {
+            beginnings.extend(votes.drain(..).next_back());
         }
         if is_over {
             end = Some(deed.time);
             break;
-        } else if is_proposal {
-            begin(deed.time);
+        } else if deed.begins_phase_2() {
+            beginnings.push(deed.time);
         }
     }
-    stages(beginnings, end)
+    beginnings.retain(|time| end.is_none_or(|end| *time < end));
+    let mut bands = Vec::new();
+    for (number, time) in (1..=DELAYS_MAX).zip(beginnings) {
+        let tint = if number <= FAST_DELAYS { Tint::Good } else { Tint::Warning };
+        let words = Phrase::new("delay").with("number", number as u64);
+        begin_band(&mut bands, Band::new(time, words, tint));
+    }
+    if let Some(end) = end {
+        end_band(&mut bands, end);
+    }
+    bands
 }

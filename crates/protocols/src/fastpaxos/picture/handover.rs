@@ -2,11 +2,12 @@
 //! these by a report to the next coordinator.
 
 use super::super::coordinator::is_fast;
+use super::super::node_state::Role;
 use super::Moment;
-use super::rounds::{Report, client_wish, counted_reports, votes};
+use super::reports::{Report, Reports};
+use super::rounds::{perhaps, shown_rounds, title, vote_in, votes};
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_deeds::Act;
-use crate::shared::consensus::ballot_table::BallotTable;
+use crate::shared::consensus::ballot_deeds::{Ballots, Deed, last_of};
 use crate::shared::declare::board::{add_box, bare, captioned, slot};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Phrase, Tint, Tree};
@@ -14,107 +15,107 @@ use faultline_kernel::{NodeId, Value};
 
 /// How many rounds have space, one below the other.
 const ROUNDS_MAX: usize = 3;
+/// The measures of the boxes, in percent of the board.
+const ROW_PITCH: usize = 36;
+const BOX_HEIGHT: usize = 27;
+const COORDINATOR_WIDTH: usize = 28;
+const VOTES_WIDTH: usize = 52;
 
-pub(super) fn board(moment: &Moment<'_>, table: &BallotTable<'_>) -> Tree {
-    let (fast, classic) = (moment.config.fast_quorum.enough, moment.config.classic_quorum.enough);
-    let title = Phrase::new(if fast == classic { "all-rounds" } else { "rounds" });
-    let mut board = Tree::new(title.with("fast", fast).with("classic", classic));
-    let mut rounds = table.ballots();
+pub(super) fn board(moment: &Moment<'_>, ballots: &Ballots) -> Tree {
+    let mut board = Tree::new(title(moment));
+    let mut rounds = shown_rounds(ballots);
     // A round of which no acceptor knows has no part in the way.
-    let is_known = |it| table.deeds.in_ballot(it).any(|it| table.acceptors.contains(&it.node));
-    rounds.retain(|it| is_known(*it));
-    let last = rounds.last().copied().unwrap_or(Ballot(1));
-    let has_votes = |it| table.deeds.in_ballot(it).any(|it| matches!(it.act, Act::Accepts(_)));
-    rounds.retain(|it| *it != last && has_votes(*it));
-    rounds.push(last);
-    let (latest_reports, has_decided) = counted_reports(moment, table, last);
-    let doubted = latest(&latest_reports).filter(|it| !has_decided && is_fast(it.1));
-    let mut places: Vec<(Ballot, usize)> = Vec::new();
-    for (row, round) in rounds.iter().skip(rounds.len().saturating_sub(ROUNDS_MAX)).enumerate() {
-        let doubt = doubted.filter(|it| it.1 == *round).map(|it| (&latest_reports[..], it.2));
-        let place = add_round(&mut board, moment, table, (*round, row * 36), *round == last, doubt);
-        places.push((*round, place));
-        let leads = |act| matches!(act, Act::Starts | Act::Proposes(_));
-        let Some(start) = table.deeds.in_ballot(*round).find(|it| leads(it.act)) else { continue };
-        let proposal = table.deeds.proposals(*round).map(|it| it.1).next();
-        let proposal = proposal.filter(|it| *it != Value::Nothing);
-        let wish = client_wish(moment, start.node).filter(|_| *round == last);
-        let from = add_coordinator(&mut board, (start.node, row * 36), wish, proposal);
-        if let Some(value) = proposal {
-            board.arrows.push((from, place, bare(Tint::Of(value))));
-        }
-        if let Some((witness, earlier, value)) = latest(&counted_reports(moment, table, *round).0)
-            && let Some((_, source)) = places.iter().find(|it| it.0 == earlier)
+    rounds.retain(|round| ballots.in_ballot(*round).any(|it| ballots.acceptors.contains(&it.node)));
+    if rounds.is_empty() {
+        rounds.push(Ballot(1));
+    }
+    let latest = Reports::of(moment, ballots, rounds[rounds.len() - 1]);
+    let mut boxes: Vec<(Ballot, usize)> = Vec::new();
+    for (row, &round) in last_of(&rounds, ROUNDS_MAX).iter().enumerate() {
+        let top = row * ROW_PITCH;
+        let votes = add_round(&mut board, moment, ballots, round, top, &latest);
+        boxes.push((round, votes));
+        let Some(&owner) = ballots.owners(round).first() else { continue };
+        let proposal = ballots.in_ballot(round).find_map(Deed::proposal);
+        let wish = client_wish(moment, owner).filter(|_| round == latest.round);
+        let coordinator = add_coordinator(&mut board, owner, top, wish, proposal);
+        board.arrows.extend(proposal.map(|value| (coordinator, votes, bare(Tint::Of(value)))));
+        let reports = Reports::of(moment, ballots, round);
+        if let Some(vote) = reports.latest()
+            && let Some(witness) = reports.all.iter().rposition(|it| it.vote() == Some(vote))
+            && let Some((_, source)) = boxes.iter().find(|(round, _)| *round == vote.ballot)
         {
-            let words = Phrase::new("witness").with("acceptor", table.acceptors[witness]);
-            let mut arrow = Cell::new(words.with("value", value), Tint::Of(value), true);
+            let words = Phrase::new("witness").with("acceptor", ballots.acceptors[witness]);
+            let mut arrow = Cell::new(words.with("value", vote.value), Tint::Of(vote.value), true);
             arrow.is_struck = proposal.is_some() && moment.config.sabotage.ignore_accepted;
-            board.arrows.push((*source, from, arrow));
+            board.arrows.push((*source, coordinator, arrow));
         }
     }
     board
 }
 
-/// The row of an acceptor that reports the most frequent vote of the latest round, and that vote.
-fn latest(reports: &[Report]) -> Option<(usize, Ballot, Value)> {
-    let votes = reports.iter().enumerate().filter_map(|(row, it)| Some((row, it.flatten()?)));
-    let count = |vote| reports.iter().filter(|it| it.flatten() == Some(vote)).count();
-    votes.max_by_key(|(_, vote)| (vote.0, count(*vote))).map(|(row, it)| (row, it.0, it.1))
+/// The value that a client has asked a coordinator for.
+fn client_wish(moment: &Moment<'_>, node: NodeId) -> Option<Value> {
+    let Role::Coordinator(coordinator) = &moment.memory(node)?.role else { return None };
+    coordinator.client_value.map(Value::from)
 }
 
 /// A coordinator with what its client wants, which is struck out once it has proposed another.
 fn add_coordinator(
     board: &mut Tree,
-    (node, top): (NodeId, usize),
+    node: NodeId,
+    top: usize,
     wish: Option<Value>,
     proposal: Option<Value>,
 ) -> usize {
     let chip = |value| Cell::new(Phrase::of(value), Tint::Of(value), false);
-    let wished = wish.filter(|it| Some(*it) != proposal).map(|value| {
+    let wished = wish.filter(|_| wish != proposal).map(|value| {
         let mut cell = captioned(chip(value), Some(Phrase::new("client-wants")));
         cell.is_struck = proposal.is_some();
         cell
     });
     let proposed = captioned(proposal.map_or_else(slot, chip), Some(Phrase::new("hands-on")));
     let chips = wished.into_iter().chain([proposed]).collect();
-    let tint = proposal.map_or(Tint::Plain, Tint::Of);
-    let heading = Cell::new(Phrase::of(Value::from(node)), tint, false);
-    add_box(board, [0, top, 28, 27], heading, chips, None)
+    let heading = Cell::new(Phrase::of(node), proposal.map_or(Tint::Plain, Tint::Of), false);
+    add_box(board, [0, top, COORDINATOR_WIDTH, BOX_HEIGHT], heading, chips, None)
 }
 
-/// The votes of a round. While a coordinator weighs its reports of a value in it, the acceptors
-/// that it has not heard count as possible votes. The last round says who is down.
+/// The votes of a round. While the latest coordinator weighs its reports of a value in it, the
+/// acceptors that it has not heard count as possible votes. The last round says who is down.
 fn add_round(
     board: &mut Tree,
     moment: &Moment<'_>,
-    table: &BallotTable<'_>,
-    (round, top): (Ballot, usize),
-    is_last: bool,
-    doubt: Option<(&[Report], Value)>,
+    ballots: &Ballots,
+    round: Ballot,
+    top: usize,
+    latest: &Reports,
 ) -> usize {
-    let column = votes(moment, table, round);
-    let mut chips = Vec::new();
-    for (row, (vote, node)) in column.cells.into_iter().zip(table.acceptors).enumerate() {
-        let guess = doubt.filter(|it| it.0[row].is_none()).map(|(_, value)| {
-            Cell::new(Phrase::new("perhaps").with("value", value), Tint::Of(value), false)
-        });
+    let doubt =
+        latest.latest().filter(|it| it.ballot == round && is_fast(round) && !latest.has_decided);
+    let chip = |(&acceptor, report): (&NodeId, &Report)| {
+        let vote = vote_in(ballots, round, acceptor);
+        let vote = vote.map(|value| Cell::new(Phrase::of(value), Tint::Of(value), true));
+        let guess = doubt.filter(|_| *report == Report::Unheard);
         let caption = if guess.is_some() {
             Phrase::new("unheard")
-        } else if is_last && moment.storages[node.index()].node.is_none() {
+        } else if round == latest.round && moment.memory(acceptor).is_none() {
             Phrase::new("is-down")
         } else {
-            Phrase::of(Value::from(*node))
+            Phrase::of(acceptor)
         };
-        chips.push(captioned(vote.or(guess).unwrap_or_else(slot), Some(caption)));
-    }
-    let is_chosen = column.quorum.as_ref().is_some_and(|it| !it.0.is_empty());
-    let sum = doubt.filter(|_| !is_chosen).map(|(reports, value)| {
-        let may_be = |it: &&Report| it.is_none_or(|it| it == Some((round, value)));
-        let sum =
-            Phrase::new("best-case").with("count", reports.iter().filter(may_be).count() as u64);
-        sum.with("enough", moment.config.quorum(round).enough)
+        let guess = guess.map(|vote| perhaps(vote.value, Tint::Of(vote.value)));
+        captioned(vote.or(guess).unwrap_or_else(slot), Some(caption))
+    };
+    let chips = ballots.acceptors.iter().zip(&latest.all).map(chip).collect();
+    let column = votes(moment, ballots, round);
+    let choice = ballots.choices.iter().find(|choice| choice.ballot == round);
+    let best_case = doubt.filter(|_| choice.is_none()).map(|vote| {
+        let words =
+            Phrase::new("best-case").with("count", latest.possible_voters(vote).len() as u64);
+        words.with("enough", moment.config.quorum(round).enough)
     });
-    let tint = if is_chosen { column.quorum_tint } else { Tint::Plain };
-    let line = sum.or(column.quorum.map(|it| it.1));
-    add_box(board, [48, top, 52, 27], Cell::new(column.heading, tint, is_chosen), chips, line)
+    let tint = choice.map_or(Tint::Plain, |choice| Tint::Of(choice.value));
+    let heading = Cell::new(column.heading, tint, choice.is_some());
+    let line = best_case.or(column.quorum.map(|(_, words)| words));
+    add_box(board, [100 - VOTES_WIDTH, top, VOTES_WIDTH, BOX_HEIGHT], heading, chips, line)
 }

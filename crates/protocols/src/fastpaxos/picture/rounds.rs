@@ -3,256 +3,237 @@
 
 use super::super::Message;
 use super::super::coordinator::is_fast;
-use super::super::node_state::Role;
-use super::Moment;
+use super::reports::{Report, Reports};
+use super::{Moment, cards};
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_deeds::Act;
-use crate::shared::consensus::ballot_table::{BallotTable, promise_cell};
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed, distinct, last_of};
+use crate::shared::consensus::ballot_table::{BALLOTS_MAX, BallotTable};
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Sign, Tint};
+use faultline_kernel::illustration::{
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Sign, Structure, Tint, Trace,
+};
 use faultline_kernel::{NodeId, Value};
-
-/// What a coordinator has heard from an acceptor: `None` if nothing, and else its last vote.
-pub(super) type Report = Option<Option<(Ballot, Value)>>;
 
 /// For how many values a coordinator's count is shown.
 const VALUES_MAX: usize = 2;
 /// For how many columns the table has slots if it is the whole stage.
 const HISTORY_SLOTS: usize = 5;
+/// The table's share of the stage, in percent.
+const TABLE_SHARE: u8 = 48;
 
-pub(super) fn grid(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
-    let config = moment.config;
-    let (fast, classic) = (config.fast_quorum.enough, config.classic_quorum.enough);
-    let title = Phrase::new(if fast == classic { "all-rounds" } else { "rounds" });
-    let mut grid = Grid::new(title.with("fast", fast).with("classic", classic), table.acceptors);
-    let (rounds, has_promises) = (table.ballots(), moment.focus == "promises");
-    let (is_history, is_shared) = (moment.focus == "history", config.sabotage.share_ballots);
-    grid.slots = if is_history { HISTORY_SLOTS } else { 0 };
-    for round in &rounds {
-        let mut votes = votes(moment, table, *round);
-        let has_votes = votes.cells.iter().any(Option::is_some);
-        let is_last = rounds.last() == Some(round);
-        let is_undecided = is_shared && table.deeds.proposals(*round).count() < 2;
-        if has_promises && has_votes {
-            add_promises(table, *round, &mut votes);
-        } else if round.0 > 1 && !is_undecided && (is_last || is_history && has_votes) {
-            let counts = !(has_votes || is_history || has_promises || is_shared);
-            grid.columns.extend(heard(moment, table, *round, counts));
-        }
-        let is_raced = is_shared && round.0 > 1 && add_race(moment, table, *round, &mut votes);
-        // A round that came to nothing needs no column.
-        if has_votes || is_last && (is_raced || grid.columns.len() < if is_history { 1 } else { 2 })
-        {
-            grid.columns.push(votes);
-        }
+pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
+    let (roles, mut picture) = (moment.config.roles, Illustration::default());
+    picture.cards = cards::all(moment);
+    // Among several coordinators, the learners are beside the point.
+    for learner in nodes(roles.learners()).filter(|_| roles.coordinators > 1) {
+        picture.cards[learner.index()].is_idle = true;
     }
-    if is_history {
-        add_wish(moment, table, &mut grid);
+    // All others talk to the acceptors, which stand beside their rows.
+    let (mut others, acceptors) = (Vec::from_iter(nodes(roles.proposers())), &ballots.acceptors);
+    picture.structure = if roles.proposers + roles.coordinators < roles.acceptors {
+        let middle = others.len().div_ceil(2);
+        others.splice(middle..middle, nodes(roles.coordinators()));
+        others.extend(nodes(roles.learners()));
+        Structure::Tiers([others, acceptors.clone()].into())
+    } else {
+        let counters = nodes(roles.coordinators()).chain(nodes(roles.learners()));
+        Structure::Tiers([others, acceptors.clone(), counters.collect()].into())
+    };
+    // Once a value is chosen, the table has all that matters of where it came from.
+    let sources = acceptors.iter().filter_map(|acceptor| source(ballots, *acceptor));
+    picture.traces = Some(sources.filter(|_| ballots.choices.is_empty()).collect());
+    picture.figure = Some(Figure::Grid(grid(moment, ballots)));
+    picture.figure_place = FigurePlace::Right(TABLE_SHARE);
+    picture
+}
+
+/// An arrow to an acceptor from the node whose value it has accepted, until the next round begins.
+fn source(ballots: &Ballots, acceptor: NodeId) -> Option<Trace> {
+    let vote = ballots.of_node(acceptor).rfind(|deed| deed.vote().is_some())?;
+    let latest = ballots.deeds.iter().rfind(|it| it.act == Act::Starts || it.begins_phase_2())?;
+    let value = vote.vote().filter(|_| latest.ballot == vote.ballot && latest.time <= vote.time)?;
+    let proposal = ballots.in_ballot(vote.ballot).find(|deed| deed.proposal() == Some(value));
+    let sender =
+        proposal.or_else(|| ballots.deeds.iter().find(|it| it.act == Act::Sends(value)))?;
+    Some(Trace::arrow(sender.node, acceptor, Tint::Of(value)))
+}
+
+/// The earlier rounds that have votes, and then the latest with its reports.
+fn grid(moment: &Moment<'_>, ballots: &Ballots) -> Grid {
+    let mut grid = Grid::new(title(moment), &ballots.acceptors);
+    let rounds = shown_rounds(ballots);
+    let Some((&last, earlier)) = rounds.split_last() else { return grid };
+    grid.columns.extend(earlier.iter().map(|round| votes(moment, ballots, *round)));
+    let reports = Reports::of(moment, ballots, last);
+    let proposals = distinct(ballots.in_ballot(last).filter_map(Deed::proposal));
+    let mut votes = votes(moment, ballots, last);
+    if proposals.len() > 1 {
+        add_race(&mut votes, moment, ballots, last, &proposals);
+    }
+    let has_votes = votes.cells.iter().any(Option::is_some);
+    let counts = if has_votes { Vec::new() } else { counts(moment, ballots, &reports) };
+    if counts.is_empty() {
+        grid.columns.extend(heard(moment, ballots, &reports));
+    }
+    grid.columns.extend(counts);
+    if has_votes || grid.columns.len() < 2 {
+        grid.columns.push(votes);
     }
     grid
 }
 
-/// A row with the value that a client has asked the latest coordinator for, above what that has
-/// heard. It is struck out once the coordinator has proposed another.
-fn add_wish(moment: &Moment<'_>, table: &BallotTable<'_>, grid: &mut Grid) {
-    grid.rows.insert(0, (Phrase::new("client-wants"), None));
-    for column in &mut grid.columns {
-        column.cells.insert(0, None);
-        column.quorum.iter_mut().flat_map(|it| &mut it.0).for_each(|row| *row += 1);
+/// Every round after the reports on which its coordinator decided.
+pub(super) fn history(moment: &Moment<'_>, ballots: &Ballots) -> Grid {
+    let mut grid = Grid::new(title(moment), &ballots.acceptors);
+    grid.slots = HISTORY_SLOTS;
+    for round in shown_rounds(ballots) {
+        grid.columns.extend(heard(moment, ballots, &Reports::of(moment, ballots, round)));
+        grid.columns.push(votes(moment, ballots, round));
     }
-    let Some(start) = table.deeds.0.iter().rfind(|it| it.act == Act::Starts) else { return };
-    let Some(wish) = client_wish(moment, start.node) else { return };
-    let heading = Phrase::new("told").with("coordinator", start.node);
-    let column = grid.columns.iter_mut().rfind(|it| it.heading == heading);
-    if let Some(place) = column.and_then(|it| it.cells.first_mut()) {
-        let mut cell = Cell::new(Phrase::of(wish), Tint::Of(wish), false);
-        cell.is_struck = table.deeds.proposals(start.ballot).any(|it| it.1 != wish);
-        *place = Some(cell);
-    }
+    grid
 }
 
-/// The value that a client has asked a coordinator for.
-pub(super) fn client_wish(moment: &Moment<'_>, node: NodeId) -> Option<Value> {
-    let node = moment.storages[node.index()].node.as_ref()?;
-    let Role::Coordinator(coordinator) = &node.role else { return None };
-    coordinator.client_value.map(Value::from)
+/// The latest round, after those that have votes.
+pub(super) fn shown_rounds(ballots: &Ballots) -> Vec<Ballot> {
+    let mut rounds = ballots.numbers();
+    let last = rounds.pop();
+    rounds.retain(|round| ballots.in_ballot(*round).any(|deed| deed.vote().is_some()));
+    last_of(&rounds, BALLOTS_MAX).iter().copied().chain(last).collect()
 }
 
-/// The reports that count for the coordinator of a round, and whether it has decided.
-pub(super) fn counted_reports(
-    moment: &Moment<'_>,
-    table: &BallotTable<'_>,
-    round: Ballot,
-) -> (Vec<Report>, bool) {
-    let (mut counted, has_decided) = table.deeds.counted(moment, round);
-    for (from, _, message) in moment.in_flight.iter().filter(|_| !has_decided) {
-        let is_promise = matches!(message, Message::Promise { round: it, .. } if *it == round);
-        counted.extend(is_promise.then_some(*from));
+pub(super) fn title(moment: &Moment<'_>) -> Phrase {
+    let (fast, classic) = (moment.config.fast_quorum.enough, moment.config.classic_quorum.enough);
+    let id = if fast == classic { "one-quorum-size" } else { "quorum-sizes" };
+    Phrase::new(id).with("fast", fast).with("classic", classic)
+}
+
+fn table<'a>(moment: &Moment<'_>, ballots: &'a Ballots) -> BallotTable<'a> {
+    BallotTable {
+        ballots,
+        ignores_reports: moment.config.sabotage.ignore_accepted,
+        lock: Sign::new("Lock"),
+        open_lock: Sign::new("LockOpen"),
     }
-    let all = table.reports(round).into_iter().zip(table.acceptors);
-    let reports: Vec<Report> =
-        all.map(|(it, node)| it.filter(|_| counted.contains(node))).collect();
-    (reports, has_decided)
-}
-
-fn heading(moment: &Moment<'_>, round: Ballot) -> Phrase {
-    // Where the kind of a round is beside the point, the shorter name leaves space for others.
-    let is_short = moment.config.sabotage.share_ballots || moment.focus == "history";
-    let classic = if is_short { "classic" } else { "classic-round" };
-    Phrase::new(if is_fast(round) { "fast" } else { classic }).with("ballot", round)
 }
 
 /// The votes of a round, and below them how many the leading value has, unless it is chosen.
-pub(super) fn votes(moment: &Moment<'_>, table: &BallotTable<'_>, round: Ballot) -> Column {
-    let mut votes = table.votes(round, heading(moment, round));
-    let cells = || votes.cells.iter().flatten();
-    let most = cells().map(|cell| cells().filter(|it| it.text == cell.text).count()).max();
-    if let Some(most) = most.filter(|_| votes.quorum.is_none()) {
-        let words = Phrase::new("none-chosen").with("count", most as u64);
-        votes.quorum = Some((Vec::new(), words.with("enough", moment.config.quorum(round).enough)));
+pub(super) fn votes(moment: &Moment<'_>, ballots: &Ballots, round: Ballot) -> Column {
+    let (table, enough) = (table(moment, ballots), moment.config.quorum(round).enough);
+    let vote_of = |acceptor: &NodeId| vote_in(ballots, round, *acceptor);
+    let values: Vec<Value> = ballots.acceptors.iter().filter_map(vote_of).collect();
+    let count = |value: &Value| values.iter().filter(|other| *other == value).count();
+    let leading = values.iter().max_by_key(|value| count(value));
+    // A promise not to vote matters where one more vote would choose a value.
+    let is_close = leading.is_some_and(|value| count(value) + 1 == enough as usize);
+    let cell = |acceptor: &NodeId| {
+        let vote = vote_of(acceptor);
+        table.vote_cell(round, *acceptor, vote).filter(|_| is_close || vote.is_some())
+    };
+    let heading = match ballots.owners(round).len() {
+        _ if is_fast(round) => "fast-round",
+        ..=1 => "classic-round",
+        _ => "ballot",
+    };
+    let heading = Phrase::new(heading).with("ballot", round);
+    let mut column = Column::new(heading, ballots.acceptors.iter().map(cell).collect());
+    if let Some(leading) = leading {
+        let words = Phrase::new("too-few-votes").with("count", count(leading) as u64);
+        column.quorum = Some((Vec::new(), words.with("enough", enough)));
+        table.outline_choice(&mut column, round, *leading);
     }
-    votes
+    column
 }
 
-/// The values that are on their way to each acceptor in a round that coordinators share, and above
-/// a vote the value that came too late. Returns whether any value was proposed.
+pub(super) fn vote_in(ballots: &Ballots, round: Ballot, acceptor: NodeId) -> Option<Value> {
+    ballots.in_ballot(round).filter(|deed| deed.node == acceptor).find_map(Deed::vote)
+}
+
+/// In a round with several proposals: the values that are on their way to each acceptor, and above
+/// a vote the value that came too late.
 fn add_race(
-    moment: &Moment<'_>,
-    table: &BallotTable<'_>,
-    round: Ballot,
     votes: &mut Column,
-) -> bool {
-    let proposals: Vec<Value> = table.deeds.proposals(round).map(|it| it.1).collect();
-    for (cell, node) in votes.cells.iter_mut().zip(table.acceptors) {
-        if let Some(cell) = cell {
-            let late = proposals.iter().find(|it| Phrase::of(**it) != cell.text);
-            cell.above = late.map(|it| Phrase::new("too-late").with("value", *it));
+    moment: &Moment<'_>,
+    ballots: &Ballots,
+    round: Ballot,
+    proposals: &[Value],
+) {
+    for (cell, acceptor) in votes.cells.iter_mut().zip(&ballots.acceptors) {
+        if let (Some(cell), Some(vote)) = (cell.as_mut(), vote_in(ballots, round, *acceptor)) {
+            let late = proposals.iter().find(|value| **value != vote);
+            cell.above = late.map(|value| Phrase::new("too-late").with("value", *value));
             continue;
         }
         let is_coming = |value: &Value| {
             moment.in_flight.iter().any(|(_, to, message)| {
                 let Message::Accept(vote) = message else { return false };
-                to == node && (vote.ballot, vote.value.into()) == (round, *value)
+                to == acceptor && vote.ballot == round && Value::from(vote.value) == *value
             })
         };
-        let mut coming = proposals.iter().copied().filter(is_coming);
-        *cell = coming.next().map(|first| match coming.find(|it| *it != first) {
-            Some(last) => {
+        match Vec::from_iter(proposals.iter().copied().filter(is_coming))[..] {
+            [] => {}
+            [value] => *cell = Some(perhaps(value, Tint::Of(value))),
+            [first, .., last] => {
                 let words = Phrase::new("either").with("first", first).with("last", last);
-                Cell::new(words, Tint::Warning, false)
+                *cell = Some(Cell::new(words, Tint::Warning, false));
             }
-            None => Cell::new(Phrase::new("perhaps").with("value", first), Tint::Of(first), false),
-        });
-    }
-    !proposals.is_empty()
-}
-
-/// A lock where an acceptor has promised not to vote in this round, and what has become of it.
-fn add_promises(table: &BallotTable<'_>, round: Ballot, votes: &mut Column) {
-    for (cell, node) in votes.cells.iter_mut().zip(table.acceptors) {
-        let own = || table.deeds.0.iter().filter(|it| it.node == *node);
-        let vote = own().find(|it| it.ballot == round && matches!(it.act, Act::Accepts(_)));
-        let before =
-            own().filter(|it| it.ballot > round && vote.is_none_or(|vote| it.time < vote.time));
-        let mut before = before.filter(|it| matches!(it.act, Act::Promises(_) | Act::Forgets));
-        let Some(last) = before.next_back() else { continue };
-        let words = |id| Phrase::new(id).with("ballot", last.ballot);
-        let (id, tint, sign) = match last.act == Act::Forgets {
-            true => ("is-forgotten", Tint::Warning, Sign::new("LockOpen")),
-            false => ("will-not-vote", Tint::Plain, Sign::new("Lock")),
-        };
-        let cell = cell.get_or_insert(Cell::new(words(id), tint, false));
-        (cell.above, cell.sign) = (Some(words("has-promised")), Some(sign));
-        cell.is_above_struck = last.act == Act::Forgets;
+        }
     }
 }
 
-/// The reports on which the coordinator of a round decides. With `has_counts`, the count for each
-/// value takes their place once it has decided, if they come from a fast round. If they come from
-/// several rounds, the count for the latest stands below them.
-fn heard(
-    moment: &Moment<'_>,
-    table: &BallotTable<'_>,
-    round: Ballot,
-    has_counts: bool,
-) -> Vec<Column> {
-    let Some(start) = table.deeds.in_ballot(round).find(|deed| deed.act == Act::Starts) else {
-        return Vec::new();
-    };
-    let (reports, has_decided) = counted_reports(moment, table, round);
-    let votes = || reports.iter().flatten().flatten();
-    let last = votes().map(|vote| vote.0).max().unwrap_or(Ballot::NONE);
-    if last == Ballot::NONE {
-        return Vec::new();
-    }
-    let is_one_round = votes().all(|vote| vote.0 == last);
-    let mut values = Vec::new();
-    for (_, value) in votes().filter(|vote| vote.0 == last && is_fast(last)) {
-        values.extend((!values.contains(value)).then_some(*value));
-    }
-    let enough = moment.config.fast_quorum.enough as usize;
-    let is_ignored = has_decided && moment.config.sabotage.ignore_accepted;
-    let counts =
-        values.iter().take(VALUES_MAX).map(|it| at_most(&reports, (last, *it), enough, is_ignored));
-    if has_counts && has_decided && is_one_round && !values.is_empty() {
-        return counts.collect();
-    }
+pub(super) fn perhaps(value: Value, tint: Tint) -> Cell {
+    Cell::new(Phrase::new("perhaps").with("value", value), tint, false)
+}
+
+/// The reports on which a coordinator decides, once one of them has a vote.
+fn heard(moment: &Moment<'_>, ballots: &Ballots, reports: &Reports) -> Option<Column> {
+    let start = ballots.starts().find(|start| start.ballot == reports.round)?;
+    let latest = reports.latest()?.ballot;
+    let has_older = reports.votes().any(|vote| vote.ballot < latest);
     let cell = |report: &Report| {
-        // Of a round that is decided, the history keeps only the votes that were reported.
-        if has_decided && moment.focus == "history" && report.flatten().is_none() {
-            return None;
-        }
-        let Some(vote) = report else {
-            return Some(Cell::new(Phrase::new("unheard"), Tint::Quiet, false));
+        let Report::Heard(vote) = *report else {
+            return Cell::new(Phrase::new("unheard"), Tint::Quiet, false);
         };
-        let mut cell = promise_cell(*vote, is_ignored);
-        if !is_one_round {
-            cell.above = vote.map(|vote| Phrase::new("from-round").with("ballot", vote.0));
+        let mut cell = table(moment, ballots).report_cell(reports.round, vote);
+        if let Some(vote) = vote.filter(|_| has_older) {
+            cell.above = Some(Phrase::new("from-round").with("ballot", vote.ballot));
+            cell.tint = if vote.ballot < latest { Tint::Quiet } else { cell.tint };
         }
-        if vote.is_some_and(|vote| vote.0 < last) {
-            cell.tint = Tint::Quiet;
-        } else if vote.is_some() && moment.focus == "history" {
-            cell.sign = Some(Sign::new("ArrowRight"));
-        }
-        Some(cell)
+        cell
     };
-    let heading = Phrase::new("told").with("coordinator", start.node);
-    let mut column = Column::new(heading, reports.iter().map(cell).collect());
-    if !is_one_round && !has_decided && is_fast(last) {
-        let count = |is_it: &dyn Fn(&Report) -> bool| reports.iter().filter(|it| is_it(it)).count();
-        let votes = count(&|it| it.flatten().is_some_and(|vote| vote.0 == last)) as u64;
-        let unheard = count(&Option::is_none) as u64;
-        let sum = Phrase::new("sum").with("votes", votes).with("unheard", unheard);
-        column.quorum = Some((Vec::new(), sum.with("count", votes + unheard)));
-    }
-    [column].into()
+    let heading = Phrase::new("coordinator-hears").with("coordinator", start.node);
+    Some(Column::new(heading, reports.all.iter().map(cell).map(Some).collect()))
 }
 
-/// The acceptors that may have voted for a value: those that say so, and those that are unheard.
-fn at_most(
-    reports: &[Report],
-    (round, value): (Ballot, Value),
-    enough: usize,
-    is_ignored: bool,
-) -> Column {
-    let cell = |report: &Report| match report {
-        None => {
-            let words = Phrase::new("perhaps").with("value", value);
-            let mut cell = Cell::new(words, Tint::Quiet, false);
-            cell.above = Some(Phrase::new("unheard"));
-            Some(cell)
-        }
-        Some(vote) => (*vote == Some((round, value))).then(|| promise_cell(*vote, is_ignored)),
+/// How a coordinator has weighed the votes of a single fast round: for each value, the acceptors
+/// that may have voted for it.
+fn counts(moment: &Moment<'_>, ballots: &Ballots, reports: &Reports) -> Vec<Column> {
+    let votes = distinct(reports.votes());
+    let is_weighed = |vote: &CastVote| is_fast(vote.ballot) && vote.ballot == votes[0].ballot;
+    if !reports.has_decided || !votes.iter().all(is_weighed) {
+        return Vec::new();
+    }
+    let column = |&vote: &CastVote| {
+        let cell = |report: &Report| match *report {
+            Report::Unheard => {
+                let mut cell = perhaps(vote.value, Tint::Quiet);
+                cell.above = Some(Phrase::new("unheard"));
+                Some(cell)
+            }
+            Report::Heard(told) => (told == Some(vote))
+                .then(|| table(moment, ballots).report_cell(reports.round, told)),
+        };
+        let rows = reports.possible_voters(vote);
+        let heading = Phrase::new("at-most").with("value", vote.value);
+        let cells = reports.all.iter().map(cell).collect();
+        let mut column = Column::new(heading.with("count", rows.len() as u64), cells);
+        column.quorum = Some(match rows.len() >= moment.config.fast_quorum.enough as usize {
+            true => (rows, Phrase::new("may-be-chosen")),
+            false => (Vec::new(), Phrase::new("cannot-be-chosen")),
+        });
+        column.quorum_tint = Tint::Of(vote.value);
+        column.is_quorum_open = true;
+        column
     };
-    let cells: Vec<Option<Cell>> = reports.iter().map(cell).collect();
-    let counts = |row: &usize| reports[*row].is_none_or(|it| it == Some((round, value)));
-    let mut rows: Vec<usize> = (0..cells.len()).filter(counts).collect();
-    let is_enough = rows.len() >= enough;
-    let verdict = Phrase::new(if is_enough { "may-be-chosen" } else { "cannot-be-chosen" });
-    let heading = Phrase::new("at-most").with("value", value).with("count", rows.len() as u64);
-    rows.retain(|_| is_enough);
-    let mut column = Column::new(heading, cells);
-    column.quorum = Some((rows, verdict));
-    (column.quorum_tint, column.is_quorum_open) = (Tint::Of(value), true);
-    column
+    votes.iter().take(VALUES_MAX).map(column).collect()
 }

@@ -1,60 +1,48 @@
-//! Along the time: who leads, and what clients are told.
+//! Reads without leases: what a client is told, above the last write that each server has applied.
 
 use super::super::protocol_info::note;
-use super::{Moment, logs, notes, servers};
-use crate::shared::declare::lane_bars::{end_at, latest, latest_changes, overlaps, switch};
+use super::{Moment, cards, leaderships, logs, notes, of_lanes};
+use crate::shared::declare::lane_bars::overlaps;
+use crate::shared::declare::state_bars::state_bars;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::Operation;
 use alloc::vec::Vec;
+use faultline_kernel::Time;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Illustration, LaneArrow, LaneEvent, Lanes, Phrase, Tint,
 };
-use faultline_kernel::{Time, Value};
 
-/// A bar for each time in which a server leads.
-pub(super) fn leaderships(moment: &Moment<'_>, is_filled: bool) -> Vec<Bar> {
-    let mut bars = Vec::new();
-    let kinds = [note::LEADS, note::PREPARES, note::IS_PREEMPTED, note::LOSES_LEASE];
-    for (time, node, told) in latest_changes(moment.past.notes(&kinds)) {
-        let cell = Cell::new(Phrase::new("leads"), Tint::node(node), is_filled);
-        switch(&mut bars, node, time, (told.kind == note::LEADS).then_some(cell));
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let mut lanes = Lanes::new(moment.node_ids());
+    lanes.clients_above = 1;
+    lanes.bars = applied_writes(moment);
+    let leaderships = leaderships(moment, "leads", true);
+    lanes.bands = overlaps(&leaderships, "two-leaders");
+    // The first leader is no news. Each later one has the promise that completed its quorum.
+    for &Bar { node, from, .. } in leaderships.iter().skip(1) {
+        let words = |id| Some(Phrase::new(id));
+        lanes.events.push(LaneEvent::new(node, from, words("is-elected"), Tint::Plain));
+        lanes.arrows.push(LaneArrow::received(node, from, words("promise"), Tint::Plain));
+        lanes.since = Some(Time(from.0.saturating_sub(moment.config.heartbeat.0 / 2)));
     }
-    end_at(&mut bars, &latest(moment.past.crashes()));
-    bars
+    let cards = cards::with_rows(moment, |_, node, _| [cards::variables(node)].into());
+    let mut picture = of_lanes(moment, lanes, cards);
+    picture.has_quiet_clients = false;
+    picture
 }
 
-/// The requests of the first client, above the last write that each server has applied.
-pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
-    let mut lanes = Lanes::new(servers(moment));
-    (lanes.messages, lanes.clients_above) = (LaneMessages::Described, 1);
-    let mut applied = alloc::vec![0; moment.members.len()];
-    for (time, node, told) in notes(moment, &[note::IS_CHOSEN, note::IS_TOLD]) {
-        let slot = told.args[if told.kind == note::IS_CHOSEN { 3 } else { 2 }];
-        let (Value::Number(slot), storage) = (slot, &moment.storages[node.index()]) else {
-            continue;
-        };
-        let log = logs::of(storage.node.as_ref(), &storage.disk);
-        let command = log.vote(slot).filter(|_| slot <= log.chosen()).map(|vote| vote.command);
-        let is_write = command.is_some_and(|it| matches!(it.operation, Operation::Put { .. }));
-        if is_write && slot > applied[node.index()] {
-            applied[node.index()] = slot;
-            switch(&mut lanes.bars, node, time, command.map(|it| kv_picture::command(it, true)));
-        }
-    }
-    end_at(&mut lanes.bars, &latest(moment.past.crashes()));
-    let leaderships = leaderships(moment, true);
-    let begins = |bar: &Bar| {
-        LaneEvent::new(bar.node, bar.from, Some(Phrase::new("is-elected")), Tint::Plain)
-    };
-    // The first leader is no news. Each later one has the promise that completed its quorum.
-    for bar in leaderships.iter().skip(1) {
-        lanes.events.push(begins(bar));
-        let words = Some(Phrase::new("reply-promise"));
-        lanes.arrows.push(LaneArrow::received(bar.node, bar.from, words, Tint::Plain));
-    }
-    if let [_, .., last] = &leaderships[..] {
-        lanes.since = Some(Time(last.from.0.saturating_sub(moment.config.heartbeat.0 / 2)));
-    }
-    lanes.bands = overlaps(&leaderships, "two-leaders");
-    lanes
+fn applied_writes(moment: &Moment<'_>) -> Vec<Bar> {
+    let mut last_slots = alloc::vec![0; moment.members.len()];
+    let changes =
+        notes(moment, &[note::IS_CHOSEN, note::IS_TOLD]).into_iter().filter_map(|noted| {
+            let (slot, server) = (noted.number("slot")?, noted.node.index());
+            let log = logs::of(moment.memory(noted.node), &moment.storages[server].disk);
+            let command = log.vote(slot).filter(|_| slot <= log.chosen())?.command;
+            if slot <= last_slots[server] || !matches!(command.operation, Operation::Put { .. }) {
+                return None;
+            }
+            last_slots[server] = slot;
+            Some((noted.time, noted.node, Some(kv_picture::command(command, true))))
+        });
+    state_bars(changes, moment.past)
 }

@@ -1,77 +1,54 @@
 //! What happens in the timeline of leases: heartbeats, reads, and ballots that a lease holds back.
 
 use super::super::protocol_info::note;
-use super::{Moment, arrivals, notes, servers, tint_of};
-use crate::shared::declare::lane_bars::latest;
-use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneArrow, LaneEvent, Lanes, Phrase, Tint};
+use super::{Moment, arrivals, notes};
+use crate::shared::kv::kv_picture::hue_of;
+use faultline_kernel::illustration::{Bar, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
 use faultline_kernel::{Time, Value};
 
-/// Up to so many servers, heartbeats are drawn.
-const HEARTBEATS_SERVERS_MAX: u32 = 5;
-/// How many Prepares that a lease holds back are drawn.
-const IGNORED_MAX: usize = 2;
-
-pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, leaderships: &[Bar], since: Time) {
+pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, leaderships: &[Bar], since: Time) {
     // Once another server leads, the heartbeats of the first are history.
-    if moment.config.servers <= HEARTBEATS_SERVERS_MAX && leaderships.len() != 2 {
-        add_heartbeats(moment, lanes, leaderships, since);
+    match leaderships {
+        [_, .., latest] => add_takeover(lanes, moment, latest),
+        _ => add_heartbeats(lanes, moment, since),
     }
-    add_takeover(moment, lanes, leaderships);
-    add_events(moment, lanes, since);
+    add_events(lanes, moment, since);
 }
 
-/// Each renews a lease. The first in sight have their words and one reply; those of a new leader
-/// have arrows only once its takeover is past.
-fn add_heartbeats(moment: &Moment<'_>, lanes: &mut Lanes, leaderships: &[Bar], since: Time) {
-    let length = moment.config.lease.unwrap_or(moment.config.heartbeat);
-    let is_new = |from, time: Time| {
-        leaderships
-            .iter()
-            .skip(1)
-            .any(|it| it.node == from && (it.from..it.from + length).contains(&time))
-    };
-    let mut grant = Some(Phrase::new("grant"));
-    for node in servers(moment) {
-        let mut words = Some(Phrase::new("heartbeat")).filter(|_| grant.is_some());
-        let heartbeats = latest(arrivals(moment, node, &["heartbeat"]));
-        for (time, from, _) in
-            heartbeats.into_iter().filter(|it| it.0 > since && !is_new(it.1, it.0))
-        {
-            let is_recent = |_: &Phrase| moment.now.since(time) < moment.config.heartbeat;
-            let words = words.take().filter(is_recent);
-            lanes.arrows.push(LaneArrow::received(node, time, words, Tint::Plain));
-            let reply = |words| LaneArrow::sent(node, time, Some(words), Tint::node(from));
-            lanes.arrows.extend(grant.take().map(reply));
+/// Each renews a lease. The first in sight has its words and its reply.
+fn add_heartbeats(lanes: &mut Lanes, moment: &Moment<'_>, since: Time) {
+    let mut is_first = true;
+    for server in moment.node_ids() {
+        for heartbeat in arrivals(moment, server, "heartbeat").iter().filter(|it| it.time > since) {
+            let is_recent = moment.now.since(heartbeat.time) < moment.config.heartbeat;
+            let words = (is_first && is_recent).then(|| Phrase::new("heartbeat"));
+            lanes.arrows.push(LaneArrow::received(server, heartbeat.time, words, Tint::Plain));
+            if is_first {
+                let (words, tint) = (Some(Phrase::new("grant")), Tint::node(heartbeat.from));
+                lanes.arrows.push(LaneArrow::sent(server, heartbeat.time, words, tint));
+            }
+            is_first = false;
         }
     }
 }
 
-/// The Prepares that made the latest leader, and the promise that completed its quorum.
-fn add_takeover(moment: &Moment<'_>, lanes: &mut Lanes, leaderships: &[Bar]) {
-    let [_, .., leadership] = leaderships else { return };
+/// The Prepares that made a leader, and the promise that completed its quorum.
+fn add_takeover(lanes: &mut Lanes, moment: &Moment<'_>, leadership: &Bar) {
     let (leader, tint) = (leadership.node, leadership.cell.tint);
-    let starts = notes(moment, &[note::PREPARES]);
-    let Some(start) = starts.iter().rfind(|it| it.1 == leader && it.0 <= leadership.from) else {
-        return;
-    };
-    let mut promised = Vec::new();
-    for (time, node, told) in notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]) {
-        if told.args[..2] == [leader.into(), start.2.args[0]] && !promised.contains(&node) {
-            promised.push(node);
-            lanes.arrows.push(LaneArrow::received(
-                node,
-                time,
-                Some(Phrase::new("any-prepare")),
-                tint,
-            ));
+    let ballot = notes(moment, &[note::LEADS]).last().map(|leads| leads.value("ballot"));
+    let mut promises = notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]);
+    promises.retain(|promise| Some(promise.value("ballot")) == ballot);
+    for server in moment.node_ids() {
+        if let Some(promise) = promises.iter().find(|promise| promise.node == server) {
+            let words = Some(Phrase::new("any-prepare"));
+            lanes.arrows.push(LaneArrow::received(server, promise.time, words, tint));
         }
     }
     lanes.arrows.push(LaneArrow::received(leader, leadership.from, None, tint));
 }
 
 /// Reads and writes, and what leases prevent. What repeats itself at a server is marked once.
-fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
+fn add_events(lanes: &mut Lanes, moment: &Moment<'_>, since: Time) {
     const KINDS: &[u8] = &[
         note::READS_BY_LEASE,
         note::READS_WITHOUT_LEASE,
@@ -80,69 +57,59 @@ fn add_events(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
         note::WAITS_FOR_LEASE,
         note::KEEPS_LEASE,
         note::LOSES_LEASE,
-        note::PREPARES,
-        note::LEADS,
     ];
-    let (all, mut written, mut ignored) = (notes(moment, KINDS), None, 0);
-    for (place, &(time, node, told)) in all.iter().enumerate() {
-        let [first, second, third, _] = told.args;
+    let last_start = notes(moment, &[note::PREPARES]).last().map(|start| start.time);
+    let mut last_choice: Option<Noted> = None;
+    for noted in notes(moment, KINDS) {
+        let command = noted.value("command");
         let warning = |id| (Phrase::new(id), Tint::Warning);
-        let is_read = matches!(first, Value::Label(it) if it.as_str().contains("read "));
-        // Once there is a new leader, its Prepare says it.
-        let is_past = all[place..].iter().any(|it| it.2.kind == note::LEADS);
-        let has_started = all[place..].iter().any(|it| it.1 == node && it.2.kind == note::PREPARES);
-        let (words, tint) = match told.kind {
+        let (words, tint) = match noted.kind {
             note::IS_CHOSEN => {
-                written = Some((node, third));
-                (Phrase::new("has-chosen").with("command", third), tint_of(third))
+                last_choice = Some(noted);
+                (Phrase::new("value-chosen").with("value", command), hue_of(command))
             }
-            note::PROPOSES if is_read => warning("cannot-read"),
-            note::PREPARES if !is_past && first != Value::Number(1) => {
-                (Phrase::new("starts"), Tint::Plain)
-            }
-            note::WAITS_FOR_LEASE
-                if !is_past && !has_started && moment.config.servers < HEARTBEATS_SERVERS_MAX =>
-            {
-                warning("must-wait")
-            }
-            note::KEEPS_LEASE if ignored < IGNORED_MAX && time > since => {
-                ignored += 1;
-                let tint =
-                    if let Value::Node(from) = first { Tint::node(from) } else { Tint::Plain };
-                let words = (ignored == 1).then(|| Phrase::new("any-prepare"));
-                lanes.arrows.push(LaneArrow::received(node, time, words, tint));
-                warning("no-reply")
-            }
+            note::PROPOSES if read_key(&command).is_some() => warning("cannot-read"),
+            note::WAITS_FOR_LEASE if Some(noted.time) > last_start => warning("must-wait"),
+            note::KEEPS_LEASE => warning("gives-no-promise"),
             note::LOSES_LEASE => warning("steps-down"),
             note::READS_BY_LEASE | note::READS_WITHOUT_LEASE => {
-                let words = |id| Phrase::new(id).with("value", second);
-                match written.filter(|it| it.0 != node && is_newer(it.1, first, second)) {
-                    Some((_, command)) => {
-                        (words("answers-old").with("command", command), Tint::Warning)
-                    }
-                    None => (words("answers"), Tint::Plain),
+                let words = |id| Phrase::new(id).with("value", noted.value("value"));
+                match last_choice.filter(|choice| is_missed(choice, &noted)) {
+                    Some(choice) => (
+                        words("stale-read").with("command", choice.value("command")),
+                        Tint::Warning,
+                    ),
+                    None => (words("read"), Tint::Plain),
                 }
             }
             _ => continue,
         };
-        let is_repeat = |it: &LaneEvent| it.node == node && it.words.as_ref() == Some(&words);
-        let mut event = LaneEvent::new(node, time, None, tint);
-        event.is_refusal = told.kind == note::KEEPS_LEASE;
-        if told.kind == note::IS_CHOSEN {
-            event.stamp.push(Cell::new(words, tint, true));
-        } else if told.kind != note::KEEPS_LEASE && lanes.events.iter().any(is_repeat) {
-            continue;
-        } else if !lanes.events.iter().any(is_repeat) {
-            event.words = Some(words);
+        let mut event = LaneEvent::new(noted.node, noted.time, Some(words), tint);
+        let is_repeat =
+            lanes.events.iter().any(|it| it.node == event.node && it.words == event.words);
+        if noted.time > since && !is_repeat {
+            if noted.kind == note::KEEPS_LEASE {
+                event.is_refusal = true;
+                let words = Some(Phrase::new("any-prepare"));
+                lanes.arrows.push(LaneArrow::received(noted.node, noted.time, words, Tint::Plain));
+            }
+            lanes.events.push(event);
         }
-        lanes.events.extend((time > since).then_some(event));
     }
 }
 
-/// Whether a command such as `x=2` has given the variable of a read another value than it returns.
-fn is_newer(command: Value, read: Value, returned: Value) -> bool {
-    let (Value::Label(command), Value::Label(read)) = (command, read) else { return false };
-    let Some((key, value)) = command.as_str().split_once('=') else { return false };
-    let is_same_key = read.as_str().split_once("read ").is_some_and(|it| it.1.starts_with(key));
-    is_same_key && value.parse().is_ok_and(|it| Value::Number(it) != returned)
+/// The variable of a command that reads, with whatever follows it.
+fn read_key(command: &Value) -> Option<&str> {
+    let Value::Label(text) = command else { return None };
+    text.as_str().split_once("read ").map(|(_, key)| key)
+}
+
+/// Whether a command such as `x=2` of another leader has given the variable of a read another value
+/// than it returns.
+fn is_missed(choice: &Noted, read: &Noted) -> bool {
+    let Value::Label(written) = choice.value("command") else { return false };
+    let Some((key, value)) = written.as_str().split_once('=') else { return false };
+    choice.node != read.node
+        && read_key(&read.value("command")).is_some_and(|read| read.starts_with(key))
+        && value.parse().is_ok_and(|value| Some(value) != read.number("value"))
 }

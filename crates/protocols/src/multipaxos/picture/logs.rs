@@ -5,113 +5,112 @@ use super::super::log::{Log, Vote};
 use super::super::node_state::Node;
 use super::super::protocol_info::note;
 use super::super::{Disk, show};
-use super::{Moment, notes, servers, tint_of};
-use crate::shared::consensus::ballot::Ballot;
+use super::{Moment, cards, notes, of_table};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
+use crate::shared::declare::board::captioned;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::{CommandId, KvStore};
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
+use faultline_kernel::illustration::{
+    Cell, Column, Content, Grid, Illustration, Phrase, Row, Tint,
+};
 
 /// How many of the last slots the grid has; no stage has space for more.
 const SLOTS_MAX: u64 = 24;
+const EMPTY_SLOTS: usize = 4;
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let logs = || moment.nodes().map(|(_, node, disk)| of(node, disk));
+    let last = logs().map(Log::last).max().unwrap_or(0);
+    let slots = last.saturating_sub(SLOTS_MAX) + 1..=last;
+    let votes_in = |slot| logs().filter_map(move |log| log.vote(slot));
+    let votes: Vec<Vote> = slots.clone().flat_map(votes_in).collect();
+    let has_ballots = votes.windows(2).any(|two| two[0].ballot != two[1].ballot);
+    let grid = Grid::new(Phrase::new("logs"), &moment.node_ids());
+    let mut grid = grid.with_key("known-chosen", "not-chosen");
+    grid.rows.push((Phrase::new("remarks"), None));
+    grid.slots = EMPTY_SLOTS;
+    for (slot, remark) in slots.clone().zip(remarks(moment, slots)) {
+        let entry = |(_, node, disk)| entry(moment, node, disk, slot, has_ballots);
+        let cells = moment.nodes().map(entry).chain([remark]).collect();
+        let mut column = Column::new(Phrase::new("slot").with("slot", slot), cells);
+        column.quorum = quorum(moment, slot).filter(|_| logs().all(|log| slot > log.chosen()));
+        grid.columns.push(column);
+    }
+    let request = votes.iter().rev().find_map(|vote| vote.command.command_id);
+    let cards = cards::with_rows(moment, |_, node, _| {
+        let last_applied = request.map(|request| last_applied(node, request.client));
+        [cards::variables(node), last_applied.unwrap_or_else(Row::blank)].into()
+    });
+    of_table(moment, grid, cards)
+}
 
 pub(super) fn of<'a>(node: Option<&'a Node>, disk: &'a Disk) -> &'a Log {
     node.map_or(&disk.log, |node| &node.log)
 }
 
-/// With `by_request`, a cell names the request of its command. Otherwise it names its ballot, if
-/// the logs have several.
-pub(super) fn grid(moment: &Moment<'_>, by_request: bool) -> Grid {
-    let logs = || moment.nodes().map(|(_, node, disk)| of(node, disk));
-    let (slots, chosen) = (slots(moment), logs().map(Log::chosen).max().unwrap_or(0));
-    let grid = Grid::new(Phrase::new("logs"), &servers(moment));
-    let mut grid = grid.with_key("known-chosen", "not-chosen");
-    grid.slots = if by_request || moment.config.collect_after > 0 { 4 } else { 3 };
-    let votes = logs().flat_map(|log| slots.clone().filter_map(|slot| log.vote(slot)));
-    let ballots: Vec<Ballot> = votes.map(|vote| vote.ballot).collect();
-    let has_ballots = ballots.windows(2).any(|two| two[0] != two[1]);
-    for slot in slots.clone() {
-        let cells = moment.nodes().map(|(_, node, disk)| {
-            let log = of(node, disk);
-            let missing = || Cell::new(Phrase::new("missing"), Tint::Warning, false);
-            // What it has heard that the leader knows.
-            let is_missed = node.is_some_and(|node| slot <= node.leader_chosen);
-            let mut cell = cell(node, disk, slot).or_else(|| is_missed.then(missing))?;
-            match log.vote(slot) {
-                Some(vote) if by_request => {
-                    let is_same = |it| log.vote(it).is_some_and(|it| it.command == vote.command);
-                    let id = if (*slots.start()..slot).any(is_same) { "retry" } else { "request" };
-                    let name = |it: CommandId| {
-                        Phrase::new(id).with("client", it.client).with("serial", it.serial)
-                    };
-                    cell.above = vote.command.command_id.map(name);
-                    let is_skipped = !moment.config.sabotage.apply_twice && slot <= log.chosen();
-                    cell.is_struck = id == "retry" && cell.above.is_some() && is_skipped;
-                }
-                Some(vote) if has_ballots && moment.focus != "phases" => {
-                    cell.above = Some(ballot_phrase(vote.ballot))
-                }
-                Some(_) | None => {}
-            }
-            Some(cell)
-        });
-        let mut column = Column::new(Phrase::new("slot").with("slot", slot), cells.collect());
-        column.quorum = quorum(moment, slot).filter(|_| slot > chosen);
-        grid.columns.push(column);
+/// A cell that names its request, or else its ballot if the logs have several.
+fn entry(
+    moment: &Moment<'_>,
+    node: Option<&Node>,
+    disk: &Disk,
+    slot: u64,
+    has_ballots: bool,
+) -> Option<Cell> {
+    let log = of(node, disk);
+    let Some(mut cell) = cell(node, disk, slot) else {
+        // The server has heard that the leader knows what is chosen here.
+        let is_missed = node.is_some_and(|node| slot <= node.leader_chosen);
+        return is_missed.then(|| Cell::new(Phrase::new("missing"), Tint::Warning, false));
+    };
+    let Some(Vote { ballot, command, .. }) = log.vote(slot) else { return Some(cell) };
+    if let Some(CommandId { client, serial }) = command.command_id {
+        let mut earlier =
+            (slot.saturating_sub(SLOTS_MAX).max(1)..slot).filter_map(|it| log.vote(it));
+        let is_retry = earlier.any(|vote| vote.command == command);
+        let request = Phrase::new(if is_retry { "retry" } else { "request" });
+        cell.above = Some(request.with("client", client).with("serial", serial));
+        cell.is_struck = is_retry && !moment.config.sabotage.apply_twice && slot <= log.chosen();
+    } else if has_ballots {
+        cell.above = Some(ballot_phrase(ballot));
     }
-    grid
+    Some(cell)
 }
 
-fn slots(moment: &Moment<'_>) -> RangeInclusive<u64> {
-    let last = moment.nodes().map(|(_, node, disk)| of(node, disk).last()).max().unwrap_or(0);
-    last.saturating_sub(SLOTS_MAX) + 1..=last
-}
-
-/// The logs above a row of what the latest leader has found in the promises.
-pub(super) fn with_reports(moment: &Moment<'_>) -> Grid {
-    let mut grid = grid(moment, false);
-    grid.rows.push((Phrase::new("reported"), None));
-    let known = moment.nodes().map(|(_, node, disk)| of(node, disk).chosen()).min().unwrap_or(0);
-    let since = notes(moment, &[note::LEADS]).pop().map(|it| it.0);
-    let found = notes(moment, &[note::ADOPTS, note::FILLS, note::IGNORES]);
-    for (slot, column) in slots(moment).zip(&mut grid.columns) {
-        let told = found.iter().rfind(|it| Some(it.0) >= since && it.2.args[0] == slot.into());
-        // What it has proposed again keeps its frame until every server knows that it is chosen.
-        if told.is_some() && slot > known {
-            column.quorum = quorum(moment, slot);
-        }
-        column.cells.push(told.map(|(.., told)| match told.kind {
-            note::FILLS => Cell::new(Phrase::new("nothing"), Tint::Plain, false),
-            _ => Cell::new(Phrase::of(told.args[1]), tint_of(told.args[1]), false),
-        }));
-    }
-    grid
-}
-
-/// The logs by request, above a row of the variables after each chosen slot.
-pub(super) fn with_effects(moment: &Moment<'_>) -> Grid {
-    let mut grid = grid(moment, true);
-    grid.rows.push((Phrase::new("afterwards"), None));
-    let disks = moment.nodes().map(|(.., disk)| disk);
-    let longest = disks.max_by_key(|disk| disk.log.chosen());
-    let longest = longest.filter(|disk| disk.log.collected() + 1 >= *slots(moment).start());
+/// For each slot what the latest leader has found in its promises, or else the variables after it.
+fn remarks(moment: &Moment<'_>, slots: RangeInclusive<u64>) -> Vec<Option<Cell>> {
+    let elected = notes(moment, &[note::LEADS]).last().map(|leads| leads.time);
+    let mut found = notes(moment, &[note::ADOPTS, note::FILLS, note::IGNORES]);
+    found.retain(|found| Some(found.time) >= elected);
+    let longest = moment.nodes().map(|(.., disk)| disk).max_by_key(|disk| disk.log.chosen());
+    let longest = longest.filter(|disk| disk.log.collected() + 1 >= *slots.start());
     let mut store = longest.map(|disk| KvStore::clone(&disk.store)).unwrap_or_default();
     let skips = !moment.config.sabotage.apply_twice;
-    for (slot, column) in slots(moment).zip(&mut grid.columns) {
-        let vote = longest.filter(|it| slot <= it.log.chosen()).and_then(|it| it.log.vote(slot));
-        column.cells.push(vote.map(|Vote { command, .. }| {
-            let is_repeat = store.is_duplicate(command);
+    let cell =
+        |above, text, tint| captioned(Cell::new(text, tint, false), Some(Phrase::new(above)));
+    let remark = |slot| {
+        let vote =
+            longest.and_then(|disk| disk.log.vote(slot).filter(|_| slot <= disk.log.chosen()));
+        let result = vote.map(|Vote { command, .. }| {
+            let (above, tint) = match store.is_duplicate(command) {
+                false => ("result", Tint::Plain),
+                true if skips => ("skipped", Tint::Good),
+                true => ("applied-again", Tint::Warning),
+            };
             store.apply(command, skips);
-            let tint = if is_repeat && !skips { Tint::Warning } else { Tint::Plain };
-            let mut cell = Cell::new(Phrase::of(store.label()), tint, false);
-            cell.above =
-                is_repeat.then(|| Phrase::new(if skips { "skipped" } else { "applied-again" }));
-            cell
-        }));
-    }
-    grid
+            cell(above, Phrase::of(store.label()), tint)
+        });
+        let report = found.iter().find(|found| found.number("slot") == Some(slot));
+        let report = report.map(|found| {
+            let command = found.value("command");
+            let is_free = found.kind == note::FILLS;
+            let text = if is_free { Phrase::new("no-report") } else { Phrase::of(command) };
+            cell("reported", text, kv_picture::hue_of(command))
+        });
+        report.or(result)
+    };
+    slots.map(remark).collect()
 }
 
 /// The servers whose disks have chosen the command of a slot, whether or not any of them knows it.
@@ -122,6 +121,14 @@ fn quorum(moment: &Moment<'_>, slot: u64) -> Option<(Vec<usize>, Phrase)> {
     let mut groups = votes.iter().flatten().copied().map(rows_with);
     let rows = groups.find(|rows: &Vec<usize>| rows.len() >= enough)?;
     Some((rows, Phrase::new("is-chosen")))
+}
+
+/// The number of the last request of a client that a server has applied.
+fn last_applied(node: Option<&Node>, client: u32) -> Row {
+    let mut requests = node.into_iter().flat_map(|node| node.store.last_requests());
+    let last = requests.find(|request| request.client == client);
+    let words = last.map(|last| Content::plain(Phrase::new("serial").with("serial", last.serial)));
+    Row::new(Phrase::new("last-applied").with("client", client), words.unwrap_or_default())
 }
 
 pub(super) fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> {

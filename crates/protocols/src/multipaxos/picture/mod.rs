@@ -1,119 +1,134 @@
-//! The pictures: the servers beside their logs, by ballot, by request or after phase 1; the quorums
-//! as areas; and timelines of round trips, of ballots, of leases and of clients.
+//! The views, and what they all read from the run.
 
-mod ballots;
 mod cards;
 mod clients;
+mod grants;
 mod lease_events;
 mod leases;
 mod logs;
 mod quorums;
+mod rivals;
 mod rounds;
 mod votes;
 
 use super::MultiPaxos;
-use crate::shared::declare::lane_bars::latest;
+use super::protocol_info::{INFO, note};
+use crate::shared::declare::lane_bars::{latest, latest_states};
+use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustrated, Illustration, PastNote, Phrase, Structure, Tint,
+    Arrival, Bar, Card, Cell, Density, Figure, FigurePlace, Grid, Illustrated, Illustration,
+    LaneMessages, Lanes, Noted, Phrase, Structure, Tint,
 };
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, MultiPaxos>;
 
-/// What a picture is about.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Focus {
+/// A table's share of the stage, in percent.
+const TABLE_SHARE: u8 = 52;
+/// So few servers stand at the height of their rows in a table, and leave space to magnify it.
+const FEW_SERVERS: u32 = 3;
+/// With more servers, a picture needs all of any stage.
+const MAGNIFIED_SERVERS_MAX: u32 = 5;
+
+#[derive(Clone, Copy, Choice)]
+pub(super) enum View {
+    /// The servers beside their logs.
     Logs,
-    Phases,
-    Requests,
+    /// The servers beside the votes for the latest slot, ballot by ballot.
     Votes,
+    /// Areas around the quorums, or around the servers that a lease binds.
     Quorums,
-    Rounds,
-    Ballots,
-    Leases,
-    Clients,
+    /// The ballots and commands along the time.
+    Timeline,
+    /// Reads along the time, with the leases that allow them or the values that they return.
+    Reads,
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let focus = match moment.focus {
-        "phases" => Focus::Phases,
-        "requests" => Focus::Requests,
-        "votes" => Focus::Votes,
-        "quorums" => Focus::Quorums,
-        "rounds" => Focus::Rounds,
-        "ballots" => Focus::Ballots,
-        "leases" | "lease-clocks" => Focus::Leases,
-        "clients" => Focus::Clients,
-        _ => Focus::Logs,
+    let mut picture = match moment.view() {
+        View::Logs => logs::picture(moment),
+        View::Votes => votes::picture(moment),
+        View::Quorums => quorums::picture(moment),
+        View::Timeline => timeline(moment),
+        View::Reads => match moment.config.lease {
+            Some(length) => leases::picture(moment, length),
+            None => clients::picture(moment),
+        },
     };
-    let (mut picture, config) = (Illustration::default(), moment.config);
-    picture.cards = cards::all(moment, focus);
-    (picture.has_much_traffic, picture.hue_field) = (true, Some("command"));
-    picture.has_quiet_clients = focus != Focus::Clients;
-    let servers = u16::try_from(config.servers).unwrap_or(u16::MAX);
-    picture.stage_needed = Some([820, servers.saturating_mul(50).saturating_add(230)]);
-    let lanes = match focus {
-        Focus::Logs | Focus::Phases | Focus::Requests | Focus::Votes => {
-            let grid = if focus == Focus::Phases {
-                logs::with_reports(moment)
-            } else if focus == Focus::Requests {
-                logs::with_effects(moment)
-            } else if focus == Focus::Votes {
-                votes::grid(moment)
-            } else {
-                logs::grid(moment, false)
-            };
-            (picture.figure, picture.traces) = (Some(Figure::Grid(grid)), Some(Vec::new()));
-            if servers == 3 && focus != Focus::Logs {
-                // Each stands at the height of its row.
-                picture.structure = Structure::Places([[0, 0], [1, 1], [0, 2]].into());
-            }
-            let (share, stage) = if servers <= 3 { (52, [780, 450]) } else { (52, [900, 500]) };
-            (picture.figure_place, picture.stage_needed) = (FigurePlace::Right(share), Some(stage));
-            return picture;
-        }
-        Focus::Quorums => {
-            let needs = Phrase::new("needs").with("promises", config.phase1_quorum.enough);
-            let needs = needs.with("votes", config.phase2_quorum.enough);
-            picture.tally = Some((needs.with("servers", config.servers), Tint::Plain));
-            picture.structure = Structure::Places(quorums::places(moment));
-            (picture.regions, picture.traces) = (quorums::regions(moment), Some(Vec::new()));
-            return picture;
-        }
-        Focus::Ballots => {
-            picture.stage_needed = Some(if servers <= 3 { [820, 460] } else { [900, 500] });
-            ballots::lanes(moment)
-        }
-        Focus::Rounds => rounds::lanes(moment),
-        Focus::Leases => leases::lanes(moment),
-        Focus::Clients => clients::lanes(moment),
-    };
-    (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
+    picture.has_much_traffic = true;
+    picture.hue_field = Some("command");
     picture
 }
 
-fn servers(moment: &Moment<'_>) -> Vec<NodeId> {
-    moment.members.iter().map(|member| member.id).collect()
+/// A ballot without a rival has space for its round trips.
+fn timeline(moment: &Moment<'_>) -> Illustration {
+    let mut order = moment.node_ids();
+    // The others lie between two servers that the reader cares about, so no arrows cross.
+    if let [first, second] = moment.subject.choose(&order, 0)[..] {
+        order.retain(|server| *server != first && *server != second);
+        order = [&[first], &order[..], &[second]].concat();
+    }
+    let mut lanes = Lanes::new(order);
+    match notes(moment, &[note::PREPARES]).len() {
+        ..=1 => rounds::add(&mut lanes, moment),
+        _ => rivals::add(&mut lanes, moment),
+    }
+    of_lanes(moment, lanes, cards::with_logs(moment))
+}
+
+/// A picture that has only cards so far.
+fn of_cards(moment: &Moment<'_>, cards: Vec<Card>) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.cards = cards;
+    picture.traces = Some(Vec::new());
+    picture.has_quiet_clients = true;
+    picture.density = match moment.config.servers {
+        ..=FEW_SERVERS => Some(Density::Medium),
+        servers => (servers <= MAGNIFIED_SERVERS_MAX).then_some(Density::Dense),
+    };
+    picture
+}
+
+fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes, cards: Vec<Card>) -> Illustration {
+    lanes.messages = LaneMessages::Described;
+    lanes.events.sort_by_key(|event| event.time);
+    lanes.bars.sort_by_key(|bar| bar.from);
+    let mut picture = of_cards(moment, cards);
+    picture.traces = None;
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture
+}
+
+fn of_table(moment: &Moment<'_>, grid: Grid, cards: Vec<Card>) -> Illustration {
+    let mut picture = of_cards(moment, cards);
+    picture.figure = Some(Figure::Grid(grid));
+    picture.figure_place = FigurePlace::Right(TABLE_SHARE);
+    if moment.config.servers <= FEW_SERVERS {
+        let rows = (0..).take(moment.members.len());
+        picture.structure = Structure::Places(rows.map(|row| [row % 2, row]).collect());
+    }
+    picture
 }
 
 /// The latest notes of these kinds.
-fn notes(moment: &Moment<'_>, kinds: &[u8]) -> Vec<PastNote> {
-    latest(moment.past.notes(kinds))
+fn notes(moment: &Moment<'_>, kinds: &[u8]) -> Vec<Noted> {
+    latest(moment.notes(kinds))
 }
 
-/// The messages of these kinds that a server has handled: when, from whom, and when the message was
-/// sent that they answer.
-fn arrivals(moment: &Moment<'_>, node: NodeId, ids: &[&str]) -> Vec<(Time, NodeId, Option<Time>)> {
-    let kinds = <MultiPaxos as faultline_kernel::Protocol>::INFO.messages;
-    let all = moment.past.arrivals(node).into_iter();
-    let wanted = all.filter(|it| ids.contains(&kinds[usize::from(it.kind)].id));
-    wanted.map(|it| (it.time, it.from, it.asked)).collect()
+/// The latest messages of a kind that a server has handled.
+fn arrivals(moment: &Moment<'_>, server: NodeId, kind: &str) -> Vec<Arrival> {
+    latest(arrived(moment.past, &INFO, server, kind))
 }
 
-/// The colour of the value that a command in a note writes.
-fn tint_of(command: Value) -> Tint {
-    let Value::Label(text) = command else { return Tint::Plain };
-    let number = text.as_str().rsplit(|it: char| !it.is_ascii_digit()).next();
-    number.and_then(|it| it.parse().ok()).map_or(Tint::Plain, Tint::Hue)
+/// A bar with these words for each time in which a server leads.
+fn leaderships(moment: &Moment<'_>, words: &'static str, is_filled: bool) -> Vec<Bar> {
+    let kinds = [note::LEADS, note::PREPARES, note::IS_PREEMPTED, note::LOSES_LEASE];
+    let changes = latest_states(moment.notes(&kinds)).into_iter().map(|noted| {
+        let cell = Cell::new(Phrase::new(words), Tint::node(noted.node), is_filled);
+        (noted.time, noted.node, (noted.kind == note::LEADS).then_some(cell))
+    });
+    state_bars(changes, moment.past)
 }

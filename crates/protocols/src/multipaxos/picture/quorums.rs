@@ -1,154 +1,135 @@
-//! The servers that chose a command, and those that promised a later ballot. Paxos is safe because
-//! the two have a server in common.
+//! The servers that chose a command, and those that promised a later ballot. With leases, the
+//! servers that are bound to each leader, since only the others can elect a new one.
 
+use super::super::node_state::{Node, Role};
 use super::super::protocol_info::note;
-use super::{Moment, arrivals, notes, tint_of};
-use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_deeds::ballot_of;
+use super::super::{Disk, show};
+use super::{Moment, cards, logs, notes, of_cards, votes};
+use crate::shared::consensus::ballot_deeds::distinct;
+use crate::shared::consensus::ballot_picture::replies;
+use crate::shared::consensus::ballot_regions::QuorumRegions;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{PastNote, Phrase, Region, Tint};
-use faultline_kernel::{NodeId, Value};
-
-/// A command that a leader has found to be chosen.
-struct Choice {
-    command: Value,
-    slot: Value,
-    ballot: Ballot,
-    servers: Vec<NodeId>,
-}
+use faultline_kernel::illustration::{
+    Card, Content, Illustration, Phrase, Region, Row, Structure, Tint,
+};
+use faultline_kernel::{NodeId, Span};
 
 /// The colour of those who promised, which is far from those of the first commands.
 const PROMISED: Tint = Tint::Hue(0);
-
 /// More areas of servers with leases could not be told apart.
 const CAMPS_MAX: usize = 3;
 
-/// How many of the latest choices are looked at.
-const CHOICES_MAX: usize = 16;
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let (config, slot) = (moment.config, inherited_slot(moment));
+    let quorums = QuorumRegions {
+        ballots: &votes::ballots(moment, slot),
+        phase_1: config.phase1_quorum,
+        phase_2: config.phase2_quorum,
+        promised_tint: PROMISED,
+    };
+    let mut picture;
+    if let Some(length) = config.lease {
+        picture = of_cards(moment, cards_with_leases(moment));
+        picture.regions = camps(moment, length);
+    } else {
+        picture = of_cards(moment, cards_with_slots(moment));
+        picture.regions = quorums.regions(moment);
+        for region in &mut picture.regions {
+            region.name = region.name.clone().with("slot", slot);
+        }
+    }
+    picture.tally = Some((quorums.sizes(), Tint::Plain));
+    // In a zigzag, quorums of neighbours lie side by side.
+    let columns = (0..=u8::MAX).take(moment.members.len());
+    picture.structure = Structure::Places(columns.map(|column| [column, column % 2]).collect());
+    picture
+}
 
-/// In a zigzag, quorums of neighbours lie side by side. Where a leader needs four of five, they
-/// stand as on a die, so that an area around four can avoid a corner. Four stand in two halves.
-pub(super) fn places(moment: &Moment<'_>) -> Vec<[u8; 2]> {
-    let servers = moment.config.servers;
-    if servers == 5 && moment.config.phase1_quorum.enough == 4 {
-        return [[0, 0], [0, 2], [1, 1], [2, 2], [2, 0]].into();
+/// The last slot that was chosen before the latest ballot began, or else the latest one.
+fn inherited_slot(moment: &Moment<'_>) -> u64 {
+    let began = notes(moment, &[note::PREPARES]).last().map(|start| start.time);
+    let chosen = notes(moment, &[note::IS_CHOSEN]);
+    let inherited = chosen.iter().rfind(|choice| Some(choice.time) < began).or(chosen.last());
+    inherited.and_then(|choice| choice.number("slot")).unwrap_or_else(|| votes::latest_slot(moment))
+}
+
+/// Each has the last two slots, or the only one and the replies that its server is counting.
+fn cards_with_slots(moment: &Moment<'_>) -> Vec<Card> {
+    let last = moment.nodes().map(|(_, node, disk)| logs::of(node, disk).last()).fold(1, u64::max);
+    let cards = cards::with_rows(moment, |_, node, disk| match last {
+        1 => [slot_row(node, disk, 1), counted(moment, node).unwrap_or_else(Row::blank)].into(),
+        _ => [slot_row(node, disk, last - 1), slot_row(node, disk, last)].into(),
+    });
+    cards::with_ballots(moment, cards)
+}
+
+fn slot_row(node: Option<&Node>, disk: &Disk, slot: u64) -> Row {
+    let content = logs::cell(node, disk, slot).map(|cell| Content::Cells([cell].into(), 0));
+    Row::new(Phrase::new("slot").with("slot", slot), content.unwrap_or_default()).on_disk()
+}
+
+fn counted(moment: &Moment<'_>, node: Option<&Node>) -> Option<Row> {
+    let label = if matches!(node?.role, Role::Candidate(_)) { "promises" } else { "accepted" };
+    Some(Row::memory(label, replies(&show::vote_count(node?, moment.config)?)))
+}
+
+fn cards_with_leases(moment: &Moment<'_>) -> Vec<Card> {
+    let mut cards = cards::with_rows(moment, |server, node, _| {
+        [cards::lease(moment, server), cards::variables(node)].into()
+    });
+    for ignored in notes(moment, &[note::KEEPS_LEASE]) {
+        let leader = bond(moment, ignored.node).map(|(leader, _)| leader);
+        let is_recent = Some(moment.now.since(ignored.time)) < moment.config.lease;
+        if is_recent && leader.is_some() && leader == ignored.node_id("leader") {
+            cards[ignored.node.index()].status = Some(Phrase::new("ignores-prepare"));
+        }
     }
-    if servers == 4 {
-        return [[0, 0], [0, 1], [1, 0], [1, 1]].into();
-    }
-    let place = |it: u32| [it, it % 2].map(|it| u8::try_from(it).unwrap_or(u8::MAX));
-    (0..servers).map(place).collect()
+    cards
+}
+
+/// The leader to which a lease binds a running server, and for how long.
+fn bond(moment: &Moment<'_>, server: NodeId) -> Option<(NodeId, Span)> {
+    let lease = moment.memory(server)?.granted_lease?;
+    let left = lease.until.since(moment.clocks[server.index()]);
+    lease.leader.filter(|_| left > Span::ZERO).map(|leader| (leader, left))
 }
 
 /// The running servers that a lease binds to each leader, those whose lease has missed a renewal,
 /// and those that are free.
-fn camps(moment: &Moment<'_>) -> Vec<Region> {
-    let mut camps: Vec<(Option<NodeId>, Vec<NodeId>)> = Vec::new();
-    let bound_to = |place: usize| {
-        let lease = moment.storages[place].node.as_ref()?.granted_lease?;
-        lease.leader.filter(|_| lease.until > moment.clocks[place])
+fn camps(moment: &Moment<'_>, length: Span) -> Vec<Region> {
+    let (config, all) = (moment.config, moment.node_ids());
+    let fresh = Span(length.0.saturating_sub(config.heartbeat.0 * 5 / 4));
+    let is_fading = |server: &NodeId| {
+        bond(moment, *server).is_some_and(|(leader, left)| leader != *server && left < fresh)
     };
-    let leaders: Vec<_> = (0..moment.members.len()).map(bound_to).collect();
-    let (mut fading, period) = (Vec::new(), moment.config.heartbeat.0);
-    let fresh = moment.config.lease.map_or(0, |it| it.0.saturating_sub(period + period / 4));
-    for ((member, node, _), bound) in moment.nodes().zip(&leaders) {
-        let Some(node) = node else { continue };
-        let left = node.granted_lease.map(|it| it.until.since(moment.clocks[member.id.index()]).0);
-        if bound.is_some_and(|it| it != member.id) && left < Some(fresh) {
-            fading.push(member.id);
-            continue;
-        }
+    let running = all.iter().copied().filter(|server| moment.memory(*server).is_some());
+    let (fading, others): (Vec<NodeId>, Vec<NodeId>) = running.partition(is_fading);
+    let bound_to = |server: NodeId| bond(moment, server).map(|(leader, _)| leader);
+    let head_of = |server: NodeId| {
         // One that has stepped down stays with those that are still bound to it.
-        let is_head = node.leading().is_some() || leaders.contains(&Some(member.id));
-        let bound = bound.or(is_head.then_some(member.id));
-        match camps.iter_mut().find(|it| it.0 == bound) {
-            Some(camp) => camp.1.push(member.id),
-            None => camps.push((bound, Vec::from([member.id]))),
-        }
-    }
-    let region = |(leader, servers): (Option<NodeId>, Vec<NodeId>)| {
-        let quorum = leader.map_or(moment.config.phase1_quorum, |_| moment.config.phase2_quorum);
-        let bond = Phrase::new(if fading.is_empty() { "is-bound" } else { "is-reached" });
-        let name = leader.map_or(Phrase::new("are-free"), |it| bond.with("leader", it));
-        let id = if servers.len() < quorum.enough as usize { "too-few" } else { "are-enough" };
-        let name = Phrase::new(id).with_phrase("who", name).with("count", servers.len() as u64);
-        let tint = leader.map_or(Tint::Warning, Tint::node);
-        Region::new(name.with("servers", moment.config.servers), servers, tint).tight()
+        let is_head = moment.memory(server).and_then(Node::leading).is_some()
+            || all.iter().any(|other| bound_to(*other) == Some(server));
+        bound_to(server).or(is_head.then_some(server))
     };
-    let mut regions: Vec<Region> = camps.into_iter().take(CAMPS_MAX).map(region).collect();
+    let camp = |head: Option<NodeId>| {
+        let servers: Vec<NodeId> =
+            others.iter().copied().filter(|it| head_of(*it) == head).collect();
+        let (quorum, too_few, enough) = match head {
+            None => (config.phase1_quorum, "too-few-free", "enough-free"),
+            Some(_) if fading.is_empty() => (config.phase2_quorum, "too-few-bound", "enough-bound"),
+            Some(_) => (config.phase2_quorum, "too-few-reached", "enough-reached"),
+        };
+        let name =
+            Phrase::new(if servers.len() < quorum.enough as usize { too_few } else { enough })
+                .with("leader", head)
+                .with("count", servers.len() as u64)
+                .with("servers", config.servers);
+        Region::new(name, servers, head.map_or(Tint::Warning, Tint::node)).tight()
+    };
+    let heads = distinct(others.iter().copied().map(head_of));
+    let mut regions: Vec<Region> = heads.into_iter().take(CAMPS_MAX).map(camp).collect();
     if !fading.is_empty() {
-        regions.push(Region::new(Phrase::new("run-out"), fading, Tint::Quiet).tight());
+        regions.push(Region::new(Phrase::new("running-out"), fading, Tint::Quiet).tight());
     }
     regions
-}
-
-pub(super) fn regions(moment: &Moment<'_>) -> Vec<Region> {
-    if moment.config.lease.is_some() {
-        return camps(moment);
-    }
-    let (choices, starts) = (choices(moment), notes(moment, &[note::PREPARES]));
-    let ballot = |start: &&PastNote| ballot_of(start.2.args[0]);
-    let highest = starts.iter().max_by_key(ballot);
-    let is_lower = |it: Ballot| highest.is_some_and(|highest| it < ballot(&highest));
-    let inherited = choices.iter().rfind(|it| is_lower(it.ballot)).or(choices.last());
-    let is_rival =
-        |it: &&Choice| inherited.is_some_and(|to| to.slot == it.slot && to.command != it.command);
-    let shown: Vec<&Choice> = inherited.into_iter().chain(choices.iter().rfind(is_rival)).collect();
-    let chose = |it: &&Choice| {
-        let name = Phrase::new("chose").with("command", it.command).with("slot", it.slot);
-        Region::new(name, it.servers.clone(), tint_of(it.command)).tight()
-    };
-    // If quorums may miss each other, those of the last two ballots may be such.
-    let before = starts.iter().filter(|it| is_lower(ballot(it))).max_by_key(ballot);
-    let starts =
-        before.filter(|_| moment.config.sabotage.quorums_may_miss).into_iter().chain(highest);
-    let later = starts.filter(|start| shown.iter().all(|it| it.ballot < ballot(start)));
-    let later = later.filter_map(|start| promisers(moment, start, inherited));
-    shown.iter().map(chose).chain(later).collect()
-}
-
-fn choices(moment: &Moment<'_>) -> Vec<Choice> {
-    let votes = notes(moment, &[note::PROPOSES, note::ACCEPTS]);
-    let choice = |(time, leader, told): &PastNote| {
-        let [.., command, slot] = told.args;
-        let same = votes.iter().filter(|it| it.0 <= *time && it.2.args[..2] == [command, slot]);
-        let ballot = same.clone().rfind(|it| it.1 == *leader)?.2.args[2];
-        // A leader that has promised a higher ballot proposes without accepting.
-        let has_voted = |it: &&PastNote| it.2.args[2] == ballot && it.2.args[3] != Value::Nothing;
-        let servers = same.filter(has_voted).map(|it| it.1).collect();
-        Some(Choice { command, slot, ballot: ballot_of(ballot), servers })
-    };
-    let chosen = notes(moment, &[note::IS_CHOSEN]);
-    chosen[chosen.len().saturating_sub(CHOICES_MAX)..].iter().filter_map(choice).collect()
-}
-
-/// The candidate of a ballot, and those whose promises it has counted. While they are too few, the
-/// servers that have no part in a choice show why so many are needed.
-fn promisers(
-    moment: &Moment<'_>,
-    (start, candidate, told): &PastNote,
-    choice: Option<&Choice>,
-) -> Option<Region> {
-    let ends = notes(moment, &[note::LEADS, note::PREPARES, note::IS_PREEMPTED]);
-    let end = ends.iter().find(|it| {
-        it.1 == *candidate && (it.0 > *start || it.2.kind == note::LEADS && it.0 == *start)
-    });
-    let mut servers = Vec::from([*candidate]);
-    for (time, from, asked) in arrivals(moment, *candidate, &["promise", "report"]) {
-        let is_in_time = asked >= Some(*start) && end.is_none_or(|end| time <= end.0);
-        servers.extend((is_in_time && !servers.contains(&from)).then_some(from));
-    }
-    let enough = moment.config.phase1_quorum.enough as usize;
-    if servers.len() >= enough {
-        let running = servers.iter().filter(|it| moment.storages[it.index()].node.is_some());
-        let name = Phrase::new("promisers").with("ballot", told.args[0]);
-        let is_news = choice.is_some() || running.count() >= enough;
-        return is_news.then(|| Region::new(name, servers, PROMISED).tight());
-    }
-    let choice = choice.filter(|_| servers.len() + 1 == enough && enough > 2)?;
-    let mut others = super::servers(moment);
-    others.retain(|it| !choice.servers.contains(it));
-    let name = Phrase::new("unaware").with("command", choice.command);
-    let name = name.with("count", others.len() as u64);
-    (others.len() > 1).then(|| Region::new(name, others, Tint::Warning).tight())
 }

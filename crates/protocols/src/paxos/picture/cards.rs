@@ -1,133 +1,119 @@
-//! What each proposer wants and each acceptor has promised and accepted.
+//! Each node with its name and what it is doing. The views add the rows.
 
 use super::super::disk::Disk;
-use super::super::node_state::{Node, Phase, Proposer};
-use super::super::{Config, show};
+use super::super::node_state::{Node, Phase};
 use super::Moment;
-use super::votes::as_proposer;
 use crate::shared::consensus::ballot::{Ballot, Decree};
-use crate::shared::consensus::ballot_picture::{fill, name, replies, value};
+use crate::shared::consensus::ballot_picture::{fill, name};
 use alloc::vec::Vec;
 use faultline_kernel::NodeSpec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
 
-/// Which rows the cards have.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Rows {
-    /// None: a figure has the values.
-    None,
-    /// The vote of an acceptor, and the replies that a proposer counts.
-    Few,
-    /// The same, and what a proposer wants.
-    All,
-}
+/// With more servers that play all roles, their cards have no space for rows.
+const SERVERS_WITH_ROWS_MAX: u32 = 3;
 
-pub(super) fn all(moment: &Moment<'_>, rows: Rows) -> Vec<Card> {
-    let card = |(member, node, disk)| {
-        let mut card = card(moment.config, (member, node, disk), rows);
-        match rows {
-            _ if moment.config.roles.shared => {}
-            Rows::None => card.rows.clear(),
-            Rows::Few => card.rows.retain(|row| row.label != Phrase::new("wants")),
-            Rows::All => {}
-        }
+/// The cards of a graph, in which the learners are beside the point.
+pub(super) fn in_graph(moment: &Moment<'_>) -> Vec<Card> {
+    let card = |(member, node, disk): (&NodeSpec, _, _)| {
+        let mut card = card(moment, member, node, disk);
+        card.is_idle = member.class == "learner";
         card
     };
     moment.nodes().map(card).collect()
 }
 
-fn card(
-    config: &Config,
-    (member, node, disk): (&NodeSpec, Option<&Node>, &Disk),
-    rows: Rows,
-) -> Card {
-    let proposer = node.and_then(|node| node.proposer.as_ref());
-    let wish = proposer.and_then(|proposer| proposer.client_value);
-    let named = |id| Some(name(id, member));
-    let mut card = Card::default();
-    card.status = node.map(|node| proposer_status(node).unwrap_or_else(|| status(node)));
-    (card.sign, card.name, card.rows) = match member.class {
-        "proposer" => {
-            let rows = [Row::memory("wants", value(wish)), progress(node)];
-            (Some(Sign::new("Megaphone")), named("proposer"), rows.into())
-        }
-        "acceptor" => (
-            Some(Sign::new("Stamp")),
-            named("acceptor"),
-            [Row::disk("accepted", value(disk.accepted.map(|vote| vote.value)))].into(),
-        ),
-        "learner" => (Some(Sign::new("BookOpen")), named("learner"), Vec::new()),
-        _ => {
-            let own = |turn| member.rank + 1 + turn * config.roles.acceptors;
-            let ballots = Phrase::new("own-ballots").with("first", own(0)).with("second", own(1));
-            card.status = node.map(|_| ballots.with("third", own(2)));
-            card.status.take_if(|_| config.sabotage.share_ballots);
-            (Some(Sign::SERVER), None, roles(node, disk))
-        }
+/// The cards before lanes, whose bars have the values.
+pub(super) fn before_lanes(moment: &Moment<'_>) -> Vec<Card> {
+    let card = |(member, node, disk)| {
+        let mut card = card(moment, member, node, disk);
+        card.is_filled = card.sign == Some(Sign::CROWN);
+        card
     };
-    card.is_idle = member.class == "learner" && rows != Rows::None;
-    let is_active = |it: &Proposer| !matches!(it.phase, Phase::Idle | Phase::Deferring { .. });
-    if config.leader_timeout.is_some()
-        && proposer.is_some_and(|it| member.rank == 0 || is_active(it))
-    {
-        let words = if member.rank == 0 { "leads" } else { "leads-too" };
-        (card.sign, card.status) = (Some(Sign::CROWN), Some(Phrase::new(words)));
+    moment.nodes().map(card).collect()
+}
+
+fn card(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
+    let mut card = match member.class {
+        "proposer" => Card::new(Sign::new("Megaphone"), Some(name("proposer", member))),
+        "acceptor" => Card::new(Sign::new("Stamp"), Some(name("acceptor", member))),
+        "learner" => Card::new(Sign::new("BookOpen"), Some(name("learner", member))),
+        _ => Card::new(Sign::SERVER, None),
+    };
+    card.status = node.map(|node| proposer_status(node).unwrap_or_else(|| status(node)));
+    let (config, proposer) = (moment.config, node.and_then(|node| node.proposer.as_ref()));
+    if config.roles.shared && config.roles.acceptors <= SERVERS_WITH_ROWS_MAX {
+        card.rows = roles(node, disk);
+        if node.is_some() && !config.sabotage.share_ballots {
+            card.status = Some(own_ballots(member.rank, config.roles.acceptors));
+        }
     }
-    let concern = node.and_then(Node::proposal).map(|it| it.value).or(wish);
+    if let Some(proposer) = proposer.filter(|_| config.leader_timeout.is_some()) {
+        let has_ballot = !matches!(proposer.phase, Phase::Idle | Phase::Deferring { .. });
+        if member.rank == 0 || has_ballot {
+            card.sign = Some(Sign::CROWN);
+            card.status = Some(Phrase::new(if member.rank == 0 { "leads" } else { "leads-too" }));
+        }
+    }
+    let wish = proposer.and_then(|proposer| proposer.client_value);
+    let concern = node.and_then(Node::proposal).map(|vote| vote.value).or(wish);
     card.tint = Some(concern.map_or(Tint::Plain, |value| Tint::Of(value.into())));
     fill(&mut card, node.and_then(|node| node.chosen).or(disk.accepted));
     card
 }
 
+fn own_ballots(rank: u32, proposers: u32) -> Phrase {
+    let first = Ballot::NONE.next(rank, proposers);
+    let second = first.next(rank, proposers);
+    let third = second.next(rank, proposers);
+    Phrase::new("own-ballots").with("first", first).with("second", second).with("third", third)
+}
+
 /// A row for each role of a server that has all three.
 fn roles(node: Option<&Node>, disk: &Disk) -> Vec<Row> {
-    let said = |id, value: Option<Decree>| {
-        value.map_or(Content::Nothing, |it| {
-            Content::Words(Phrase::new(id).with("value", it), Tint::Of(it.into()))
-        })
+    let with_value = |id, value: Option<Decree>| {
+        let words = |value| Content::Words(Phrase::new(id).with("value", value), Tint::Of(value));
+        value.map(|value| words(value.into())).unwrap_or_default()
     };
-    let held = match disk.accepted {
+    let proposer = node.and_then(|node| node.proposer.as_ref());
+    let as_proposer = proposer.map(|proposer| match proposer.phase {
+        Phase::Preparing { .. } => with_value("wants-value", proposer.client_value),
+        Phase::Proposing { value, .. } => with_value("proposes", Some(value)),
+        Phase::Preempted { .. } => {
+            Content::plain(Phrase::new("ballot-failed").with("ballot", proposer.tried))
+        }
+        Phase::Idle | Phase::Deferring { .. } => Content::Nothing,
+    });
+    let as_acceptor = match disk.accepted {
         None if disk.promised != Ballot::NONE => {
             Content::plain(Phrase::new("has-promised").with("ballot", disk.promised))
         }
-        accepted => said("holds", accepted.map(|vote| vote.value)),
+        accepted => with_value("holds", accepted.map(|vote| vote.value)),
     };
     let learned = node.and_then(|node| node.chosen).map(|vote| vote.value);
     Vec::from([
-        Row::memory("as-proposer", as_proposer(node)),
-        Row::disk("as-acceptor", held),
-        Row::memory("as-learner", said("knows", learned)),
+        Row::memory("as-proposer", as_proposer.unwrap_or_default()),
+        Row::disk("as-acceptor", as_acceptor),
+        Row::memory("as-learner", with_value("knows", learned)),
     ])
 }
 
-/// The promises that a node is counting, or else the chosen value.
-fn progress(node: Option<&Node>) -> Row {
-    let proposer = node.and_then(|node| node.proposer.as_ref());
-    let prepares = proposer.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
-    match node.and_then(show::vote_count).filter(|_| prepares) {
-        Some(votes) => Row::memory("promises", replies(&votes)),
-        None => Row::memory("chosen", value(node.and_then(|it| it.chosen).map(|it| it.value))),
-    }
-}
-
 fn status(node: &Node) -> Phrase {
-    match (node.chosen, &node.acceptor, &node.learner) {
-        (Some(vote), ..) => Phrase::new("knows").with("value", vote.value),
-        (_, Some(it), _) if it.promised == Ballot::NONE => Phrase::new("is-free"),
-        (_, Some(it), _) => Phrase::new("is-bound").with("ballot", it.promised),
-        (_, _, Some(_)) => Phrase::new("waits"),
-        (_, _, None) => Phrase::new("is-idle"),
+    match (node.chosen, &node.acceptor) {
+        (Some(vote), _) => Phrase::new("knows").with("value", vote.value),
+        (_, Some(acceptor)) if acceptor.promised == Ballot::NONE => Phrase::new("no-promise"),
+        (_, Some(acceptor)) => Phrase::new("refuses-below").with("ballot", acceptor.promised),
+        (_, None) => Phrase::new(if node.learner.is_some() { "listens" } else { "is-idle" }),
     }
 }
 
 fn proposer_status(node: &Node) -> Option<Phrase> {
     let proposer = node.proposer.as_ref()?;
-    let phrase = match proposer.phase {
-        Phase::Idle => return None,
-        Phase::Preparing { .. } => Phrase::new("prepares").with("value", proposer.client_value),
-        Phase::Proposing { value, .. } => Phrase::new("proposes").with("value", value),
-        Phase::Preempted { .. } => Phrase::new("preempted"),
-        Phase::Deferring { .. } => Phrase::new("gives-way"),
-    };
-    Some(phrase.with("ballot", proposer.tried))
+    Some(match (&proposer.phase, proposer.client_value) {
+        (Phase::Idle, _) => return None,
+        (Phase::Preparing { .. }, Some(wish)) => Phrase::new("wants-value").with("value", wish),
+        (Phase::Preparing { .. }, None) => Phrase::new("in-ballot").with("ballot", proposer.tried),
+        (Phase::Proposing { value, .. }, _) => Phrase::new("proposes").with("value", *value),
+        (Phase::Preempted { .. }, _) => Phrase::new("preempted").with("ballot", proposer.tried),
+        (Phase::Deferring { .. }, _) => Phrase::new("gives-way"),
+    })
 }

@@ -1,94 +1,58 @@
-//! The pictures: the nodes beside the table of all ballots; promises, reports and votes on
-//! the cards; the quorums as areas; timelines; the leaders; and proposals and decisions alone.
+//! The views. All are drawn from the deeds of the run, which this file reads from the notes.
 
-mod arrows;
 mod cards;
 mod decision;
-mod leaders;
-mod proposals;
+mod duel;
+mod leadership;
 mod quorums;
+mod table;
 mod timeline;
-mod votes;
 
 use super::Paxos;
 use super::protocol_info::note;
-use crate::shared::consensus::ballot_deeds::{Act, Deeds, ballot_of, first_choices};
-use crate::shared::consensus::ballot_table::{BallotTable, promise_cell};
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::ballot_deeds::{
+    Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
+};
+use crate::shared::consensus::ballot_lanes::density_of;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
-use cards::Rows;
 use faultline_kernel::illustration::{
-    Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Structure, Tint,
+    Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, Trace,
 };
-use faultline_kernel::{Note, Value};
-use timeline::Timeline;
+use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, Paxos>;
 
-/// The most servers whose cards have a row for each role beside their lanes.
-const ROLES_MAX: u32 = 3;
+#[derive(Clone, Copy, Choice)]
+pub(super) enum View {
+    /// The nodes beside a table of what each acceptor has answered in each ballot.
+    Ballots,
+    /// The acceptors with their promises and votes, and areas around the quorums.
+    Quorums,
+    /// The ballots along the time, with their messages.
+    Timeline,
+    /// The latest ballots of competing proposers, as one acceptor sees them.
+    Duel,
+    /// What each node is asked for, and what it decides.
+    Decision,
+}
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let (mut picture, roles) = (Illustration::default(), moment.config.roles);
-    let (deeds, acceptors) = (deeds(moment), nodes(roles.acceptors()).collect::<Vec<_>>());
-    let choices = deeds.choices(&|_| moment.config.phase2_quorum.enough);
-    (picture.has_much_traffic, picture.has_quiet_clients) = (true, true);
-    let times = |count: usize, each: u16| u16::try_from(count).unwrap_or(0).saturating_mul(each);
-    if let Some(timeline) = Timeline::of(moment.focus) {
-        picture.cards = cards::all(moment, Rows::None);
-        for card in &mut picture.cards {
-            // The bars have the values.
-            card.is_filled = false;
-            card.rows.truncate(if roles.acceptors <= ROLES_MAX { usize::MAX } else { 0 });
-        }
-        let lanes = timeline.lanes(moment, &deeds, &first_choices(choices));
-        let width = if lanes.nodes.len() > 4 { 900 } else { 820 };
-        let pitch = if roles.shared { 110 } else { 62 };
-        picture.stage_needed = Some([width, times(lanes.nodes.len(), pitch).saturating_add(122)]);
-        (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
-    } else if moment.focus == "decision" {
-        picture.cards = cards::all(moment, Rows::None);
-        for (card, (_, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
-            let chosen = node.map(|node| node.chosen.map(|vote| vote.value));
-            (card.rows, card.is_filled) = (Vec::new(), chosen.flatten().is_some());
-            card.status = chosen.map(|value| Phrase::new("decided").with("value", value));
-        }
-        let lanes = decision::lanes(moment, &deeds, &first_choices(choices));
-        picture.stage_needed = Some([700, times(lanes.nodes.len(), 62).saturating_add(100)]);
-        (picture.figure, picture.figure_place) = (Some(Figure::Lanes(lanes)), FigurePlace::Alone);
-    } else if matches!(moment.focus, "votes" | "reports") {
-        votes::show(moment, &deeds, &first_choices(choices), &mut picture);
-    } else if moment.focus == "proposals" {
-        let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
-        proposals::show(moment, &table, &mut picture);
-    } else if moment.focus == "leaders" {
-        leaders::show(moment, &deeds, &first_choices(choices), &mut picture);
-    } else if moment.focus == "quorums" {
-        let (first, second) = (moment.config.phase1_quorum, moment.config.phase2_quorum);
-        let needs =
-            Phrase::new("needs").with("promises", first.enough).with("votes", second.enough);
-        picture.tally = Some((needs.with("acceptors", roles.acceptors), Tint::Plain));
-        picture.cards = cards::all(moment, Rows::All);
-        picture.regions = quorums::regions(moment, &deeds, &first_choices(choices));
-        (picture.traces, picture.structure) = (Some(Vec::new()), quorums::structure(moment));
-        picture.stage_needed = Some([times(acceptors.len(), 200).max(750), 450]);
-    } else {
-        picture.cards = cards::all(moment, Rows::Few);
-        let table = BallotTable { deeds: &deeds, acceptors: &acceptors, choices: &choices };
-        picture.figure = Some(Figure::Grid(ballots(moment, &table)));
-        picture.figure_place = FigurePlace::Right(50);
-        if !roles.shared {
-            let others = [0..1, 1..roles.proposers, roles.learners()];
-            let others = others.into_iter().flat_map(nodes).collect();
-            picture.traces = Some(Vec::new());
-            picture.structure = Structure::Tiers([others, acceptors.clone()].into());
-        }
-        picture.stage_needed = Some([900, times(acceptors.len(), 100).saturating_add(140)]);
-    }
+    let ballots = ballots(moment);
+    let mut picture = match moment.view() {
+        View::Ballots => table::picture(moment, &ballots),
+        View::Quorums => quorums::picture(moment, &ballots),
+        View::Timeline => timeline::picture(moment, &ballots),
+        View::Duel => duel::picture(moment, &ballots),
+        View::Decision => decision::picture(moment, &ballots),
+    };
+    picture.has_much_traffic = true;
+    picture.has_quiet_clients = true;
     picture
 }
 
-fn deeds(moment: &Moment<'_>) -> Deeds {
+fn ballots(moment: &Moment<'_>) -> Ballots {
     const SAVED: &[u8] = &[note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS];
     const OTHERS: &[u8] = &[
         note::PREPARES,
@@ -104,40 +68,77 @@ fn deeds(moment: &Moment<'_>) -> Deeds {
         note::LEARNS,
         note::IS_TOLD,
     ];
-    Deeds::of(moment, [SAVED, OTHERS], act, |disk| (disk.promised, disk.accepted))
+    let mut deeds = read_deeds(moment, SAVED, OTHERS, deed);
+    for (member, _, disk) in moment.nodes() {
+        add_disk(&mut deeds, member.id, moment.now, disk.promised, disk.accepted);
+    }
+    let acceptors = nodes(moment.config.roles.acceptors()).collect();
+    Ballots::new(deeds, acceptors, &|_| moment.config.phase2_quorum.enough, Tint::Of)
 }
 
-fn act(told: &Note) -> (Value, Act) {
-    let [first, second, third, fourth] = told.args;
-    match told.kind {
-        note::PREPARES => (first, Act::Starts),
-        note::PROPOSES | note::ADOPTS | note::IGNORES => (first, Act::Proposes(second)),
-        note::PROMISES => (second, Act::Promises(None)),
-        note::PROMISES_AND_REPORTS => (second, Act::Promises(Some((ballot_of(fourth), third)))),
-        note::ACCEPTS => (first, Act::Accepts(second)),
-        note::HAS_ACCEPTED => (third, Act::Accepts(second)),
-        note::REFUSES_ACCEPT => (third, Act::Refuses(first)),
-        note::FORGETS_PROMISE => (first, Act::Forgets),
-        note::LEARNS => (Value::Nothing, Act::Learns(first)),
-        note::IS_TOLD => (Value::Nothing, Act::Learns(second)),
-        note::BACKS_OFF => (Value::Nothing, Act::Waits),
-        note::DEFERS => (Value::Nothing, Act::Defers),
-        _ => (first, Act::Stops),
-    }
+fn deed(noted: &Noted) -> Deed {
+    let (ballot, value) = (ballot_in(noted, "ballot"), noted.value("value"));
+    let accepted = ballot_in(noted, "accepted");
+    let (ballot, act) = match noted.kind {
+        note::PREPARES => (ballot, Act::Starts),
+        note::PROPOSES | note::ADOPTS | note::IGNORES => (ballot, Act::Proposes(value)),
+        note::PROMISES => (ballot, Act::Promises(None)),
+        note::PROMISES_AND_REPORTS => {
+            (ballot, Act::Promises(Some(CastVote { ballot: accepted, value })))
+        }
+        note::ACCEPTS => (ballot, Act::Accepts(value)),
+        note::HAS_ACCEPTED => (accepted, Act::Accepts(value)),
+        note::REFUSES_ACCEPT => (ballot, Act::Refuses(value)),
+        note::FORGETS_PROMISE => (ballot_in(noted, "promised"), Act::Forgets),
+        note::LEARNS | note::IS_TOLD => (Ballot::NONE, Act::Learns(value)),
+        note::BACKS_OFF => (ballot, Act::Waits),
+        note::DEFERS => (ballot, Act::Defers),
+        _ => (ballot, Act::Stops),
+    };
+    Deed::new(noted, ballot, act, noted.node_id("proposer").or(noted.node_id("leader")))
 }
 
-/// Two columns for each ballot.
-fn ballots(moment: &Moment<'_>, table: &BallotTable<'_>) -> Grid {
-    let mut grid = Grid::new(Phrase::new("ballots"), table.acceptors);
-    grid.slots = 4;
-    for ballot in table.ballots() {
-        let proposed = table.deeds.proposals(ballot).next().map(|it| it.1);
-        let heading = |id| Phrase::new(id).with("ballot", ballot);
-        let is_ignored = moment.config.sabotage.ignore_accepted && proposed.is_some();
-        let cell = |report: Option<_>| report.map(|it| promise_cell(it, is_ignored));
-        let cells = table.reports(ballot).into_iter().map(cell).collect();
-        let votes = table.votes(ballot, heading("accept"));
-        grid.columns.extend([Column::new(heading("prepare"), cells), votes]);
+/// The first proposer, these acceptors, and then further proposers. So the arrows of two rivals do
+/// not cross each other's lanes.
+fn between_proposers(moment: &Moment<'_>, acceptors: Vec<NodeId>) -> Lanes {
+    const PROPOSERS_MAX: usize = 3;
+    let proposers: Vec<NodeId> = nodes(moment.config.roles.proposers()).collect();
+    let mut order = moment.subject.choose(&proposers, PROPOSERS_MAX);
+    order.retain(|proposer| !acceptors.contains(proposer));
+    let after_first = order.len().min(1);
+    order.splice(after_first..after_first, acceptors);
+    if moment.config.roles.shared {
+        order.sort_unstable();
     }
-    grid
+    let mut lanes = Lanes::new(order);
+    lanes.sets_others_aside = true;
+    lanes
+}
+
+/// A picture that has only lanes, and still needs its cards.
+fn of_lanes(mut lanes: Lanes) -> Illustration {
+    lanes.events.sort_by_key(|event| event.time);
+    lanes.bars.sort_by_key(|bar| bar.from);
+    let mut picture = Illustration::default();
+    picture.density = density_of(&lanes);
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture
+}
+
+/// An arrow from each proposer to those that have accepted its value: in a ballot that has chosen
+/// it, or else in the last one with a vote.
+fn sources(ballots: &Ballots) -> Vec<Trace> {
+    let last = ballots.deeds.iter().rfind(|deed| deed.vote().is_some()).map(|deed| deed.ballot);
+    let choices = ballots.first_choices();
+    let is_shown = |ballot| Some(ballot) == last || choices.iter().any(|it| it.ballot == ballot);
+    let mut traces: Vec<Trace> = Vec::new();
+    for vote in ballots.deeds.iter().rev().filter(|deed| is_shown(deed.ballot)) {
+        let (Some(value), Some(proposer)) = (vote.vote(), vote.peer) else { continue };
+        let is_new = traces.iter().all(|trace| trace.from != proposer || trace.to != vote.node);
+        if is_new && proposer != vote.node {
+            traces.push(Trace::arrow(proposer, vote.node, Tint::Of(value)));
+        }
+    }
+    traces
 }

@@ -1,79 +1,165 @@
-//! The quorums as areas around the acceptors.
+//! The acceptors with their promises and votes, and areas around the quorums.
 
-use super::Moment;
+use super::super::disk::Disk;
+use super::super::node_state::{Node, Phase};
+use super::super::show;
+use super::{Moment, cards, sources};
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_deeds::{Act, Choice, Deeds};
-use crate::shared::declare::role_groups::nodes;
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed};
+use crate::shared::consensus::ballot_picture::{ballot_phrase, replies, value};
+use crate::shared::consensus::ballot_regions::QuorumRegions;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Phrase, Region, Structure, Tint};
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Density, Illustration, Phrase, Region, Row, Sign, Structure, Tint,
+};
+use faultline_kernel::{NodeId, NodeSpec};
 
-/// The most acceptors that stand in a zigzag.
+/// The most acceptors that stand in a zigzag. More of them stand in a column or a ring.
 const ZIGZAG_MAX: u32 = 7;
+/// The row of the upper acceptors, and how far the others stand below them.
+const ZIGZAG_TOP: u32 = 5;
+const ZIGZAG_DEPTH: u32 = 3;
 
-pub(super) fn chose(choice: &Choice) -> Region {
-    let name = Phrase::new("chose").with("value", choice.value).with("ballot", choice.ballot);
-    Region::new(name, choice.acceptors.clone(), Tint::Of(choice.value)).tight()
-}
-
-/// The acceptors that chose a value, and those that have promised the highest later ballot.
-pub(super) fn regions(moment: &Moment<'_>, deeds: &Deeds, choices: &[Choice]) -> Vec<Region> {
-    let mut regions: Vec<Region> = choices.iter().map(chose).collect();
-    let promises = deeds.0.iter().filter(|deed| matches!(deed.act, Act::Promises(_)));
-    let highest = promises.clone().map(|deed| deed.ballot).max().unwrap_or(Ballot::NONE);
-    // Before any choice, the quorums of the last two ballots may be the ones that miss each other.
-    let before = promises.clone().map(|deed| deed.ballot).filter(|it| *it < highest).max();
-    let may_miss = moment.config.sabotage.quorums_may_miss;
-    for ballot in before.filter(|_| may_miss).into_iter().chain([highest]) {
-        let mut members: Vec<NodeId> = Vec::new();
-        for deed in promises.clone().filter(|deed| deed.ballot == ballot) {
-            members.extend((!members.contains(&deed.node)).then_some(deed.node));
-        }
-        // Quorums of two sizes are worth comparing within one ballot, too.
-        let are_unequal = moment.config.phase1_quorum.enough != moment.config.phase2_quorum.enough;
-        if are_unequal && !may_miss || choices.iter().all(|choice| choice.ballot < ballot) {
-            let (counted, has_proposed) = deeds.counted(moment, ballot);
-            let counted_some = !counted.is_empty();
-            let members = if has_proposed && counted_some { counted } else { members };
-            if members.len() >= moment.config.phase1_quorum.enough as usize {
-                let name = Phrase::new("promisers").with("ballot", ballot);
-                regions.push(Region::new(name, members, Tint::Good).tight());
-            } else if let Some(choice) = choices.last().filter(|_| counted_some) {
-                // While promises are missing: why so many are needed.
-                let all = nodes(moment.config.roles.acceptors());
-                let others: Vec<NodeId> = all.filter(|it| !choice.acceptors.contains(it)).collect();
-                let name = Phrase::new("unaware").with("value", choice.value);
-                let region =
-                    Region::new(name.with("count", others.len() as u64), others, Tint::Warning);
-                regions.extend((region.nodes.len() > 1).then(|| region.tight()));
+pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
+    let (config, mut picture) = (moment.config, Illustration::default());
+    let quorums = QuorumRegions {
+        ballots,
+        phase_1: config.phase1_quorum,
+        phase_2: config.phase2_quorum,
+        promised_tint: Tint::Good,
+    };
+    picture.tally = Some((quorums.sizes(), Tint::Plain));
+    picture.regions = quorums.regions(moment);
+    picture.regions.extend(doubt(moment, ballots));
+    // The area around a chosen value says enough of its votes.
+    let mut traces = sources(ballots);
+    traces
+        .retain(|trace| ballots.choices.iter().all(|choice| Tint::Of(choice.value) != trace.tint));
+    picture.traces = Some(traces);
+    picture.cards = cards::in_graph(moment);
+    for (card, (member, node, disk)) in picture.cards.iter_mut().zip(moment.nodes()) {
+        if member.class == "proposer" {
+            card.rows = proposer_rows(moment, ballots, member.id, node);
+        } else if member.class == "acceptor" {
+            card.rows = [promise(ballots, member.id, disk), votes(ballots, member.id)].into();
+            if node.is_some() {
+                add_news(card, ballots, member.id);
             }
         }
     }
-    regions
+    if config.roles.acceptors <= ZIGZAG_MAX {
+        picture.density = Some(Density::Dense);
+        if !config.roles.shared {
+            let places = moment.members.iter().map(|member| place(moment, member));
+            picture.structure = Structure::Places(places.collect());
+        }
+    }
+    picture
 }
 
-/// The acceptors stand in a zigzag below the others, so that an area around any two of three
-/// avoids the third. Where two halves can each be a quorum, they stand apart.
-pub(super) fn structure(moment: &Moment<'_>) -> Structure {
-    let roles = moment.config.roles;
-    if roles.shared || roles.acceptors > ZIGZAG_MAX {
-        return Structure::Groups;
-    }
-    let is_split = moment.config.sabotage.quorums_may_miss;
-    if is_split && (roles.proposers, roles.acceptors, roles.learners) == (2, 4, 1) {
-        return Structure::Places([[0, 0], [2, 0], [0, 1], [1, 1], [2, 1], [3, 1], [1, 0]].into());
-    }
-    let others = roles.proposers + roles.learners;
-    let width = (roles.acceptors - 1).max(1) * (others - 1).max(1);
-    let place = |node: u32| match node.checked_sub(roles.proposers) {
-        Some(rank) if rank < roles.acceptors => {
-            [rank * width / (roles.acceptors - 1).max(1), 5 + 3 * (rank % 2)]
-        }
-        // The learners stand between the first proposer and the others.
-        Some(rank) => [(rank - roles.acceptors + 1) * width / (others - 1).max(1), 0],
-        None if node == 0 => [0, 0],
-        None => [(node + roles.learners) * width / (others - 1).max(1), 0],
+/// The acceptors stand in a zigzag, so that an area around any two of three avoids the third. Above
+/// them, the learners stand between the first proposer and the others.
+fn place(moment: &Moment<'_>, member: &NodeSpec) -> [u8; 2] {
+    let (roles, rank) = (moment.config.roles, member.rank);
+    let lower_gaps = (roles.acceptors - 1).max(1);
+    let upper_gaps = (roles.proposers + roles.learners - 1).max(1);
+    let place = match member.class {
+        "acceptor" => [rank * upper_gaps, ZIGZAG_TOP + ZIGZAG_DEPTH * (rank % 2)],
+        "learner" => [(rank + 1) * lower_gaps, 0],
+        _ if rank == 0 => [0, 0],
+        _ => [(rank + roles.learners) * lower_gaps, 0],
     };
-    let places = moment.members.iter().map(|member| place(member.id.0));
-    Structure::Places(places.map(|it| it.map(|it| u8::try_from(it).unwrap_or(u8::MAX))).collect())
+    place.map(|number| u8::try_from(number).unwrap_or(u8::MAX))
+}
+
+/// What a proposer wants, what it must propose instead, and how far it has come.
+fn proposer_rows(
+    moment: &Moment<'_>,
+    ballots: &Ballots,
+    me: NodeId,
+    node: Option<&Node>,
+) -> Vec<Row> {
+    let proposer = node.and_then(|node| node.proposer.as_ref());
+    let start = ballots.starts().rfind(|start| start.node == me).filter(|_| node.is_some());
+    let report = start.and_then(|start| {
+        highest_report(ballots, start.ballot, &ballots.phase_1(moment, start.ballot).counted)
+    });
+    let heard = report.map_or(Row::memory("reports", Content::Nothing), |vote| {
+        let words = Phrase::new("reported").with("value", vote.value);
+        Row::new(ballot_phrase(vote.ballot), Content::Words(words, Tint::Of(vote.value)))
+    });
+    let prepares = proposer.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
+    let progress = match node.and_then(show::vote_count).filter(|_| prepares) {
+        Some(promises) => Row::memory("promises", replies(&promises)),
+        None => Row::memory("learned", value(node.and_then(|it| it.chosen).map(|it| it.value))),
+    };
+    let wish = proposer.and_then(|proposer| proposer.client_value);
+    [Row::memory("wants", value(wish)), heard, progress].into()
+}
+
+/// The vote from the highest ballot among those that these acceptors have reported.
+fn highest_report(ballots: &Ballots, ballot: Ballot, counted: &[NodeId]) -> Option<CastVote> {
+    let report = |acceptor: &NodeId| ballots.promise(ballot, *acceptor)?.report();
+    counted.iter().filter_map(report).max_by_key(|vote| vote.ballot)
+}
+
+/// Why the latest proposer has adopted a value that is not chosen: the acceptors that have reported
+/// it and those that it has not heard would be a quorum.
+fn doubt(moment: &Moment<'_>, ballots: &Ballots) -> Option<Region> {
+    let start = ballots.starts().next_back().filter(|_| ballots.choices.is_empty())?;
+    let phase_1 = ballots.phase_1(moment, start.ballot);
+    let vote = highest_report(ballots, start.ballot, &phase_1.counted)?;
+    let mut possible = ballots.acceptors.clone();
+    possible.retain(|acceptor| {
+        let report = ballots.promise(start.ballot, *acceptor).and_then(Deed::report);
+        !phase_1.counted.contains(acceptor) || report == Some(vote)
+    });
+    let name = Phrase::new("may-have-chosen").with("proposer", start.node);
+    let is_quorum = possible.len() >= moment.config.phase2_quorum.enough as usize;
+    let region = Region::new(name.with("value", vote.value), possible, Tint::Warning);
+    (phase_1.has_succeeded && is_quorum).then(|| region.tight())
+}
+
+/// An acceptor says that it has just refused a value, or that it has lost a promise.
+fn add_news(card: &mut Card, ballots: &Ballots, me: NodeId) {
+    if let Some(Act::Refuses(value)) = ballots.of_node(me).next_back().map(|deed| deed.act) {
+        card.status = Some(Phrase::new("has-refused").with("value", value));
+    } else if let Some(lost) = lost_promise(ballots, me) {
+        card.sign = Some(Sign::new("RotateCcw"));
+        if ballots.of_node(me).any(|deed| deed.time > lost.time && deed.vote().is_some()) {
+            card.status = Some(Phrase::new("broke-promise"));
+        } else {
+            card.status = Some(Phrase::new("has-restarted"));
+            card.tint = Some(Tint::Warning);
+            card.is_filled = false;
+        }
+    }
+}
+
+/// The promise that an acceptor has forgotten, until it is bound as much again.
+fn lost_promise(ballots: &Ballots, me: NodeId) -> Option<&Deed> {
+    let lost = ballots.of_node(me).rfind(|deed| deed.act == Act::Forgets)?;
+    let mut later = ballots.of_node(me).filter(|deed| deed.time > lost.time);
+    let binds = |deed: &Deed| deed.is_promise() || deed.vote().is_some();
+    (!later.any(|deed| deed.ballot >= lost.ballot && binds(deed))).then_some(lost)
+}
+
+fn promise(ballots: &Ballots, me: NodeId, disk: &Disk) -> Row {
+    let content = match lost_promise(ballots, me) {
+        Some(lost) => {
+            Content::Words(Phrase::new("lost-promise").with("ballot", lost.ballot), Tint::Warning)
+        }
+        None if disk.promised == Ballot::NONE => Content::Nothing,
+        None => Content::plain(ballot_phrase(disk.promised)),
+    };
+    Row::disk("promised", content)
+}
+
+/// The last value that an acceptor has accepted, after the one that this has replaced.
+fn votes(ballots: &Ballots, me: NodeId) -> Row {
+    let mut values = ballots.of_node(me).rev().filter_map(Deed::vote);
+    let Some(last) = values.next() else { return Row::disk("accepted", Content::Nothing) };
+    let cell = |value| Cell::new(Phrase::of(value), Tint::Of(value), value == last);
+    let cells = values.find(|value| *value != last).into_iter().chain([last]).map(cell);
+    Row::disk("accepted", Content::Log(cells.collect(), 0))
 }

@@ -3,33 +3,21 @@
 
 use crate::shared::consensus::ballot::{Ballot, Vote};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Illustrated, PastNote};
-use faultline_kernel::{NodeId, Note, Protocol, Time, Value};
+use faultline_kernel::illustration::{Illustrated, Noted, Tint};
+use faultline_kernel::{NodeId, Protocol, Time, Value};
 
-/// What a node can do in a ballot.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Act {
-    /// It begins phase 1.
-    Starts,
-    /// It proposes a value, or with nothing lets the acceptors take any.
-    Proposes(Value),
-    /// It gives its ballot up.
-    Stops,
-    /// It waits before the next ballot.
-    Waits,
-    /// It leaves proposing to another node.
-    Defers,
-    /// It sends a value straight to the acceptors.
-    Sends(Value),
-    /// It promises, and reports the value that it has accepted last, with its ballot.
-    Promises(Option<(Ballot, Value)>),
-    Accepts(Value),
-    /// It refuses a proposed value.
-    Refuses(Value),
-    /// It restarts without its promise.
-    Forgets,
-    /// It finds out that a value is chosen.
-    Learns(Value),
+/// How many notes of acceptors, and how many others, are read.
+const NOTES_MAX: usize = 600;
+
+/// The latest deeds of a run, and the values that they have chosen.
+pub(crate) struct Ballots {
+    /// The earliest first.
+    pub(crate) deeds: Vec<Deed>,
+    pub(crate) acceptors: Vec<NodeId>,
+    /// The earliest first. Several ballots may choose the same value.
+    pub(crate) choices: Vec<Choice>,
+    /// The colour of a value.
+    pub(crate) tint: fn(Value) -> Tint,
 }
 
 /// An act with its circumstances.
@@ -39,6 +27,41 @@ pub(crate) struct Deed {
     pub(crate) node: NodeId,
     pub(crate) ballot: Ballot,
     pub(crate) act: Act,
+    /// The node that it answers or gives way to, if that is known.
+    pub(crate) peer: Option<NodeId>,
+}
+
+/// What a node can do in a ballot.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Act {
+    /// It begins phase 1.
+    Starts,
+    /// It begins phase 2: with a value, or with nothing if the value is still open.
+    Proposes(Value),
+    /// It gives its ballot up.
+    Stops,
+    /// It waits before the next ballot.
+    Waits,
+    /// It leaves proposing to another node.
+    Defers,
+    /// It sends a value straight to the acceptors.
+    Sends(Value),
+    /// It promises, and reports its last vote.
+    Promises(Option<CastVote>),
+    Accepts(Value),
+    /// It refuses a proposed value.
+    Refuses(Value),
+    /// It restarts without its promise.
+    Forgets,
+    /// It finds out that a value is chosen.
+    Learns(Value),
+}
+
+/// A value that an acceptor has accepted in a ballot.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct CastVote {
+    pub(crate) ballot: Ballot,
+    pub(crate) value: Value,
 }
 
 /// A value that a quorum has accepted in one ballot.
@@ -47,148 +70,203 @@ pub(crate) struct Choice {
     pub(crate) time: Time,
     pub(crate) ballot: Ballot,
     pub(crate) value: Value,
-    /// All that have accepted it there.
+    /// All that have accepted it there, in the order of their votes.
     pub(crate) acceptors: Vec<NodeId>,
 }
 
-/// The latest deeds of a run, the earliest first.
-pub(crate) struct Deeds(pub(crate) Vec<Deed>);
-
-/// How many notes of acceptors, and how many others, are read.
-const NOTES_MAX: usize = 600;
-
-/// The ballot that a note names.
-pub(crate) fn ballot_of(argument: Value) -> Ballot {
-    if let Value::Number(number) = argument { Ballot(number) } else { Ballot::NONE }
+/// Phase 1 of a ballot, as its proposer has seen it.
+#[derive(Default)]
+pub(crate) struct Phase1 {
+    /// The acceptors whose promises it has counted.
+    pub(crate) counted: Vec<NodeId>,
+    /// Whether it has gone on to phase 2 with them.
+    pub(crate) has_succeeded: bool,
 }
 
-impl Deeds {
-    /// The deeds that `read` finds in notes, each with its ballot. Notes of the kinds `saved` count
-    /// only once a message has told of them, because until then a crash can undo them. `held` gives
-    /// the promise and the vote on a disk.
-    pub(crate) fn of<P: Protocol>(
-        moment: &Illustrated<'_, P>,
-        [saved, others]: [&[u8]; 2],
-        read: fn(&Note) -> (Value, Act),
-        held: fn(&P::Disk) -> (Ballot, Option<Vote>),
+/// The ballot in an argument of a note.
+pub(crate) fn ballot_in(note: &Noted, name: &str) -> Ballot {
+    note.number(name).map_or(Ballot::NONE, Ballot)
+}
+
+/// The deeds that `read` finds in the latest notes. Notes of the kinds `saved` count only once a
+/// message has told of them, because until then a crash can undo them.
+pub(crate) fn read_deeds<P: Protocol>(
+    moment: &Illustrated<'_, P>,
+    saved: &[u8],
+    others: &[u8],
+    read: fn(&Noted) -> Deed,
+) -> Vec<Deed> {
+    let mut deeds = Vec::new();
+    for notes in [moment.notes(others), moment.notes_made_known(saved)] {
+        deeds.extend(last_of(&notes, NOTES_MAX).iter().map(read));
+    }
+    deeds.sort_by_key(|deed| deed.time);
+    deeds
+}
+
+/// Adds the promise and the vote on the disk of an acceptor, unless the notes have told of them.
+pub(crate) fn add_disk(
+    deeds: &mut Vec<Deed>,
+    node: NodeId,
+    now: Time,
+    promised: Ballot,
+    accepted: Option<Vote>,
+) {
+    // Without any deed of the node, the run began with this disk.
+    let is_initial = deeds.iter().all(|deed| deed.node != node || deed.time == Time::ZERO);
+    let time = if is_initial { Time::ZERO } else { now };
+    let mut add = |ballot: Ballot, act: Act, tells_of_it: fn(&Deed) -> bool| {
+        let mut own = deeds.iter().filter(|deed| deed.node == node && deed.ballot == ballot);
+        if ballot != Ballot::NONE && !own.any(|deed| deed.act == act || tells_of_it(deed)) {
+            let place = deeds.partition_point(|deed| deed.time <= time);
+            deeds.insert(place, Deed { time, node, ballot, act, peer: None });
+        }
+    };
+    let vote = accepted.map(|vote| CastVote { ballot: vote.ballot, value: vote.value.into() });
+    if let Some(vote) = vote {
+        add(vote.ballot, Act::Accepts(vote.value), |_| false);
+    }
+    add(promised, Act::Promises(vote), |deed| deed.is_promise() || deed.vote().is_some());
+}
+
+/// The end of a list.
+pub(crate) fn last_of<T>(all: &[T], count: usize) -> &[T] {
+    &all[all.len().saturating_sub(count)..]
+}
+
+impl Deed {
+    pub(crate) fn new(note: &Noted, ballot: Ballot, act: Act, peer: Option<NodeId>) -> Self {
+        Self { time: note.time, node: note.node, ballot, act, peer }
+    }
+
+    pub(crate) fn is_promise(&self) -> bool {
+        matches!(self.act, Act::Promises(_))
+    }
+
+    pub(crate) fn is_learning(&self) -> bool {
+        matches!(self.act, Act::Learns(_))
+    }
+
+    pub(crate) fn begins_phase_2(&self) -> bool {
+        matches!(self.act, Act::Proposes(_))
+    }
+
+    /// The value that it proposes.
+    pub(crate) fn proposal(&self) -> Option<Value> {
+        let Act::Proposes(value) = self.act else { return None };
+        (value != Value::Nothing).then_some(value)
+    }
+
+    /// The value that it accepts.
+    pub(crate) fn vote(&self) -> Option<Value> {
+        if let Act::Accepts(value) = self.act { Some(value) } else { None }
+    }
+
+    /// The vote that it reports with a promise.
+    pub(crate) fn report(&self) -> Option<CastVote> {
+        if let Act::Promises(report) = self.act { report } else { None }
+    }
+}
+
+impl Ballots {
+    /// `enough` says how many votes choose a value in a ballot.
+    pub(crate) fn new(
+        deeds: Vec<Deed>,
+        acceptors: Vec<NodeId>,
+        enough: &dyn Fn(Ballot) -> u32,
+        tint: fn(Value) -> Tint,
     ) -> Self {
-        let deed = |(time, node, note): &PastNote| {
-            let (ballot, act) = read(note);
-            Deed { time: *time, node: *node, ballot: ballot_of(ballot), act }
-        };
-        let mut deeds = Vec::new();
-        for notes in [moment.past.notes(others), moment.past.notes_made_known(saved)] {
-            deeds.extend(notes[notes.len().saturating_sub(NOTES_MAX)..].iter().map(deed));
-        }
-        deeds.sort_by_key(|deed| deed.time);
-        let mut deeds = Self(deeds);
-        for (member, _, disk) in moment.nodes() {
-            deeds.add_disk(member.id, moment.now, held(disk));
-        }
-        deeds
-    }
-
-    /// Adds what an acceptor has on its disk, unless the notes have told of it.
-    fn add_disk(&mut self, node: NodeId, now: Time, disk: (Ballot, Option<Vote>)) {
-        let (promised, accepted) = disk;
-        let vote = accepted.map(|vote| (vote.ballot, Value::from(vote.value)));
-        let mut add = |ballot, act| {
-            let own = || self.0.iter().filter(|it| it.node == node && it.ballot == ballot);
-            let is_promise = matches!(act, Act::Promises(_));
-            let implies = |it: &Deed| matches!(it.act, Act::Promises(_) | Act::Accepts(_));
-            if ballot != Ballot::NONE && !own().any(|it| it.act == act || is_promise && implies(it))
-            {
-                // Without any deed of the node, the run began with this disk.
-                let is_initial = self.0.iter().all(|it| it.node != node || it.time == Time::ZERO);
-                let time = if is_initial { Time::ZERO } else { now };
-                let place = self.0.partition_point(|it| it.time <= time);
-                self.0.insert(place, Deed { time, node, ballot, act });
-            }
-        };
-        if let Some((ballot, value)) = vote {
-            add(ballot, Act::Accepts(value));
-        }
-        add(promised, Act::Promises(vote));
-    }
-
-    pub(crate) fn in_ballot(&self, ballot: Ballot) -> impl Iterator<Item = &Deed> + Clone {
-        self.0.iter().filter(move |deed| deed.ballot == ballot)
-    }
-
-    /// The values that were proposed in a ballot, each with its proposer.
-    pub(crate) fn proposals(&self, ballot: Ballot) -> impl Iterator<Item = (NodeId, Value)> {
-        self.in_ballot(ballot).filter_map(|deed| {
-            let Act::Proposes(value) = deed.act else { return None };
-            (value != Value::Nothing).then_some((deed.node, value))
-        })
-    }
-
-    /// Every choice, the earliest first. `enough` says how many acceptors make one in a ballot.
-    pub(crate) fn choices(&self, enough: &dyn Fn(Ballot) -> u32) -> Vec<Choice> {
-        let mut all: Vec<Choice> = Vec::new();
-        for &Deed { time, node, ballot, act } in &self.0 {
+        let mut choices: Vec<Choice> = Vec::new();
+        for &Deed { time, node, ballot, act, .. } in &deeds {
             let Act::Accepts(value) = act else { continue };
-            let known = all.iter().rposition(|it| (it.ballot, it.value) == (ballot, value));
-            let place = known.unwrap_or(all.len());
-            all.extend(known.is_none().then(|| Choice {
-                time,
-                ballot,
-                value,
-                acceptors: [].into(),
-            }));
-            let choice = &mut all[place];
-            if !choice.acceptors.contains(&node) {
-                choice.acceptors.push(node);
-                if choice.acceptors.len() <= enough(ballot) as usize {
-                    choice.time = time;
+            match choices.iter_mut().rfind(|it| it.ballot == ballot && it.value == value) {
+                None => choices.push(Choice { time, ballot, value, acceptors: [node].into() }),
+                Some(choice) if choice.acceptors.contains(&node) => {}
+                Some(choice) => {
+                    choice.acceptors.push(node);
+                    if choice.acceptors.len() <= enough(ballot) as usize {
+                        choice.time = time;
+                    }
                 }
             }
         }
-        all.retain(|it| it.acceptors.len() >= enough(it.ballot) as usize);
-        all.sort_by_key(|it| it.time);
+        choices.retain(|choice| choice.acceptors.len() >= enough(choice.ballot) as usize);
+        choices.sort_by_key(|choice| choice.time);
+        Self { deeds, acceptors, choices, tint }
+    }
+
+    pub(crate) fn of_node(&self, node: NodeId) -> impl DoubleEndedIterator<Item = &Deed> {
+        self.deeds.iter().filter(move |deed| deed.node == node)
+    }
+
+    pub(crate) fn in_ballot(&self, ballot: Ballot) -> impl DoubleEndedIterator<Item = &Deed> {
+        self.deeds.iter().filter(move |deed| deed.ballot == ballot)
+    }
+
+    pub(crate) fn starts(&self) -> impl DoubleEndedIterator<Item = &Deed> {
+        self.deeds.iter().filter(|deed| deed.act == Act::Starts)
+    }
+
+    /// The ballots in which something has happened, the lowest first.
+    pub(crate) fn numbers(&self) -> Vec<Ballot> {
+        let mut all: Vec<Ballot> = self.deeds.iter().map(|deed| deed.ballot).collect();
+        all.retain(|ballot| *ballot != Ballot::NONE);
+        all.sort_unstable();
+        all.dedup();
         all
     }
 
-    /// The acceptors whose promises for a ballot its proposer has counted, and whether it has gone
-    /// on to phase 2 with them.
-    pub(crate) fn counted<P: Protocol>(
+    /// The nodes that have used a ballot. There is more than one only if a rule is broken.
+    pub(crate) fn owners(&self, ballot: Ballot) -> Vec<NodeId> {
+        let uses = |deed: &&Deed| deed.act == Act::Starts || deed.begins_phase_2();
+        distinct(self.in_ballot(ballot).filter(uses).map(|deed| deed.node))
+    }
+
+    pub(crate) fn promise(&self, ballot: Ballot, acceptor: NodeId) -> Option<&Deed> {
+        self.in_ballot(ballot).find(|deed| deed.node == acceptor && deed.is_promise())
+    }
+
+    /// The first choice of each value. There is more than one only if a rule is broken.
+    pub(crate) fn first_choices(&self) -> Vec<&Choice> {
+        let values = distinct(self.choices.iter().map(|choice| choice.value));
+        let first = |value| self.choices.iter().find(|choice| choice.value == value);
+        values.into_iter().filter_map(first).collect()
+    }
+
+    pub(crate) fn phase_1<P: Protocol>(
         &self,
         moment: &Illustrated<'_, P>,
         ballot: Ballot,
-    ) -> (Vec<NodeId>, bool) {
-        let Some(start) = self.in_ballot(ballot).find(|it| it.act == Act::Starts) else {
-            return (Vec::new(), false);
+    ) -> Phase1 {
+        let Some(start) = self.starts().find(|start| start.ballot == ballot) else {
+            return Phase1::default();
         };
-        let mut later = self.0.iter().filter(|it| it.node == start.node && it.time >= start.time);
-        let end = later.find(|it| match it.act {
-            Act::Starts => it.ballot != ballot,
-            Act::Proposes(_) => it.ballot == ballot,
-            Act::Stops | Act::Waits | Act::Defers | Act::Sends(_) | Act::Promises(_) => false,
-            Act::Accepts(_) | Act::Refuses(_) | Act::Forgets | Act::Learns(_) => false,
+        let mut later = self.of_node(start.node).filter(|deed| deed.time >= start.time);
+        let end = later.find(|deed| match deed.ballot == ballot {
+            true => deed.begins_phase_2(),
+            false => deed.act == Act::Starts,
         });
-        let mut counted = Vec::new();
-        for arrival in moment.past.arrivals(start.node) {
-            let kind = P::INFO.messages[usize::from(arrival.kind)].id;
-            let is_in_time = arrival.asked.is_some_and(|asked| asked >= start.time)
-                && end.is_none_or(|end| arrival.time <= end.time);
-            if matches!(kind, "promise" | "report")
-                && is_in_time
-                && !counted.contains(&arrival.from)
-            {
-                counted.push(arrival.from);
-            }
+        let replies = moment.past.arrivals(start.node).into_iter().filter(|arrival| {
+            matches!(P::INFO.messages[usize::from(arrival.kind)].id, "promise" | "report")
+                && arrival.asked >= Some(start.time)
+                && end.is_none_or(|end| arrival.time <= end.time)
+        });
+        // A proposer that is an acceptor too may count its own promise without a message.
+        let own = self.promise(ballot, start.node).map(|promise| promise.node);
+        Phase1 {
+            counted: distinct(own.into_iter().chain(replies.map(|arrival| arrival.from))),
+            has_succeeded: end.is_some_and(Deed::begins_phase_2),
         }
-        (counted, end.is_some_and(|end| end.act != Act::Starts))
     }
 }
 
-/// The first choice of each value. There is more than one only if a rule is broken.
-pub(crate) fn first_choices(mut choices: Vec<Choice>) -> Vec<Choice> {
-    let mut values = Vec::new();
-    choices.retain(|choice| {
-        let is_new = !values.contains(&choice.value);
-        values.push(choice.value);
-        is_new
-    });
-    choices
+/// Each item where it first appears.
+pub(crate) fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut all = Vec::new();
+    for item in items {
+        if !all.contains(&item) {
+            all.push(item);
+        }
+    }
+    all
 }

@@ -1,165 +1,165 @@
-//! Ballots along the time. A bar is grey in phase 1, and filled with its value in phase 2; a band
+//! Ballots along the time. A bar is hollow in phase 1, and filled with its value in phase 2; a band
 //! begins at the moment at which a value is chosen.
 
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_deeds::{Act, Choice, Deed};
-use crate::shared::declare::lane_bars::{end_at, switch};
-use alloc::collections::BTreeMap;
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, last_of};
+use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, LaneEvent, Lanes, Phrase, Tint};
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::illustration::{
+    Band, Bar, Cell, Density, LaneEvent, Lanes, Past, PastRequest, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many of the latest deeds are drawn.
 const DEEDS_MAX: usize = 200;
+/// How much lanes show of the time before their first event.
+const MARGIN: Span = Span::millis(1);
 
-/// What the bars say.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Style {
-    /// The bar of an acceptor is its vote with the ballot, or else its promise.
-    Votes,
-    /// The same for a single ballot, which a vote need not name.
-    Phases,
-    /// The same, and the bars of proposers name their requests, so that arrows need no words.
-    Brief,
+/// The ids of the texts that differ between views.
+pub(crate) struct Wording {
+    pub(crate) phase_1: &'static str,
+    pub(crate) phase_2: &'static str,
+    /// It has the arguments `value` and `promised`.
+    pub(crate) refusal: &'static str,
 }
 
-/// What is known while the deeds are gone through.
-pub(crate) struct BallotLanes<'a> {
-    lanes: Lanes,
-    style: Style,
-    /// The value that a node wants at a time.
-    wish: &'a dyn Fn(NodeId, Time) -> Value,
-    promised: BTreeMap<NodeId, Ballot>,
-    /// The bars of acceptors. They tell of the disk, so a crash does not end them.
-    saved: Vec<Bar>,
-    /// The nodes that are acceptors, whose lanes have no space for other bars.
-    acceptors: &'a [NodeId],
+/// Adds a bar for each phase of a proposer, for each promise and vote of an acceptor, and a cross
+/// for each refusal.
+pub(crate) fn add_ballots(lanes: &mut Lanes, ballots: &Ballots, past: &dyn Past, words: &Wording) {
+    let requests = latest(past.requests());
+    let crashes = latest(past.crashes());
+    let deeds = last_of(&ballots.deeds, DEEDS_MAX);
+    // The bars of acceptors tell of the disk, so a crash does not end them.
+    let mut saved: Vec<Bar> = Vec::new();
+    for (place, deed) in deeds.iter().enumerate() {
+        if !lanes.nodes.contains(&deed.node) {
+            continue;
+        }
+        // Phase 1 has the colour of its proposer's wish, so an acceptor is seen to change sides.
+        let wish = wish_of(&requests, deed.peer.unwrap_or(deed.node), deed.time);
+        if let Act::Refuses(value) = deed.act {
+            let cross = refusal(lanes, deed, value, &deeds[..place], words);
+            lanes.events.push(cross);
+        } else if !ballots.acceptors.contains(&deed.node) {
+            add_proposer_deed(lanes, deed, wish, words);
+        } else if let Some(cell) = acceptor_state(deed, wish) {
+            if deed.act == Act::Forgets {
+                let mut own = crashes.iter().filter(|(_, node)| *node == deed.node);
+                let crash = own.rfind(|(time, _)| *time <= deed.time);
+                switch(&mut saved, deed.node, crash.map_or(deed.time, |(time, _)| *time), None);
+            }
+            change(&mut saved, deed, Some(cell));
+        }
+    }
+    end_at(&mut lanes.bars, &crashes);
+    lanes.bars.extend(saved.into_iter().filter(|bar| bar.until != Some(bar.from)));
+    lanes.bars.sort_by_key(|bar| bar.from);
 }
 
-impl<'a> BallotLanes<'a> {
-    pub(crate) fn new(
-        lanes: Lanes,
-        style: Style,
-        acceptors: &'a [NodeId],
-        wish: &'a dyn Fn(NodeId, Time) -> Value,
-    ) -> Self {
-        Self { lanes, style, wish, promised: BTreeMap::new(), saved: Vec::new(), acceptors }
-    }
+/// The colour of the value that a client has last asked a node for.
+pub(crate) fn wish_of(requests: &[PastRequest], node: NodeId, time: Time) -> Tint {
+    let request = requests.iter().rfind(|request| request.node == node && request.asked <= time);
+    request.map_or(Tint::Plain, |request| Tint::Of(requested_value(request)))
+}
 
-    /// The lanes with these deeds and crashes.
-    pub(crate) fn with(mut self, deeds: &[Deed], crashes: &[(Time, NodeId)]) -> Lanes {
-        let crashes = &crashes[crashes.len().saturating_sub(DEEDS_MAX)..];
-        for deed in &deeds[deeds.len().saturating_sub(DEEDS_MAX)..] {
-            self.add(deed, crashes);
+pub(crate) fn requested_value(request: &PastRequest) -> Value {
+    let [value, ..] = request.args;
+    value
+}
+
+fn add_proposer_deed(lanes: &mut Lanes, deed: &Deed, wish: Tint, wording: &Wording) {
+    let words = |id| Phrase::new(id).with("ballot", deed.ballot);
+    let state = match deed.act {
+        Act::Starts => Some(Cell::new(words(wording.phase_1), wish, false)),
+        Act::Proposes(Value::Nothing) => Some(Cell::new(words("has-opened"), Tint::Plain, false)),
+        Act::Proposes(value) => {
+            Some(Cell::new(words(wording.phase_2).with("value", value), Tint::Of(value), true))
         }
-        end_at(&mut self.lanes.bars, crashes);
-        self.saved.retain(|bar| bar.until != Some(bar.from));
-        self.lanes.bars.append(&mut self.saved);
-        self.lanes.bars.sort_by_key(|bar| bar.from);
-        self.lanes
-    }
-
-    fn add(&mut self, deed: &Deed, crashes: &[(Time, NodeId)]) {
-        let words = |id| Phrase::new(id).with("ballot", deed.ballot);
-        let filled = |id, value| Cell::new(words(id).with("value", value), Tint::Of(value), true);
-        let quiet = |id| Some(Cell::new(Phrase::new(id), Tint::Quiet, false));
-        let [starts, proposes, accepts] = match self.style {
-            Style::Votes => ["attempt", "proposal", "has-accepted"],
-            Style::Phases => ["ballot", "proposal", "has-voted"],
-            Style::Brief => ["prepare", "request", "holds"],
-        };
-        match deed.act {
-            Act::Starts => {
-                let words = words(starts).with("value", (self.wish)(deed.node, deed.time));
-                self.switch(deed, Some(Cell::new(words, Tint::Plain, false)));
-            }
-            Act::Proposes(Value::Nothing) => {
-                self.switch(deed, Some(Cell::new(words("has-opened"), Tint::Plain, false)));
-            }
-            Act::Proposes(value) => self.switch(deed, Some(filled(proposes, value))),
-            Act::Stops => self.switch(deed, None),
-            Act::Waits => self.switch(deed, quiet("backs-off")),
-            Act::Defers => self.switch(deed, quiet("gives-way")),
-            Act::Sends(_) => {}
-            Act::Promises(report) => self.promise(deed, report.is_some()),
-            Act::Accepts(value) => self.save(deed, filled(accepts, value)),
-            Act::Refuses(value) => {
-                let promised = self.promised.get(&deed.node).filter(|it| **it > deed.ballot);
-                // Without a vote, the bar below the cross has the promise.
-                let promised = promised.filter(|_| self.style != Style::Brief);
-                let words = words("too-low").with("promised", promised.copied());
-                let words = Some(words.with("value", value));
-                let event = LaneEvent::new(deed.node, deed.time, words, Tint::Of(value));
-                self.lanes.events.push(event.refusal());
-            }
-            Act::Forgets => {
-                let crash = crashes.iter().rfind(|it| it.1 == deed.node && it.0 <= deed.time);
-                switch(&mut self.saved, deed.node, crash.map_or(deed.time, |it| it.0), None);
-                self.promised.remove(&deed.node);
-                self.save(deed, Cell::new(words("forgets"), Tint::Plain, false));
-            }
-            Act::Learns(value) => {
-                self.switch(deed, None);
-                self.event(deed, words("learns").with("value", value), Tint::Of(value));
-            }
+        Act::Waits => Some(Cell::new(words("backs-off"), Tint::Quiet, false)),
+        Act::Defers => Some(Cell::new(words("gives-way"), Tint::Quiet, false)),
+        Act::Stops => None,
+        Act::Learns(value) => {
+            let words = Some(Phrase::new("learns").with("value", value));
+            lanes.events.push(LaneEvent::new(deed.node, deed.time, words, Tint::Of(value)));
+            None
         }
-    }
-
-    fn promise(&mut self, deed: &Deed, has_voted: bool) {
-        let words = |id| Phrase::new(id).with("ballot", deed.ballot);
-        self.promised.insert(deed.node, deed.ballot);
-        // The bar of a vote goes on.
-        if !has_voted {
-            self.save(deed, Cell::new(words("has-promised"), Tint::Plain, false));
-        } else if self.style == Style::Brief {
-            self.event(deed, words("comes-late"), Tint::Plain);
+        Act::Sends(_) | Act::Promises(_) | Act::Accepts(_) | Act::Refuses(_) | Act::Forgets => {
+            return;
         }
-    }
+    };
+    change(&mut lanes.bars, deed, state);
+}
 
-    fn switch(&mut self, deed: &Deed, cell: Option<Cell>) {
-        let last = self.lanes.bars.iter().rfind(|bar| bar.node == deed.node);
-        let goes_on =
-            last.is_some_and(|bar| bar.until.is_none() && Some(&bar.cell) == cell.as_ref());
-        if !goes_on && !self.acceptors.contains(&deed.node) {
-            switch(&mut self.lanes.bars, deed.node, deed.time, cell);
-        }
+/// The bar of a vote goes on through later promises.
+fn acceptor_state(deed: &Deed, wish: Tint) -> Option<Cell> {
+    let words = |id| Phrase::new(id).with("ballot", deed.ballot);
+    if let Some(value) = deed.vote() {
+        Some(Cell::new(words("has-accepted").with("value", value), Tint::Of(value), true))
+    } else if deed.act == Act::Promises(None) {
+        Some(Cell::new(words("has-promised"), wish, false))
+    } else {
+        (deed.act == Act::Forgets).then(|| Cell::new(words("forgets"), Tint::Plain, false))
     }
+}
 
-    fn save(&mut self, deed: &Deed, cell: Cell) {
-        let last = self.saved.iter().rfind(|bar| bar.node == deed.node && bar.until.is_none());
-        if last.is_none_or(|it| it.cell != cell) {
-            switch(&mut self.saved, deed.node, deed.time, Some(cell));
-        }
-    }
+/// Only the first refusal of a proposal has words.
+fn refusal(
+    lanes: &Lanes,
+    deed: &Deed,
+    value: Value,
+    earlier: &[Deed],
+    wording: &Wording,
+) -> LaneEvent {
+    let own = earlier.iter().filter(|it| it.node == deed.node && it.ballot > deed.ballot);
+    let promised: Option<Ballot> = own.filter(|it| it.is_promise()).map(|it| it.ballot).max();
+    let words = Phrase::new(wording.refusal).with("value", value).with("promised", promised);
+    let mut drawn = earlier.iter().filter(|it| lanes.nodes.contains(&it.node));
+    let is_first = !drawn.any(|it| it.act == deed.act && it.ballot == deed.ballot);
+    LaneEvent::new(deed.node, deed.time, is_first.then_some(words), Tint::Of(value)).refusal()
+}
 
-    fn event(&mut self, deed: &Deed, words: Phrase, tint: Tint) {
-        self.lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words), tint));
+/// Begins the next bar of a node, unless the present one says the same.
+fn change(bars: &mut Vec<Bar>, deed: &Deed, state: Option<Cell>) {
+    let present = bars.iter().rfind(|bar| bar.node == deed.node && bar.until.is_none());
+    if present.map(|bar| &bar.cell) != state.as_ref() {
+        switch(bars, deed.node, deed.time, state);
     }
 }
 
 /// A band in the colour of each value, from its first choice on.
-pub(crate) fn chosen_bands(choices: &[Choice]) -> Vec<Band> {
-    let band = |(place, choice): (usize, &Choice)| {
-        let words = Phrase::new(if place == 0 { "chosen-band" } else { "chosen-too" });
-        let mut band =
-            Band::new(choice.time, words.with("value", choice.value), Tint::Of(choice.value));
-        band.until = choices.get(place + 1).map(|next| next.time);
-        band
-    };
-    choices.iter().enumerate().map(band).collect()
-}
-
-/// Bands that follow each other from these times on; the last one lasts until `end`.
-pub(crate) fn stages(beginnings: Vec<(Time, Phrase, Tint)>, end: Option<Time>) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
-    for (from, words, tint) in beginnings.into_iter().filter(|it| end.is_none_or(|end| it.0 < end))
-    {
-        if let Some(last) = bands.last_mut() {
-            last.until = Some(from);
-        }
-        let mut band = Band::new(from, words, tint);
-        band.until = end;
-        bands.push(band);
+pub(crate) fn chosen_bands(ballots: &Ballots) -> Vec<Band> {
+    let mut bands = Vec::new();
+    for choice in ballots.first_choices() {
+        let words = Phrase::new(if bands.is_empty() { "is-chosen" } else { "is-chosen-too" });
+        let words = words.with("value", choice.value);
+        begin_band(&mut bands, Band::new(choice.time, words, Tint::Of(choice.value)));
     }
     bands
+}
+
+/// Adds a band, which ends the one before it.
+pub(crate) fn begin_band(bands: &mut Vec<Band>, band: Band) {
+    end_band(bands, band.from);
+    bands.push(band);
+}
+
+/// Ends the last band, if it still lasts.
+pub(crate) fn end_band(bands: &mut [Band], time: Time) {
+    if let Some(band) = bands.last_mut() {
+        band.until.get_or_insert(time);
+    }
+}
+
+/// The time at which lanes begin whose first event is at this time.
+pub(crate) fn just_before(time: Time) -> Time {
+    Time(time.0.saturating_sub(MARGIN.0))
+}
+
+/// The density of lanes that are the whole stage.
+pub(crate) fn density_of(lanes: &Lanes) -> Option<Density> {
+    match lanes.nodes.len() {
+        ..=3 => Some(Density::Medium),
+        4..=9 => Some(Density::Dense),
+        _ => None,
+    }
 }

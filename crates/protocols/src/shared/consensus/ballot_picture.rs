@@ -1,4 +1,4 @@
-//! What the pictures of single values share: names, values and the card of an acceptor.
+//! What the cards of the Paxos protocols share: names, values and counts of replies.
 
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use faultline_kernel::illustration::{Card, Content, Phrase, Tint};
@@ -29,6 +29,7 @@ pub(crate) fn replies(votes: &VoteCount) -> Content {
 /// Fills the heading of a card with the value that its node has accepted or knows to be chosen.
 pub(crate) fn fill(card: &mut Card, vote: Option<Vote>) {
     if let Some(vote) = vote {
-        (card.tint, card.is_filled) = (Some(Tint::Of(vote.value.into())), true);
+        card.tint = Some(Tint::Of(vote.value.into()));
+        card.is_filled = true;
     }
 }

@@ -6,5 +6,6 @@ pub(crate) mod ballot_deeds;
 pub(crate) mod ballot_history;
 pub(crate) mod ballot_lanes;
 pub(crate) mod ballot_picture;
+pub(crate) mod ballot_regions;
 pub(crate) mod ballot_table;
 pub(crate) mod quorum;

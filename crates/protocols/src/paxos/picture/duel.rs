@@ -1,0 +1,98 @@
+//! The latest ballots of competing proposers, as one acceptor sees them. Equal times have equal
+//! widths, since a duel is a matter of rhythm.
+
+use super::super::protocol_info::note;
+use super::{Moment, between_proposers, cards, leadership, of_lanes};
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, last_of};
+use crate::shared::consensus::ballot_lanes::{Wording, add_ballots, chosen_bands};
+use crate::shared::declare::lane_bars::latest;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bar, Cell, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+};
+use faultline_kernel::{NodeId, Span, Time};
+
+/// The bars name the requests. Where they say who leads instead, the arrows name the values.
+const WORDING: Wording =
+    Wording { phase_1: "prepare", phase_2: "accept-value", refusal: "value-refused" };
+/// Of how many of the latest deeds the messages are drawn.
+const DEEDS_MAX: usize = 120;
+/// The axis begins with the time for two round trips.
+const WINDOW_MIN: Span = Span::millis(50);
+/// A shorter random wait would be a bar without width.
+const WAIT_MIN: Span = Span::millis(1);
+
+pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
+    let witnesses = witnesses(moment, ballots);
+    let has_leader = moment.config.leader_timeout.is_some() && !moment.config.roles.shared;
+    let mut lanes = between_proposers(moment, witnesses.clone());
+    lanes.messages = LaneMessages::Described;
+    lanes.title = Some(score(ballots));
+    lanes.bands = chosen_bands(ballots);
+    add_ballots(&mut lanes, ballots, moment.past, &WORDING);
+    for deed in last_of(&ballots.deeds, DEEDS_MAX) {
+        if deed.act == Act::Starts || deed.begins_phase_2() {
+            let tint = deed.proposal().map_or(Tint::Plain, Tint::Of);
+            let value = deed.proposal().filter(|_| has_leader);
+            let words = value.map(|value| Phrase::new(WORDING.phase_2).with("value", value));
+            let request = LaneArrow::sent(deed.node, deed.time, words, tint);
+            lanes.arrows.extend(witnesses.iter().map(|to| request.clone().with_peer(*to)));
+        } else if deed.report().is_some() && witnesses.contains(&deed.node) {
+            let words = Phrase::new("prepare-too-late").with("ballot", deed.ballot);
+            lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words), Tint::Plain));
+        }
+    }
+    if has_leader {
+        leadership::replace_ballots(&mut lanes, moment, ballots);
+    } else {
+        add_waits(&mut lanes, moment);
+    }
+    if let Some(first) = ballots.deeds.first() {
+        // The axis grows until it has a ballot and a half.
+        let retry = moment.config.retry;
+        let window =
+            moment.now.since(first.time).clamp(retry.min(WINDOW_MIN), Span(retry.0 * 3 / 2));
+        lanes.events.retain(|event| moment.now.since(event.time) <= window);
+        lanes.window = Some(window);
+    }
+    let mut picture = of_lanes(lanes);
+    picture.cards = cards::before_lanes(moment);
+    picture
+}
+
+/// The acceptors that the reader cares about, and one that stands for all others.
+fn witnesses(moment: &Moment<'_>, ballots: &Ballots) -> Vec<NodeId> {
+    let required = moment.subject.choose(&ballots.acceptors, 0);
+    let other = ballots.acceptors.iter().find(|acceptor| !required.contains(acceptor));
+    let is_witness = |acceptor: &&NodeId| required.contains(acceptor) || Some(*acceptor) == other;
+    ballots.acceptors.iter().filter(is_witness).copied().collect()
+}
+
+/// How many ballots have begun and how many values are chosen, or the ballot that has succeeded.
+fn score(ballots: &Ballots) -> Phrase {
+    match ballots.first_choices()[..] {
+        [choice] => Phrase::new("won").with("ballot", choice.ballot).with("value", choice.value),
+        ref choices => Phrase::new("score")
+            .with("ballots", ballots.starts().count() as u64)
+            .with("chosen", choices.len() as u64),
+    }
+}
+
+/// The random part of the time after which a proposer gave a ballot up, as the end of its bar.
+fn add_waits(lanes: &mut Lanes, moment: &Moment<'_>) {
+    for timeout in latest(moment.notes(&[note::LACKS_PROMISES, note::LACKS_ACCEPTANCES])) {
+        let Some(waited) = timeout.span("waited") else { continue };
+        let extra = Span(waited.0.saturating_sub(moment.config.retry.0));
+        let from = Time(timeout.time.0.saturating_sub(extra.0));
+        let is_ended = |bar: &&mut Bar| bar.node == timeout.node && bar.until == Some(timeout.time);
+        let ballot = lanes.bars.iter_mut().find(is_ended);
+        let Some(ballot) = ballot.filter(|bar| bar.from < from && extra >= WAIT_MIN) else {
+            continue;
+        };
+        ballot.until = Some(from);
+        let words = Phrase::new("random-wait").with("time", Span::millis((extra.0 + 500) / 1_000));
+        let mut wait = Bar::new(timeout.node, from, Cell::new(words, Tint::Good, true));
+        wait.until = Some(timeout.time);
+        lanes.bars.push(wait);
+    }
+}
