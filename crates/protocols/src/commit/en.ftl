@@ -179,6 +179,7 @@ commit-picture-focus = Who holds what
 commit-picture-focus-asking = Who asks whom
 commit-picture-focus-timeline = Timeline of the phases
 commit-picture-focus-bookings = Timeline of the bookings
+commit-picture-focus-disks = Memory and disk
 commit-picture-client = Traveller { $client }
 commit-picture-coordinator = Coordinator
 commit-picture-company = { $number ->
@@ -235,31 +236,59 @@ commit-picture-votes-no = sold out: votes no
 commit-picture-all-yes = knows: all yes
 commit-picture-gives-up = gives up
 commit-picture-takes-over = takes over
-commit-picture-unsaved = held, only in memory
-commit-picture-saved-late = held, on disk
-commit-picture-forgotten = free, though promised
 commit-picture-no-vote = No
 commit-picture-says-precommit = PreCommit
 commit-picture-says-commit = Commit
 commit-picture-says-abort = Abort
 commit-picture-reader-finds = Bookings that a reader would find now: { $counts }
-commit-picture-found = { $count ->
-    [0] no { $place }
-    [one] a { $place }
-   *[other] { $count } × { $place }
+commit-picture-found = { $number ->
+    [2] { $count ->
+        [0] no bed
+        [one] a bed
+       *[other] { $count } beds
+        }
+    [3] { $count ->
+        [0] no car
+        [one] a car
+       *[other] { $count } cars
+        }
+    [7] { $count ->
+        [0] no ticket
+        [one] a ticket
+       *[other] { $count } tickets
+        }
+    [9] { $count ->
+        [0] no table
+        [one] a table
+       *[other] { $count } tables
+        }
+   *[other] { $count ->
+        [0] no seat
+        [one] a seat
+       *[other] { $count } seats
+        }
     }
 commit-picture-partly-booked-for = partly booked: { $time }
-commit-picture-phase = Phase { $number }: { $name }
-commit-picture-short-phase = { $number }: { $name }
-commit-picture-phase-prepare = prepare
-commit-picture-phase-precommit = precommit
-commit-picture-phase-commit = commit
-commit-picture-phase-abort = abort
+commit-picture-phase-prepare = { $phases ->
+    [3] { $number }: prepare
+   *[other] Phase { $number }: prepare
+    }
+commit-picture-phase-precommit = { $phases ->
+    [3] { $number }: precommit
+   *[other] Phase { $number }: precommit
+    }
+commit-picture-phase-commit = { $phases ->
+    [3] { $number }: commit
+   *[other] Phase { $number }: commit
+    }
+commit-picture-phase-abort = { $phases ->
+    [3] { $number }: abort
+   *[other] Phase { $number }: abort
+    }
 commit-picture-partly-booked = partly booked
 commit-picture-sent-inquire = Outcome?
 commit-picture-sent-report = No idea
 commit-picture-yes-vote = Yes
-commit-picture-focus-disks = Memory and disk
 commit-picture-in-memory = in memory
 commit-picture-on-disk = on disk
 commit-picture-is-gone = vote lost

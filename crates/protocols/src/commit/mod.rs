@@ -51,7 +51,7 @@ pub use node_state::{ClientAnswer, InDoubtReport, Node, Request, Timer, Waiting}
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -63,6 +63,7 @@ pub type ThisProtocol = Commit;
 impl faultline_kernel::Protocol for Commit {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
