@@ -101,7 +101,8 @@ election-knob-skip_question = in the bully algorithm, servers lead without askin
 election-picture-focus = The servers
 election-picture-focus-ring = The servers, without a table
 election-picture-focus-messages = Messages along the time
-election-picture-focus-leaders = The two highest servers and the lowest, along the time
+election-picture-focus-leaders = Who leads when
+election-picture-focus-ways = The servers that each number has reached
 election-picture-server = Server { $number }
 election-picture-follows = follows { $leader }
 election-picture-no-leader = no leader
@@ -109,7 +110,10 @@ election-picture-sends-own = sends its { $number }
 election-picture-passes = { $number } > { $own }: passes it
 election-picture-stops = { $number } < { $own }: stops it
 election-picture-number = Elect { $number }
-election-picture-hops = { $count } messages with a number
+election-picture-hops = { $count ->
+    [one] 1 message with a number
+   *[other] { $count } messages with a number
+    }
 election-picture-hop = hop { $count }
 election-picture-key-passes = passed on
 election-picture-key-stops = stopped
@@ -129,7 +133,6 @@ election-picture-replaces = { $number } < { $own }: sends { $own }
 election-picture-passes-lower = { $number } < { $own }, yet passes
 election-picture-key-passes-all = passed on by a higher server
 election-picture-total = hops
-election-picture-focus-ways = The servers that each number has reached
 election-picture-follows-it = follows
 election-picture-unasked = higher than { $leader }, but not asked
 election-picture-visits = The way of each number

@@ -37,7 +37,7 @@ pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
 };
 use protocol_info::note;
 
@@ -119,6 +119,7 @@ fn on_alive(node: &mut Node, from: NodeId) {
 impl faultline_kernel::Protocol for Election {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
