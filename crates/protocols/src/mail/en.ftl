@@ -82,12 +82,14 @@ mail-picture-focus-timeline = Who keeps an email when
 mail-picture-focus-ids = Copies and their Message-IDs
 mail-picture-first = Ann’s server
 mail-picture-last = Ben’s server
-mail-picture-only-relay = Relay
-mail-picture-relay = Relay { $number }
+mail-picture-relay = { $count ->
+    [one] Relay
+   *[other] Relay { $number }
+    }
 mail-picture-client = { $client ->
     [c1] Sender
    *[other] Sender { $client }
-}
+    }
 mail-picture-keeps = { $count ->
     [one] keeps 1 email
    *[other] keeps { $count } emails

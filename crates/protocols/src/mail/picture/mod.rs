@@ -1,65 +1,97 @@
-//! The picture: the chain of servers, each with its queue and its inbox. The focuses `timeline` and
-//! `ids` show which server has kept an email when.
+//! The views: the chain of servers with their queues and inboxes, and which server has kept an
+//! email when.
 
 mod timeline;
 
-use super::{Config, Disk, Mail, MailKind, StoreAndForward};
+use super::{Disk, Mail, MailKind, StoreAndForward};
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
-use crate::shared::declare::service_lanes::TIMELINE_STAGE;
 use alloc::vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
-    Structure, Tint,
+    Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase,
+    Row, Sign, Structure, Tint,
 };
+use faultline_kernel::{Choice, NodeSpec};
+
+type Moment<'a> = Illustrated<'a, StoreAndForward>;
 
 /// With more servers, the picture needs all of any stage.
 const MAGNIFIED_SERVERS_MAX: u32 = 3;
+/// The share of the lanes below the servers, in percent.
+const LANES_SHARE: u8 = 50;
+/// The colour of an email that is still on its way.
+const IN_TRANSIT: Tint = Tint::Hue(1);
 
-pub(super) fn illustrate(moment: &Illustrated<'_, StoreAndForward>) -> Illustration {
-    let (config, mut picture) = (moment.config, Illustration::default());
-    let is_timeline = matches!(moment.focus, "timeline" | "ids");
-    let cards = moment.nodes().map(|(member, _, disk)| card(config, member.id, disk, is_timeline));
-    picture.cards = cards.collect();
-    picture.structure = Structure::Tiers(moment.members.iter().map(|it| vec![it.id]).collect());
-    picture.figure = Some(Figure::Lanes(timeline::lanes(moment, is_timeline)));
-    picture.figure_place = if is_timeline { FigurePlace::Alone } else { FigurePlace::Below(50) };
-    picture.has_quiet_clients = is_timeline;
-    picture.stage_needed = (config.servers <= MAGNIFIED_SERVERS_MAX).then_some(TIMELINE_STAGE);
+#[derive(Clone, Copy, Choice)]
+pub(super) enum View {
+    /// The servers with their queues and inboxes, above the timeline.
+    Queues,
+    /// Which server keeps an email when, with each attempt to pass it on.
+    Timeline,
+    /// The same with the Message-ID of each copy.
+    Ids,
+}
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let mut picture = match moment.view() {
+        View::Queues => queues(moment),
+        View::Timeline => of_lanes(moment, timeline::with_attempts(moment)),
+        View::Ids => of_lanes(moment, timeline::with_ids(moment)),
+    };
+    picture.density = (moment.config.servers <= MAGNIFIED_SERVERS_MAX).then_some(Density::Medium);
     picture
 }
 
-fn cell(mail: &Mail, filled: bool) -> Cell {
-    match mail.kind {
-        MailKind::Original if filled => Cell::new(Phrase::of(mail.text), Tint::Good, true),
-        MailKind::Original => Cell::new(Phrase::of(mail.text), Tint::Hue(1), false),
-        MailKind::Bounce => Cell::new(Phrase::new("bounce"), Tint::Warning, filled),
-    }
+/// The cards have no rows, since the bars say what they would.
+fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
+    // What the sender is told matters where that may be wrong.
+    let sabotage = moment.config.sabotage;
+    lanes.clients_above = u8::from(sabotage.delete_early || sabotage.accept_early);
+    let mut picture = Illustration::default();
+    picture.cards = moment.nodes().map(|(member, _, disk)| card(moment, member, disk)).collect();
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture.has_quiet_clients = true;
+    picture
 }
 
-/// Before a lane a card has no rows, since the bars say what they would.
-fn card(config: &Config, server: NodeId, disk: &Disk, is_timeline: bool) -> Card {
-    let (sign, name) = match server.0 {
+fn queues(moment: &Moment<'_>) -> Illustration {
+    let mut picture = Illustration::default();
+    for (member, _, disk) in moment.nodes() {
+        let mut card = card(moment, member, disk);
+        let queue = cells(disk.queue.iter().map(|it| cell(&it.mail, false)), disk.queue.len());
+        let inbox = log(&disk.mailbox, |mail| (mail.id, mail.kind), |mail| cell(mail, true));
+        let retry = Row::memory("retry", Content::Timer);
+        card.rows = vec![Row::disk("queue", queue), Row::disk("inbox", inbox), retry];
+        picture.cards.push(card);
+    }
+    picture.structure = Structure::Tiers(moment.members.iter().map(|it| vec![it.id]).collect());
+    picture.figure = Some(Figure::Lanes(timeline::with_attempts(moment)));
+    picture.figure_place = FigurePlace::Below(LANES_SHARE);
+    picture
+}
+
+fn cell(mail: &Mail, is_delivered: bool) -> Cell {
+    let (text, tint) = match mail.kind {
+        MailKind::Original if is_delivered => (Phrase::of(mail.text), Tint::Good),
+        MailKind::Original => (Phrase::of(mail.text), IN_TRANSIT),
+        MailKind::Bounce => (Phrase::new("bounce"), Tint::Warning),
+    };
+    Cell::new(text, tint, is_delivered)
+}
+
+fn card(moment: &Moment<'_>, member: &NodeSpec, disk: &Disk) -> Card {
+    let last = moment.config.servers - 1;
+    let (sign, name) = match member.rank {
         0 => (Sign::new("Mailbox"), Phrase::new("first")),
-        last if last + 1 == config.servers => (Sign::new("Mailbox"), Phrase::new("last")),
-        _ if config.servers == 3 => (Sign::SERVER, Phrase::new("only-relay")),
-        number => (Sign::SERVER, Phrase::new("relay").with("number", number)),
+        rank if rank == last => (Sign::new("Mailbox"), Phrase::new("last")),
+        rank => (Sign::SERVER, Phrase::new("relay").with("number", rank).with("count", last - 1)),
     };
     let mut card = Card::new(sign, Some(name));
-    let id = |mail: &Mail| (mail.id, mail.kind);
     card.status = Some(match disk.queue.len() {
         0 => counted("has-inbox", disk.mailbox.len()),
         len => counted("keeps", len),
     });
-    card.is_filled = last_repeated(&disk.mailbox, id).is_some();
-    card.tint = Some(if card.is_filled { Tint::Warning } else { Tint::Hue(1) });
-    if !is_timeline {
-        let queue = cells(disk.queue.iter().map(|it| cell(&it.mail, false)), disk.queue.len());
-        card.rows = vec![
-            Row::disk("queue", queue),
-            Row::disk("inbox", log(&disk.mailbox, id, |mail| cell(mail, true))),
-            Row::memory("retry", Content::Timer),
-        ];
-    }
+    card.is_filled = last_repeated(&disk.mailbox, |mail| (mail.id, mail.kind)).is_some();
+    card.tint = Some(if card.is_filled { Tint::Warning } else { IN_TRANSIT });
     card
 }

@@ -1,173 +1,158 @@
 //! Who is responsible for an email: a bar while a server keeps it, and one while it is in an inbox.
 
+use super::{IN_TRANSIT, Moment};
 use crate::mail::protocol_info::{INFO, note};
-use crate::mail::{Mail, StoreAndForward};
 use crate::shared::declare::lane_bars::{latest, switch};
-use crate::shared::declare::service_lanes::{arrivals, bar};
+use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneArrow, LaneEvent, LaneMessages, Lanes, PastNote, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Note, Value};
 
-/// The notes that are dots on the lanes, each with its words and colour.
-const EVENTS: [(u8, &str, Tint); 3] = [
-    (note::KNOWS_MAIL, "discards", Tint::Good),
-    (note::RETURNS, "gives-up", Tint::Warning),
-    (note::SETS_ASIDE, "gives-up", Tint::Warning),
-];
-/// The notes with which the bar of an inbox begins.
-const INBOX: [(u8, &str, Tint); 3] = [
-    (note::DELIVERS, "delivers", Tint::Good),
-    (note::DELIVERS_TWICE, "delivers-again", Tint::Warning),
-    (note::DELIVERS_RETURN, "delivers-bounce", Tint::Warning),
-];
-/// The notes with which a server ends its responsibility without an acceptance.
-const ENDS: [u8; 3] = [note::RETURNS, note::SETS_ASIDE, note::DELETES_EARLY];
+/// The notes with which a server sends an email.
+const SENDINGS: &[u8] = &[note::KEEPS, note::TRIES_AGAIN];
+/// Among how many of the newest emails of a queue or an inbox a Message-ID is looked for.
+const SEARCHED_MAX: usize = 16;
 
-type Moment<'a> = Illustrated<'a, StoreAndForward>;
-
-pub(super) fn lanes(moment: &Moment<'_>, is_alone: bool) -> Lanes {
-    let mut lanes = Lanes::new(moment.members.iter().map(|member| member.id).collect());
-    lanes.filled_width = if is_alone { 40 } else { 0 };
-    // What the sender is told matters where that may be wrong.
-    let sabotage = moment.config.sabotage;
-    lanes.clients_above = u8::from(is_alone && (sabotage.delete_early || sabotage.accept_early));
-    let looks = |table: &[(u8, &'static str, Tint)]| {
-        let kinds: Vec<u8> = table.iter().map(|it| it.0).collect();
-        let look = |(time, node, told): PastNote| {
-            let (_, id, tint) = table.iter().find(|it| it.0 == told.kind)?;
-            let words = delivered_id(moment, node, &told).unwrap_or_else(|| Phrase::new(id));
-            Some((time, node, words, *tint))
-        };
-        latest(moment.past.notes(&kinds)).into_iter().filter_map(look).collect::<Vec<_>>()
-    };
-    for (time, node, words, tint) in looks(&INBOX) {
-        switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint, true)));
-    }
-    for (time, node, words, tint) in looks(&EVENTS) {
-        lanes.events.push(LaneEvent::new(node, time, Some(words), tint).refusal());
-    }
-    lanes.events.extend(needless_retries(moment));
-    lanes.events.sort_by_key(|event| event.time);
-    lanes.bars.extend(without_copy(moment));
-    if sabotage.delete_early {
-        lanes.messages = LaneMessages::Only(&["mail", "bounce"]);
-    }
-    let notes = latest(moment.past.notes(&[&ENDS[..], &[note::KEEPS]].concat()));
-    for member in moment.members {
-        let own: Vec<_> = notes.iter().filter(|it| it.1 == member.id).collect();
-        lanes.bars.extend(kept(moment, member.id, &own));
-    }
-    if moment.focus == "ids" {
-        lanes.arrows = with_ids(moment);
-    } else {
-        lanes.arrows = attempts(moment);
+/// The repeats to a server that has crashed have numbers in place of the text of the email.
+pub(super) fn with_attempts(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = lanes(moment, |_| Phrase::new("delivers"));
+    let (sendings, crashes) = (latest(moment.notes(SENDINGS)), moment.past.crashes());
+    for (place, sending) in sendings.iter().enumerate() {
+        let Some(next) = sending.node_id("next") else { continue };
+        let same = sendings[..=place].iter().rev().filter(|other| is_same_hop(other, sending));
+        let repeats = same.take_while(|other| other.kind == note::TRIES_AGAIN).count() as u64;
+        if repeats > 0 && crashes.iter().any(|(time, node)| *node == next && *time < sending.time) {
+            let words = Some(Phrase::new("attempt").with("number", repeats + 1));
+            let arrow = LaneArrow::sent(sending.node, sending.time, words, Tint::Plain);
+            lanes.arrows.push(arrow.with_peer(next));
+        }
     }
     lanes
 }
 
-/// Where Message-IDs are the subject, an inbox says which one it has got.
-fn delivered_id(moment: &Moment<'_>, server: NodeId, told: &Note) -> Option<Phrase> {
-    if moment.focus != "ids" || told.kind != note::DELIVERS {
-        return None;
+/// The messages and the inboxes name the Message-IDs.
+pub(super) fn with_ids(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = lanes(moment, |delivery| match id_of(moment, delivery) {
+        Some(id) => Phrase::new("delivers-id").with("id", id),
+        None => Phrase::new("delivers"),
+    });
+    for sending in latest(moment.notes(SENDINGS)) {
+        if let (Some(id), Some(next)) = (id_of(moment, &sending), sending.node_id("next")) {
+            let words = Phrase::new("with-id").with("text", sending.value("mail")).with("id", id);
+            let arrow = LaneArrow::sent(sending.node, sending.time, Some(words), IN_TRANSIT);
+            lanes.arrows.push(arrow.with_peer(next));
+        }
     }
-    let inbox = moment.storages[server.index()].disk.mailbox.iter().rev().take(16);
-    let mut same = inbox.filter(|it| told.args[0] == it.text.into());
-    let id = same.next()?.id;
-    same.all(|it| it.id == id).then(|| Phrase::new("delivers-id").with("id", id.number))
+    lanes
 }
 
-/// The attempts that brought a second copy to an inbox.
-fn needless_retries(moment: &Moment<'_>) -> Vec<LaneEvent> {
-    let kinds = [note::TRIES_AGAIN, note::KNOWS_MAIL, note::DELIVERS_TWICE];
-    let retry = |pair: &[PastNote]| {
-        let [(time, node, tries), (.., next)] = pair else { return None };
-        let is_it =
-            tries.kind == kinds[0] && next.kind != kinds[0] && tries.args[0] == next.args[0];
-        is_it.then(|| LaneEvent::new(*node, *time, Some(Phrase::new("sends-again")), Tint::Warning))
-    };
-    latest(moment.past.notes(&kinds)).windows(2).filter_map(retry).collect()
+/// The Message-ID of the email in a note, if all copies with its text on the disks have the same.
+fn id_of(moment: &Moment<'_>, noted: &Noted) -> Option<u32> {
+    let copies = moment.nodes().flat_map(|(.., disk)| {
+        let queued = disk.queue.iter().rev().take(SEARCHED_MAX).map(|queued| &queued.mail);
+        queued.chain(disk.mailbox.iter().rev().take(SEARCHED_MAX))
+    });
+    let text = noted.value("mail");
+    let mut same = copies.filter(|mail| text == mail.text.into());
+    let id = same.next()?.id;
+    same.all(|mail| mail.id == id).then_some(id.number)
+}
+
+fn is_same_hop(one: &Noted, other: &Noted) -> bool {
+    one.node == other.node
+        && ["mail", "next"].iter().all(|name| one.value(name) == other.value(name))
+}
+
+/// `delivered` gives the words for an email that comes into an inbox.
+fn lanes(moment: &Moment<'_>, delivered: impl Fn(&Noted) -> Phrase) -> Lanes {
+    const KINDS: &[u8] = &[
+        note::DELIVERS,
+        note::DELIVERS_TWICE,
+        note::DELIVERS_RETURN,
+        note::KNOWS_MAIL,
+        note::RETURNS,
+        note::SETS_ASIDE,
+        note::TRIES_AGAIN,
+    ];
+    let mut lanes = Lanes::new(moment.node_ids());
+    if moment.config.sabotage.delete_early {
+        // No server waits for a reply.
+        lanes.messages = LaneMessages::Only(&["mail", "bounce"]);
+    }
+    let notes = latest(moment.notes(KINDS));
+    for (place, noted) in notes.iter().enumerate() {
+        let Noted { time, node, .. } = *noted;
+        let event = |id, tint| LaneEvent::new(node, time, Some(Phrase::new(id)), tint);
+        let mut inbox =
+            |words, tint| switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint, true)));
+        let is_second_copy = |next: &Noted| {
+            matches!(next.kind, note::KNOWS_MAIL | note::DELIVERS_TWICE)
+                && next.value("mail") == noted.value("mail")
+        };
+        match noted.kind {
+            note::DELIVERS => inbox(delivered(noted), Tint::Good),
+            note::DELIVERS_TWICE => inbox(Phrase::new("delivers-again"), Tint::Warning),
+            note::DELIVERS_RETURN => inbox(Phrase::new("delivers-bounce"), Tint::Warning),
+            note::KNOWS_MAIL => lanes.events.push(event("discards", Tint::Good).refusal()),
+            note::TRIES_AGAIN if notes.get(place + 1).is_some_and(is_second_copy) => {
+                lanes.events.push(event("sends-again", Tint::Warning));
+            }
+            note::TRIES_AGAIN => {}
+            _ => lanes.events.push(event("gives-up", Tint::Warning).refusal()),
+        }
+    }
+    lanes.bars.extend(without_copy(moment));
+    for server in moment.node_ids() {
+        lanes.bars.extend(kept(moment, server));
+    }
+    lanes
 }
 
 /// For each server that has deleted the latest such email early, the time until its delivery.
 fn without_copy(moment: &Moment<'_>) -> Vec<Bar> {
-    let notes = latest(moment.past.notes(&[note::DELETES_EARLY, note::DELIVERS]));
-    let last = notes.iter().rfind(|it| it.2.kind == note::DELETES_EARLY);
-    let own = || notes.iter().filter(|it| last.is_some_and(|last| last.2.args[0] == it.2.args[0]));
+    let mut notes = latest(moment.notes(&[note::DELETES_EARLY, note::DELIVERS]));
+    let last = notes.iter().rfind(|it| it.kind == note::DELETES_EARLY).map(|it| it.value("mail"));
+    notes.retain(|noted| Some(noted.value("mail")) == last);
     let mut bars = Vec::new();
-    for &(time, node, _) in own().filter(|it| it.2.kind == note::DELETES_EARLY) {
-        let delivery = own().find(|it| it.2.kind == note::DELIVERS && it.0 > time);
+    for &Noted { time, node, .. } in notes.iter().filter(|it| it.kind == note::DELETES_EARLY) {
+        let delivery = notes.iter().find(|noted| noted.kind == note::DELIVERS && noted.time > time);
         switch(&mut bars, node, time, None);
         let cell = Cell::new(Phrase::new("no-copy"), Tint::Warning, false);
-        bars.push(bar(node, time, delivery.map(|it| it.0), cell));
+        bars.push(bar(node, time, delivery.map(|delivery| delivery.time), cell));
     }
     bars
 }
 
-/// The repeats to a server that has crashed have numbers in place of the text of the email.
-fn attempts(moment: &Moment<'_>) -> Vec<LaneArrow> {
-    let notes = latest(moment.past.notes(&[note::KEEPS, note::TRIES_AGAIN]));
-    let crashes = moment.past.crashes();
-    let arrow = |(place, (time, node, told)): (usize, &PastNote)| {
-        let [_, Value::Node(next), ..] = told.args else { return None };
-        let same = notes[..=place]
-            .iter()
-            .rev()
-            .filter(|it| it.1 == *node && it.2.args[..2] == told.args[..2]);
-        let repeats = same.take_while(|it| it.2.kind == note::TRIES_AGAIN).count() as u64;
-        let words = Some(Phrase::new("attempt").with("number", repeats + 1));
-        let is_numbered = repeats > 0 && crashes.iter().any(|it| it.1 == next && it.0 < *time);
-        is_numbered.then(|| LaneArrow::sent(*node, *time, words, Tint::Plain).with_peer(next))
-    };
-    notes.iter().enumerate().filter_map(arrow).collect()
-}
-
-/// A bar for each email in a server's queue, until the next server has accepted it.
-fn kept(moment: &Moment<'_>, server: NodeId, notes: &[&PastNote]) -> Vec<Bar> {
+/// A bar for each email in a server's queue, until the next server has accepted it or this one has
+/// given it up.
+fn kept(moment: &Moment<'_>, server: NodeId) -> Vec<Bar> {
+    let mut own =
+        latest(moment.notes(&[note::KEEPS, note::RETURNS, note::SETS_ASIDE, note::DELETES_EARLY]));
+    own.retain(|noted| noted.node == server);
     let queue = &moment.storages[server.index()].disk.queue;
-    let (mut accepted, mut bars) =
-        (arrivals(moment.past, &INFO, server, &["accepted"]), Vec::new());
-    for (place, &&(from, _, told)) in notes.iter().enumerate() {
-        let (note::KEEPS, [text, next, ..]) = (told.kind, told.args) else { continue };
-        let is_bounce =
-            notes[..place].last().is_some_and(|it| it.0 == from && it.2.kind == note::RETURNS);
-        let later = notes[place + 1..].iter().find(|it| it.2.args[..2] == [text, next]);
-        let mut until = later.filter(|it| ENDS.contains(&it.2.kind)).map(|it| it.0);
-        let is_queued = later.is_none() && queue.iter().any(|it| text == it.mail.text.into());
-        if !is_queued {
-            let reply = accepted.iter().position(|it| {
-                let is_in_time = it.asked >= Some(from) && until.is_none_or(|end| it.time < end);
-                is_in_time && next == it.from.into()
+    let mut replies = latest(arrived(moment.past, &INFO, server, "accepted"));
+    let mut bars = Vec::new();
+    for (place, keeps) in own.iter().enumerate().filter(|(_, noted)| noted.kind == note::KEEPS) {
+        let later = own[place + 1..].iter().find(|other| is_same_hop(other, keeps));
+        let mut until = later.filter(|later| later.kind != note::KEEPS).map(|end| end.time);
+        if later.is_some() || queue.iter().all(|it| keeps.value("mail") != it.mail.text.into()) {
+            let reply = replies.iter().position(|reply| {
+                let is_in_time =
+                    reply.asked >= Some(keeps.time) && until.is_none_or(|end| reply.time < end);
+                is_in_time && keeps.node_id("next") == Some(reply.from)
             });
-            until = reply.map(|reply| accepted.remove(reply).time).or(until);
+            until = reply.map(|reply| replies.remove(reply).time).or(until);
+            if until <= Some(keeps.time) {
+                continue;
+            }
         }
-        if is_queued || until > Some(from) {
-            let (words, tint) = match is_bounce {
-                true => (Phrase::new("bounce"), Tint::Warning),
-                false => (Phrase::new("stores"), Tint::Hue(1)),
-            };
-            bars.push(bar(server, from, until, Cell::new(words, tint, true)));
-        }
+        let is_bounce =
+            own[..place].last().is_some_and(|it| it.time == keeps.time && it.kind == note::RETURNS);
+        let (id, tint) = if is_bounce { ("bounce", Tint::Warning) } else { ("stores", IN_TRANSIT) };
+        bars.push(bar(server, keeps.time, until, Cell::new(Phrase::new(id), tint, true)));
     }
     bars
-}
-
-/// The emails with their Message-IDs, which the copies on the disks tell.
-fn with_ids(moment: &Moment<'_>) -> Vec<LaneArrow> {
-    let mut mails: Vec<&Mail> = Vec::new();
-    for (_, _, disk) in moment.nodes() {
-        mails.extend(latest(disk.queue.iter().map(|it| &it.mail).collect()));
-        mails.extend(disk.mailbox.iter().rev().take(16));
-    }
-    let arrow = |(time, node, told): PastNote| {
-        let [text, Value::Node(next), ..] = told.args else { return None };
-        let mut same = mails.iter().filter(|it| text == it.text.into());
-        let id = same.next()?.id;
-        let words = Phrase::new("with-id").with("text", text).with("id", id.number);
-        let arrow = LaneArrow::sent(node, time, Some(words), Tint::Hue(1)).with_peer(next);
-        same.all(|it| it.id == id).then_some(arrow)
-    };
-    let sendings = latest(moment.past.notes(&[note::KEEPS, note::TRIES_AGAIN]));
-    sendings.into_iter().filter_map(arrow).collect()
 }
