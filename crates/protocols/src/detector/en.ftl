@@ -76,9 +76,14 @@ detector-knob-accept_old = count old heartbeats as well
 
 ## The picture
 
+detector-picture-focus = All nodes
+detector-picture-focus-heartbeats = The heartbeats of one node
+detector-picture-focus-silences = Silences and the timeout
+detector-picture-focus-waits = The latest waits
+detector-picture-focus-observer = What one node hears of the others
+detector-picture-learned-timeout = The timeout is the silence at which φ reaches { $phi }: { $timeout } ms
 detector-picture-silent-for = silent for
 detector-picture-silence = { $silence } of { $timeout } ms
-detector-picture-too-long = { $silence } ms
 detector-picture-suspects = { $count ->
     [0] trusts all
     [1] suspects { $nodes }
@@ -96,14 +101,9 @@ detector-picture-silences = Silence as { $observer } hears it, in ms
 detector-picture-phi = Suspicion level φ at { $observer }
 detector-picture-crashes = { $node } crashes
 detector-picture-threshold = suspected above this
-detector-picture-focus = All nodes
-detector-picture-focus-beats-n2 = The heartbeats of n2
-detector-picture-focus-beats-n3 = The heartbeats of n3
-detector-picture-focus-silences-n2 = The silences of n2
-detector-picture-focus-silences-n3 = The silences of n3
 detector-picture-running = running
-detector-picture-trusts-it = trusts { $node }
-detector-picture-suspects-it = suspects { $node }
+detector-picture-trusts-node = trusts { $node }
+detector-picture-suspects-node = suspects { $node }
 detector-picture-timeout = timeout
 detector-picture-silent = silence
 detector-picture-silence-of = How long { $observer } has not heard from { $node }, in ms
@@ -112,7 +112,6 @@ detector-picture-ignores-old = old: ignored
 detector-picture-new-generation = { $new } > { $old }: newer
 detector-picture-unusual = 1 in 10 (φ = 1)
 detector-picture-false-alarm = false alarm
-detector-picture-focus-observer = What n1 hears of the others
 detector-picture-listens = listens
 detector-picture-heard = What { $observer } has heard: the latest heartbeats
 detector-picture-beat = ♥
@@ -120,29 +119,22 @@ detector-picture-no-beat = silence
 detector-picture-unsent = no ♥
 detector-picture-suspected = suspected
 detector-picture-trusted = trusted
-detector-picture-focus-numbers-n2 = The numbers of n2’s heartbeats
-detector-picture-focus-numbers-n3 = The numbers of n3’s heartbeats
 detector-picture-latest = latest
 detector-picture-earlier = earlier
 detector-picture-verdict = verdict
-detector-picture-ran-out = timeout: { $timeout } ms
-detector-picture-timeout-at = timeout (φ = { $phi })
+detector-picture-timeout-of = timeout: { $timeout } ms
 detector-picture-suspected-after = suspected after { $silence } ms
 detector-picture-back-after = back after { $silence } ms
-detector-picture-number = ♥ { $number }
-detector-picture-last = last counted
+detector-picture-heartbeat = ♥ { $number }
+detector-picture-last-counted = last counted
 detector-picture-generation = generation
 detector-picture-disk = disk
 detector-picture-empty = empty
 detector-picture-trusts-again = trusts { $node } again
-detector-picture-beat-of = ♥ { $number } of generation { $started }
-detector-picture-generation-of = generation { $started }
-detector-picture-focus-waits-n2 = The waits for n2
+detector-picture-heartbeat-of = ♥ { $number } of generation { $started }
 detector-picture-waiting = waiting
 detector-picture-in-time = in time
 detector-picture-waits-for = Each wait of { $observer } for the next heartbeat of { $node }
 detector-picture-millis = { $count } ms
-detector-picture-timeout-before = timeout at first
-detector-picture-irregular = regular till here
 detector-picture-pause-suspected = pause: suspected after { $silence } ms
 detector-picture-crash-suspected = crash: suspected after { $silence } ms

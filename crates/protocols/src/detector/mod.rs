@@ -40,7 +40,7 @@ pub use properties::CheckerState;
 pub use window::SamplingWindow;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -51,6 +51,7 @@ pub type ThisProtocol = Detector;
 
 impl faultline_kernel::Protocol for Detector {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;

@@ -222,6 +222,22 @@ fn a_detector_suspects_when_phi_reaches_the_threshold() {
 }
 
 #[test]
+fn the_node_that_the_reader_crashes_is_the_one_that_a_detector_watches() {
+    for (view, words) in [
+        ("heartbeats", "suspects n1"),
+        ("silences", "How long n2 has not heard from n1, in ms"),
+        ("waits", "Each wait of n2 for the next heartbeat of n1"),
+        ("observer", "What n2 has heard: the latest heartbeats"),
+    ] {
+        let crash = json!({ "at_us": 900_000, "do": "crash", "node": "n1" });
+        let keys = json!({ "focus": view, "subject": [], "inputs": [crash] });
+        let Some(picture) = changed("detector", "crash", &keys, 1_300_000) else { return };
+        let said = texts(&picture, |_| true);
+        assert!(said.contains(&words), "{said:?}");
+    }
+}
+
+#[test]
 fn a_timeout_runs_out_after_the_last_heartbeat() {
     let Some(picture) = picture_at("detector", "crash", 1_550_000) else { return };
     assert!(link(&picture, 3, 1).contains(&"♥ 12") && link(&picture, 1, 3).is_empty());

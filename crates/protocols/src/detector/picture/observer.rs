@@ -1,83 +1,77 @@
 //! What has happened to the other nodes, above the little that the observer hears of it.
 
-use super::super::Detector;
-use super::{Beat, OBSERVER, PEERS_MAX, beats, shown_peers};
+use super::{Moment, PEERS_MAX, Watch, shown_peers};
 use alloc::vec::Vec;
 use core::iter::repeat_n;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Sign,
-    Structure, Tint, Trace,
+    Card, Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Sign, Structure,
+    Tint, Trace,
 };
-use faultline_kernel::{NodeId, Span, Time};
 
 /// How many of the latest heartbeats of each node have a cell.
 const BEATS_SHOWN: usize = 7;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Detector>) -> Illustration {
+pub(super) fn illustrate(moment: &Moment<'_>, observer: NodeId) -> Illustration {
     let mut picture = Illustration::default();
-    for member in moment.members {
-        let (sign, status) = match member.id {
-            OBSERVER => (Sign::new("Ear"), "listens"),
-            _ => (Sign::new("HeartPulse"), "running"),
+    let (mut links, mut places, mut columns) = (Vec::new(), Vec::new(), (0..=u8::MAX).step_by(2));
+    let middle = u8::try_from(moment.members.len().saturating_sub(2)).unwrap_or(0);
+    for node in moment.node_ids() {
+        let (sign, status, place) = match node == observer {
+            true => (Sign::new("Ear"), "listens", [middle, 0]),
+            false => (Sign::new("HeartPulse"), "running", [columns.next().unwrap_or(0), 1]),
         };
         let mut card = Card::new(sign, None);
-        (card.status, card.tint) = (Some(Phrase::new(status)), Some(Tint::Plain));
+        card.status = Some(Phrase::new(status));
+        card.tint = Some(Tint::Plain);
         picture.cards.push(card);
+        places.push(place);
+        links.extend((node != observer).then(|| Trace::line(node, observer)));
     }
-    let others = moment.members.iter().skip(1);
-    picture.traces = Some(others.map(|it| Trace::line(it.id, OBSERVER)).collect());
-    picture.structure = match u8::try_from(moment.members.len() - 1) {
-        Ok(others) if usize::from(others) <= PEERS_MAX => {
-            let below = (0..others).map(|place| [2 * place, 1]);
-            Structure::Places([[others.saturating_sub(1), 0]].into_iter().chain(below).collect())
-        }
-        Ok(_) | Err(_) => Structure::Ring,
-    };
-    picture.figure = Some(Figure::Grid(heard(moment)));
-    (picture.figure_place, picture.stage_needed) = (FigurePlace::Below(46), Some([740, 470]));
+    if links.len() <= PEERS_MAX {
+        picture.structure = Structure::Places(places);
+        picture.density = Some(Density::Medium);
+    }
+    picture.traces = Some(links);
+    picture.figure = Some(Figure::Grid(heard(moment, observer)));
+    picture.figure_place = FigurePlace::Below(46);
     picture.has_much_traffic = true;
     picture
 }
 
-/// For the latest heartbeats that were due, whether they have come. The last one is first.
-fn arrivals(beats: &[Beat], now: Time, interval: Span) -> Vec<bool> {
-    let (mut all, mut next) = (Vec::new(), None);
-    for &(time, _) in beats.iter().rev().take(BEATS_SHOWN) {
+/// A cell for each of the latest heartbeats that were due, the last one first.
+fn cells(watch: &Watch<'_>) -> Vec<Cell> {
+    let interval = watch.moment.config.heartbeat_interval.0;
+    let (mut cells, mut next) = (Vec::new(), watch.moment.now);
+    for time in watch.beats().into_iter().rev().take(BEATS_SHOWN) {
         // One that is less than half an interval late is not missing.
-        let silence = next.unwrap_or(now).since(time).0.saturating_sub(interval.0 / 2);
-        let missing = (silence / interval.0.max(1)).min(BEATS_SHOWN as u64);
-        all.extend(repeat_n(false, missing as usize).chain([true]));
-        next = Some(time);
+        let missing = next.since(time).0.saturating_sub(interval / 2) / interval.max(1);
+        let gap = Cell::new(Phrase::new("no-beat"), Tint::Warning, false);
+        cells.extend(repeat_n(gap, missing.min(BEATS_SHOWN as u64) as usize));
+        cells.push(Cell::new(Phrase::new("beat"), Tint::Good, false));
+        next = time;
     }
-    all
+    cells
 }
 
-fn heard(moment: &Illustrated<'_, Detector>) -> Grid {
-    let peers: Vec<NodeId> = shown_peers(moment.config, OBSERVER).collect();
-    let (beats, interval) = (beats(moment), moment.config.heartbeat_interval);
-    let rows: Vec<_> =
-        peers.iter().map(|it| arrivals(&beats[it.index()], moment.now, interval)).collect();
-    let mut grid = Grid::new(Phrase::new("heard").with("observer", OBSERVER), &peers);
-    let cell = |has_come: &bool| match has_come {
-        true => Cell::new(Phrase::new("beat"), Tint::Good, false),
-        false => Cell::new(Phrase::new("no-beat"), Tint::Warning, false),
-    };
+fn heard(moment: &Moment<'_>, observer: NodeId) -> Grid {
+    let peers = shown_peers(moment, observer);
+    let watches = || peers.iter().map(|&watched| Watch { moment, observer, watched });
+    let rows: Vec<Vec<Cell>> = watches().map(|watch| cells(&watch)).collect();
+    let mut grid = Grid::new(Phrase::new("heard").with("observer", observer), &peers);
     for place in (0..BEATS_SHOWN).rev() {
-        let cells = rows.iter().map(|row| row.get(place).map(cell)).collect();
         let heading = match place {
             0 => Phrase::new("latest"),
             _ if place + 1 == BEATS_SHOWN => Phrase::new("earlier"),
             _ => Phrase::default(),
         };
-        grid.columns.push(Column::new(heading, cells));
+        let cells = rows.iter().map(|row| row.get(place).cloned());
+        grid.columns.push(Column::new(heading, cells.collect()));
     }
-    let observer = moment.storages[OBSERVER.index()].node.as_ref();
-    let verdict = |about: &NodeId| {
-        Some(match observer?.peers[about.index()].suspected {
-            true => Cell::new(Phrase::new("suspected"), Tint::Warning, true),
-            false => Cell::new(Phrase::new("trusted"), Tint::Good, true),
-        })
+    let verdict = |watch: Watch<'_>| match watch.peer()?.suspected {
+        true => Some(Cell::new(Phrase::new("suspected"), Tint::Warning, true)),
+        false => Some(Cell::new(Phrase::new("trusted"), Tint::Good, true)),
     };
-    grid.columns.push(Column::new(Phrase::new("verdict"), peers.iter().map(verdict).collect()));
+    grid.columns.push(Column::new(Phrase::new("verdict"), watches().map(verdict).collect()));
     grid
 }
