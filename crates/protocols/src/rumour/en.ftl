@@ -126,6 +126,15 @@ rumour-badge = { $number ->
 
 ## The picture
 
+rumour-picture-focus = Who told whom
+rumour-picture-focus-rounds = Who told whom, by round
+rumour-picture-focus-messages = What became of each message
+rumour-picture-focus-cost = What it costs
+rumour-picture-focus-sites = Memory and disk
+rumour-picture-trace = told
+rumour-picture-weak-trace = in vain
+rumour-picture-trace-in-cost = recent contact
+rumour-picture-in-vain = in vain
 rumour-picture-epidemic = The epidemic: how many sites …
 rumour-picture-knowing = know it
 rumour-picture-spreading = spread it
@@ -137,15 +146,9 @@ rumour-picture-received = { $all ->
 rumour-picture-role-susceptible = has not heard
 rumour-picture-role-infective = spreads it
 rumour-picture-role-removed = knows, stopped
-rumour-picture-trace = told
-rumour-picture-weak-trace = in vain
-rumour-picture-tree = Who told whom: { $count } of { $all } sites reached
-rumour-picture-spreads = spreads
 rumour-picture-stopped = stopped
 rumour-picture-forgot = forgot
-rumour-picture-down = down
 rumour-picture-late-attempt = try { $numbers }: too late
-rumour-picture-too-early = too early
 rumour-picture-times = { $count }×
 rumour-picture-was-told = told
 rumour-picture-answer-lost = told, answer lost
@@ -159,26 +162,14 @@ rumour-picture-rumour = rumour
 rumour-picture-empty = empty
 rumour-picture-memory = memory
 rumour-picture-disk = disk
-rumour-picture-focus-n1-n12 = Memory and disk of n1 and n12
 rumour-picture-more = more
 rumour-picture-further = +{ $count }
-rumour-picture-focus = The latest round
-rumour-picture-focus-rounds = Who told whom, by round
-rumour-picture-focus-reach = Who told whom
-rumour-picture-focus-cost = What it costs
-rumour-picture-focus-first-two = The first two sites
 rumour-picture-round = round { $number }
 rumour-picture-missed = missed
 rumour-picture-pushed = by push
 rumour-picture-pulled = by pull
 rumour-picture-ways = How the sites have heard it
-rumour-picture-focus-ways = Push or pull
-rumour-picture-trace-in-ways = who told whom
-rumour-picture-focus-questions = The questions of a round
-rumour-picture-trace-in-questions = asked for news
-rumour-picture-focus-answers = How often each site is told
 rumour-picture-lost-answers = Answers lost: { $lost } of { $all }
-rumour-picture-focus-coins = When each site stops
 rumour-picture-attempt = try { $numbers }
 rumour-picture-early-attempt = try { $numbers }: too early
 rumour-picture-stops = stop
@@ -189,19 +180,13 @@ rumour-picture-then = { $before } → { $count }
 rumour-picture-messages = Messages that have arrived
 rumour-picture-latest-messages = Messages of the last { $span }
 rumour-picture-with-news = with news
-rumour-picture-questions = questions
 rumour-picture-has-forgotten = has forgotten it
 rumour-picture-in-memory = only in memory
 rumour-picture-saved-spreads = spreads it
 rumour-picture-saved-stopped = on disk, stopped
-rumour-picture-trace-in-cost = brought news
-rumour-picture-trace-in-quarters = brought news
-rumour-picture-trace-in-coins = brought news
-rumour-picture-focus-quarters = What the last sites cost
 rumour-picture-told-by-client = told by a client
 rumour-picture-got-push = push: got it unasked
 rumour-picture-got-pull = pull: asked for it
-rumour-picture-epidemic-after = The epidemic, after { $count } messages: how many sites …
 rumour-picture-all-know = all know it
 rumour-picture-round-in-vain = { $all ->
     [0] No message in the last round
@@ -211,14 +196,7 @@ rumour-picture-questions-so-far = { $count ->
     [0] No question has arrived yet
    *[other] Questions so far: { $count }
 }
-rumour-picture-never-told = never
-rumour-picture-told-once = once
-rumour-picture-told-often = twice or more
 rumour-picture-times-told = How often the sites have been told
-rumour-picture-site-count = { $count ->
-    [one] 1 site
-   *[other] { $count } sites
-}
 rumour-picture-by-quarter = Messages spent on reaching …
 rumour-picture-at-first = at first
 rumour-picture-left-by-round = Sites that have not heard it

@@ -61,7 +61,7 @@ pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
 };
 
 /// The protocol.
@@ -73,6 +73,7 @@ pub type ThisProtocol = Rumour;
 
 impl faultline_kernel::Protocol for Rumour {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     const SWARM_METRICS: &'static [SwarmMetric] = protocol_info::SWARM_METRICS;
     type Config = Config;

@@ -70,10 +70,11 @@ fn sites_are_missed_only_when_none_spreads_the_rumour() {
 }
 
 #[test]
-fn a_rumour_that_dies_early_is_a_tree_whose_sites_have_stopped() {
+fn a_rumour_that_dies_early_shows_who_told_whom_and_that_sites_are_missed() {
     let Some(picture) = overview_at("rumour", "dies-early", 1_100_000) else { return };
-    assert_in_figure(&picture, "Who told whom: 12 of 16 sites reached");
-    assert_eq!(count(&picture, "stopped"), 12);
+    assert_in_figure(&picture, "know it: 12");
+    assert!(has_link(&picture, 1, 8) && (1..=16).all(|site| !has_link(&picture, site, 2)));
+    assert!(texts(&picture, |it| it == Subject::Legend).contains(&"missed"));
 }
 
 #[test]
