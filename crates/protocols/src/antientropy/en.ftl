@@ -121,6 +121,10 @@ antientropy-knob-ignore_stamps = take every other version, whatever its timestam
 
 ## The picture
 
+antientropy-picture-focus = The sites
+antientropy-picture-focus-history = What each site held
+antientropy-picture-focus-exchanges = Every message
+antientropy-picture-focus-bytes = What comparing costs
 antientropy-picture-version = { $key }: { $value }
 antientropy-picture-keys = { $count ->
     [one] 1 key
@@ -143,14 +147,9 @@ antientropy-picture-trees = The Merkle trees of two sites
 antientropy-picture-being-sent = being sent
 antientropy-picture-root = { $site }: { $digest }
 antientropy-picture-range = { $first }–{ $last }
-antientropy-picture-table = A box for each of { $shown } keys
-antientropy-picture-all = all keys
+antientropy-picture-all-keys = all keys
 antientropy-picture-differs = different
 antientropy-picture-equal = the same at both sites
-antientropy-picture-focus = The sites
-antientropy-picture-focus-history = What each site held
-antientropy-picture-focus-exchanges = Every message
-antientropy-picture-focus-bytes = What comparing costs
 antientropy-picture-total-costs = What the sites have sent so far
 antientropy-picture-holds = { $key } = { $value }
 antientropy-picture-certificate = death certificate
@@ -166,7 +165,5 @@ antientropy-picture-comparing = comparing
 antientropy-picture-values = values
 antientropy-picture-awakens = awakens
 antientropy-picture-clock = clock
-antientropy-picture-focus-first-three = What the first three sites held
-antientropy-picture-focus-first-and-last = What the first and the last two held
 antientropy-picture-forgotten = forgotten
 antientropy-picture-stamped = { $value }, { $time }

@@ -177,11 +177,7 @@ fn the_table_of_reports_is_that_of_the_lieutenant_in_the_subject() {
 fn the_bytes_for_values_are_told_from_those_for_comparing() {
     let Some(sums) = picture_at("antientropy", "by-list", 1_970_000) else { return };
     assert_has(&figure(&sums), &["values", "28 bytes"]);
-    let Some(picture) = super::epidemics::overview_at("antientropy", "by-list", 1_970_000) else {
-        return;
-    };
-    assert_has(&card(&picture, 1), &["values", "22 bytes"]);
-    assert_has(&card(&picture, 2), &["values", "6 bytes"]);
+    assert_has(&figure(&sums), &["comparing", "14400 bytes"]);
 }
 
 #[test]
