@@ -129,31 +129,23 @@ broadcast-knob-deliver_again = deliver duplicates
 
 ## The picture
 
-broadcast-picture-eager = eager
-broadcast-picture-lazy = lazy
-broadcast-picture-has = has message { $number }
-broadcast-picture-links = { $count ->
-    [one] 1 link
-   *[other] { $count } links
-}
-broadcast-picture-passive = spare
-broadcast-picture-neighbours = { $count ->
-    [0] no neighbours
-    [one] 1 neighbour
-   *[other] { $count } neighbours
-}
-broadcast-picture-misses = lacks message { $number }
-broadcast-picture-repeats = delivered { $times }×
+broadcast-picture-focus = Overview
+broadcast-picture-focus-tree = Eager and lazy links
+broadcast-picture-focus-copies = Copies of each message
+broadcast-picture-focus-deliveries = Deliveries at each node
+broadcast-picture-focus-views = Neighbours and spares
+broadcast-picture-trace = eager link
+broadcast-picture-trace-in-deliveries = link
+broadcast-picture-trace-in-views = neighbours
+broadcast-picture-weak-trace = lazy link
+broadcast-picture-weak-trace-in-views = dead link
+broadcast-picture-spare = spare
 broadcast-picture-no-broadcast = No broadcast yet
 broadcast-picture-copies = Message { $number } of { $origin }: { $useful } useful, { $duplicates ->
     [one] 1 duplicate
    *[other] { $duplicates } duplicates
 }
 broadcast-picture-role-informed = receiver
-broadcast-picture-trace = eager link
-broadcast-picture-trace-in-views = neighbours
-broadcast-picture-weak-trace = lazy link
-broadcast-picture-weak-trace-in-views = dead link
 broadcast-picture-ways = Shortest ways from { $origin }
 broadcast-picture-tree = The tree from { $origin } (filled: has it)
 broadcast-picture-down = { $node } down
@@ -165,14 +157,9 @@ broadcast-picture-hops = { $count ->
 }
 broadcast-picture-one-sided = being set up
 broadcast-picture-has-dead-links = has dead links
-broadcast-picture-focus = Overview
-broadcast-picture-focus-tree = Eager and lazy links
-broadcast-picture-focus-copies = Copies of each message
-broadcast-picture-focus-deliveries = Deliveries at each node
-broadcast-picture-focus-views = Neighbours and spares
 broadcast-picture-node = node
-broadcast-picture-has-it = has the message
-broadcast-picture-lacks-it = lacks it
+broadcast-picture-has-message = has the message
+broadcast-picture-lacks-message = lacks it
 broadcast-picture-announced = knows that it lacks it
 broadcast-picture-repeated = delivered it again
 broadcast-picture-cost = Copies that have arrived
@@ -188,22 +175,10 @@ broadcast-picture-once = once
 broadcast-picture-alone = alone
 broadcast-picture-too-few = wants more neighbours
 broadcast-picture-enough = has { $count } neighbours
-broadcast-picture-views = The nodes that each one knows
-broadcast-picture-spares = spares
-broadcast-picture-active = neighbours
 broadcast-picture-neighbour = neighbour
 broadcast-picture-both = both at once
 broadcast-picture-has-crashed = has crashed
-broadcast-picture-focus-views-n6 = Neighbours, and the spares of n1 and n6
-broadcast-picture-focus-views-n3 = Neighbours, and the spares of n1 and n3
-broadcast-picture-focus-views-n9 = Neighbours, and the spares of n1 and n9
-broadcast-picture-trace-in-views-n3 = neighbours
-broadcast-picture-trace-in-views-n6 = neighbours
-broadcast-picture-trace-in-views-n9 = neighbours
-broadcast-picture-weak-trace-in-views-n3 = dead link
-broadcast-picture-weak-trace-in-views-n6 = dead link
-broadcast-picture-weak-trace-in-views-n9 = dead link
 broadcast-picture-known = Whom they know
 broadcast-picture-new-link = new
-broadcast-picture-owner = whose links are drawn
-broadcast-picture-trace-in-deliveries = link
+broadcast-picture-active = neighbours
+broadcast-picture-spares = spares

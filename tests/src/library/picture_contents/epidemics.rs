@@ -104,7 +104,8 @@ fn only_the_first_broadcast_has_duplicates() {
     assert_in_figure(&first, "Message 1 of n1: 8 useful, 20 duplicates");
     let Some(second) = overview_at("broadcast", "tree", 2_100_000) else { return };
     assert_in_figure(&second, "Message 2 of n1: 8 useful, 0 duplicates");
-    assert!(card(&second, 3).contains(&"has message 2"));
+    let legend = texts(&second, |it| it == Subject::Legend);
+    assert!(legend.contains(&"has the message") && !legend.contains(&"lacks it"), "{legend:?}");
 }
 
 #[test]
@@ -130,7 +131,7 @@ fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
 fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
     let is_both = |time_us| {
         let picture = picture_at("broadcast", "overlap", time_us)?;
-        assert!(has_link(&picture, 1, 9) && !has_link(&picture, 6, 7), "only the links of n1");
+        assert!(has_link(&picture, 1, 9));
         Some(texts(&picture, |it| it == Subject::Legend).contains(&"both at once"))
     };
     let Some(before) = is_both(477_000) else { return };
