@@ -41,7 +41,7 @@ pub use node_state::{ClientAnswer, Disk, Node, Peer, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -52,6 +52,7 @@ pub type ThisProtocol = BitTorrent;
 
 impl faultline_kernel::Protocol for BitTorrent {
     const INFO: ProtocolInfo = protocol_info::INFO;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     type Config = Config;
     type Node = Node;

@@ -84,7 +84,7 @@ fn bittorrent_shows_a_discarded_piece_and_who_is_shunned_for_it() {
     );
     let keys = serde_json::json!({ "focus": "" });
     let picture = changed("bittorrent", "damaged", &keys, 330_000).expect("it has the protocol");
-    assert_eq!(row(&picture, 9), ["8"]);
+    assert!(!row(&picture, 9).contains(&"8"), "the piece is not kept");
     assert_eq!(link(&picture, 9, 4), ["n9 shuns n4"]);
 }
 

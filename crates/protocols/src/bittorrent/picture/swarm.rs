@@ -1,0 +1,136 @@
+//! Who is sending to whom, beside who has which piece. What stands out is what the first seed has
+//! sent, or what is damaged if a peer damages pieces.
+
+use super::super::config::FIRST_SEED;
+use super::super::protocol_info::{INFO, note};
+use super::{
+    FROM_OTHERS, FROM_SEED, Moment, Transfer, all_have_file, disc, file, has_file, leechers,
+    overdue, pieces, ring, tint_from, under_way,
+};
+use crate::shared::declare::past_messages::arrived;
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{
+    Card, Cell, Figure, Grid, Illustration, Phrase, Region, Tint, Trace,
+};
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let late = overdue(moment);
+    let mut arrows = match moment.config.damages {
+        Some(_) => damage(moment),
+        None if all_have_file(moment) => ways_taken(moment),
+        None => under_way(moment).map(|it| arrow(it, "piece", tint_from(it.from))).collect(),
+    };
+    for &Transfer { from, to, piece } in &late {
+        arrows.push(arrow(Transfer { from: to, to: from, piece }, "late", Tint::Warning).weak());
+    }
+    if let [Transfer { from, to, piece }] = late[..] {
+        let mut holders = moment.node_ids();
+        holders.retain(|peer| *peer != from && file(moment, *peer).pieces.contains(&piece));
+        let line = |holder| Trace::line(holder, to).weak().saying(Phrase::new("not-asked"));
+        arrows.extend(holders.into_iter().map(line));
+    }
+    // A client has only the server to wait for.
+    for client in leechers(moment).into_iter().filter(|_| !moment.config.swarm) {
+        let is_served = arrows.iter().any(|arrow| arrow.to == client || arrow.from == client);
+        if !is_served && !has_file(moment, client) && moment.memory(client).is_some() {
+            arrows.push(Trace::line(client, FIRST_SEED).weak().saying(Phrase::new("waits")));
+        }
+    }
+    let look = |peer| look(moment, peer, &late);
+    let mut picture = ring(moment, look, arrows, Figure::Grid(grid(moment, !late.is_empty())));
+    let region = |peer| Region::new(Phrase::new("free-rider"), Vec::from([peer]), Tint::Warning);
+    picture.regions.extend(moment.config.free_rider.map(region));
+    picture
+}
+
+fn arrow(transfer: Transfer, words: &'static str, tint: Tint) -> Trace {
+    let words = Phrase::new(words).with("piece", transfer.piece);
+    Trace::arrow(transfer.from, transfer.to, tint).saying(words)
+}
+
+fn look(moment: &Moment<'_>, peer: NodeId, late: &[Transfer]) -> Card {
+    let (config, file) = (moment.config, file(moment, peer));
+    match peer {
+        _ if config.damages == Some(peer) => disc("damages", FROM_SEED, true),
+        _ if !file.damaged.is_empty() => disc("has-damage", Tint::Warning, true),
+        _ if config.damages.is_some() => disc("is-intact", FROM_OTHERS, false),
+        FIRST_SEED => disc(if config.swarm { "first-seed" } else { "server" }, FROM_SEED, true),
+        _ if late.iter().any(|it| it.to == peer) => disc("waits", Tint::Warning, true),
+        _ if has_file(moment, peer) => disc("has-file", FROM_OTHERS, true),
+        _ if 2 * file.pieces.len() >= config.pieces as usize => {
+            disc("has-half", FROM_OTHERS, false)
+        }
+        _ => disc("has-little", Tint::Quiet, false),
+    }
+}
+
+/// Every way that a piece has taken. One that has brought the whole file says so.
+fn ways_taken(moment: &Moment<'_>) -> Vec<Trace> {
+    let mut ways = Vec::new();
+    for to in moment.node_ids() {
+        let pieces = arrived(moment.past, &INFO, to, "piece");
+        let senders: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.from).collect();
+        for &from in &senders {
+            let mut way = Trace::arrow(from, to, tint_from(from));
+            let words = Phrase::new("all-pieces").with("count", pieces.len() as u64);
+            way.words = (senders.len() == 1).then_some(words);
+            ways.push(way);
+        }
+    }
+    ways
+}
+
+/// The ways of damaged pieces that peers have kept or are sending, and who shuns whom for one.
+fn damage(moment: &Moment<'_>) -> Vec<Trace> {
+    let damager = moment.config.damages;
+    let kept = moment.notes(&[note::KEEPS_DAMAGED]);
+    let ways: BTreeSet<_> =
+        kept.iter().filter_map(|it| Some((it.node_id("peer")?, it.node))).collect();
+    let tint = |from| if damager == Some(from) { FROM_SEED } else { Tint::Warning };
+    let mut arrows: Vec<_> =
+        ways.iter().map(|&(from, to)| Trace::arrow(from, to, tint(from))).collect();
+    for sent in under_way(moment).filter(|sent| !ways.contains(&(sent.from, sent.to))) {
+        if damager == Some(sent.from) || file(moment, sent.from).damaged.contains(&sent.piece) {
+            arrows.push(arrow(sent, "damaged-piece", Tint::Warning));
+        }
+    }
+    for (member, node, _) in moment.nodes() {
+        for (&other, _) in node.iter().flat_map(|it| &it.peers).filter(|(_, it)| it.distrusted) {
+            let mut ban = Trace::arrow(member.id, other, Tint::Plain).weak();
+            let words = Phrase::new("shuns").with("node", member.id).with("peer", other);
+            ban.words = arrows.iter().all(|arrow| !arrow.is_weak).then_some(words);
+            arrows.push(ban);
+        }
+    }
+    arrows
+}
+
+fn grid(moment: &Moment<'_>, has_overdue: bool) -> Grid {
+    let key = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
+    let mut grid;
+    if moment.config.damages.is_some() {
+        grid = pieces::grid(moment, Phrase::new("who-has"), |_, _| (FROM_OTHERS, false));
+        grid.key.push(key("damaged", Tint::Warning, true));
+    } else {
+        let sends = moment.notes(&[note::SEED_SENDS]);
+        let look = |peer: NodeId, piece: u32| {
+            let mut own = sends.iter().filter(|sent| sent.node_id("peer") == Some(peer));
+            let is_from_seed = own.any(|sent| sent.value("piece") == piece.into());
+            (if is_from_seed { FROM_SEED } else { tint_from(peer) }, true)
+        };
+        // A crash resets the seed's own count, and of a long run only the latest notes are known.
+        let sent = |peer| moment.memory(peer).map_or(0, |node| u64::from(node.sent));
+        let title = Phrase::new("sent").with("count", sent(FIRST_SEED).max(sends.len() as u64));
+        let by_others: u64 = leechers(moment).into_iter().map(sent).sum();
+        grid = pieces::grid(moment, title.with("seed", FIRST_SEED).with("others", by_others), look);
+        grid.key.push(key("from-seed", FROM_SEED, true));
+        grid.key.extend(moment.config.swarm.then(|| key("from-others", FROM_OTHERS, true)));
+    }
+    grid.key.push(match has_overdue {
+        true => key("awaited", Tint::Warning, true),
+        false => key("asked-for", Tint::Quiet, false),
+    });
+    grid
+}
