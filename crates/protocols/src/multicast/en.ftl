@@ -114,57 +114,42 @@ multicast-knob-ignore_proposals = with agreed timestamps, the sender does not wa
 ## The picture
 
 multicast-picture-focus = Deliveries along the time
-multicast-picture-focus-balances = Balances of the first two servers
-multicast-picture-focus-receiver = Balances of the first and the last server
-multicast-picture-focus-sequencer = Balances, with the first server in the middle
-multicast-picture-focus-timestamps = The table of timestamps
+multicast-picture-focus-account = Balances along the time
+multicast-picture-focus-comparison = Two servers compared
+multicast-picture-focus-queues = The hold-back queues
 multicast-picture-sequencer = Sequencer
 multicast-picture-delivered = delivered
 multicast-picture-held-back = held back
 multicast-picture-balance = balance: { $balance }
 multicast-picture-last = last: “{ $text }”
 multicast-picture-empty = no messages yet
-multicast-picture-sends = sends
 multicast-picture-numbered = #{ $number }: { $text }
 multicast-picture-after = { $text } (after { $cause })
-multicast-picture-delivers = delivers
-multicast-picture-early = held back
-multicast-picture-needs-number = waits for its number
-multicast-picture-no-number = waits for a number
-multicast-picture-numbers = gives number { $number }
-multicast-picture-number = number { $number }
-multicast-picture-outage = no numbers
+multicast-picture-waits-for-number = waits for a number
+multicast-picture-gives-number = gives number { $number }
 multicast-picture-proposes = proposes { $clock }
 multicast-picture-agrees = final: { $clock }
-multicast-picture-decides = own timestamp { $clock }.{ $server }: applies it
-multicast-picture-again = delivers again
+multicast-picture-decides-alone = own timestamp { $clock }.{ $server }: applies it
+multicast-picture-delivers-again = delivers again
 multicast-picture-too-early = delivers too early
-multicast-picture-makes = = { $balance }
-multicast-picture-proposals = The timestamp of each message
-multicast-picture-for = for { $text }
-multicast-picture-final = highest
-multicast-picture-highest = { $clock }.{ $server }
-multicast-picture-focus-pair = The first and the last server
-multicast-picture-focus-outage = Since the sequencer’s last crash
-multicast-picture-waits-for = waits for { $text }
-multicast-picture-is-missing = did not wait for { $text }
+multicast-picture-waits-for = waits for { $message }
+multicast-picture-did-not-wait = did not wait for { $message }
 multicast-picture-in-order = delivers in order
 multicast-picture-passed-on = { $text }, passed on
 multicast-picture-copy = copy of { $text }
-multicast-picture-sum = { $before } { $first } { $second } = { $is }
-multicast-picture-proposal = proposes { $clock }.{ $server }
-multicast-picture-goes = { $place ->
+multicast-picture-calculation = { $before } { $first } { $second } = { $balance }
+multicast-picture-place = { $place ->
     [1] goes first
     [2] goes second
    *[other] place { $place }
 }
-multicast-picture-focus-queues = The hold-back queues
-multicast-picture-queues = Each server’s queue, sorted by timestamp
+multicast-picture-queues-by-timestamp = Each server’s queue, sorted by timestamp
 multicast-picture-is-final = final { $clock }.{ $server }
 multicast-picture-is-proposed = proposed { $clock }.{ $server }
-multicast-picture-stamped = { $text }, timestamp { $clock }.{ $server }
+multicast-picture-with-timestamp = { $text }, timestamp { $clock }.{ $server }
 multicast-picture-none-final = No timestamp is final yet
-multicast-picture-stamp = { $clock }.{ $server }
-multicast-picture-choice = For { $text }, { $node } takes the highest of { $all } → { $clock }.{ $server }
+multicast-picture-timestamp = { $clock }.{ $server }
+multicast-picture-choice = For { $text }, { $node } takes the highest of { $proposals } → { $clock }.{ $server }
 multicast-picture-final-for = { $text }: final { $clock }.{ $server }
 multicast-picture-proposal-for = proposes { $clock }.{ $server } for { $text }
+multicast-picture-queues = Delivered, and held back

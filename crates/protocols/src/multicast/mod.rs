@@ -52,7 +52,7 @@ pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::{
-    Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
 
 /// The protocol.
@@ -65,6 +65,7 @@ pub type ThisProtocol = Multicast;
 impl faultline_kernel::Protocol for Multicast {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

@@ -2,227 +2,146 @@
 
 use super::super::config::{Order, SEQUENCER};
 use super::super::protocol_info::{INFO, note};
-use super::super::{Content as Change, Disk, HistoryEvent, Multicast};
-use super::labels::numbered;
+use super::journal::{Journal, Sending, is_delivery};
+use super::queues::timestamp_label;
+use super::{Moment, waits};
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::lane_order::move_to_middle;
+use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Bar, Cell, Illustrated, LaneArrow, LaneEvent, Lanes, PastNote, PastRequest, Phrase, Tint,
-};
-use faultline_kernel::{NodeId, Time, Value};
+use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::{NodeId, Span};
 
-/// How many messages of a hold-back queue are looked at, and how much of a server's history.
-const HELD_MAX: usize = 32;
-const HISTORY_MAX: usize = 200;
-/// Up to so many requests are drawn even if they are older than all notes.
-pub(super) const FEW: usize = 8;
+/// How much of the time before a crash of the sequencer is shown.
+const LEAD: Span = Span::millis(10);
 
-/// Whether a server has sent what a client asked for. One that was down has not.
-fn is_sent(request: &PastRequest, disk: &Disk) -> bool {
-    let own = disk.held_back.iter().take(HELD_MAX).filter(|id| id.server() == request.node);
-    let mut texts = own.filter_map(|id| disk.messages.get(id)).map(|it| it.content.label());
-    request.answer.is_some() || texts.any(|text| text_of(request) == text.into())
+pub(super) fn lanes(moment: &Moment<'_>, journal: &Journal<'_>, servers: Vec<NodeId>) -> Lanes {
+    let mut lanes = without_bars(moment, journal, servers);
+    lanes.bars = waits::all(moment, journal);
+    if journal.config.order == Order::Sequencer {
+        // Once a message was sent after the sequencer's crash, the earlier rounds are left out.
+        let crash = moment.past.crashes().into_iter().rfind(|(_, server)| *server == SEQUENCER);
+        let last_sent = journal.sendings.last().map(|sending| sending.time);
+        let crash = crash.map(|(time, _)| time).filter(|time| Some(*time) < last_sent);
+        lanes.since = crash.map(|time| time - LEAD);
+    }
+    lanes
 }
 
-/// The text of the message that a client has asked for.
-fn text_of(request: &PastRequest) -> Value {
-    let Value::Number(number) = request.args[0] else { return request.args[0] };
-    let number = u32::try_from(number).unwrap_or(u32::MAX);
-    let change = match INFO.requests[usize::from(request.kind)].id {
-        "deposit" => Change::Deposit { deposit: number },
-        _ => Change::Interest { interest: number },
+/// The events and the arrows. All that one handler does is one event.
+pub(super) fn without_bars(
+    moment: &Moment<'_>,
+    journal: &Journal<'_>,
+    servers: Vec<NodeId>,
+) -> Lanes {
+    let mut lanes = Lanes::new(servers);
+    for sending in &journal.sendings {
+        let mut event =
+            LaneEvent::new(sending.node, sending.time, None, journal.tint(sending.text));
+        event.stamp.push(journal.cell(sending.text, false));
+        lanes.events.push(event);
+        lanes.arrows.push(multicast_arrow(journal, sending));
+    }
+    for note in &journal.notes {
+        let is_same = |event: &LaneEvent| event.node == note.node && event.time == note.time;
+        let place = lanes.events.iter().rposition(is_same).unwrap_or_else(|| {
+            let place = lanes.events.partition_point(|event| event.time <= note.time);
+            let tint = journal.tint(note.value("text"));
+            lanes.events.insert(place, LaneEvent::new(note.node, note.time, None, tint));
+            place
+        });
+        describe(&mut lanes.events[place], journal, note);
+        lanes.arrows.extend(arrow_of_note(journal, note));
+    }
+    if journal.config.order == Order::Sequencer {
+        move_to_middle(&mut lanes, SEQUENCER);
+        add_sequencer_arrows(&mut lanes, moment, journal);
+    }
+    lanes
+}
+
+/// The copies of a message say what the order is made of: its number, or its cause.
+fn multicast_arrow(journal: &Journal<'_>, sending: &Sending) -> LaneArrow {
+    let Sending { node, time, text, .. } = *sending;
+    let order = journal.config.order;
+    let words = match (order, journal.cause(sending)) {
+        (Order::Fifo, _) => journal.label(text),
+        (_, Some(cause)) => Phrase::new("after").with("text", text).with("cause", cause),
+        (_, None) => Phrase::of(text),
     };
-    change.label().into()
+    let mut arrow = LaneArrow::sent(node, time, Some(words), journal.tint(text));
+    arrow.is_stressed = !journal.config.is_total();
+    arrow
 }
 
-/// The number that its sender has given the message of the first of these requests.
-fn number_of(requests: &[PastRequest], disk: &Disk) -> Option<u32> {
-    let (request, later) = requests.split_first()?;
-    let mut sent = disk.history.iter().rev().take(HISTORY_MAX).filter_map(|event| match event {
-        HistoryEvent::Sent(id) => disk.messages.get(id),
-        HistoryEvent::Delivered(_) => None,
-    });
-    let message = sent.nth(later.iter().filter(|it| it.node == request.node).count())?;
-    (text_of(request) == message.content.label().into()).then_some(message.id.number)
+/// Adds the message of a note to its event, and says what the server has done with it.
+fn describe(event: &mut LaneEvent, journal: &Journal<'_>, note: &Noted) {
+    let text = note.value("text");
+    let undelivered = journal.cell(text, false);
+    if is_delivery(note) {
+        let tint = if note.kind == note::DELIVERS_COPY { Tint::Warning } else { undelivered.tint };
+        event.stamp.retain(|cell| *cell != undelivered);
+        event.stamp.push(Cell::new(journal.label(text), tint, true));
+    } else if event.stamp.iter().all(|cell| cell.tint != undelivered.tint) {
+        event.stamp.push(undelivered);
+    }
+    let words = match note.kind {
+        note::DELIVERS | note::DELIVERS_OWN if event.words.is_some() => return,
+        note::DELIVERS | note::DELIVERS_OWN if event.stamp.len() < 2 => return,
+        note::DELIVERS | note::DELIVERS_OWN => Phrase::new("in-order"),
+        note::WAITS_FOR_EARLIER | note::WAITS_FOR_CAUSE => Phrase::new("held-back"),
+        note::NUMBERS => Phrase::new("gives-number").with("number", note.value("number")),
+        note::PROPOSES => Phrase::new("proposes").with("clock", note.value("clock")),
+        note::AGREES => Phrase::new("agrees").with("clock", note.value("clock")),
+        note::IGNORES_PROPOSALS => timestamp_label("decides-alone", note),
+        mistake => {
+            event.tint = Tint::Warning;
+            Phrase::new(if mistake == note::DELIVERS_COPY { "delivers-again" } else { "too-early" })
+        }
+    };
+    event.words = Some(words);
 }
 
-pub(super) struct Drawing {
-    pub(super) lanes: Lanes,
-    pub(super) order: Order,
-    /// Whether a client has changed the account.
-    pub(super) has_account: bool,
-    /// The texts of messages, in the order of their colours.
-    pub(super) texts: Vec<Value>,
-    /// Texts with their numbers, from their sender or from the sequencer.
-    pub(super) numbers: Vec<(Value, Value)>,
-    /// Texts, each with the one that must be delivered just before it.
-    pub(super) needs: Vec<(Value, Value)>,
-    /// Which server has gone on when without which message.
-    pub(super) gaps: Vec<(NodeId, Time, Value)>,
-    /// The server whose copy of a message matters most, so that only its arrow has words.
-    aim: NodeId,
-    /// Which server has sent a message when, the last time.
-    sent: Option<(NodeId, Time)>,
+/// The messages that the handler of a note has sent or received, where the note tells more of them.
+fn arrow_of_note(journal: &Journal<'_>, note: &Noted) -> Option<LaneArrow> {
+    let text = note.value("text");
+    let sent = |words| LaneArrow::sent(note.node, note.time, Some(words), journal.tint(text));
+    match note.kind {
+        note::NUMBERS if note.node_id("by") == Some(SEQUENCER) => {
+            Some(sent(journal.label(text)).stressed())
+        }
+        // The events at both ends say the number.
+        note::NUMBERS => Some(LaneArrow::sent(note.node, note.time, None, journal.tint(text))),
+        note::IGNORES_PROPOSALS => {
+            Some(sent(timestamp_label("with-timestamp", note).with("text", text)))
+        }
+        note::DELIVERS_COPY => {
+            let words = Phrase::new("copy").with("text", text);
+            Some(LaneArrow::received(note.node, note.time, Some(words), Tint::Warning))
+        }
+        _ => None,
+    }
 }
 
-impl Drawing {
-    /// Adds requests and notes in the order of their times.
-    pub(super) fn of(moment: &Illustrated<'_, Multicast>, disks: &[&Disk]) -> Self {
-        let mut requests = latest(moment.past.requests());
-        requests.retain(|request| is_sent(request, disks[request.node.index()]));
-        let mut drawing = Self {
-            lanes: Lanes::new(moment.members.iter().map(|member| member.id).collect()),
-            order: moment.config.order,
-            has_account: requests.iter().any(|it| matches!(it.args[0], Value::Number(_))),
-            texts: Vec::new(),
-            numbers: Vec::new(),
-            needs: Vec::new(),
-            gaps: Vec::new(),
-            aim: match moment.focus {
-                "sequencer" => SEQUENCER,
-                "balances" => NodeId(1),
-                _ => moment.members.last().map_or(SEQUENCER, |member| member.id),
-            },
-            sent: None,
-        };
-        drawing.lanes.has_wide_cards = true;
-        for text in requests.iter().map(text_of) {
-            if !drawing.texts.contains(&text) {
-                drawing.texts.push(text);
+fn add_sequencer_arrows(lanes: &mut Lanes, moment: &Moment<'_>, journal: &Journal<'_>) {
+    // A number that the sequencer sends with its own message would look like a second copy.
+    for server in moment.node_ids() {
+        for number in latest(arrived(moment.past, &INFO, server, "number")) {
+            let is_used = journal.deliveries(server).any(|note| note.time == number.time);
+            if number.asked.is_none() && !is_used {
+                lanes
+                    .arrows
+                    .push(LaneArrow::received(server, number.time, None, Tint::Plain).hidden());
             }
-        }
-        let kinds: Vec<u8> = (0..).take(INFO.notes.len()).collect();
-        let all = latest(moment.past.notes(&kinds));
-        let first = all.first().filter(|_| requests.len() > FEW).map_or(Time::ZERO, |told| told.0);
-        let mut notes = all.iter().peekable();
-        for (place, request) in requests.iter().enumerate().filter(|it| it.1.asked >= first) {
-            while let Some(told) = notes.next_if(|told| told.0 < request.asked) {
-                drawing.add_note(*told);
-            }
-            let disk = disks[request.node.index()];
-            let number =
-                (drawing.order == Order::Fifo).then(|| number_of(&requests[place..], disk));
-            drawing.add_request(request, number.flatten());
-        }
-        notes.for_each(|told| drawing.add_note(*told));
-        if drawing.order == Order::Sequencer {
-            drawing.add_numbers(moment, &all);
-            if moment.focus != "sequencer" {
-                drawing.add_receivers(moment);
-            }
-            drawing.add_outages(moment.now, &latest(moment.past.crashes()), &all);
-        }
-        drawing.add_gaps();
-        drawing
-    }
-
-    pub(super) fn tint(&self, text: Value) -> Tint {
-        let mut numbered = (1..).zip(&self.texts);
-        numbered.find(|it| *it.1 == text).map_or(Tint::Plain, |(number, _)| Tint::Hue(number))
-    }
-
-    pub(super) fn cell(&self, text: Value, is_delivered: bool) -> Cell {
-        Cell::new(Phrase::of(text), self.tint(text), is_delivered)
-    }
-
-    /// Its arrows say what the order is made of: the number of the message, or its cause.
-    fn add_request(&mut self, request: &PastRequest, number: Option<u32>) {
-        let (node, time, text) = (request.node, request.asked, text_of(request));
-        let mut earlier = self.lanes.events.iter().rev().filter(|event| event.node == node);
-        let cause = match matches!(self.order, Order::Fifo) {
-            true => earlier.find(|it| it.words == Some(Phrase::new("sends"))),
-            false => earlier.find(|it| it.stamp.last().is_some_and(|cell| cell.filled)),
-        };
-        let cause = cause.and_then(|it| it.stamp.last()).map(|it| &it.text);
-        let cause = self.texts.iter().copied().find(|it| Some(&Phrase::of(*it)) == cause);
-        let cause = cause.filter(|_| matches!(self.order, Order::Fifo | Order::Causal));
-        self.needs.extend(cause.map(|cause| (text, cause)));
-        self.numbers.extend(number.map(|number| (text, number.into())));
-        let words = match (number, cause.filter(|_| self.order == Order::Causal)) {
-            (Some(number), _) => numbered(number.into(), text),
-            (_, Some(cause)) => Phrase::new("after").with("cause", cause).with("text", text),
-            (None, None) => Phrase::of(text),
-        };
-        let mut event = LaneEvent::new(node, time, Some(Phrase::new("sends")), self.tint(text));
-        event.stamp.push(self.cell(text, false));
-        let mut arrow = LaneArrow::sent(node, time, Some(words), event.tint);
-        // A timestamp may leave together with its message.
-        arrow.is_stressed = self.order != Order::AgreedTimestamps;
-        if node == self.aim {
-            self.lanes.arrows.push(arrow);
-        } else {
-            if self.aim != SEQUENCER || self.order != Order::Sequencer {
-                self.lanes.arrows.push(LaneArrow::sent(node, time, None, event.tint));
-            }
-            self.lanes.arrows.push(arrow.with_peer(self.aim));
-        }
-        self.lanes.events.push(event);
-        self.sent = Some((node, time));
-        if self.order == Order::Sequencer && node != SEQUENCER {
-            let words = Phrase::new("needs-number");
-            self.lanes.bars.push(Bar::new(node, time, Cell::new(words, self.tint(text), false)));
         }
     }
-
-    /// All that one handler does is one event.
-    fn add_note(&mut self, (time, node, told): PastNote) {
-        let [text, second, third, _] = told.args;
-        let (tint, is_sender) = (self.tint(text), self.sent == Some((node, time)));
-        let is_delivery =
-            matches!(told.kind, note::DELIVERS | note::DELIVERS_OWN | note::DELIVERS_COPY);
-        let cell = self.cell(text, is_delivery);
-        if told.kind == note::NUMBERS {
-            self.needs.extend(self.numbers.last().map(|before| (text, before.0)));
-            self.numbers.push((text, third));
-        }
-        let missing = self.missing(node, text);
-        let awaited =
-            missing.map(|it| Phrase::new("waits-for").with_phrase("text", self.label(it)));
-        let Lanes { events, bars, arrows, .. } = &mut self.lanes;
-        if events.last().is_none_or(|event| (event.node, event.time) != (node, time)) {
-            events.push(LaneEvent::new(node, time, Some(Phrase::new("delivers")), tint));
-        }
-        let Some(event) = events.last_mut() else { return };
-        match event.stamp.iter_mut().find(|it| it.text == cell.text) {
-            Some(known) => known.filled |= is_delivery,
-            None => event.stamp.push(cell),
-        }
-        let words = match told.kind {
-            note::DELIVERS | note::DELIVERS_OWN => {
-                let held = bars.iter_mut().filter(|bar| bar.node == node && bar.cell.tint == tint);
-                held.for_each(|bar| bar.until = bar.until.or(Some(time)));
-                return;
-            }
-            note::WAITS_FOR_EARLIER | note::WAITS_FOR_CAUSE => {
-                let words = awaited.unwrap_or_else(|| Phrase::new("held-back"));
-                bars.push(Bar::new(node, time, Cell::new(words, tint, false)));
-                Phrase::new("early")
-            }
-            note::NUMBERS => Phrase::new("numbers").with("number", third),
-            note::PROPOSES => Phrase::new("proposes").with("clock", second),
-            note::AGREES => Phrase::new("agrees").with("clock", second),
-            // Its words come with the whole timestamp.
-            note::IGNORES_PROPOSALS => return,
-            mistake => {
-                event.tint = Tint::Warning;
-                let missing = missing.filter(|_| mistake != note::DELIVERS_COPY);
-                self.gaps.extend(missing.map(|it| (node, time, it)));
-                if let (note::DELIVERS_COPY, Some(copy)) = (mistake, event.stamp.last_mut()) {
-                    copy.tint = Tint::Warning;
-                    let words = Some(Phrase::new("copy").with("text", text));
-                    arrows.push(LaneArrow::received(node, time, words, Tint::Warning));
-                }
-                Phrase::new(if mistake == note::DELIVERS_COPY { "again" } else { "too-early" })
-            }
-        };
-        event.words = Some(words);
-        if !is_sender && matches!(told.kind, note::NUMBERS | note::PROPOSES | note::AGREES) {
-            let words = (told.kind == note::NUMBERS).then(|| numbered(third, text));
-            let arrow = LaneArrow::sent(node, time, words, tint);
-            arrows.push(if told.kind == note::NUMBERS { arrow.stressed() } else { arrow });
-        } else if told.kind == note::NUMBERS {
-            let own = arrows.iter_mut().filter(|it| (it.node, it.time) == (node, time));
-            own.filter_map(|it| it.words.as_mut()).for_each(|it| *it = numbered(third, text));
+    let arrivals = arrived(moment.past, &INFO, SEQUENCER, "multicast");
+    for note in journal.notes_of(&[note::NUMBERS]) {
+        let arrival = arrivals.iter().rfind(|arrival| arrival.time == note.time);
+        if arrival.is_some_and(|arrival| Some(arrival.from) != note.node_id("by")) {
+            let text = note.value("text");
+            let words = Some(Phrase::new("passed-on").with("text", text));
+            lanes.arrows.push(LaneArrow::received(SEQUENCER, note.time, words, journal.tint(text)));
         }
     }
 }

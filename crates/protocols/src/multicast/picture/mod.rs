@@ -1,144 +1,99 @@
-//! The pictures: a lane for each server with what it sends, holds back and delivers, or with its
-//! balance; or the servers beside a table of timestamps. Each message has a colour of its own.
+//! The views: what the servers deliver along the time, their balances, and their hold-back queues.
+//! Each message has a colour of its own.
 
-mod balances;
+mod account;
 mod deliveries;
-mod labels;
-mod proposals;
-mod sequencing;
+mod journal;
+mod queues;
+mod waits;
 
 use super::config::{Order, SEQUENCER};
 use super::content::FIRST_BALANCE;
-use super::{Disk, GroupMessage, Multicast};
+use super::{Disk, Multicast};
+use crate::shared::declare::lane_order::set_others_aside;
 use alloc::vec::Vec;
-use deliveries::Drawing;
 use faultline_kernel::illustration::{
-    Card, Content, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Phrase, Row, Sign,
-    Tint,
+    Card, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase, Row,
+    Sign, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{Choice, NodeId};
+use journal::Journal;
 
-/// How many messages a row of a card lists.
+type Moment<'a> = Illustrated<'a, Multicast>;
+
+/// How many delivered messages a card lists.
 const CELLS_MAX: usize = 8;
-/// How much of the time before an outage is shown.
-const LEAD: Span = Span::millis(10);
+/// A picture of more servers is not magnified.
+const MAGNIFIED_MAX: usize = 3;
 
-pub(super) fn illustrate(moment: &Illustrated<'_, Multicast>) -> Illustration {
-    let disks: Vec<&Disk> = moment.nodes().map(|it| it.1.map_or(it.2, |it| &it.durable)).collect();
-    let mut drawing = Drawing::of(moment, &disks);
+/// What the picture shows.
+#[derive(Clone, Copy, Choice)]
+pub(super) enum View {
+    /// What each server sends, holds back and delivers along the time.
+    Deliveries,
+    /// Each server's copy of the account along the time.
+    Account,
+    /// Two servers compared: their balances, or their deliveries if no client uses the account.
+    Comparison,
+    /// The hold-back queue of each server, and how the servers agree on a timestamp.
+    Queues,
+}
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let journal = Journal::read(moment);
+    let servers = moment.node_ids();
+    let pair = moment.subject.choose(&servers, 2);
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
-    for (member, disk) in moment.members.iter().zip(&disks) {
-        picture.cards.push(card(&drawing, moment.focus, member.id, disk, &disks));
-    }
-    picture.stage_needed = match moment.focus {
-        "pair" => Some([640, 385]),
-        "balances" | "receiver" => Some([700, 420]),
-        _ => (moment.members.len() <= 3).then_some([740, 440]),
+    picture.cards = servers.iter().map(|server| card(&journal, *server)).collect();
+    let lanes = match moment.view() {
+        View::Deliveries => deliveries::lanes(moment, &journal, servers),
+        View::Account => account::lanes(moment, &journal, servers),
+        View::Comparison if journal.has_account => account::lanes(moment, &journal, pair),
+        View::Comparison => deliveries::lanes(moment, &journal, pair),
+        View::Queues => return queues::complete(picture, moment, &journal),
     };
-    if matches!(moment.focus, "timestamps" | "queues") {
-        picture.figure = Some(Figure::Grid(match moment.focus {
-            "queues" => proposals::queues(moment, &drawing, &disks),
-            _ => proposals::grid(moment, &drawing),
-        }));
-        let has_traces = moment.focus == "queues" && disks.len() <= 3;
-        picture.traces = has_traces.then(|| proposals::traces(moment, &drawing));
-        picture.tally = has_traces.then(|| proposals::choice(moment, &drawing));
-        picture.figure_place = FigurePlace::Right(45);
-        picture.has_much_traffic = true;
-        picture.stage_needed = (moment.members.len() <= 3).then_some([740, 440]);
-        return picture;
+    with_lanes(picture, &journal, lanes)
+}
+
+/// Makes the lanes the whole stage, behind cards that list what their servers have delivered.
+fn with_lanes(mut picture: Illustration, journal: &Journal<'_>, mut lanes: Lanes) -> Illustration {
+    for (card, disk) in picture.cards.iter_mut().zip(&journal.disks) {
+        let last = disk.last_deliveries(CELLS_MAX).into_iter();
+        let cells: Vec<_> = last.map(|it| journal.cell(journal::text_of(it), true)).collect();
+        let earlier = u64::from(disk.deliveries).saturating_sub(cells.len() as u64);
+        card.rows.push(Row::disk("delivered", Content::Log(cells, earlier)));
     }
-    arrange(&mut drawing, moment, &disks);
-    drawing.finish();
-    picture.figure = Some(Figure::Lanes(drawing.lanes));
+    set_others_aside(&mut lanes);
+    lanes.has_wide_cards = true;
+    picture.density = (lanes.nodes.len() <= MAGNIFIED_MAX).then_some(Density::Sparse);
+    picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
 }
 
-/// Chooses the lanes, the arrows and the bars of a focus.
-fn arrange(drawing: &mut Drawing, moment: &Illustrated<'_, Multicast>, disks: &[&Disk]) {
-    let is_central = moment.focus == "sequencer" && drawing.order == Order::Sequencer;
-    match moment.focus {
-        "balances" | "receiver" | "sequencer" => {
-            balances::add_bars(drawing, disks, is_central);
-            drawing.lanes.messages = match is_central {
-                true => LaneMessages::Described,
-                false => LaneMessages::Only(&["multicast", "number"]),
-            };
-        }
-        "outage" => {}
-        _ => balances::add_stamps(&mut drawing.lanes, disks),
-    }
-    proposals::add_own(drawing, moment);
-    let (lanes, last) = (&mut drawing.lanes, disks.len().saturating_sub(1));
-    lanes.sets_others_aside = true;
-    match moment.focus {
-        "balances" => lanes.nodes.truncate(2),
-        "receiver" | "pair" => lanes.nodes.retain(|it| [0, last].contains(&it.index())),
-        "sequencer" => lanes.nodes.swap(0, last.min(1)),
-        "outage" => {
-            lanes.nodes.swap(0, last.min(1));
-            lanes.bands.clear();
-            // Once a change waits in vain, the rounds before the crash are left out.
-            let is_stuck = lanes.bars.iter().any(|it| it.cell.text.id == Some("no-number"));
-            let crash = moment.past.crashes().into_iter().rfind(|it| it.1 == SEQUENCER);
-            lanes.since = crash.filter(|_| is_stuck).map(|it| Time(it.0.0.saturating_sub(LEAD.0)));
-        }
-        _ => {}
-    }
-}
-
-/// Whether a server has delivered a message twice, so that most may be wrong.
-fn has_copies(all: &[&Disk]) -> bool {
-    all.iter().any(|it| it.deliveries as usize > it.messages.len())
-}
-
-/// Whether most of the servers that have delivered the same messages have another balance. Without
-/// a total order no balance is the right one, so any other counts.
-fn differs(drawing: &Drawing, disk: &Disk, all: &[&Disk]) -> bool {
-    let peers = all.iter().filter(|it| it.delivered == disk.delivered);
-    let (same, count) =
-        (peers.clone().filter(|it| it.balance == disk.balance).count(), peers.count());
-    if drawing.is_total() { 2 * same <= count } else { same < count }
-}
-
-fn card(drawing: &Drawing, focus: &str, node: NodeId, disk: &Disk, all: &[&Disk]) -> Card {
-    let mut card = match drawing.order == Order::Sequencer && node == SEQUENCER {
+fn card(journal: &Journal<'_>, server: NodeId) -> Card {
+    let disk = journal.disks[server.index()];
+    let mut card = match journal.config.order == Order::Sequencer && server == SEQUENCER {
         true => Card::new(Sign::new("ListOrdered"), Some(Phrase::new("sequencer"))),
         false => Card::new(Sign::SERVER, None),
     };
-    let cell = |it: &GroupMessage, filled| drawing.cell(it.content.label().into(), filled);
-    let delivered = disk.last_deliveries(CELLS_MAX).into_iter();
-    let delivered: Vec<_> = delivered.map(|it| cell(it, true)).collect();
-    // In the order of their places, as far as the server knows them.
-    let place = |it: &GroupMessage| disk.places.get(&it.id).map(|place| place.timestamp);
-    let mut held: Vec<&GroupMessage> = Vec::new();
-    for message in disk.held_back.iter().take(CELLS_MAX).filter_map(|id| disk.messages.get(id)) {
-        held.insert(held.partition_point(|it| place(it) <= place(message)), message);
-    }
-    let held: Vec<_> = held.into_iter().map(|it| cell(it, false)).collect();
-    let before = u64::from(disk.deliveries).saturating_sub(delivered.len() as u64);
-    let more = (disk.held_back.len() - held.len()) as u64;
-    let balance = disk.balance.or(drawing.has_account.then_some(FIRST_BALANCE));
-    card.status = match (balance, delivered.last()) {
-        (Some(balance), _) => Some(Phrase::new("balance").with("balance", balance)),
-        (None, None) if !held.is_empty() => None,
-        (None, Some(last)) => Some(Phrase::new("last").with_phrase("text", last.text.clone())),
-        (None, None) => Some(Phrase::new("empty")),
-    };
-    let has_balances = matches!(focus, "balances" | "receiver" | "sequencer");
-    card.status = balances::sum(disk).filter(|_| has_balances).or(card.status);
-    card.rows.push(Row::disk("delivered", Content::Log(delivered, before)));
-    if matches!(drawing.order, Order::Sequencer | Order::AgreedTimestamps) && !has_balances {
-        card.rows.push(Row::disk("held-back", Content::Cells(held, more)));
-    }
-    if matches!(focus, "queues" | "outage") {
-        card.rows.clear();
-    }
-    let is_wrong = disk.early > 0 || disk.deliveries as usize > disk.messages.len();
-    let is_wrong =
-        is_wrong || (drawing.has_account && differs(drawing, disk, all) && !has_copies(all));
-    card.tint = Some(if is_wrong { Tint::Warning } else { Tint::Plain });
+    card.status = status(journal, disk);
+    card.tint = Some(if journal.is_wrong(disk) { Tint::Warning } else { Tint::Plain });
     card
+}
+
+/// The balance, with its calculation while that is short; or else the last post.
+fn status(journal: &Journal<'_>, disk: &Disk) -> Option<Phrase> {
+    let balance = disk.balance.unwrap_or(FIRST_BALANCE);
+    match disk.last_deliveries(3)[..] {
+        [first, second] if [first, second].iter().all(|it| it.content.apply(None).is_some()) => {
+            let words = Phrase::new("calculation").with("before", FIRST_BALANCE);
+            let words = words.with("first", first.content.label());
+            Some(words.with("second", second.content.label()).with("balance", balance))
+        }
+        _ if journal.has_account => Some(Phrase::new("balance").with("balance", balance)),
+        [.., last] => Some(Phrase::new("last").with("text", last.content.label())),
+        [] => disk.held_back.is_empty().then(|| Phrase::new("empty")),
+    }
 }
