@@ -7,7 +7,7 @@ use super::{Clocks, Message};
 use faultline_kernel::{Cx, NodeId, Note, Span, Time};
 
 /// The server by whose clock the others set theirs.
-const TIME_SERVER: NodeId = NodeId(0);
+pub(super) const TIME_SERVER: NodeId = NodeId(0);
 
 /// The time of day, as far as the node knows it. It never goes back: a clock that was ahead stands
 /// still until the time has caught up with it.

@@ -7,7 +7,7 @@ fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
     let cases = [
         ("clocks", "half-a-vector", 369_000, "should be 1 2 1", 1),
         ("clocks", "lost-correction", 349_000, "“8 pm” loses", 0),
-        ("clocks", "lost-correction", 365_000, "“8 pm” loses", 1),
+        ("clocks", "lost-correction", 365_000, "“8 pm” loses", 2),
         ("clocks", "lost-correction", 365_000, "“7 pm” counts", 3),
         ("clocks", "ignored-numbers", 354_000, "written after “Tea?”", 1),
         ("clocks", "ignored-numbers", 354_000, "should be 4", 1),

@@ -42,7 +42,7 @@ fn each_event_has_its_vector() {
 #[test]
 fn the_arrows_of_messages_in_flight_end_in_the_order_of_their_arrival() {
     // The message from n1 has come further on its way, but arrives 150 ms after that from n2.
-    let lanes = json!({ "focus": "posts" });
+    let lanes = json!({ "focus": "" });
     let Some(picture) = super::other_runs::changed("clocks", "half-a-vector", &lanes, 341_000)
     else {
         return;
@@ -132,7 +132,8 @@ fn lanes_show_faults_and_tell_them_as_text() {
     let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
     assert_eq!(words, ["paused for 40 ms", "down for 50 ms crashed"]);
     let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
-    for row in ["10 ms||partition, until now", "20 ms|n1|“Hi” to n2, lost", "50 ms|n3|crashed"]
+    for row in
+        ["10 ms||partition, until now", "20 ms|n1|stamp 20 ms to n2, lost", "50 ms|n3|crashed"]
     {
         assert!(rows.iter().any(|it| it == row), "{row}: {rows:?}");
     }

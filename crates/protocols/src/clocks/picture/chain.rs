@@ -1,99 +1,115 @@
 //! A board of a post, its receipt and the post that follows, beside their places in the chat.
 
-use super::super::protocol_info::note;
-use super::super::{Clocks, Post, post_order};
-use crate::shared::declare::board::{BOARD_STAGE, add_box, add_label, bare};
+use super::super::{Order, Post, post_order};
+use super::stamps::{Stamped, clock_name, timestamp};
+use super::{Moment, POSTS_MAX, disk, last, longest_chat};
+use crate::shared::declare::board::{add_box, add_label, bare};
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Figure, FigurePlace, Illustrated, Illustration, Phrase, Tint, Tree,
+    Cell, Density, Figure, FigurePlace, Illustration, Phrase, Tint, Tree,
 };
-use faultline_kernel::{NodeId, Value};
 
-type Moment<'a> = Illustrated<'a, Clocks>;
-
-/// How many posts the chat has: the latest.
-const POSTS_MAX: usize = 4;
 /// Among how many events of a server a receipt is looked for: the latest.
 const EVENTS_MAX: usize = 3;
-/// The areas of the post, its receipt and the next post.
-const LINKS: [[usize; 4]; 3] = [[0, 0, 40, 24], [0, 36, 40, 28], [0, 76, 40, 24]];
+/// The areas of the boxes, in percent: the chain at the left, and the chat at the right.
+const CAUSE: [usize; 4] = [0, 0, 40, 24];
+const RECEIPT: [usize; 4] = [0, 36, 40, 28];
+const EFFECT: [usize; 4] = [0, 76, 40, 24];
+const CHAT_HEADING: [usize; 4] = [72, 0, 28, 8];
+const CHAT_ROWS: [[usize; 4]; POSTS_MAX] =
+    [[72, 9, 28, 21], [72, 32, 28, 21], [72, 55, 28, 21], [72, 78, 28, 21]];
 
-/// Completes a picture of Lamport's clocks. It follows two posts in the wrong order, or else the
-/// newest one to the server whose counter was lowest after it.
+/// It follows two posts that are in the wrong order, or else the newest one.
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
-    let chats = moment.nodes().map(|it| it.2.posts.as_slice());
-    let posts = chats.max_by_key(|it| it.len()).unwrap_or_default();
-    let posts = &posts[posts.len().saturating_sub(POSTS_MAX)..];
+    let order = moment.config.order;
+    let posts = last(longest_chat(moment), POSTS_MAX);
     let wrong = post_order::misplaced(posts).last();
-    let newest = posts.iter().max_by_key(|it| it.timestamps.wall).copied();
-    let (cause, effect) = (wrong.map(|it| it.1).or(newest), wrong.map(|it| it.0));
-    let (mut board, mut links) = (Tree::new(Phrase::default()), Vec::new());
+    let newest = posts.iter().max_by_key(|post| post.timestamps.wall).copied();
+    let (cause, effect) = (wrong.map(|(_, cause)| cause).or(newest), wrong.map(|(it, _)| it));
+    let mut board = Tree::new(Phrase::default());
+    add_label(&mut board, CHAT_HEADING, Phrase::new("sorted-chat"));
+    let mut rows = Vec::new();
+    for (post, area) in posts.iter().zip(CHAT_ROWS) {
+        let is_followed = [cause, effect].contains(&Some(*post));
+        let tint = if is_followed { Tint::node(post.id.node) } else { Tint::Quiet };
+        let heading = Cell::new(stamp_of(order, post), tint, false);
+        let text = Cell::new(Phrase::new("post").with("text", post.text), tint, is_followed);
+        rows.push((*post, add_box(&mut board, area, heading, [text].into(), None)));
+    }
     if let Some(cause) = cause {
-        let mut last = add_post(&mut board, LINKS[0], &cause);
-        links.push((cause, last));
-        let readers = moment.members.iter().map(|it| it.id);
-        let readers = readers.filter(|id| effect.is_none_or(|it| it.id.node == *id));
-        if let Some(read) = readers.filter_map(|id| Some((receipt(moment, id, &cause)?, id))).min()
-        {
-            let place = add_receipt(&mut board, read, &cause);
-            board.arrows.push((last, place, bare(Tint::node(cause.id.node))));
-            last = place;
+        let mut before = add_post(&mut board, CAUSE, order, &cause, &rows);
+        if let Some(receipt) = receipt(moment, &cause, effect.map(|effect| effect.id.node)) {
+            let place = add_receipt(&mut board, order, &receipt, &cause);
+            board.arrows.push((before, place, bare(Tint::node(cause.id.node))));
+            before = place;
         }
         if let Some(effect) = effect {
-            let place = add_post(&mut board, LINKS[2], &effect);
+            let place = add_post(&mut board, EFFECT, order, &effect, &rows);
             let words = Phrase::new("written-after").with("text", cause.text);
-            board.arrows.push((last, place, Cell::new(words, Tint::node(effect.id.node), true)));
-            links.push((effect, place));
+            board.arrows.push((before, place, Cell::new(words, Tint::node(effect.id.node), true)));
         }
     }
-    add_chat(&mut board, posts, &links);
-    let counters = moment.nodes().map(|(member, _, disk)| {
-        Phrase::new("is-at").with("node", member.id).with("count", disk.clocks.lamport)
-    });
-    let counters = Phrase::new("counters").with_phrase("all", Phrase::list(counters));
-    (picture.tally, picture.stage_needed) = (Some((counters, Tint::Plain)), Some(BOARD_STAGE));
-    (picture.figure, picture.figure_place) = (Some(Figure::Tree(board)), FigurePlace::Alone);
+    picture.tally = (order == Order::Lamport).then(|| (counters(moment), Tint::Plain));
+    picture.density = Some(Density::Sparse);
+    picture.figure = Some(Figure::Tree(board));
+    picture.figure_place = FigurePlace::Alone;
 }
 
-/// The counter of a server right after the post had arrived.
-fn receipt(moment: &Moment<'_>, node: NodeId, post: &Post) -> Option<u64> {
-    let (notes, vector) = (moment.past.notes(&[note::STAMPS]), post.timestamps.values()[2]);
-    let mut own = notes.iter().rev().filter(|it| it.1 == node).take(EVENTS_MAX);
-    let found = own.find(|it| moment.past.carried(node, it.0).contains(&("vector", vector)))?;
-    let Value::Number(counter) = found.2.args[1] else { return None };
-    Some(counter)
+/// The receipt of a post: at the server that has answered it, or else at one that the subject
+/// requires, or else at the one whose counter was lowest after it.
+fn receipt(moment: &Moment<'_>, post: &Post, answerer: Option<NodeId>) -> Option<Stamped> {
+    let mut events = Stamped::all(moment);
+    events.retain(|event| answerer.is_none_or(|server| server == event.node));
+    let vector = timestamp(Order::Vector, post);
+    let at_server = |server: NodeId| {
+        let mut own = events.iter().rev().filter(|event| event.node == server).take(EVENTS_MAX);
+        own.find(|event| event.written.is_none() && event.of_post(moment, "vector") == vector)
+    };
+    let required = moment.subject.required.iter().find_map(|server| at_server(*server));
+    let all = moment.node_ids().into_iter().filter_map(at_server);
+    required.or_else(|| all.min_by_key(|event| event.clocks.number("lamport"))).copied()
 }
 
-fn add_post(board: &mut Tree, area: [usize; 4], post: &Post) -> usize {
+/// Adds the writing of a post, with an arrow to its row of the chat.
+fn add_post(
+    board: &mut Tree,
+    area: [usize; 4],
+    order: Order,
+    post: &Post,
+    rows: &[(Post, usize)],
+) -> usize {
     let tint = Tint::node(post.id.node);
     let words = Phrase::new("posts").with("node", post.id.node).with("text", post.text);
-    let stamp = Cell::new(timestamp(post), tint, true);
-    add_box(board, area, Cell::new(words, tint, false), [stamp].into(), None)
+    let stamp = Cell::new(stamp_of(order, post), tint, true);
+    let place = add_box(board, area, Cell::new(words, tint, false), [stamp].into(), None);
+    let row = rows.iter().find(|(other, _)| other == post);
+    board.arrows.extend(row.map(|(_, row)| (place, *row, bare(tint))));
+    place
 }
 
-fn add_receipt(board: &mut Tree, (counter, node): (u64, NodeId), post: &Post) -> usize {
+fn add_receipt(board: &mut Tree, order: Order, receipt: &Stamped, post: &Post) -> usize {
     let right = post.timestamps.lamport.saturating_add(1);
-    let tint = if counter < right { Tint::Warning } else { Tint::node(node) };
-    let own = Cell::new(Phrase::new("counter-at").with("count", counter), tint, true);
-    let due = Cell::new(Phrase::new("should-be").with("right", right), Tint::Good, false);
-    let chips = [Some(own), (counter < right).then_some(due)].into_iter().flatten().collect();
-    let heading = Cell::new(Phrase::new("receives").with("node", node), tint, false);
-    add_box(board, LINKS[1], heading, chips, None)
-}
-
-/// A box for each post, and an arrow to it from the box in which it was written.
-fn add_chat(board: &mut Tree, posts: &[Post], links: &[(Post, usize)]) {
-    add_label(board, [72, 0, 28, 8], Phrase::new("the-chat"));
-    for (row, post) in posts.iter().enumerate() {
-        let link = links.iter().find(|it| it.0 == *post);
-        let tint = if link.is_some() { Tint::node(post.id.node) } else { Tint::Quiet };
-        let text = Cell::new(Phrase::new("post").with("text", post.text), tint, link.is_some());
-        let heading = Cell::new(timestamp(post), tint, false);
-        let place = add_box(board, [72, 9 + 23 * row, 28, 21], heading, [text].into(), None);
-        board.arrows.extend(link.map(|it| (it.1, place, bare(tint))));
+    let is_too_low = order == Order::Lamport && receipt.clocks.number("lamport") < Some(right);
+    let tint = if is_too_low { Tint::Warning } else { Tint::node(receipt.node) };
+    let own = Phrase::new(if order == Order::Lamport { "counter-at" } else { "timestamp" });
+    let own = own.with("stamp", receipt.clocks.value(clock_name(order)));
+    let mut chips = Vec::from([Cell::new(own, tint, true)]);
+    if is_too_low {
+        chips.push(Cell::new(Phrase::new("should-be").with("right", right), Tint::Good, false));
     }
+    let heading = Cell::new(Phrase::new("receives").with("node", receipt.node), tint, false);
+    add_box(board, RECEIPT, heading, chips, None)
 }
 
-fn timestamp(post: &Post) -> Phrase {
-    Phrase::new("timestamp").with("stamp", post.timestamps.lamport)
+fn stamp_of(order: Order, post: &Post) -> Phrase {
+    Phrase::new("timestamp").with("stamp", timestamp(order, post))
+}
+
+fn counters(moment: &Moment<'_>) -> Phrase {
+    let counter = |server: NodeId| {
+        Phrase::new("is-at").with("node", server).with("count", disk(moment, server).clocks.lamport)
+    };
+    let all = Phrase::list(moment.node_ids().into_iter().map(counter));
+    Phrase::new("counters").with_phrase("counters", all)
 }

@@ -1,85 +1,65 @@
-//! The line above the lanes: the end of the chat, and the comparison that has put it in order.
+//! The line above the lanes: the end of a chat, and the comparison that has put it in order.
 
-use super::super::protocol_info::note;
-use super::super::{Clocks, Order, Post, post_order};
-use super::shown;
-use faultline_kernel::illustration::{Illustrated, Phrase, Tint};
-use faultline_kernel::{NodeId, Span, Value};
+use super::super::{Order, Post, post_order};
+use super::stamps::timestamp;
+use super::{Moment, POSTS_MAX, disk, last};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Phrase, Tint};
 
-/// How many posts it has: the latest.
-const POSTS_MAX: usize = 4;
-
-/// It is about the last server that has a lane, or about all if they agree.
-pub(super) fn of(moment: &Illustrated<'_, Clocks>) -> (Phrase, Tint) {
+/// It is about the most important server that is up, or about all if they agree.
+pub(super) fn of(moment: &Moment<'_>) -> (Phrase, Tint) {
     let order = moment.config.order;
-    let Some((member, _, disk)) = moment.nodes().take(shown(moment)).last() else {
-        return Default::default();
-    };
-    let (clock, field) = match order {
-        Order::WallClock => ("by-wall", 0),
-        Order::Lamport => ("by-lamport", 1),
-        Order::Vector => ("by-vector", 2),
-        Order::Hybrid => ("by-hybrid", 3),
-    };
-    let stamp = |post: &Post| post.timestamps.values()[field];
-    // The lanes have a hybrid timestamp in its two parts.
-    let id = if order == Order::Hybrid { "post" } else { "stamped" };
-    let stamped = |post: &Post| Phrase::new(id).with("text", post.text).with("stamp", stamp(post));
-    let posts = &disk.posts[disk.posts.len().saturating_sub(POSTS_MAX)..];
-    let then = |before: Phrase, two: &[Post]| {
-        let is_lower = match order {
-            Order::Vector => two[0].timestamps.vector.is_before(two[1].timestamps.vector),
-            Order::WallClock | Order::Lamport | Order::Hybrid => stamp(&two[0]) != stamp(&two[1]),
-        };
-        let words = Phrase::new(if is_lower { "then" } else { "beside" });
-        words.with_phrase("one", before).with_phrase("next", stamped(&two[1]))
-    };
-    let latest = order.latest(&disk.posts);
-    let words = match (latest.as_slice(), posts.first()) {
-        ([one, other, ..], _) => {
-            let counters =
-                || one.timestamps.vector.counters.into_iter().zip(other.timestamps.vector.counters);
-            let higher = counters().find(|it| it.0 > it.1).unwrap_or_default();
-            let lower = counters().find(|it| it.0 < it.1).unwrap_or_default();
-            Phrase::new(if higher == lower { "beside" } else { "conflict" })
-                .with_phrase("one", stamped(one))
-                .with_phrase("next", stamped(other))
-                .with("high", u64::from(higher.0))
-                .with("below", u64::from(higher.1))
-                .with("low", u64::from(lower.0))
-                .with("above", u64::from(lower.1))
-        }
-        (_, Some(first)) => {
-            let agree = moment.nodes().all(|it| it.2.posts == disk.posts);
-            let chat = posts.windows(2).fold(stamped(first), then);
-            Phrase::new(if agree { "all-show" } else { "shows" })
-                .with_phrase("posts", chat)
-                .with("node", member.id)
-        }
-        (_, None) => match moment
-            .past
-            .notes(&[note::SETS_CLOCK])
-            .iter()
-            .rfind(|it| it.1.index() < shown(moment))
-        {
-            Some(&(_, node, told)) => setting(node, told.args),
-            None if moment.focus == "pair" => Phrase::new("no-posts").with("node", member.id),
-            None => Phrase::new(clock),
-        },
-    };
-    let is_wrong = post_order::misplaced(&disk.posts).next().is_some() || latest.len() > 1;
-    (words, if is_wrong { Tint::Warning } else { Tint::Plain })
+    let servers = moment.node_ids();
+    let up: Vec<_> = servers.iter().copied().filter(|it| moment.memory(*it).is_some()).collect();
+    let server = moment.subject.first_of(&up).or(up.first().copied()).unwrap_or(servers[0]);
+    let chat = &disk(moment, server).posts;
+    if let [one, other, ..] = &order.latest(chat)[..] {
+        return (conflict(one, other), Tint::Warning);
+    }
+    let posts = last(chat, POSTS_MAX);
+    let Some(first) = posts.first() else { return (introduction(order), Tint::Plain) };
+    let sorted = posts.windows(2).fold(stamped(order, first), |before, two| {
+        let id = if is_lower(order, &two[0], &two[1]) { "lower" } else { "unordered" };
+        Phrase::new(id).with_phrase("one", before).with_phrase("other", stamped(order, &two[1]))
+    });
+    let all_agree = servers.iter().all(|other| disk(moment, *other).posts == *chat);
+    let words = Phrase::new(if all_agree { "all-chats" } else { "one-chat" }).with("node", server);
+    let is_wrong = post_order::misplaced(chat).next().is_some();
+    (words.with_phrase("posts", sorted), if is_wrong { Tint::Warning } else { Tint::Plain })
 }
 
-/// How a server has come to its time: what it was told, and half the round trip.
-fn setting(node: NodeId, [_, after, round_trip, half]: [Value; 4]) -> Phrase {
-    let told = match (after, half) {
-        (Value::Span(after), Value::Span(half)) => Some(Span(after.0.saturating_sub(half.0))),
-        _ => None,
-    };
-    Phrase::new("has-set")
-        .with("node", node)
-        .with("told", told)
-        .with("trip", round_trip)
-        .with("after", after)
+fn introduction(order: Order) -> Phrase {
+    Phrase::new(match order {
+        Order::WallClock => "by-wall",
+        Order::Lamport => "by-lamport",
+        Order::Vector => "by-vector",
+        Order::Hybrid => "by-hybrid",
+    })
+}
+
+/// A post with its timestamp. A hybrid one is too long for this line.
+fn stamped(order: Order, post: &Post) -> Phrase {
+    let id = if order == Order::Hybrid { "post" } else { "stamped-post" };
+    Phrase::new(id).with("text", post.text).with("stamp", timestamp(order, post))
+}
+
+/// Whether a post has a lower timestamp than the next one in the chat.
+fn is_lower(order: Order, post: &Post, next: &Post) -> bool {
+    match order == Order::Vector {
+        true => post.timestamps.vector.is_before(next.timestamps.vector),
+        false => timestamp(order, post) != timestamp(order, next),
+    }
+}
+
+/// Two concurrent posts, with a counter that is higher in the first and one that is lower.
+fn conflict(one: &Post, other: &Post) -> Phrase {
+    let pairs = || one.timestamps.vector.counters.into_iter().zip(other.timestamps.vector.counters);
+    let (high, below) = pairs().find(|(one, other)| one > other).unwrap_or_default();
+    let (low, above) = pairs().find(|(one, other)| one < other).unwrap_or_default();
+    // After a lost disk, two posts can have the same vector.
+    let words = Phrase::new(if high > below { "conflict" } else { "unordered" });
+    let words = words.with("high", high).with("below", below).with("low", low).with("above", above);
+    words
+        .with_phrase("one", stamped(Order::Vector, one))
+        .with_phrase("other", stamped(Order::Vector, other))
 }

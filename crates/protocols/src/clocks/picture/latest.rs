@@ -1,61 +1,72 @@
 //! Lanes with the post that counts at each server, and the posts that lose against it.
 
-use super::super::protocol_info::note;
-use super::super::{Clocks, Post, post_order};
+use super::super::{Order, Post, post_order};
+use super::stamps::{Stamped, timestamp};
+use super::{Moment, disk, headline, show_lanes};
 use crate::shared::declare::lane_bars::switch;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Illustrated, Lanes, PastNote, Phrase, Tint};
-use faultline_kernel::{Span, Time, Value};
+use faultline_kernel::illustration::{
+    Cell, Illustration, LaneArrow, LaneEvent, Lanes, Phrase, Tint,
+};
 
-fn counts(post: &Post) -> Phrase {
-    Phrase::new("counts").with("text", post.text)
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
+    let order = moment.config.order;
+    let mut lanes = Lanes::new(moment.node_ids());
+    let mut counting: Vec<Vec<Post>> = moment.members.iter().map(|_| Vec::new()).collect();
+    for stamped in Stamped::all(moment) {
+        let Stamped { node, time, .. } = stamped;
+        let wall = stamped.of_post(moment, "wall");
+        let mut posts = disk(moment, node).posts.iter();
+        let Some(post) = posts.find(|it| timestamp(Order::WallClock, it) == wall) else { continue };
+        let counting = &mut counting[node.index()];
+        if counting.contains(post) {
+            continue;
+        }
+        counting.insert(counting.partition_point(|it| order.key(it) < order.key(post)), *post);
+        *counting = order.latest(counting);
+        let tint = Tint::node(post.id.node);
+        let mut event = LaneEvent::new(node, time, None, tint);
+        if counting.contains(post) {
+            switch(&mut lanes.bars, node, time, Some(cell(counting)));
+        } else {
+            let words = Phrase::new("loses").with("text", post.text);
+            event = LaneEvent::new(node, time, Some(words), Tint::Warning).refusal();
+        }
+        if stamped.written.is_some() {
+            let stamp = Phrase::new("stamp").with("stamp", timestamp(order, post));
+            event.words = Some(Phrase::new("post").with("text", post.text));
+            event.stamp.push(Cell::new(stamp, tint, true));
+            lanes.arrows.push(LaneArrow::sent(node, time, None, tint).stressed());
+        }
+        if event.words.is_some() {
+            lanes.events.push(event);
+        }
+    }
+    picture.tally = Some(agreement(moment).unwrap_or_else(|| headline::of(moment)));
+    show_lanes(picture, lanes);
 }
 
-/// What counts at all servers, if they agree.
-pub(super) fn headline(moment: &Illustrated<'_, Clocks>) -> Option<(Phrase, Tint)> {
-    let posts = &moment.nodes().next()?.2.posts;
-    let last =
-        posts.last().filter(|last| moment.nodes().all(|it| it.2.posts.last() == Some(*last)))?;
+/// The post that counts. Vector clocks may leave several.
+fn cell(counting: &[Post]) -> Cell {
+    match counting {
+        [post] => {
+            Cell::new(Phrase::new("counts").with("text", post.text), Tint::node(post.id.node), true)
+        }
+        _ => Cell::new(Phrase::new("concurrent"), Tint::Warning, false),
+    }
+}
+
+/// What counts at all servers, if they agree on one post.
+fn agreement(moment: &Moment<'_>) -> Option<(Phrase, Tint)> {
+    let mut chats = moment.members.iter().map(|member| &disk(moment, member.id).posts);
+    let chat = chats.next()?;
+    let [last] = moment.config.order.latest(chat)[..] else { return None };
+    if chats.any(|other| other.last() != Some(&last)) {
+        return None;
+    }
     let words = |id| Phrase::new(id).with("text", last.text);
-    Some(match post_order::misplaced(posts).find(|it| it.1 == *last) {
+    Some(match post_order::misplaced(chat).find(|(_, cause)| *cause == last) {
         Some((later, _)) => (words("counts-instead").with("later", later.text), Tint::Warning),
         None => (words("counts-at-all"), Tint::Plain),
     })
-}
-
-/// The lanes have an event for each of the notes, and posts are sorted by the wall clocks.
-pub(super) fn add(lanes: &mut Lanes, moment: &Illustrated<'_, Clocks>, notes: &[PastNote]) {
-    let mut counting: Vec<Option<Post>> = moment.members.iter().map(|_| None).collect();
-    let wall = |post: &Post| -> Span { post.timestamps.wall.since(Time::ZERO) };
-    let key = |post: &Post| moment.config.order.key(post);
-    for (event, &(time, node, told)) in lanes.events.iter_mut().zip(notes) {
-        if told.kind != note::STAMPS {
-            continue;
-        }
-        let own = lanes.arrows.iter_mut().find(|it| (it.node, it.time) == (node, time));
-        let carried = || moment.past.carried(node, time).into_iter().find(|it| it.0 == "wall");
-        let stamp = if own.is_some() { Some(told.args[0]) } else { carried().map(|it| it.1) };
-        let mut posts = moment.storages[node.index()].disk.posts.iter();
-        let Some(post) = posts.find(|it| Some(Value::Span(wall(it))) == stamp) else { continue };
-        let winner = counting[node.index()].filter(|it| key(it) >= key(post));
-        let tint = Tint::node(post.id.node);
-        if winner.is_none() {
-            counting[node.index()] = Some(*post);
-            switch(&mut lanes.bars, node, time, Some(Cell::new(counts(post), tint, true)));
-        }
-        event.is_refusal = winner.is_some_and(|it| it != *post);
-        event.tint = if event.is_refusal { Tint::Warning } else { tint };
-        event.stamp.clear();
-        if let Some(arrow) = own {
-            arrow.is_stressed = true;
-            event.stamp.push(Cell::new(
-                Phrase::new("carries-time").with("stamp", stamp),
-                tint,
-                true,
-            ));
-        } else if event.is_refusal && node.index() + 1 == lanes.nodes.len() {
-            event.words = Some(Phrase::new("loses").with("text", post.text));
-        }
-    }
-    lanes.events.retain(|it| it.is_refusal || !it.stamp.is_empty());
 }
