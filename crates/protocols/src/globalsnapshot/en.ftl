@@ -96,28 +96,27 @@ globalsnapshot-knob-ignore_order = messages may overtake one another
 
 globalsnapshot-picture-focus = Markers and payments
 globalsnapshot-picture-focus-balances = Balances and payments
+globalsnapshot-picture-focus-channel = The channel with money in it
+globalsnapshot-picture-focus-pair = Balances of two servers
 globalsnapshot-picture-dollars = ${ $amount }
 globalsnapshot-picture-counted = counted
 globalsnapshot-picture-not-counted = not counted
-globalsnapshot-picture-awaits-one = waits for { $node }
-globalsnapshot-picture-recording = collects markers
+globalsnapshot-picture-waits-for = waits for { $node }
+globalsnapshot-picture-collects-markers = collects markers
 globalsnapshot-picture-says = says ${ $amount }
 globalsnapshot-picture-records = records ${ $amount }
-globalsnapshot-picture-in-channel = ${ $amount } in transit
 globalsnapshot-picture-sum = sum: ${ $amount }
 globalsnapshot-picture-cut = cut
 globalsnapshot-picture-sent-marker = Marker
 globalsnapshot-picture-sent-question = Balance?
-globalsnapshot-picture-money = ${ $held } on the servers, ${ $way } in transit
+globalsnapshot-picture-money = ${ $held } on the servers, ${ $moving } in transit
 globalsnapshot-picture-plus = { $left } + { $right }
 globalsnapshot-picture-in-transit = ${ $amount } in transit
-globalsnapshot-picture-so-far = Counted so far: { $terms }
-globalsnapshot-picture-right = Counted: { $terms } = ${ $sum }
+globalsnapshot-picture-counted-so-far = Counted so far: { $terms }
+globalsnapshot-picture-counted-right = Counted: { $terms } = ${ $sum }
 globalsnapshot-picture-miscounted = Counted: { $terms } = ${ $sum }, not ${ $all }
 globalsnapshot-picture-unknown = ?
-globalsnapshot-picture-neither = no overlap
-globalsnapshot-picture-listens = { $node } records what comes from { $from }
+globalsnapshot-picture-no-overlap = no overlap
+globalsnapshot-picture-records-channel = { $node } records what comes from { $from }
 globalsnapshot-picture-again = again
 globalsnapshot-picture-sent-report = Report
-globalsnapshot-picture-focus-channel = The channel with money in it
-globalsnapshot-picture-focus-pair = Balances of the first two servers
