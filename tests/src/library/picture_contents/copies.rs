@@ -196,8 +196,7 @@ fn a_lost_removal_is_not_shown_as_agreement() {
     assert_has(&lane(&picture, 1), &["bread", "milk", "removal lost"]);
     assert_eq!(count(&picture, "The copies agree, but a removal was lost"), 1);
     // Ann's list is no longer empty when she sends it to Bob.
-    // Each of them has also sent one while offline, which was lost.
-    assert_eq!(["copy: empty", "copy: bread, milk"].map(|text| count(&picture, text)), [2, 4]);
+    assert_eq!(count(&picture, "copy: empty"), 2);
 }
 
 #[test]
@@ -216,11 +215,12 @@ fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
 }
 
 #[test]
-fn the_tables_of_copies_show_what_is_thrown_away_and_what_is_on_its_way() {
+fn the_tables_of_copies_show_what_is_thrown_away_and_the_merge_of_the_subject() {
     for (story, focus, time_us, text, times) in [
         ("lost-counts", "", 56_000, "heard of, but thrown away", 0),
         ("lost-counts", "", 68_000, "heard of, but thrown away", 1),
-        ("forgotten-removal", "merge", 319_000, "A copy is on its way to Cem", 1),
+        // Ann has merged last, but it is Cem who shows the violation.
+        ("forgotten-removal", "merge", 350_000, "Cem merges, tag by tag", 1),
     ] {
         let Some(picture) = changed("crdt", story, &json!({ "focus": focus }), time_us) else {
             return;

@@ -2,14 +2,14 @@
 //! requests and the notes, with the data types' own rules, and are used only if they lead to what
 //! every replica has now.
 
-use super::Moment;
-use crate::crdt::protocol_info::{INFO, note};
+use super::{Moment, kind_of};
+use crate::crdt::protocol_info::note;
 use crate::crdt::{Replica, Request, Stamp, Update};
 use crate::shared::consensus::ballot::Decree;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::PastRequest;
-use faultline_kernel::{NodeId, Note, Time, Value};
+use faultline_kernel::illustration::{LaneEvent, Noted, PastRequest, Phrase, Tint};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// A run with more requests and merges than these is not retraced.
 pub(super) const CHANGES_MAX: usize = 64;
@@ -29,7 +29,37 @@ pub(super) const NOTES: [u8; 7] = [
 #[derive(Clone, Copy)]
 pub(super) enum Cause {
     Request(PastRequest),
-    Note(Note),
+    Note(Noted),
+}
+
+impl Cause {
+    /// Whether it is a note of this kind.
+    pub(super) fn is(self, kind: u8) -> bool {
+        matches!(self, Self::Note(note) if note.kind == kind)
+    }
+
+    /// Its dot on a lane, with what the replica has done.
+    pub(super) fn event(self) -> LaneEvent {
+        let note = match self {
+            Self::Note(note) => note,
+            Self::Request(request) => {
+                let [what, ..] = request.args;
+                let words = Phrase::new("changes").with("kind", Value::Word(kind_of(&request)));
+                let words = Some(words.with("what", what));
+                return LaneEvent::new(request.node, request.asked, words, Tint::Plain);
+            }
+        };
+        let (id, tint) = match note.kind {
+            note::MERGES => ("merges", Tint::Good),
+            note::APPLIES => ("applies", Tint::Good),
+            note::FORGETS_REMOVAL => ("forgets-removal", Tint::Warning),
+            note::REPLACES => ("replaces", Tint::Warning),
+            note::KEEPS_OWN => ("keeps-own", Tint::Warning),
+            note::APPLIES_AGAIN => ("applies-again", Tint::Warning),
+            _ => ("applies-early", Tint::Warning),
+        };
+        LaneEvent::new(note.node, note.time, Some(Phrase::new(id)), tint)
+    }
 }
 
 /// A replica before and after something happened to it.
@@ -46,13 +76,13 @@ pub(super) struct Change {
 /// All changes so far, the earliest first. `None` if there are too many, or if they do not lead to
 /// the `present` replicas, as after a lost disk.
 pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<Change>> {
-    let (requests, notes) = (moment.past.requests(), moment.past.notes(&NOTES));
+    let (requests, notes) = (moment.past.requests(), moment.notes(&NOTES));
     if requests.len() + notes.len() > CHANGES_MAX {
         return None;
     }
-    let mut causes: Vec<_> = notes.iter().map(|it| (it.0, it.1, Cause::Note(it.2))).collect();
+    let mut causes: Vec<_> = notes.iter().map(|it| (it.time, it.node, Cause::Note(*it))).collect();
     for request in requests {
-        let place = causes.partition_point(|cause| cause.0 <= request.asked);
+        let place = causes.partition_point(|(time, ..)| *time <= request.asked);
         causes.insert(place, (request.asked, request.node, Cause::Request(request)));
     }
     let mut states = present.iter().map(|_| Rc::new(Replica::default())).collect::<Vec<_>>();
@@ -90,22 +120,23 @@ pub(super) fn retrace(moment: &Moment<'_>, present: &[&Replica]) -> Option<Vec<C
 
 /// The update that a replica makes of a request.
 fn update_of(past: &PastRequest, replica: &Replica) -> Option<Update> {
-    let number = |place: usize| {
-        let Value::Number(number) = past.args[place] else { return None };
+    let [what, position, _] = past.args;
+    let number = |value| {
+        let Value::Number(number) = value else { return None };
         u32::try_from(number).ok()
     };
     let text = || {
-        let Value::Label(text) = past.args[0] else { return None };
+        let Value::Label(text) = what else { return None };
         Decree::new(text.as_str())
     };
-    let request = match INFO.requests[usize::from(past.kind)].id {
-        "increment" => Request::Increment { increment: number(0)? },
-        "decrement" => Request::Decrement { decrement: number(0)? },
+    let request = match kind_of(past) {
+        "increment" => Request::Increment { increment: number(what)? },
+        "decrement" => Request::Decrement { decrement: number(what)? },
         "write" => Request::Write { write: text()? },
         "add" => Request::Add { insert: text()? },
         "remove" => Request::Remove { discard: text()? },
-        "type" => Request::Type { text: text()?, at: number(1)? },
-        _ => Request::Erase { erase: number(0)?, at: number(1)? },
+        "type" => Request::Type { text: text()?, at: number(position)? },
+        _ => Request::Erase { erase: number(what)?, at: number(position)? },
     };
     Some(Update {
         stamp: Stamp { clock: replica.clock + 1, by: past.node },
@@ -116,11 +147,12 @@ fn update_of(past: &PastRequest, replica: &Replica) -> Option<Update> {
 }
 
 /// The update of which a note tells.
-fn applied<'a>(note: &Note, replica: &Replica, updates: &'a [Update]) -> Option<&'a Update> {
-    let mut alike = updates.iter().filter(|it| Value::from(it.change.label()) == note.args[0]);
+fn applied<'a>(note: &Noted, replica: &Replica, updates: &'a [Update]) -> Option<&'a Update> {
+    let mut alike =
+        updates.iter().filter(|it| Value::from(it.change.label()) == note.value("change"));
     let is_known = |update: &Update| replica.seen.of(update.stamp.by) >= update.number;
     match note.kind {
-        note::APPLIES => alike.find(|it| !is_known(it) && Value::Node(it.stamp.by) == note.args[1]),
+        note::APPLIES => alike.find(|it| !is_known(it) && Some(it.stamp.by) == note.node_id("by")),
         note::APPLIES_AGAIN => alike.rfind(|it| is_known(it)),
         _ => alike.find(|it| !is_known(it)),
     }
@@ -129,12 +161,12 @@ fn applied<'a>(note: &Note, replica: &Replica, updates: &'a [Update]) -> Option<
 /// The copy of which a note tells: a state of its sender with so much news. Such states differ only
 /// in what the receiver has, too. It is the one at the time when it was `asked` for, or the first.
 fn merged(
-    note: &Note,
+    note: &Noted,
     own: &Replica,
     changes: &[Change],
     asked: Option<Time>,
 ) -> Option<(NodeId, Rc<Replica>)> {
-    let [Value::Node(from), Value::Number(news), ..] = note.args else { return None };
+    let (from, news) = note.node_id("from").zip(note.number("news"))?;
     let has_news = |change: &&Change| {
         let mut seen = own.seen.clone();
         seen.merge(&change.after.seen);

@@ -1,149 +1,112 @@
 //! One change as a sum: what a replica had, what came to it, and what it has now.
 
-use super::changes::{Cause, Change};
-use super::history::{listed, words};
-use super::{LISTED_MAX, Moment, merges, parts, tint};
+use super::changes::{self, Cause, Change};
+use super::contents::tint;
+use super::history::carrying;
+use super::{LISTED_MAX, Moment, parts, show_grid};
+use crate::crdt::Replica;
 use crate::crdt::protocol_info::INFO;
-use crate::crdt::{Message, Replica};
 use crate::shared::declare::past_messages::{arrived, number};
-use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint, Trace};
-use faultline_kernel::{NodeId, Span};
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Cell, Column, Grid, Illustration, Phrase, Tint, Trace};
 
-/// So long after a change, a copy that is on its way takes its place in the table.
-const STAYS: Span = Span::millis(50);
-
-/// The table, and the way of the copy that it is about.
-pub(super) fn table(
-    moment: &Moment<'_>,
-    replicas: &[&Replica],
-    mut changes: Vec<Change>,
-) -> (Grid, Option<Trace>) {
-    let nodes: Vec<NodeId> = moment.members.iter().map(|member| member.id).collect();
-    let is_past = changes.last().is_some_and(|it| moment.now.since(it.time) > STAYS);
-    if let Some(grid) = next_merge(moment, &nodes, replicas).filter(|_| is_past) {
-        return (grid, None);
-    }
-    let again = repeat(moment, &changes);
-    // A copy that has all that its receiver had shows less than the merge just before it.
-    let is_union =
-        |it: &Change| it.received.as_ref().map(|copy| !copy.1.seen.covers(&it.before.seen));
-    if let [.., before, last] = changes.as_slice()
-        && (is_union(before), is_union(last)) == (Some(true), Some(false))
-        && last.time.since(before.time) < STAYS
-    {
-        changes.pop();
-    }
-    let change = again.as_ref().or(changes.last());
-    let mut grid = last_change(moment, &nodes, change);
-    let sent = change.and_then(|change| {
-        let (from, copy) = change.received.as_ref()?;
-        if again.is_some() {
-            grid.rows[1].0 = Phrase::new("sent-again").with("replica", *from);
-        }
-        // Of a counter, the counts travel and not their sum.
-        let counts = parts::counts(&nodes, &[&copy.data]);
-        let data = match counts.len() {
-            1..=LISTED_MAX => {
-                Phrase::list(counts.into_iter().flat_map(|it| it.cells).flatten().map(|it| it.text))
-            }
-            _ => listed(&copy.data),
-        };
-        let words = Phrase::new("carries").with_phrase("data", data);
-        Some(Trace::arrow(*from, change.node, tint(*from)).saying(words))
-    });
-    (grid, sent)
-}
-
-/// The two sides of a merge for which a copy with news is on its way.
-fn next_merge(moment: &Moment<'_>, nodes: &[NodeId], replicas: &[&Replica]) -> Option<Grid> {
-    let of = |node: &NodeId| moment.in_flight.iter().filter(|it| it.0 == *node).collect::<Vec<_>>();
-    nodes.iter().flat_map(of).find_map(|&(from, to, message)| {
-        let (Message::State { state }, own) = (message, replicas.get(to.index())?) else {
-            return None;
-        };
-        if own.seen.covers(&state.seen) {
-            return None;
-        }
-        let mut grid = parts::grid(moment.config, nodes, &[&own.data, &state.data, &own.data]);
-        let named = |id, node: NodeId| Phrase::new(id).with("replica", node);
-        grid.rows = [named("has", to), named("sent", from), Phrase::new("merged")]
-            .map(|name| (name, None))
-            .into();
-        grid.title = named("next-merge", to);
-        for column in &mut grid.columns {
-            column.cells[2] = Some(Cell::new(Phrase::new("unknown"), Tint::Plain, false));
-        }
-        grid.results.iter_mut().for_each(|(_, sums)| sums[2].clear());
-        Some(grid)
-    })
-}
-
-/// The copy of the last merge, if it has come once more and so has changed nothing.
-fn repeat(moment: &Moment<'_>, changes: &[Change]) -> Option<Change> {
-    let Change { time, node, cause, received, after, .. } = changes.last()?;
-    let (from, copy) = received.as_ref()?;
-    let again = arrived(moment.past, &INFO, *node, "state")
-        .pop()
-        .filter(|it| it.time > *time && it.from == *from)?;
-    let updates = number(&moment.past.carried(*node, again.time), "updates")?;
-    (updates == u64::from(copy.seen.total())).then(|| Change {
-        time: again.time,
-        node: *node,
-        cause: *cause,
-        before: after.clone(),
-        received: received.clone(),
-        after: after.clone(),
-    })
-}
-
-/// Three rows, like a sum: what a replica had, what came to it, and what it has now.
-fn last_change(moment: &Moment<'_>, nodes: &[NodeId], change: Option<&Change>) -> Grid {
-    let Some(Change { node, cause, before, received, after, .. }) = change else {
-        let rows = ["before", "change", "after"].map(|id| (Phrase::new(id), None));
-        return Grid::with_rows(Phrase::new("no-change"), rows.into());
+/// It shows the last change at the replica that the subject requires, or else the last of all. A
+/// run that cannot be retraced has the parts of all copies instead.
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, replicas: &[&Replica]) {
+    picture.has_much_traffic = true;
+    let Some(changes) = changes::retrace(moment, replicas) else {
+        return show_grid(picture, moment, parts::of_all(moment, replicas));
     };
-    let copy = received.as_ref().map_or(before, |(_, copy)| copy);
-    let mut grid = parts::grid(moment.config, nodes, &[&before.data, &copy.data, &after.data]);
-    let named = |id, node: &NodeId| Phrase::new(id).with("replica", *node);
-    let middle = received.as_ref().map_or_else(|| words(*cause).0, |(from, _)| named("sent", from));
-    grid.rows = [named("had", node), middle, named("has", node)].map(|name| (name, None)).into();
-    let is_merge = received.is_some() && merges(moment.config);
-    grid.title = match (is_merge, grid.results.is_some()) {
-        (true, true) => named("last-merge-of-counts", node),
-        (true, false) => named("last-merge", node),
-        (false, _) => named("last-change", node),
+    let required = moment.subject.required.first();
+    let change = changes.iter().rfind(|change| Some(&change.node) == required).or(changes.last());
+    let grid = match change {
+        Some(change) => match &change.received {
+            Some((from, copy)) => merge(moment, change, *from, copy),
+            None => update(moment, change),
+        },
+        None => {
+            let rows = ["before", "change", "after"].map(|id| (Phrase::new(id), None));
+            Grid::with_rows(Phrase::new("no-change"), rows.into())
+        }
     };
+    picture.traces = Some(change.and_then(|change| way(moment, change)).into_iter().collect());
+    show_grid(picture, moment, grid);
+}
+
+/// The merge of a copy. If that has come again, the repeat is shown, which changes nothing.
+fn merge(moment: &Moment<'_>, change: &Change, from: NodeId, copy: &Replica) -> Grid {
+    let (id, before) = match has_come_again(moment, change, from, copy) {
+        true => ("sent-again", &change.after),
+        false => ("sent", &change.before),
+    };
+    let sent = Phrase::new(id).with("replica", from);
+    let mut grid = table(moment, change, [before, copy], sent);
+    if !moment.config.overwrite {
+        let id = if grid.results.is_some() { "last-merge-of-counts" } else { "last-merge" };
+        grid.title = Phrase::new(id).with("replica", change.node);
+    }
     for Column { cells, .. } in &mut grid.columns {
-        let was_removed = cells[..2].iter().flatten().any(|cell| cell.sign.is_some());
-        match (cells[0].clone(), &mut cells[2]) {
-            (_, Some(cell)) if was_removed && cell.filled => cell.tint = Tint::Warning,
-            (Some(old), now @ None) if received.is_some() && merges(moment.config) => {
-                *now = Some(Cell::new(Phrase::new("replaced"), Tint::Quiet, false))
-                    .filter(|_| old.sign.is_some());
-            }
-            _ => {}
+        let [had, sent, Some(has)] = &mut cells[..] else { continue };
+        let was_removed = [had, sent].into_iter().flatten().any(|cell| cell.sign.is_some());
+        if was_removed && has.filled {
+            has.tint = Tint::Warning;
         }
-    }
-    if received.is_none() {
-        // The middle row has what is new; of a count, that is what was added.
-        let added = match cause {
-            Cause::Request(request) if before.data.counter != after.data.counter => {
-                Some(Phrase::new("added").with("what", request.args[0]))
-            }
-            Cause::Request(_) | Cause::Note(_) => None,
-        };
-        let has_counts = grid.results.is_some();
-        for Column { cells, .. } in &mut grid.columns {
-            cells[1] =
-                cells[2].clone().filter(|_| cells[0] != cells[2]).and_then(
-                    |new| match has_counts {
-                        true => Some(Cell::new(added.clone()?, new.tint, false)),
-                        false => Some(new),
-                    },
-                );
-        }
-        grid.results.iter_mut().for_each(|(_, sums)| sums[1].clear());
     }
     grid
+}
+
+/// A single update. The middle row has what is new; of a count, that is what was added.
+fn update(moment: &Moment<'_>, change: &Change) -> Grid {
+    let words = change.cause.event().words.unwrap_or_default();
+    let mut grid = table(moment, change, [&change.before, &change.before], words);
+    let is_count = change.before.data.counter != change.after.data.counter;
+    let added = match change.cause {
+        Cause::Request(request) => {
+            let [amount, ..] = request.args;
+            Phrase::new("added").with("amount", amount)
+        }
+        Cause::Note(note) => Phrase::of(note.value("change")),
+    };
+    for Column { cells, .. } in &mut grid.columns {
+        let [had, new, has] = &mut cells[..] else { continue };
+        *new = has.clone().filter(|_| had != has);
+        if let Some(cell) = new.as_mut().filter(|_| is_count) {
+            *cell = Cell::new(added.clone(), cell.tint, false);
+        }
+    }
+    if let Some((_, sums)) = &mut grid.results {
+        sums[1].clear();
+    }
+    grid
+}
+
+/// Three rows: what the replica of a change had, what came to it, and what it has now.
+fn table(moment: &Moment<'_>, change: &Change, [had, came]: [&Replica; 2], middle: Phrase) -> Grid {
+    let named = |id| Phrase::new(id).with("replica", change.node);
+    let mut grid = parts::grid(moment, &[&had.data, &came.data, &change.after.data]);
+    grid.rows = [named("had"), middle, named("has")].map(|name| (name, None)).into();
+    grid.title = named("last-change");
+    grid
+}
+
+fn has_come_again(moment: &Moment<'_>, change: &Change, from: NodeId, copy: &Replica) -> bool {
+    let last = arrived(moment.past, &INFO, change.node, "state").pop();
+    last.filter(|last| last.time > change.time && last.from == from).is_some_and(|last| {
+        let updates = number(&moment.past.carried(change.node, last.time), "updates");
+        updates == Some(copy.seen.total().into())
+    })
+}
+
+/// The way of the copy that was merged. Of a counter, the counts travel and not their sum.
+fn way(moment: &Moment<'_>, change: &Change) -> Option<Trace> {
+    let (from, copy) = change.received.as_ref()?;
+    let counts = parts::counts(&moment.node_ids(), &[&copy.data]);
+    let words = match counts.len() {
+        1..=LISTED_MAX => {
+            let cells = counts.into_iter().flat_map(|column| column.cells).flatten();
+            Phrase::new("carries").with_phrase("data", Phrase::list(cells.map(|cell| cell.text)))
+        }
+        _ => carrying(&copy.data),
+    };
+    Some(Trace::arrow(*from, change.node, tint(*from)).saying(words))
 }

@@ -1,15 +1,36 @@
 //! The table of the parts of the data that a merge treats one by one: counts, entries, characters.
 
-use super::{CHARACTERS_MAX, PARTS_MAX, spelled, sum, tint, words};
-use crate::crdt::{Character, Config, Data, Replica, RgaText, Stamp};
+use super::Moment;
+use super::contents::{CHARACTERS_MAX, PARTS_MAX, lost_count, spelled, sum, tag, tint, words};
+use crate::crdt::{Character, Data, Replica, RgaText, Stamp};
 use crate::shared::causality::incarnation::node_of;
+use crate::shared::declare::board::struck;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Sign, Tint};
 
+/// The parts of all copies. The counts that a replica has thrown away are struck out.
+pub(super) fn of_all(moment: &Moment<'_>, replicas: &[&Replica]) -> Grid {
+    let data: Vec<&Data> = replicas.iter().map(|replica| &replica.data).collect();
+    let mut grid = grid(moment, &data);
+    // A count can only be lost if there are counts, and these are the first columns.
+    for (column, author) in grid.columns.iter_mut().zip(moment.node_ids()) {
+        for (cell, replica) in column.cells.iter_mut().zip(replicas) {
+            if let Some(count) = lost_count(replicas, replica, author) {
+                *cell = Some(struck(Cell::new(Phrase::of(count), Tint::Warning, false)));
+            }
+        }
+    }
+    if grid.columns.iter().flat_map(|column| &column.cells).flatten().any(|cell| cell.is_struck) {
+        grid.key.push(Cell::new(Phrase::new("dropped"), Tint::Warning, false));
+    }
+    grid
+}
+
 /// A row for each of these data, and a column for each part.
-pub(super) fn grid(config: &Config, nodes: &[NodeId], data: &[&Data]) -> Grid {
+pub(super) fn grid(moment: &Moment<'_>, data: &[&Data]) -> Grid {
+    let nodes = &moment.node_ids();
     let counts = counts(nodes, data);
     let tagged = [register(data), entries(data), pieces(data)].concat();
     let title = if tagged.is_empty() && !counts.is_empty() { "counts" } else { "entries" };
@@ -19,7 +40,7 @@ pub(super) fn grid(config: &Config, nodes: &[NodeId], data: &[&Data]) -> Grid {
         grid.results = Some((Phrase::new("sum"), sums));
     }
     if tagged.iter().flat_map(|column| column.cells.iter().flatten()).any(|cell| !cell.filled) {
-        let meaning = if config.unite_sets { "ignored" } else { "removed" };
+        let meaning = if moment.config.unite_sets { "ignored" } else { "removed" };
         grid.key.push(entry(Phrase::new(meaning), Tint::Quiet, false));
     }
     grid.columns = [counts, tagged].concat();
@@ -50,11 +71,6 @@ pub(super) fn counts(nodes: &[NodeId], data: &[&Data]) -> Vec<Column> {
     columns
 }
 
-/// The name of an entry: its author, and that one's clock.
-pub(super) fn tag(stamp: Stamp) -> Phrase {
-    Phrase::new("tag").with("author", node_of(stamp.by)).with("clock", stamp.clock)
-}
-
 /// Something that is there, or the tombstone that is left of it.
 fn entry(text: Phrase, tint: Tint, is_there: bool) -> Cell {
     let mut cell = Cell::new(text, if is_there { tint } else { Tint::Quiet }, is_there);
@@ -64,7 +80,8 @@ fn entry(text: Phrase, tint: Tint, is_there: bool) -> Cell {
 
 /// The values that the register has at some replica, the one that will stay last.
 fn register(data: &[&Data]) -> Vec<Column> {
-    let stamps: BTreeSet<Stamp> = data.iter().filter_map(|it| Some(it.register.0?.0)).collect();
+    let stamps: BTreeSet<Stamp> =
+        data.iter().filter_map(|data| data.register.0).map(|(stamp, _)| stamp).collect();
     let column = |stamp: Stamp| {
         let cell = |data: &&Data| {
             let (_, value) = data.register.0.filter(|(at, _)| *at == stamp)?;
@@ -118,34 +135,4 @@ fn pieces(data: &[&Data]) -> Vec<Column> {
         Column::new(tag(first), states(first).map(|state| state.map(cell)).collect())
     };
     pieces.take(PARTS_MAX).map(column).collect()
-}
-
-/// Strikes out the counts that a replica has been told of and does not have. The grid has a row for
-/// each replica, and begins with a column for each.
-pub(super) fn strike_lost(grid: &mut Grid, nodes: &[NodeId], replicas: &[&Replica]) {
-    let counters = || replicas.iter().map(|it| &it.data.counter);
-    if counters().all(|it| it.up.is_empty())
-        || counters().any(|it| it.up.keys().any(|it| !nodes.contains(it)))
-    {
-        return;
-    }
-    let mut lost = None;
-    for ((column, author), own) in grid.columns.iter_mut().zip(nodes).zip(replicas) {
-        let Some(count) = own.data.counter.up.get(author) else { continue };
-        for (cell, replica) in column.cells.iter_mut().zip(replicas) {
-            if replica.seen.of(*author) >= own.seen.of(*author)
-                && !replica.data.counter.up.contains_key(author)
-            {
-                let mut struck = Cell::new(
-                    Phrase::new("lost-count").with("count", *count),
-                    Tint::Warning,
-                    false,
-                );
-                struck.is_struck = true;
-                *cell = Some(struck);
-                lost = Some(Cell::new(Phrase::new("dropped"), Tint::Warning, false));
-            }
-        }
-    }
-    grid.key.extend(lost);
 }
