@@ -17,7 +17,7 @@ pub fn with_caption(picture: Picture, heading: &str, sentence: &str) -> Picture 
     let mut canvas = Canvas { picture, ..Canvas::default() };
     canvas.begin(Subject::Legend);
     let rule = [Point::new(0.0, bottom), Point::new(width, bottom)];
-    canvas.path(rule, Paint::line(Colour::Rule, 1.0));
+    canvas.path(rule, Paint::rule(1.0));
     bottom += MARGIN / 2.0;
     for (text, font) in [(heading, Font::NAME), (sentence, Font { is_bold: false, ..Font::NAME })] {
         for line in font.wrap(text, width - 2.0 * MARGIN).iter().take(LINES_MAX) {

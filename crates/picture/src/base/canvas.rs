@@ -2,7 +2,7 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
-use super::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+use super::shapes::{Colour, Mark, Paint, Picture, Role, Shape, Subject};
 
 /// The free space at the edges of the stage.
 pub(crate) const MARGIN: f32 = 6.0;
@@ -64,7 +64,7 @@ impl Canvas {
         let (base, wing) = (*tip + head, head.turned() * (4.0 / 9.0));
         // The line ends within the head, or its end would blunt the tip.
         self.path([&points[..points.len() - 1], &[*tip + head * (1.0 / 3.0)]].concat(), paint);
-        self.path([*tip, base + wing, base - wing], Paint::area(colour));
+        self.path([*tip, base + wing, base - wing], Paint::area(colour).with_role(Role::Head));
     }
 
     pub(crate) fn sign(&mut self, centre: Point, size: f32, sign: &'static str, colour: Colour) {
@@ -117,7 +117,7 @@ impl Canvas {
     /// A cross on a disc: a filled one where something has ended, a hollow one where it would.
     pub(crate) fn cross(&mut self, centre: Point, radius: f32, is_filled: bool) {
         let (paint, ink) = match is_filled {
-            true => (Paint::area(Colour::Warning), Colour::Paper),
+            true => (Paint::area(Colour::Warning).with_role(Role::Loss), Colour::Paper),
             false => (Paint::outline(Colour::Warning, 1.8), Colour::Warning),
         };
         self.disc(centre, radius, paint);

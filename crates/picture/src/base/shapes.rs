@@ -44,6 +44,11 @@ impl Mark {
     pub(crate) fn is_of_way(&self) -> bool {
         matches!(self.subject, Subject::Message(_) | Subject::Link(..))
     }
+
+    /// Whether one of its shapes has this role.
+    pub(crate) fn has(&self, role: Role) -> bool {
+        self.shapes.iter().any(|shape| shape.role() == role)
+    }
 }
 
 /// What a mark stands for.
@@ -99,6 +104,45 @@ pub struct Paint {
     pub stroke: Option<(Colour, f32)>,
     /// Whether the line is dashed.
     pub is_dashed: bool,
+    /// What the shape is within its mark.
+    pub(crate) role: Role,
+}
+
+/// What a shape is within its mark. Whatever draws a shape says so, and later parts of the layout
+/// ask for that, never for its colour or its form.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum Role {
+    /// Any shape that no later part looks for.
+    #[default]
+    Plain,
+    /// The head of an arrow.
+    Head,
+    /// The disc of the cross in which a lost message ends.
+    Loss,
+    /// The disc of the cross on a cut link.
+    Cut,
+    /// The ring around what shows a violation.
+    ViolationRing,
+    /// A faint line in the background.
+    Rule,
+    /// The frame of an empty cell of a grid.
+    EmptyCell,
+    /// The whole length that a bar can have.
+    Track,
+    /// The bar below a row of a card.
+    RowBar,
+    /// A line on lanes that the words of arrows keep off, as they do walls.
+    Boundary,
+}
+
+impl Shape {
+    /// Texts and signs are plain: a text is known by its label.
+    pub(crate) fn role(&self) -> Role {
+        match self {
+            Self::Box(.., paint) | Self::Path(_, paint) => paint.role,
+            Self::Text(..) | Self::Sign(..) => Role::Plain,
+        }
+    }
 }
 
 impl Paint {
@@ -117,6 +161,18 @@ impl Paint {
     /// A line around an area that hides what is behind it.
     pub(crate) fn outline(colour: Colour, width: f32) -> Self {
         Self { fill: Some(Colour::Paper), ..Self::line(colour, width) }
+    }
+
+    pub(crate) fn rule(width: f32) -> Self {
+        Self::line(Colour::Rule, width).with_role(Role::Rule)
+    }
+
+    pub(crate) fn violation_ring(width: f32) -> Self {
+        Self::line(Colour::Violation, width).with_role(Role::ViolationRing)
+    }
+
+    pub(crate) fn with_role(self, role: Role) -> Self {
+        Self { role, ..self }
     }
 
     pub(crate) fn dashed_if(self, is_dashed: bool) -> Self {

@@ -4,7 +4,7 @@ use super::axes::{Labels, round_up, titled};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, colour_of};
+use crate::base::shapes::{Colour, Paint, Role, colour_of};
 use crate::base::sort::sorted_by_key;
 use crate::figure::Drawn;
 use crate::input::shown_run::ShownRun;
@@ -161,7 +161,7 @@ impl Drawn for Bars {
             let middle = area.top + (float(place) + 0.5) * pitch;
             let track =
                 Rect::at(Point::new(left, middle - pitch * 0.36), Point::new(length, pitch * 0.72));
-            canvas.path(track.corners(), Paint::faint(Colour::Quiet));
+            canvas.path(track.corners(), Paint::faint(Colour::Quiet).with_role(Role::Track));
             if name.is_empty() {
                 continue;
             }

@@ -133,7 +133,8 @@ fn draw_axes(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, plot: &Plot
     let has_half = plot.top.is_multiple_of(2) && plot.area.size().y >= 70.0;
     for value in [0, plot.top].into_iter().chain(has_half.then_some(plot.top / 2)) {
         let line = plot.across(value);
-        canvas.path(line, Paint::line(if value > 0 { Colour::Rule } else { Colour::Soft }, 1.0));
+        canvas
+            .path(line, if value > 0 { Paint::rule(1.0) } else { Paint::line(Colour::Soft, 1.0) });
         let end = line[0] - Point::new(6.0, 0.0);
         canvas.text(end, Align::Right, &number(chart, value), Font::SMALL, Colour::Soft);
     }

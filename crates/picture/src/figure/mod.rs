@@ -4,7 +4,7 @@ pub(crate) mod alone;
 
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::shapes::{Paint, Subject};
 use crate::graph::arrangement::Arrangement;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Figure, FigurePlace, Structure};
@@ -88,7 +88,7 @@ pub(crate) fn draw_apart(
         return stage;
     };
     canvas.begin(Subject::Figure);
-    canvas.path(line, Paint::line(Colour::Rule, 1.0));
+    canvas.path(line, Paint::rule(1.0));
     figure.draw(canvas, run, area);
     nodes
 }

@@ -4,7 +4,7 @@ use super::arrangement::Arrangement;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, crossing, float};
-use crate::base::shapes::{Colour, Paint, Shape, Subject};
+use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::input::clients::{RequestState, SceneClient};
 use crate::input::scene::Condition;
 use crate::input::shown_run::{ShownRun, Violation};
@@ -240,7 +240,8 @@ fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
         for mark in &canvas.picture.marks {
             if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
                 (mark.subject, mark.shapes.first())
-                && paint.stroke.is_some_and(|it| it.0 != Colour::Rule)
+                && paint.stroke.is_some()
+                && paint.role != Role::Rule
             {
                 pieces.extend(points.windows(2));
             }

@@ -4,7 +4,7 @@ use super::node_contents::{Holding, Line};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint};
+use crate::base::shapes::{Colour, Paint, Role};
 use crate::cells::{CELL_HEIGHT, SmallBox};
 use faultline_kernel::VoteCount;
 
@@ -28,7 +28,8 @@ pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, pain
 /// Draws a line along `row`, which has no height. The value matters most, then the label.
 pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
     if let Some(share) = line.bar {
-        meter(canvas, Rect { top: row.top + 8.0, bottom: row.top + 11.0, ..row }, share, None);
+        let whole = Rect { top: row.top + 8.0, bottom: row.top + 11.0, ..row };
+        meter(canvas, whole, share, None, Role::RowBar);
     }
     let needed = match &line.holding {
         Holding::Words(text, _) => Font::SMALL_BOLD.width(text) + 3.0,
@@ -54,7 +55,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
     match &line.holding {
         Holding::Blank if line.label.is_empty() => {
             let start = Point::new(row.left, row.top);
-            canvas.path([start, end], Paint::line(Colour::Rule, 1.0).dashed_if(true));
+            canvas.path([start, end], Paint::rule(1.0).dashed_if(true));
         }
         Holding::Blank => {}
         Holding::Words(text, Some(Colour::Quiet)) | Holding::Absent(text) => {
@@ -69,7 +70,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         Holding::Votes(count, text) => votes(canvas, count, text, row),
         Holding::Meter(share, colour) => {
             let whole = Rect { top: row.top - 3.0, bottom: row.top + 4.0, ..row };
-            meter(canvas, Rect { left: row.left + 5.0, ..whole }, *share, *colour);
+            meter(canvas, Rect { left: row.left + 5.0, ..whole }, *share, *colour, Role::Plain);
         }
         Holding::Cells { cells, more, is_log } => boxes(canvas, cells, *more, *is_log, row),
         Holding::Dots(colours, more) => dots(canvas, colours, *more, row),
@@ -77,10 +78,10 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
 }
 
 /// A bar. Without a colour of its own, it warns when little is left.
-fn meter(canvas: &mut Canvas, whole: Rect, share: f32, colour: Option<Colour>) {
+fn meter(canvas: &mut Canvas, whole: Rect, share: f32, colour: Option<Colour>, role: Role) {
     let part = Rect { right: whole.left + whole.size().x * share.clamp(0.0, 1.0), ..whole };
     let colour = colour.unwrap_or(if share < 0.25 { Colour::Warning } else { Colour::Quiet });
-    canvas.boxed(whole, whole.size().y / 2.0, Paint::area(Colour::Rule));
+    canvas.boxed(whole, whole.size().y / 2.0, Paint::area(Colour::Rule).with_role(role));
     canvas.boxed(part, whole.size().y / 2.0, Paint::area(colour));
 }
 

@@ -89,7 +89,7 @@ fn hatch(canvas: &mut Canvas, rect: Rect) {
         let reach = f32::from(step) * HATCH_PITCH;
         let (across, down) = (reach.min(wide), reach.min(high));
         let ends = [Point::new(across, reach - across), Point::new(reach - down, down)];
-        canvas.path(ends.map(|it| it + rect.corners()[0]), Paint::line(Colour::Rule, 1.5));
+        canvas.path(ends.map(|it| it + rect.corners()[0]), Paint::rule(1.5));
     }
 }
 

@@ -5,7 +5,7 @@ use super::flights::Flight;
 use super::routes::Route;
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject, colour_of};
+use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject, colour_of};
 use crate::input::scene::{Condition, CutLink, LinkKind, Scene};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
@@ -54,7 +54,8 @@ pub(crate) fn keep_clear(canvas: &mut Canvas, flights: &[Flight]) {
         if let (Subject::Link(from, to), Some(Shape::Path(points, paint))) =
             (*subject, shapes.first())
             && let [start, end] = points[..]
-            && paint.stroke.is_some_and(|it| it.0 != Colour::Rule)
+            && paint.stroke.is_some()
+            && paint.role != Role::Rule
             && !(is_used(flights, from, to) || canvas.lines.contains(&[start, end]))
         {
             canvas.keep_clear(&[start, end]);
@@ -90,13 +91,14 @@ pub(crate) fn draw_links(
     let is_slight = |kind| matches!(kind, LinkKind::Plain | LinkKind::Weak);
     let slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
     let are_few = slight.count() <= PLAIN_LINKS_MAX;
+    let strong = Paint::line(Colour::Quiet, 2.2);
     // Where links are cut, those that work matter too.
-    let plain = if scene.cut_links.is_empty() { (Colour::Rule, 1.5) } else { (Colour::Quiet, 2.2) };
+    let plain = if scene.cut_links.is_empty() { Paint::rule(1.5) } else { strong };
     for (one, other) in pairs {
         let paint = match scene.link_kind(one, other) {
-            LinkKind::Plain if are_few => Paint::line(plain.0, plain.1),
+            LinkKind::Plain if are_few => plain,
             LinkKind::Weak if are_few => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
-            LinkKind::Strong => Paint::line(Colour::Quiet, 2.2),
+            LinkKind::Strong => strong,
             LinkKind::Plain | LinkKind::Weak | LinkKind::None => continue,
         };
         // The arrow of a message stands for its link.
@@ -128,14 +130,14 @@ pub(crate) fn draw_cut(
     stops_message: bool,
 ) {
     let (from, to) = cut_direction(link);
-    let colour = if stops_message { Colour::Rule } else { Colour::Warning };
-    let paint = Paint::line(colour, 1.5).dashed_if(!stops_message);
+    let dashed = Paint::line(Colour::Warning, 1.5).dashed_if(true);
+    let paint = if stops_message { Paint::rule(1.5) } else { dashed };
     canvas.begin(Subject::Link(from, to));
     match stops_message || link.cut_forth == link.cut_back {
         true => canvas.path(way, paint),
         false => canvas.arrow(way, paint),
     }
-    canvas.disc(cross, 10.0, Paint::outline(Colour::Warning, 1.8));
+    canvas.disc(cross, 10.0, Paint::outline(Colour::Warning, 1.8).with_role(Role::Cut));
     canvas.sign(cross, 16.0, icondata_lu::LuX.data, Colour::Warning);
     canvas.taken.push(Rect::around(cross, Point::new(14.0, 14.0)));
 }

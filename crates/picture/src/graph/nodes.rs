@@ -44,7 +44,7 @@ pub(crate) fn draw_halo(
     radius: f32,
 ) {
     let ring = match (is_witness, node.suspected_by.is_empty(), node.settled) {
-        (true, ..) => Paint::line(Colour::Violation, 3.0),
+        (true, ..) => Paint::violation_ring(3.0),
         (_, false, _) => Paint::line(Colour::Warning, 1.5).dashed_if(true),
         (_, _, true) => Paint::line(Colour::Good, 1.5),
         _ => return,

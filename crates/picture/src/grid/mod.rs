@@ -7,7 +7,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::magnify::{FACTORS, magnify, reduced};
-use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::shapes::{Colour, Paint, Role, Subject, colour_of};
 use crate::cells::{SmallBox, draw_key, key_behind, key_width};
 use crate::figure::Drawn;
 use crate::input::scene::Condition;
@@ -157,7 +157,7 @@ impl Table<'_> {
     /// It is no box, so the words of a step may lie on it.
     fn empty_slot(&self, canvas: &mut Canvas, row: usize, band: Band) {
         let [one, two, three, four] = self.slot(row, band).grown(-1.0).corners();
-        canvas.path([one, two, three, four, one], Paint::line(Colour::Rule, 1.0));
+        canvas.path([one, two, three, four, one], Paint::rule(1.0).with_role(Role::EmptyCell));
     }
 
     fn middle(&self, row: usize) -> f32 {

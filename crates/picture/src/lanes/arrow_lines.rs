@@ -6,7 +6,7 @@
 use super::arrows::{State, Way};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint};
+use crate::base::shapes::{Colour, Paint, Role};
 
 /// The widths of arrows, each with the most arrows that are drawn so wide.
 const WIDTHS: [(usize, f32); 3] = [(6, 2.2), (16, 1.7), (usize::MAX, 1.3)];
@@ -69,7 +69,7 @@ fn draw_head(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
     let (tip, length) = (way.ends[1], 6.0 + 2.4 * width);
     let back = (way.ends[0] - tip).unit();
     let (base, wing) = (tip + back * length, back.turned() * length * 0.4);
-    canvas.path([tip, base + wing, base - wing], Paint::area(way.colour));
+    canvas.path([tip, base + wing, base - wing], Paint::area(way.colour).with_role(Role::Head));
 }
 
 /// The end comes first, since the words of a step lead to the first shape of a mark.
@@ -119,7 +119,7 @@ pub(super) fn draw(canvas: &mut Canvas, ways: &[Way<'_>], pitch: f32) -> Vec<Pas
     for way in ways.iter().rev() {
         if let State::Flying { has_arrow: false, .. } = way.state {
             canvas.begin(way.link);
-            canvas.path(way.ends, Paint::line(Colour::Rule, 1.0));
+            canvas.path(way.ends, Paint::rule(1.0));
             continue;
         }
         let is_aside = way.kind.is_none() || way.is_routine() || way.colour == Colour::Quiet;

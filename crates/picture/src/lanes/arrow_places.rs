@@ -5,7 +5,7 @@ use super::Diagram;
 use super::arrows::{State, Way};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Paint, Shape, Subject};
+use crate::base::shapes::{Paint, Role, Shape, Subject};
 
 /// Where on an arrow its words may stand, beside the middles between lanes.
 const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
@@ -48,9 +48,8 @@ impl<'a> Places<'a> {
         let mut walls = Vec::new();
         for mark in &canvas.picture.marks {
             for shape in &mark.shapes {
-                if let Shape::Path(points, Paint { stroke: Some(_), is_dashed, .. }) = shape
-                    && (mark.subject == Subject::Partition
-                        || mark.subject == Subject::Figure && *is_dashed && points.len() > 2)
+                if let Shape::Path(points, Paint { stroke: Some(_), role, .. }) = shape
+                    && (mark.subject == Subject::Partition || *role == Role::Boundary)
                 {
                     walls.extend(points.windows(2).map(|two| [two[0], two[1]]));
                 }

@@ -7,7 +7,7 @@ use super::{Diagram, clients, draw_note, note_size, outages, step};
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Shape, Subject};
+use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::cells::SmallBox;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::Span;
@@ -107,7 +107,7 @@ fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rec
     canvas.path(corners, Paint::area(Colour::Paper));
     canvas.path(corners, Paint::faint(bar.look.colour));
     if end <= last {
-        canvas.path(corners, line);
+        canvas.path(corners, line.with_role(Role::Boundary));
     } else {
         corners.chunks(2).for_each(|edge| canvas.path(edge, line));
     }

@@ -209,7 +209,7 @@ impl Operation {
         let mut broken = diagram.past.marks.iter().filter(|it| it.kind == Some(MarkLevel::Broken));
         if answer.is_some_and(|leg| broken.any(|it| (it.node, it.time) == (leg.node, leg.time))) {
             bar.rim = 4.0;
-            canvas.boxed(rect.grown(3.0), 7.0, Paint::line(Colour::Violation, 2.5));
+            canvas.boxed(rect.grown(3.0), 7.0, Paint::violation_ring(2.5));
         }
         bar
     }

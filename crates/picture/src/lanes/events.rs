@@ -124,7 +124,7 @@ pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         let point = diagram.at(mark.node, mark.time);
         if let Some(point) = point.filter(|it| it.x >= diagram.rows.area.left + RING_RADIUS) {
             canvas.begin(Subject::InFigure(mark.node));
-            canvas.disc(point, RING_RADIUS, Paint::line(Colour::Violation, 2.5));
+            canvas.disc(point, RING_RADIUS, Paint::violation_ring(2.5));
             canvas.taken.push(ring_space(point));
         }
     }

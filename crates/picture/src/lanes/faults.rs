@@ -27,13 +27,13 @@ pub(super) fn draw_lines(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, y));
         canvas.begin(Subject::Figure);
         canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 1.2));
-        canvas.arrow(&along([now, area.right]), Paint::line(Colour::Rule, 2.0));
+        canvas.arrow(&along([now, area.right]), Paint::rule(2.0));
     }
     for (row, node) in diagram.rows.nodes.iter().enumerate() {
         let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, diagram.rows.middle(row)));
         canvas.begin(Subject::InFigure(*node));
         canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 2.0));
-        canvas.arrow(&along([now, area.right]), Paint::line(Colour::Rule, 2.0));
+        canvas.arrow(&along([now, area.right]), Paint::rule(2.0));
     }
 }
 

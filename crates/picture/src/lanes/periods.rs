@@ -6,7 +6,7 @@ use super::{BAND, Diagram, EVENTS_MAX, draw_note, latest, note_size};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::shapes::{Colour, Paint, Role, Subject, colour_of};
 use crate::cells::SmallBox;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Band, Bar, Lanes};
@@ -128,7 +128,7 @@ pub(super) fn draw_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let line = cut_line(diagram);
     if !line.is_empty() {
         canvas.begin(Subject::Figure);
-        canvas.path(line, Paint::line(Colour::Good, 3.0).dashed_if(true));
+        canvas.path(line, Paint::line(Colour::Good, 3.0).dashed_if(true).with_role(Role::Boundary));
     }
 }
 

@@ -1,10 +1,10 @@
 //! Makes what a step points at stand out, and hides nothing for that.
 
-use super::kinds::{bounds, is_head, is_red_ring, is_struck, letters};
+use super::extents::{bounds, is_struck, letters};
 use super::targets::Spot;
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
+use crate::base::shapes::{Colour, Mark, Paint, Picture, Role, Shape, Subject};
 
 /// The width of an outline, and that of a line which is pointed at.
 const OUTLINE_WIDTH: f32 = 3.0;
@@ -26,7 +26,7 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
             Some(radius) if !spot.is_whole => {
                 // A thing has one outline, which is red if its own was.
                 let count = mark.shapes.len();
-                mark.shapes.retain(|it| !is_red_ring(it));
+                mark.shapes.retain(|it| it.role() != Role::ViolationRing);
                 let colour = if mark.shapes.len() < count { Colour::Violation } else { colour };
                 above.push(Shape::Box(rect, radius, Paint::line(colour, OUTLINE_WIDTH)));
                 outlines.push(rect);
@@ -105,7 +105,7 @@ fn add_badges(shapes: &mut Vec<Shape>, mark: &Mark, outlines: &[Rect]) {
         let has_text = matches!(mark.shapes.get(place + 1), Some(Shape::Text(text, ..))
             if text.gap_to(rect) < 0.0);
         let is_cut = |it: &Rect| it.gap_to(rect) < 1.0 && !it.grown(-1.0).encloses(rect);
-        if ((is_disc && !has_text) || is_head(shape)) && outlines.iter().any(is_cut) {
+        if ((is_disc && !has_text) || shape.role() == Role::Head) && outlines.iter().any(is_cut) {
             badge = Some(rect.grown(0.5));
         }
         badge = badge.filter(|it| it.encloses(rect) && !matches!(shape, Shape::Text(..)));

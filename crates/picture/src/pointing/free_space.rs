@@ -1,10 +1,10 @@
 //! Finds the place for a box at which it hides least, and its line crosses least.
 
-use super::kinds::{bounds, is_slot};
+use super::extents::{bounds, is_slot};
 use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Picture, Shape, Subject};
+use crate::base::shapes::{Picture, Role, Shape, Subject};
 
 /// The free space around a box.
 pub(super) const CLEARANCE: f32 = 3.0;
@@ -74,9 +74,10 @@ impl Obstacles {
                     if paint.fill.is_none() || rect.size().length() > 24.0 =>
                 {
                     let parts_stage = rect.size().x > 0.95 * size.x || rect.size().y > 0.8 * size.y;
+                    let is_rule = paint.role == Role::Rule;
                     match paint.stroke {
-                        Some((Colour::Rule, _)) if parts_stage => add(points, THICK_WEIGHT),
-                        Some((Colour::Rule, _)) => add(points, RULE_WEIGHT),
+                        Some(_) if is_rule && parts_stage => add(points, THICK_WEIGHT),
+                        Some(_) if is_rule => add(points, RULE_WEIGHT),
                         Some((_, 2.3..)) => add(points, THICK_WEIGHT),
                         Some(_) => add(points, 1.0),
                         None => {}

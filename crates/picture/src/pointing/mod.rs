@@ -6,8 +6,8 @@
 
 pub(crate) mod banner;
 mod emphasis;
+mod extents;
 mod free_space;
-mod kinds;
 pub(crate) mod listing;
 mod targets;
 mod words;
@@ -16,7 +16,7 @@ pub(crate) use words::band_height;
 
 use crate::base::canvas::Canvas;
 use crate::base::geometry::Rect;
-use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
+use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject};
 use crate::graph::message_words::words_and_colour;
 use crate::input::scene::SceneMessage;
 use crate::input::shown_run::ShownRun;
@@ -90,7 +90,7 @@ impl<'a> Pointing<'a> {
         let lanes = if self.finder(canvas).has_lanes { self.figure.clone() } else { 0..0 };
         for (place, mark) in canvas.picture.marks.iter_mut().enumerate() {
             // The cross of a cut link explains what the messages do.
-            let is_cut = matches!(mark.shapes.last(), Some(Shape::Sign(..)));
+            let is_cut = mark.has(Role::Cut);
             mark.is_dimmed |=
                 !(is_cut || lanes.contains(&place)) && self.recedes(mark.subject, &lit);
         }

@@ -1,10 +1,8 @@
 //! Finds what a step points at among the marks of a picture.
 
-use super::kinds::{
-    Boxed, as_box, bounds, is_head, is_red_ring, is_rule, is_slot, is_struck, letters, widened,
-};
+use super::extents::{Boxed, as_box, bounds, is_slot, is_struck, letters, widened};
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Mark, Picture, Shape, Subject};
+use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
 use crate::graph::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::input::shown_run::ShownRun;
 use crate::input::target::{Part, Target};
@@ -112,11 +110,8 @@ impl Finder<'_> {
             }
             let is_same = |it: &&Mark| it.subject == own.subject && !self.is_on_lanes(spot.mark);
             let marks = self.picture.marks.iter().filter(is_same).chain([own]);
-            let is_cross = |it: &Boxed| {
-                it.2.fill == Some(Colour::Warning)
-                    && (16.0..2.0 * it.1 + 0.1).contains(&it.0.size().x)
-            };
-            if let Some(cross) = marks.flat_map(|it| &it.shapes).filter_map(as_box).find(is_cross) {
+            let cross = marks.flat_map(|it| &it.shapes).find(|it| it.role() == Role::Loss);
+            if let Some(cross) = cross.and_then(as_box) {
                 *spot = self.padded(spot.mark, cross);
                 return true;
             }
@@ -195,8 +190,8 @@ impl Finder<'_> {
         };
         let is_link = |mark: &Mark, is_any_direction: bool| {
             let Subject::Link(from, to) = mark.subject else { return false };
-            let is_plain = matches!(mark.shapes[..], [Shape::Path(..), ..])
-                && !mark.shapes.iter().any(is_head);
+            let is_plain =
+                matches!(mark.shapes[..], [Shape::Path(..), ..]) && !mark.has(Role::Head);
             joins(ends, from, to) || ((is_any_direction || is_plain) && joins(ends, to, from))
         };
         let last_sent = self.picture.marks.iter().filter_map(name).map(|it| it.sent_us).max();
@@ -257,7 +252,7 @@ impl Finder<'_> {
         let line = |shape: &Shape| {
             let Shape::Path(points, _) = shape else { return None };
             let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
-            let share = if shapes.iter().any(is_head) { 0.7 } else { 0.5 };
+            let share = if self.picture.marks[mark].has(Role::Head) { 0.7 } else { 0.5 };
             let rect = Rect::around(ends.0.towards(ends.1, share), Point::default());
             Some(Spot { mark, rect, radius: None, is_whole: false })
         };
@@ -269,7 +264,7 @@ impl Finder<'_> {
     /// One outline around these marks, which takes in the texts that it would cross.
     fn around(&self, marks: &[usize]) -> Option<Spot> {
         let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
-        let shapes = shapes.filter(|shape| !is_rule(shape));
+        let shapes = shapes.filter(|shape| !matches!(shape.role(), Role::Rule | Role::EmptyCell));
         let mut rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
         for shape in self.shapes_of_figure() {
             if let Shape::Text(text, ..) = shape
@@ -314,7 +309,7 @@ impl Finder<'_> {
         }
         let mut spots = find(false);
         // Of operations that say the same, the one that broke a property is meant.
-        let is_wrong = |it: &Spot| self.picture.marks[it.mark].shapes.iter().any(is_red_ring);
+        let is_wrong = |it: &Spot| self.picture.marks[it.mark].has(Role::ViolationRing);
         if self.has_lanes && spots.iter().any(is_wrong) {
             spots.retain(is_wrong);
         }
@@ -342,7 +337,9 @@ impl Finder<'_> {
             let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
             // A bar below the row belongs to it.
             let is_bar = |shape: &Shape| match shape {
-                Shape::Box(bar, ..) => bar.size().y < GAP && rect.grown(1.0).encloses(*bar),
+                Shape::Box(bar, _, paint) => {
+                    paint.role == Role::RowBar && rect.grown(1.0).encloses(*bar)
+                }
                 _ => false,
             };
             let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };

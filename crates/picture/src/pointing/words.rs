@@ -1,12 +1,12 @@
 //! The words of a step: a filled box at the nearest free place, with a line to what it is about.
 
+use super::extents::bounds;
 use super::free_space::{CLEARANCE, Leader, Obstacles};
-use super::kinds::{bounds, is_slot};
 use super::targets::Spot;
 use crate::base::canvas::{Align, Canvas, MARGIN};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Shape, Subject};
+use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::graph::places::SPACIOUS;
 use crate::input::direction::Direction;
 
@@ -108,9 +108,8 @@ pub(super) fn draw(
     let Some((rect, lines)) = best else { return canvas.picture.left_out.push(words.into()) };
     // An empty cell gives way.
     for mark in &mut canvas.picture.marks {
-        let is_frame = |it: &Shape| matches!(it, Shape::Path(points, _) if points.len() == 5);
         let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
-        mark.shapes.retain(|it| !(is_frame(it) && is_slot(it) && is_hit(it)));
+        mark.shapes.retain(|it| !(it.role() == Role::EmptyCell && is_hit(it)));
     }
     canvas.begin(Subject::Pointer);
     // No line is better than one through a thing or a text: outline and box have the same colour.

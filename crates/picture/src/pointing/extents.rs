@@ -1,37 +1,20 @@
-//! What a shape of a finished picture is, as far as its look tells.
+//! The space that the shapes of a finished picture take.
 
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Picture, Shape};
+use crate::base::shapes::{Paint, Picture, Role, Shape};
 
 /// A box with the radius of its corners.
 pub(super) type Boxed = (Rect, f32, Paint);
 
+/// A shape if it is a box that a step can outline, which the ring of a violation is not.
 pub(super) fn as_box(shape: &Shape) -> Option<Boxed> {
     let Shape::Box(rect, radius, paint) = shape else { return None };
-    (!is_red_ring(shape)).then_some((*rect, *radius, *paint))
+    (paint.role != Role::ViolationRing).then_some((*rect, *radius, *paint))
 }
 
-/// Whether a shape is the head of an arrow.
-pub(super) fn is_head(shape: &Shape) -> bool {
-    matches!(shape, Shape::Path(points, Paint { fill: Some(_), .. }) if points.len() == 3)
-}
-
-pub(super) fn is_red_ring(shape: &Shape) -> bool {
-    matches!(shape, Shape::Box(.., Paint { fill: None, stroke: Some((Colour::Violation, _)), .. }))
-}
-
-/// Whether a shape only divides others.
-pub(super) fn is_rule(shape: &Shape) -> bool {
-    matches!(shape, Shape::Path(_, Paint { stroke: Some((Colour::Rule, _)), .. }))
-}
-
-/// Whether a shape is an empty cell of a grid, or the track of a bar.
+/// Whether a shape is a place for a value that has none yet.
 pub(super) fn is_slot(shape: &Shape) -> bool {
-    matches!(shape, Shape::Path(points, paint) if match points[..] {
-        [first, _, _, _, last] => first == last && is_rule(shape),
-        [_, _, _, _] => *paint == Paint::faint(Colour::Quiet),
-        _ => false,
-    })
+    matches!(shape.role(), Role::EmptyCell | Role::Track)
 }
 
 /// The space that a shape takes.
