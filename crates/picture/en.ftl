@@ -18,10 +18,11 @@ picture-messages = { $count ->
     [0] {""}
    *[other] {" "}and { $more } more
 }
-picture-struck = struck out:
+picture-struck = struck out: { $text }
 picture-votes = votes
 picture-count = { $count } of { $whole }
 picture-violated = Guarantee broken
+picture-property = “{ $name }”
 picture-client = Client { $client }
 picture-client-asks = { $client }: { $request }
 picture-waits = { $others ->

@@ -2,11 +2,12 @@
 
 use crate::Scenario;
 use crate::catalogue::words::{self, MessageTable, TextArgument, span};
-use crate::run::input_sentences::{percent, range, scope_text};
+use crate::run::input_sentences::{groups_text, percent, range};
+use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{Knob, Span, SpanRange, Unit};
 use faultline_picture::internal::{Statement, StatementKind as Kind};
-use faultline_sim::{Input, NetworkConfig, Override};
+use faultline_sim::{Input, MessageScope, NetworkConfig, Override};
 use std::sync::LazyLock;
 
 /// How many settings for parts of the network are stated, and how many changes of the network in a
@@ -106,6 +107,26 @@ fn knob_text(play: &ScenarioRun, scenario: &Scenario, knob: &Knob) -> String {
     }
 }
 
+/// The arguments that say for which messages a setting holds: `$scope`, and the nodes of that.
+fn scope_arguments(
+    names: &NodeNames,
+    scope: Option<&MessageScope>,
+) -> Vec<(&'static str, TextArgument)> {
+    match scope {
+        None => vec![("scope", "all".into())],
+        Some(MessageScope::Node(node)) => {
+            vec![("scope", "node".into()), ("node", names.node(*node))]
+        }
+        Some(MessageScope::Groups(groups)) => {
+            vec![("scope", "groups".into()), ("groups", groups_text(names, groups).into())]
+        }
+        Some(MessageScope::Link { from, to, both }) => {
+            let scope = if *both { "both" } else { "link" };
+            vec![("scope", scope.into()), ("from", names.node(*from)), ("to", names.node(*to))]
+        }
+    }
+}
+
 /// The settings of the network and the disks.
 struct Settings {
     whole: NetworkConfig,
@@ -149,15 +170,16 @@ impl Settings {
         let is_named = |id: &str| {
             scenario.staging.premise().iter().any(|it| it == id) && !play.protocol.has_knob(id)
         };
-        let said = |kind, id: &'static str, value: String, part: Option<String>| {
-            let mut arguments = vec![("value", value.into())];
-            arguments.extend(part.map(|part| ("part", part.into())));
+        let said = |kind, id: &'static str, value: String, scope: Option<&MessageScope>| {
+            let mut arguments = scope_arguments(play.names(), scope);
+            arguments.push(("value", value.into()));
             statement(id.trim_start_matches("premise-"), kind, say(id, &arguments))
         };
-        let time = |id, times: &SpanRange, part| {
-            said(Kind::Setting, id, range(times.min, times.max), part)
+        let time = |id, times: &SpanRange, scope: Option<&MessageScope>| {
+            said(Kind::Setting, id, range(times.min, times.max), scope)
         };
-        let share = |id, ppm: u32, part| said(Kind::Fault, id, percent(ppm), part);
+        let share =
+            |id, ppm: u32, scope: Option<&MessageScope>| said(Kind::Fault, id, percent(ppm), scope);
         let NetworkConfig { latency, loss_ppm, duplicate_ppm, disk } = self.whole;
         let whole = [
             scenario.workload.filter(|_| is_named("load")).map(|load| {
@@ -169,19 +191,18 @@ impl Settings {
             (loss_ppm > 0).then(|| share("premise-loss", loss_ppm, None)),
             (duplicate_ppm > 0).then(|| share("premise-duplication", duplicate_ppm, None)),
         ];
-        let scope = |scope| Some(scope_text(play.names(), scope));
         let parts = self.parts.iter().filter_map(|part| match part {
             Override::Latency(of, Some(times)) if is_named("links") => {
-                Some(time("premise-latency", times, scope(of)))
+                Some(time("premise-latency", times, Some(of)))
             }
             Override::Disk(node, Some(times)) if is_named("disk") => {
-                Some(time("premise-disk", times, Some(play.names().of(*node))))
+                Some(time("premise-disk", times, Some(&MessageScope::Node(*node))))
             }
             Override::Loss(of, Some(ppm)) if *ppm != loss_ppm => {
-                Some(share("premise-loss", *ppm, scope(of)))
+                Some(share("premise-loss", *ppm, Some(of)))
             }
             Override::Duplication(of, Some(ppm)) if *ppm != duplicate_ppm => {
-                Some(share("premise-duplication", *ppm, scope(of)))
+                Some(share("premise-duplication", *ppm, Some(of)))
             }
             _ => None,
         });

@@ -113,20 +113,24 @@ fn override_message(
 }
 
 /// The messages that a setting is for, as the end of a sentence about messages.
-pub(crate) fn scope_text(names: &NodeNames, scope: &MessageScope) -> String {
+fn scope_text(names: &NodeNames, scope: &MessageScope) -> String {
     match scope {
         MessageScope::Node(node) => say("scope-node", &[("node", names.node(*node))]),
         MessageScope::Groups(groups) => {
-            let parties = |nodes: &[NodeId]| nodes.iter().copied().map(Party::Node).collect();
-            let groups: Vec<Vec<Party>> = groups.iter().map(|group| parties(group)).collect();
-            let groups: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
-            say("scope-groups", &[("groups", groups.join("; ").into())])
+            say("scope-groups", &[("groups", groups_text(names, groups).into())])
         }
         MessageScope::Link { from, to, both } => {
             let id = if *both { "scope-link-both" } else { "scope-link" };
             say(id, &[("from", names.node(*from)), ("to", names.node(*to))])
         }
     }
+}
+
+/// The nodes of several groups.
+pub(crate) fn groups_text(names: &NodeNames, groups: &[Vec<NodeId>]) -> String {
+    let parties = |nodes: &[NodeId]| nodes.iter().copied().map(Party::Node).collect::<Vec<_>>();
+    let groups: Vec<String> = groups.iter().map(|it| node_list(names, &parties(it))).collect();
+    groups.join("; ")
 }
 
 /// A time, or the shortest and the longest one.

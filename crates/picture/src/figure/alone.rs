@@ -40,13 +40,10 @@ fn has_names(run: &ShownRun<'_>) -> bool {
 
 /// In place of the row, lists the crashed nodes that the figure does not have.
 fn list_crashed(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
-    let mut names = String::new();
-    for node in run.scene.nodes.iter().filter(|it| it.condition != Condition::Up) {
-        if canvas.picture.marks.iter().all(|it| it.subject != Subject::InFigure(node.id)) {
-            names += if names.is_empty() { "" } else { ", " };
-            names += &run.name(node.id);
-        }
-    }
+    let is_in_figure =
+        |node| canvas.picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
+    let crashed = run.scene.nodes.iter().filter(|it| it.condition != Condition::Up);
+    let names = run.list(crashed.filter(|it| !is_in_figure(it.id)).map(|it| run.name(it.id)));
     if names.is_empty() {
         return;
     }

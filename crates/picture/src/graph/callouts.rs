@@ -53,19 +53,16 @@ pub(crate) fn draw_violation(
     is_named: bool,
 ) {
     let Some(Violation { node: Some(node), property, .. }) = run.violation else { return };
-    let mut callout = Callout {
+    let callout = Callout {
         subject: Subject::Violation,
         node,
         sign: icondata_lu::LuTriangleAlert.data,
         heading: run.plain("picture-violated"),
-        text: ["“", &run.name_of_kind("property", property), "”"].concat(),
+        text: if is_named { run.property_name(property) } else { String::new() },
         paint: Paint::area(Colour::Violation),
         is_told: false,
         waiting: 0,
     };
-    if !is_named {
-        callout.text.clear();
-    }
     callout.draw(canvas, nodes);
 }
 
@@ -185,7 +182,7 @@ impl Callout {
             Some((cost + 14.0 * float(lines.len()), rect, lines))
         });
         let Some((_, rect, lines)) = placed.min_by(|one, other| one.0.total_cmp(&other.0)) else {
-            return canvas.picture.left_out.push([&self.heading, ": ", &self.text].concat());
+            return canvas.picture.left_out.extend([self.heading.clone(), self.text.clone()]);
         };
         let (line, ink) = match self.paint.stroke {
             Some((colour, _)) => (colour, Colour::Ink),

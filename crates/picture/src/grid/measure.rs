@@ -76,7 +76,7 @@ impl<'a> Table<'a> {
             let has_lines = words.iter().all(|it| Font::SMALL.width(it) <= space);
             match words.len() <= lines_max && has_lines {
                 true => words,
-                false => Font::SMALL.wrap(&words.join(", "), space),
+                false => Font::SMALL.wrap(&self.run.list(words), space),
             }
         };
         let rows: Vec<Vec<String>> = results.1.iter().map(lines).collect();

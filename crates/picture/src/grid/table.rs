@@ -23,7 +23,7 @@ pub(super) fn of(grid: &Grid, run: &ShownRun<'_>) -> Vec<Vec<String>> {
             let parts = parts.filter(|part| **part != Phrase::default());
             let mut text = run.say(&Phrase::list(parts.cloned()));
             if cell.as_ref().is_some_and(|it| it.is_struck || it.is_above_struck) {
-                text = [&run.plain("picture-struck"), " ", &text].concat();
+                text = run.shared("picture-struck", &[("text", text.into())]);
             }
             row.push(text);
         }

@@ -203,6 +203,16 @@ impl ShownRun<'_> {
         self.message(&[self.protocol.id, group, id], &[]).unwrap_or_else(|| id.to_owned())
     }
 
+    /// The name of a property as a violation quotes it.
+    pub(crate) fn property_name(&self, id: &str) -> String {
+        self.shared("picture-property", &[("name", self.name_of_kind("property", id).into())])
+    }
+
+    /// Texts as a list, which is written like a list of phrases.
+    pub(crate) fn list(&self, items: impl IntoIterator<Item = String>) -> String {
+        self.source.phrase(&Phrase::list(items.into_iter().map(Phrase::text)))
+    }
+
     /// What a node is called.
     pub(crate) fn name(&self, node: NodeId) -> String {
         self.show(Value::Node(node))

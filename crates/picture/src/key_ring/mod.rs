@@ -103,8 +103,8 @@ impl Drawn for KeyRing {
         }
         for chord in self.chords.iter().chain(&self.rim).take(chords::CHORDS_MAX) {
             let words = chord.words.as_ref().map(|words| run.say(words)).unwrap_or_default();
-            let ends = [run.name(chord.from), run.name(chord.to)].join(" → ");
-            table.push(vec![ends, String::new(), words]);
+            let ends = [("from", chord.from.into()), ("to", chord.to.into())];
+            table.push(vec![run.shared("picture-one-way", &ends), String::new(), words]);
         }
         for (name, cells) in &self.lists {
             let cells = Phrase::list(cells.iter().map(|cell| cell.text.clone()));

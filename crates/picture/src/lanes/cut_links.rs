@@ -129,9 +129,8 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             let id = if cut.is_both { "picture-both-ways" } else { "picture-one-way" };
             diagram.run.shared(id, &[("from", from), ("to", to)])
         };
-        let links: Vec<String> =
-            lines.iter().filter(|it| it.1 == *line).map(|it| link(it.0)).collect();
-        let (word, links) = (diagram.run.plain("picture-link-cut"), links.join(", "));
+        let links = lines.iter().filter(|it| it.1 == *line).map(|it| link(it.0));
+        let (word, links) = (diagram.run.plain("picture-link-cut"), diagram.run.list(links));
         let placed = |links| {
             let more = if str::is_empty(links) { 0.0 } else { Font::SMALL.width(links) + 5.0 };
             let size = Font::SMALL_BOLD.measure(&word) + Point::new(more + 8.0, 0.0);

@@ -17,7 +17,7 @@ const GAP: f32 = 7.0;
 /// the name of the property, or as its sign alone. It is filled until its step is over.
 pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
     let Some(violation) = run.violation else { return };
-    let name = ["“", &run.name_of_kind("property", violation.property), "”"].concat();
+    let name = run.property_name(violation.property);
     let (heading, obstacles) = (run.plain("picture-violated"), Obstacles::of(canvas, &[]));
     let (bold, font) = (Font::HEADING, Font { is_bold: false, ..Font::HEADING });
     let (first, second) = (bold.width(&heading) + GAP, font.width(&name) + GAP);

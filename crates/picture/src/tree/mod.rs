@@ -9,12 +9,12 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::magnify::{FACTORS, magnify, reduced};
 use crate::base::shapes::{Colour, Paint, Subject};
-use crate::cells::{SmallBox, draw_key, key_behind, key_width};
+use crate::cells::{draw_key, key_behind, key_width};
 use crate::figure::Drawn;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Branch, Phrase, Tree};
 use levels::Placed;
-use things::{Form, Thing};
+use things::{Chip, Form, Thing};
 
 /// How many things are drawn at most: the first ones.
 const THINGS_MAX: usize = 256;
@@ -43,9 +43,10 @@ impl Drawn for Tree {
             return draw_key(canvas, run, &self.key, behind.unwrap_or(below));
         }
         let headings: Vec<String> = self.levels.iter().map(|level| run.say(level)).collect();
-        let branches = self.branches.iter().take(THINGS_MAX);
-        let things: Vec<Thing> = branches.map(|branch| Thing::of(run, branch)).collect();
         let stressed = self.stressed.as_ref().map(|word| run.say(word));
+        let branches = self.branches.iter().take(THINGS_MAX);
+        let things: Vec<Thing> =
+            branches.map(|it| Thing::of(run, it, stressed.as_deref())).collect();
         let laid_out = |factor: f32| {
             let mut inner = reduced(body, factor);
             if self.grows_down {
@@ -64,7 +65,7 @@ impl Drawn for Tree {
         canvas.begin(Subject::Figure);
         draw_headings(canvas, self, &headings, &strips, reduced(body, factor));
         match self.is_flow {
-            true => draw_flows(canvas, self, &things, &places, stressed.as_deref()),
+            true => draw_flows(canvas, self, &things, &places),
             false => draw_lines(canvas, self, &things, &places),
         }
         for (thing, place) in things.iter().zip(&places) {
@@ -144,13 +145,7 @@ fn curve(start: Point, end: Point, onwards: Point) -> Vec<Point> {
 /// Arrows in the colour of where they lead, or in that of a warning from which they come. Their
 /// heads stand side by side. Of those from things with chips, only the ones are bold that carry the
 /// marked word.
-fn draw_flows(
-    canvas: &mut Canvas,
-    tree: &Tree,
-    things: &[Thing],
-    places: &[Option<Placed>],
-    stressed: Option<&str>,
-) {
+fn draw_flows(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Option<Placed>]) {
     let onwards = Point::new(1.0, 0.0);
     for ((branch, thing), place) in tree.branches.iter().zip(things).zip(places) {
         let Some(Placed { ends: [end, _], rect, .. }) = *place else { continue };
@@ -174,8 +169,7 @@ fn draw_flows(
                 canvas.disc(cross, 9.0, Paint::area(colour));
                 canvas.sign(cross, 14.0, icondata_lu::LuX.data, Colour::Paper);
             } else if !is_awaited || branch.parents.len() <= AWAITED_MAX {
-                let carries =
-                    |it: &SmallBox| it.colour == colour && it.text.split(' ').next() == stressed;
+                let carries = |it: &Chip| it.look.colour == colour && it.is_stressed;
                 let width = match from.chips.iter().any(carries) {
                     _ if from.chips.is_empty() => 1.8,
                     true => 3.2,

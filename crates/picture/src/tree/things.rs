@@ -8,7 +8,7 @@ use crate::cells::SmallBox;
 use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::Branch;
+use faultline_kernel::illustration::{Branch, Cell, Phrase};
 
 pub(super) const HEADING_HEIGHT: f32 = 20.0;
 const LINE_HEIGHT: f32 = 15.0;
@@ -45,11 +45,31 @@ pub(super) struct Thing {
     above: Option<String>,
     lines: Vec<String>,
     /// The parts of the lines that have a colour.
-    pub(super) chips: Vec<SmallBox>,
+    pub(super) chips: Vec<Chip>,
     /// Whether it is still to come.
+    /// Its lines and its remark as one list.
+    in_one_line: String,
     is_open: bool,
     remark: Option<String>,
     tags: Vec<(NodeId, String, Paint)>,
+}
+
+/// A part of a line that has a colour.
+pub(super) struct Chip {
+    pub(super) look: SmallBox,
+    /// Whether the marked word of the tree is one of the arguments of its phrase.
+    pub(super) is_stressed: bool,
+}
+
+impl Chip {
+    fn of(run: &ShownRun<'_>, cell: &Cell, stressed: Option<&str>) -> Self {
+        let is_stressed = cell.text.args.iter().any(|argument| {
+            let mut alone = Phrase::default();
+            alone.args.push(argument.clone());
+            stressed.is_some_and(|word| run.source.phrase(&alone) == word)
+        });
+        Self { look: SmallBox::of(run, cell), is_stressed }
+    }
 }
 
 fn tag_size(name: &str) -> Point {
@@ -69,7 +89,7 @@ fn stress(canvas: &mut Canvas, start: Point, text: &str, font: Font, word: Optio
 }
 
 impl Thing {
-    pub(super) fn of(run: &ShownRun<'_>, branch: &Branch) -> Self {
+    pub(super) fn of(run: &ShownRun<'_>, branch: &Branch, stressed: Option<&str>) -> Self {
         let tag = |node: &NodeId| {
             let tint = run.illustration.cards.get(node.index()).and_then(|card| card.tint);
             let condition = run.scene.nodes.get(node.index())?.condition;
@@ -78,13 +98,16 @@ impl Thing {
             let paint = Paint::outline(colour, 1.3).dashed_if(condition != Condition::Up);
             Some((*node, run.name(*node), paint))
         };
+        let lines: Vec<String> = branch.lines.iter().map(|line| run.say(line)).collect();
+        let remark = branch.remark.as_ref().map(|remark| run.say(remark));
         Self {
             look: SmallBox::of(run, &branch.cell),
             above: branch.cell.above.as_ref().map(|above| run.say(above)),
-            lines: branch.lines.iter().map(|line| run.say(line)).collect(),
-            chips: branch.chips.iter().map(|chip| SmallBox::of(run, chip)).collect(),
+            in_one_line: run.list(lines.iter().chain(&remark).cloned()),
+            lines,
+            chips: branch.chips.iter().map(|chip| Chip::of(run, chip, stressed)).collect(),
             is_open: !branch.awaited.is_empty(),
-            remark: branch.remark.as_ref().map(|remark| run.say(remark)),
+            remark,
             tags: branch.nodes.iter().filter_map(tag).collect(),
         }
     }
@@ -104,10 +127,9 @@ impl Thing {
     fn body(&self, form: Form) -> Vec<(String, Colour)> {
         let above = self.above.iter().map(|above| (above.clone(), Colour::Soft));
         let lines = self.lines.iter().map(|line| (line.clone(), Colour::Ink));
-        let all: Vec<_> = self.lines.iter().chain(&self.remark).map(String::as_str).collect();
         match form {
             Form::Stacked => above.chain(lines).collect(),
-            Form::Row => vec![(all.join(", "), Colour::Ink)],
+            Form::Row => vec![(self.in_one_line.clone(), Colour::Ink)],
             Form::Heading | Form::ShortRow | Form::DotWithNodes | Form::Dot => Vec::new(),
         }
     }
@@ -162,7 +184,7 @@ impl Thing {
     }
 
     /// Tints the chips in a line that will be written from this point on; more strongly those that
-    /// begin with the marked word. Without any, that word alone is marked.
+    /// are about the marked word. Without any, that word alone is marked.
     fn draw_chips(&self, canvas: &mut Canvas, start: Point, line: &str, stressed: Option<&str>) {
         if self.chips.is_empty() {
             return stress(canvas, start, line, Font::SMALL, stressed);
@@ -170,12 +192,13 @@ impl Thing {
         let mut left = 0.0;
         for part in line.split(", ") {
             let width = Font::SMALL.width(part);
-            if let Some(chip) = self.chips.iter().find(|it| it.text == part) {
+            if let Some(Chip { look, is_stressed }) =
+                self.chips.iter().find(|it| it.look.text == part)
+            {
                 let middle = start + Point::new(left + width / 2.0, 0.0);
                 let corners = Rect::around(middle, Point::new(width + 4.0, LINE_HEIGHT)).corners();
-                let is_marked = part.split(' ').next() == stressed;
-                let layers = if is_marked || chip.is_filled { 5 } else { 2 };
-                (0..layers).for_each(|_| canvas.path(corners, Paint::faint(chip.colour)));
+                let layers = if *is_stressed || look.is_filled { 5 } else { 2 };
+                (0..layers).for_each(|_| canvas.path(corners, Paint::faint(look.colour)));
             }
             left += width + Font::SMALL.width(", ");
         }
