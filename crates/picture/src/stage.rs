@@ -12,7 +12,9 @@ use crate::graph::arrangement::Arrangement;
 use crate::graph::flights::{self, Flight};
 use crate::graph::node_contents::NodeContents;
 use crate::graph::nodes::draw_node;
-use crate::graph::{callouts, discs, messages, network, places, regions, traces, walls};
+use crate::graph::{
+    callouts, discs, messages, network, places, regions, rubber_band, traces, walls,
+};
 use crate::input::shown_run::ShownRun;
 use crate::pointing::{self, Pointing};
 use crate::premise;
@@ -40,6 +42,7 @@ pub struct Parts<'a> {
 /// What the first picture of the page does not need.
 pub struct LaterParts {
     draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect, bool) -> f32,
+    rubber_band: regions::RubberBand,
     draw_traces: DrawLines,
     name_traces: DrawLines,
     draw_above_nodes: fn(&mut Canvas, &ShownRun<'_>, &dyn Drawn, Rect) -> Option<FigureStage>,
@@ -50,6 +53,7 @@ type DrawLines = fn(&mut Canvas, &ShownRun<'_>, &Arrangement, &[Flight]);
 /// All of it.
 pub static LATER_PARTS: LaterParts = LaterParts {
     draw_premise: premise::draw,
+    rubber_band: rubber_band::around,
     draw_traces: traces::draw,
     name_traces: traces::name,
     draw_above_nodes: figure::alone::draw,
@@ -111,7 +115,7 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
-        labels = regions::draw(&mut canvas, run, &nodes);
+        labels = regions::draw(&mut canvas, run, &nodes, parts.later.map(|it| it.rubber_band));
         walls = walls::of(scene, &nodes);
         walls::draw(&mut canvas, &walls);
         flights = flights::of(run, &nodes, &walls);

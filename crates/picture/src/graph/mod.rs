@@ -14,5 +14,6 @@ pub(crate) mod nodes;
 pub(crate) mod places;
 pub(crate) mod regions;
 pub(crate) mod routes;
+pub(crate) mod rubber_band;
 pub(crate) mod traces;
 pub(crate) mod walls;

@@ -1,6 +1,7 @@
 //! Areas around nodes that belong together. They may overlap.
 
 use super::arrangement::{Arrangement, Detail, padding};
+use super::rubber_band::Members;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -14,8 +15,6 @@ use faultline_kernel::illustration::Tint;
 const REACH: f32 = 13.0;
 const REACH_STEP: f32 = 7.0;
 const REACH_MIN: f32 = 6.0;
-/// How many points the line around a tight area has.
-const HULL_STEPS: u8 = 48;
 /// Around nodes in a single row, areas reach so many times as far up and down, if there is space.
 const ROW_TIMES: f32 = 2.4;
 const NAME_SPACE: f32 = 20.0;
@@ -26,8 +25,16 @@ const WIDE: f32 = 420.0;
 /// The name of an area, its colour, and the line around each of its parts.
 pub(crate) type Label = (String, Colour, Vec<Vec<Point>>);
 
+/// Finds the line around a tight area. The first load of the page does not have this code.
+pub(crate) type RubberBand = fn(&Members<'_>, bool) -> Option<Vec<Point>>;
+
 /// Draws the areas behind the nodes, and returns their names.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Label> {
+pub(crate) fn draw(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    nodes: &Arrangement,
+    rubber_band: Option<RubberBand>,
+) -> Vec<Label> {
     let own = run.illustration.regions.iter();
     let own = own.map(|it| (run.say(&it.name), &it.nodes, it.tint, it.is_tight));
     let sites = (1_u64..).zip(run.sites.iter()).map(|(number, (nodes, distance))| {
@@ -47,8 +54,8 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement)
         let mut reach = REACH;
         // It keeps off the nodes that do not belong to it.
         let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));
-        let mut others = others.map(|node| nodes.outlines[node.id.index()]);
-        for other in others.clone() {
+        let others: Vec<Rect> = others.map(|node| nodes.outlines[node.id.index()]).collect();
+        for other in &others {
             for node in *members {
                 reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
             }
@@ -72,12 +79,15 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement)
         canvas.begin(Subject::Figure);
         // One area must not take in a node that does not belong to it: then each node gets its own.
         let mut lines = Vec::new();
+        let is_clear = others.iter().all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
         let bare: Vec<Rect> = members.iter().map(|it| nodes.outlines[it.index()]).collect();
-        if *is_tight && others.clone().all(|other| is_outside(other.grown(REACH_MIN), &bare)) {
-            lines.push(hull(&own, 8.0 + reach));
-            canvas.path(lines[0].clone(), paint);
+        let members =
+            Members { inside: &bare, padded: &own, radius: 8.0 + reach, outside: &others };
+        if let Some(line) = rubber_band.filter(|_| *is_tight).and_then(|it| it(&members, !is_clear))
+        {
+            canvas.path(line.clone(), paint);
+            lines.push(line);
         } else {
-            let is_clear = others.all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
             for area in if is_clear { vec![whole] } else { own } {
                 canvas.boxed(area, 8.0 + reach, paint);
                 let [first, second, third, fourth] = area.corners();
@@ -88,30 +98,6 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement)
         labels.push((name.clone(), colour, lines));
     }
     labels
-}
-
-/// The corner of these rectangles that lies furthest in a direction.
-fn furthest(rects: &[Rect], inset: f32, direction: Point) -> Point {
-    let corners = rects.iter().flat_map(|rect| rect.grown(-inset).corners());
-    let further = |one: Point, other: Point| (other - one).dot(direction) > 0.0;
-    corners.reduce(|one, other| if further(one, other) { other } else { one }).unwrap_or_default()
-}
-
-fn direction(step: u8) -> Point {
-    Point::at_turn((f32::from(step) + 0.5) / f32::from(HULL_STEPS))
-}
-
-/// A closed line around rectangles whose corners have this radius, like a rubber band.
-fn hull(rects: &[Rect], radius: f32) -> Vec<Point> {
-    let point = |step| furthest(rects, radius, direction(step)) + direction(step) * radius;
-    (0..=HULL_STEPS).map(point).collect()
-}
-
-/// Whether a straight line parts a rectangle from all of these.
-fn is_outside(rect: Rect, rects: &[Rect]) -> bool {
-    (0..HULL_STEPS)
-        .map(direction)
-        .any(|it| (furthest(&[rect], 4.0, it * -1.0) - furthest(rects, 4.0, it)).dot(it) > 0.0)
 }
 
 /// Writes each name on the upper edge of its area, or else on the lower one: where no other area

@@ -64,6 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, area: R
     for (way, cell) in ways {
         canvas.begin(Subject::Figure);
         draw_arrow(canvas, run, cell, (way, area), &mut taken);
+        canvas.keep_clear(&way);
     }
 }
 
