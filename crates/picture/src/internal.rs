@@ -19,7 +19,8 @@ pub use crate::input::scene::{
 };
 pub use crate::input::shown_run::{ShownRun, Signs, Site, Violation};
 pub use crate::input::source::{
-    Argument, Carried, Ending, History, Sending, Source, Statement, StatementKind,
+    Argument, Carried, Ending, History, Incident, IncidentKind, Sending, Source, Statement,
+    StatementKind,
 };
 pub use crate::input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 pub use crate::input::target::{Part, Place, Target};

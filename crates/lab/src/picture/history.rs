@@ -2,12 +2,17 @@
 
 use super::run_reader::RunReader;
 use crate::run::space_time::{self, Arrow, SpaceTime};
+use crate::run::view_subject;
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_picture::internal::{ClientEvent, ClientEventKind, Exchange, History};
-use faultline_sim::{ErasedValue, EventKind, FlightView, RequestFate, ScheduledInput};
+use faultline_picture::internal::{
+    ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind,
+};
+use faultline_sim::{ErasedValue, EventKind, FlightView, Input, RequestFate, ScheduledInput};
 
 /// How many events are read: the latest.
 const LOOKBACK: u32 = 3_000;
+/// How many milestones, and how many faults, are incidents: the latest.
+const INCIDENTS_MAX: usize = 2;
 
 impl History for RunReader<'_> {
     fn horizon(&self) -> Time {
@@ -62,5 +67,29 @@ impl History for RunReader<'_> {
         }
         let earlier = all.len().saturating_sub(count_max);
         all.into_iter().skip(earlier).map(|(_, exchange)| exchange).collect()
+    }
+
+    fn incidents(&self) -> Vec<Incident> {
+        let (log, index, end) = (self.log(), self.play.log_index(), self.scene.moment.events);
+        let is_fault = |event: &&u32| {
+            let input =
+                log.get(**event).and_then(|it| self.play.run.inputs().get(it.other as usize));
+            input.is_some_and(|it| !matches!(it.input, Input::Request { .. } | Input::Fire { .. }))
+        };
+        let incident = |kind: IncidentKind, event: &u32| {
+            let causes = view_subject::with_causes(self.play, *event);
+            let (time, caused_since) = (log.get(*event)?.time, log.get(*causes.last()?)?.time);
+            Some(Incident { kind, time, caused_since, causes })
+        };
+        let violation = index.events(EventKind::Broken, 0, end).last();
+        let milestones = index.milestones(end).iter().rev().take(INCIDENTS_MAX);
+        let inputs =
+            index.events(EventKind::Input, 0, end).iter().rev().take(view_subject::EVENTS_READ_MAX);
+        let faults = inputs.filter(is_fault).take(INCIDENTS_MAX);
+        let mut all =
+            Vec::from_iter(violation.and_then(|it| incident(IncidentKind::Violation, it)));
+        all.extend(milestones.filter_map(|event| incident(IncidentKind::Milestone, event)));
+        all.extend(faults.filter_map(|event| incident(IncidentKind::Fault, event)));
+        all
     }
 }

@@ -11,7 +11,7 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
 use crate::run::view_subject;
-use faultline_kernel::illustration::{Figure, Illustration, Phrase};
+use faultline_kernel::illustration::{Figure, Illustration, Phrase, ViewSubject};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
     Answer, Argument, Carried, Ending, History, Labels, Parts, Request, Sending, ShownRun, Source,
@@ -47,11 +47,13 @@ impl<'a> RunReader<'a> {
         direction: Direction<'a>,
         violations: &[u32],
     ) -> ShownRun<'a> {
-        let (view, illustration) = self.illustrate(direction);
+        let (view, hints) = direction.view_and_hints();
+        let subject = view_subject::of(self.play, self.scene.moment.events, &hints);
         let mut run = ShownRun {
             protocol: self.about(),
             scene: self.scene,
-            illustration,
+            illustration: self.illustrate(view, &subject),
+            decisive_event: subject.event,
             signs: self.kit.map_or(&[], |kit| kit.signs),
             violation: None,
             sites: &self.play.sites,
@@ -74,16 +76,14 @@ impl<'a> RunReader<'a> {
         run
     }
 
-    /// The id of the view, and what the protocol shows in it.
-    fn illustrate(&self, direction: Direction<'a>) -> (&'a str, Illustration) {
+    /// What the protocol shows in a view.
+    fn illustrate(&self, view: &str, subject: &ViewSubject) -> Illustration {
         let (play, moment) = (self.play, self.scene.moment);
-        let (view, hints) = direction.view_and_hints();
-        let subject = view_subject::of(play, moment.events, &hints);
-        let past = PastOfRun { play, events: moment.events, subject: &subject };
+        let past = PastOfRun { play, events: moment.events, subject };
         let world = play.run.view();
         let mut illustration = world.illustrate_by(self.illustrator, moment.time, &past, view);
-        view_subject::bring_into(&mut illustration, &subject);
-        (view, illustration)
+        view_subject::bring_into(&mut illustration, subject);
+        illustration
     }
 
     /// The code that draws the figure of a picture, and the other parts that are loaded.

@@ -6,7 +6,7 @@ use faultline_kernel::{NodeId, Value};
 use faultline_sim::{EventKind, Input, MarkLevel, Party, Record};
 
 /// How many of the latest inputs, and of the latest marked events, are read.
-const EVENTS_READ_MAX: usize = 64;
+pub(crate) const EVENTS_READ_MAX: usize = 64;
 /// How many causes of an event are followed.
 const CAUSES_MAX: usize = 24;
 /// How many nodes of faults every view has to show. More would leave no space for the others.
@@ -89,6 +89,8 @@ impl Happenings {
         let milestone = index.milestones(events).last().filter(since_fault);
         let decisive = violation.or(milestone).copied().or(last_fault);
         let chain = decisive.map(|event| with_causes(play, event)).unwrap_or_default();
+        let chain: Vec<Record> =
+            chain.iter().filter_map(|event| log.get(*event)).copied().collect();
         let witnesses = match chain.first() {
             Some(record) if record.mark() == Some(MarkLevel::Broken) => witnesses(play, record),
             _ => Vec::new(),
@@ -117,16 +119,12 @@ fn nodes_of_fault<R>(input: &Input<R>, members: usize) -> Vec<NodeId> {
 }
 
 /// An event, its cause, and so on, back to the timer, request or input that began it.
-fn with_causes(play: &ScenarioRun, event: u32) -> Vec<Record> {
-    let log = play.run.log();
-    let (mut chain, mut next) = (Vec::new(), log.get(event));
-    while let Some(record) = next.filter(|_| chain.len() < CAUSES_MAX) {
-        chain.push(*record);
+pub(crate) fn with_causes(play: &ScenarioRun, event: u32) -> Vec<u32> {
+    let cause_of = |event: &u32| {
         // The cause of a timer is often the timer before it, and so on to the start of the run.
-        let begins = record.kind() == EventKind::Timer;
-        next = record.caused_by().filter(|_| !begins).and_then(|cause| log.get(cause));
-    }
-    chain
+        play.run.log().get(*event).filter(|it| it.kind() != EventKind::Timer)?.caused_by()
+    };
+    std::iter::successors(Some(event), cause_of).take(CAUSES_MAX).collect()
 }
 
 /// The nodes that show a violation.

@@ -8,7 +8,7 @@ use super::source::{Argument, Source};
 use crate::input::labels::{Label, Labels};
 use crate::input::selector::Selector;
 use crate::input::target::{Place, Target};
-use faultline_kernel::illustration::{self, Illustration, Phrase, Sign};
+use faultline_kernel::illustration::{self, DecisiveEvent, Illustration, Phrase, Sign};
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_sim::ClientId;
 
@@ -30,6 +30,8 @@ pub struct ShownRun<'a> {
     pub signs: Signs,
     /// The last violation of what was promised.
     pub violation: Option<Violation>,
+    /// What has just happened, unless a story says where to look.
+    pub decisive_event: Option<DecisiveEvent>,
     /// The data centres.
     pub sites: &'a [Site],
     /// How long a message takes on average.

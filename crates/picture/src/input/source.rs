@@ -67,6 +67,32 @@ pub trait History {
     fn inputs_until(&self, time: Time) -> &[ScheduledInput<ErasedValue>];
     /// The latest requests of the first so many clients, at most `count_max`, the earliest first.
     fn exchanges(&self, clients: usize, count_max: usize) -> Vec<Exchange>;
+    /// The last violation, the last two milestones and the last two faults, in this order, and of
+    /// each kind the later one first.
+    fn incidents(&self) -> Vec<Incident>;
+}
+
+/// An event that decides how a run goes on, with its causes.
+pub struct Incident {
+    /// What it is.
+    pub kind: IncidentKind,
+    /// When it happened.
+    pub time: Time,
+    /// When the first of its causes happened.
+    pub caused_since: Time,
+    /// The numbers of the event and of those that led to it.
+    pub causes: Vec<u32>,
+}
+
+/// The kinds of incidents.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum IncidentKind {
+    /// A property broke.
+    Violation,
+    /// A node noted something that is marked on the timeline.
+    Milestone,
+    /// A fault, or its repair.
+    Fault,
 }
 
 /// An argument of a message.

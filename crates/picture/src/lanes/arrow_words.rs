@@ -80,7 +80,12 @@ fn write_best<'a>(
             }
         }
     }
-    let (way, pill) = best?;
+    let (way, pill @ (rect, ..)) = best?;
+    // A pill that recedes is translucent. At a step, the pointer gives it its ground.
+    if way.is_old && !places.diagram.run.direction.is_pointing() {
+        canvas.begin(way.link);
+        canvas.boxed(rect, rect.size().y / 2.0, Paint::area(Colour::Paper));
+    }
     draw_pill(canvas, way, pill);
     Some(way)
 }

@@ -1,7 +1,8 @@
 //! Messages as arrows from lane to lane. One in flight is where its arrow crosses the line "now".
 
 use super::arrow_lines::CROSS;
-use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods, shows_kind};
+use super::past::shows_kind;
+use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Subject, colour_of};
@@ -43,8 +44,9 @@ pub(super) struct Way<'a> {
     pub(super) state: State<'a>,
     /// Whether it was sent before the left edge, where it begins on the lane of its sender.
     pub(super) is_cut_off: bool,
-    /// Whether the step points at it, and whether it had ended at the step before.
+    /// Whether the step points at it, or it has led to what has just happened.
     pub(super) is_pointed: bool,
+    /// Whether it recedes: it had ended at the step before, or it is routine beside an incident.
     pub(super) is_old: bool,
 }
 
@@ -200,6 +202,7 @@ pub(super) fn of<'a>(
     let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
     let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
     mark_step(diagram, &mut ways);
+    mark_routine(diagram, &mut ways);
     let left = diagram.rows.area.left;
     ways.retain(|way| {
         let is_meant = way.is_pointed || matches!(way.state, State::Flying { .. });
@@ -254,6 +257,22 @@ fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
         let is_flying = matches!(way.state, State::Flying { .. });
         let is_cause = are_causes && way.is_lost();
         way.is_old = !(is_flying || is_cause || way.is_pointed) && way.ends[1].x <= before;
+    }
+}
+
+/// While an incident is in sight, routine messages that have arrived recede, unless they have led
+/// to it, the protocol has given them words, or there is nothing else to see.
+fn mark_routine(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
+    let is_in_sight = |time| diagram.axis.x(time) >= diagram.rows.area.left;
+    let is_background = |way: &Way<'_>| {
+        let is_plain = matches!(way.state, State::Arrived { has_own_words: false });
+        way.is_routine() && is_plain && !way.is_pointed
+    };
+    let is_news = |way: &Way<'_>| way.is_pointed || way.is_lost() || !way.is_routine();
+    if diagram.decisive.time().is_some_and(is_in_sight) && ways.iter().any(is_news) {
+        for way in ways {
+            way.is_old = is_background(way);
+        }
     }
 }
 
@@ -331,7 +350,8 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
     };
     let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
     let way = Way::new(link, [start, end], colour, state);
-    in_sight(diagram, Way { words, kind: Some(arrow.kind), ..way })
+    let is_pointed = diagram.decisive.is_cause(arrow);
+    in_sight(diagram, Way { words, kind: Some(arrow.kind), is_pointed, ..way })
 }
 
 fn flying<'a>(

@@ -32,6 +32,9 @@ const CUT_BELOW: [f32; 3] = [0.2, 0.4, 0.8];
 /// An axis is uneven if wishes have added more pixels than these.
 const UNEVEN_FROM: f32 = 28.0;
 
+/// How many times as much as usual an axis would have to take to show a time.
+pub(super) type Needed<'a> = &'a dyn Fn(Time) -> f32;
+
 #[derive(Default)]
 pub(super) struct Axis {
     /// The times of events with their positions, the present last. Between them time runs evenly.
@@ -88,19 +91,27 @@ fn times_of(events: &[(Time, f32)], now: Time) -> Vec<(Time, f32)> {
 
 impl Axis {
     /// An axis between two positions for as many of these events as have space. Each has the width
-    /// of its words. `latency` is in microseconds.
+    /// of its words. `latency` is in microseconds. `lengthening` may have it take more of them.
     pub(super) fn elastic(
         events: &[(Time, f32)],
         now: Time,
         latency: f32,
         [edge, right]: [f32; 2],
+        lengthening: &dyn Fn(Needed<'_>) -> f32,
     ) -> Self {
         let times = times_of(events, now);
         let squeezed = SQUEEZED[usize::from(right - edge >= SHORT_AXIS)];
-        let (mut first, mut rest) = (now, right - edge);
-        for two in latest(&times, KNOTS_MAX).windows(2).rev() {
-            let span = micros([two[0].0, two[1].0]);
-            let width = squeezed_width(two[0].1, span / latency, squeezed);
+        let gaps = || latest(&times, KNOTS_MAX).windows(2).rev();
+        let width_of = |two: &[(Time, f32)]| {
+            squeezed_width(two[0].1, micros([two[0].0, two[1].0]) / latency, squeezed)
+        };
+        let needed = |time: Time| {
+            let widths = gaps().take_while(|two| two[1].0 > time).map(width_of);
+            (LEAD + widths.sum::<f32>()) / (right - edge).max(1.0)
+        };
+        let (mut first, mut rest) = (now, (right - edge) * lengthening(&needed));
+        for two in gaps() {
+            let (span, width) = (micros([two[0].0, two[1].0]), width_of(two));
             let hidden = (span * (1.0 - rest / width).max(0.0)) as u64;
             (first, rest) = (Time(two[0].0.0 + hidden).min(first), rest - width);
             if rest <= 0.0 {
@@ -234,7 +245,7 @@ mod tests {
             Wish { times, scale: 50.0 / micros(times).max(600.0), need: Need::Words }
         };
         let wishes: Vec<Wish> = times_of(&events, Time(now)).windows(2).map(wish).collect();
-        let mut axis = Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0]);
+        let mut axis = Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0], &|_| 1.0);
         axis.grant(&wishes, LATENCY, false, false);
         axis
     }

@@ -13,10 +13,12 @@ mod axis;
 mod bars;
 mod clients;
 mod cut_links;
+mod decisive;
 mod events;
 mod faults;
 mod heads;
 mod outages;
+mod past;
 mod periods;
 mod rows;
 mod scale;
@@ -33,16 +35,17 @@ use crate::figure::{Drawn, FigureStage};
 use crate::graph::arrangement::{Arrangement, Detail};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::History;
-use crate::input::space_time::{Arrow, ArrowEnd, SpaceTime};
+use crate::input::space_time::{ArrowEnd, SpaceTime};
 use arrows::Way;
 use aside::Aside;
-use axis::Axis;
+use axis::{Axis, Needed};
 use bars::DrawnBar;
 use clients::Operation;
+use decisive::Decisive;
 use events::Event;
 use faultline_kernel::illustration::{LaneMessages, Lanes};
-use faultline_kernel::{MessageKind, NodeId, Time};
-use faultline_sim::MarkLevel;
+use faultline_kernel::{NodeId, Time};
+use past::RecentPast;
 use periods::Period;
 use rows::Rows;
 
@@ -127,49 +130,6 @@ fn latest<T>(all: &[T], count: usize) -> &[T] {
     &all[all.len().saturating_sub(count)..]
 }
 
-/// The latest part of the run with the arrows that these lanes show, and the time of its beginning.
-fn recent_past(run: &ShownRun<'_>, lanes: &Lanes, nodes: &[NodeId]) -> (SpaceTime, Time) {
-    if let LaneMessages::Only(ids) = lanes.messages {
-        let is_known = |id: &&str| run.protocol.messages.iter().any(|kind| kind.id == *id);
-        debug_assert!(ids.iter().all(is_known), "lanes name a kind of message that is not there");
-    }
-    let moment = run.scene.moment;
-    let from = history(run).horizon();
-    let from = lanes.since.map_or(from, |since| since.clamp(from, moment.time.max(from)));
-    let mut past = history(run).since(from);
-    past.marks
-        .retain(|it| it.kind != Some(MarkLevel::Broken) || run.is_promised(it.time, Some(it.node)));
-    let has_stressed = lanes.arrows.iter().any(|it| it.is_stressed);
-    past.arrows.retain(|arrow| {
-        let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
-        let is_stressed = || has_stressed && arrows::is_stressed(run, lanes, arrow);
-        has_lanes && arrow.from != arrow.to && (shows(run, lanes, arrow) || is_stressed())
-    });
-    past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
-    if lanes.arrows.iter().any(|it| it.is_hidden) {
-        past.arrows.retain(|it| arrows::described(run, lanes, it).is_none_or(|it| !it.is_hidden));
-    }
-    (past, from)
-}
-
-fn shows(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
-    match lanes.messages {
-        LaneMessages::To(node) => arrow.to == node,
-        LaneMessages::Described => arrows::described(run, lanes, arrow).is_some(),
-        _ => shows_kind(lanes, arrow.kind),
-    }
-}
-
-/// Whether all messages of a kind are shown.
-fn shows_kind(lanes: &Lanes, kind: &MessageKind) -> bool {
-    match lanes.messages {
-        LaneMessages::All => true,
-        LaneMessages::News => !kind.routine,
-        LaneMessages::Only(ids) => ids.contains(&kind.id),
-        _ => false,
-    }
-}
-
 /// Lanes in their place.
 struct Diagram<'a> {
     run: &'a ShownRun<'a>,
@@ -182,6 +142,7 @@ struct Diagram<'a> {
     /// The microseconds that a message usually takes.
     latency: f32,
     past: SpaceTime,
+    decisive: Decisive,
     events: Vec<Event>,
     bars: Vec<Period>,
     bands: Vec<Period>,
@@ -198,10 +159,13 @@ struct Diagram<'a> {
 impl<'a> Diagram<'a> {
     fn new(run: &'a ShownRun<'a>, lanes: &'a Lanes, rows: Rows, is_alone: bool) -> Self {
         let now = run.scene.moment.time;
-        let (past, from) = recent_past(run, lanes, &rows.nodes);
+        let latency = float(run.latency.0.max(100));
+        let decisive = Decisive::of(run);
+        let RecentPast { past, from, complete_since } =
+            RecentPast::of(run, lanes, &rows.nodes, &decisive);
+        let window = lanes.window.map(|it| decisive.window(it, complete_since, now));
         // What has left a window, with a margin, is not put into words.
-        let since =
-            lanes.window.map_or(0, |it| now.0.saturating_sub(it.0.saturating_add(it.0 / 8)));
+        let since = window.map_or(0, |it| now.0.saturating_sub(it.0.saturating_add(it.0 / 8)));
         let since = Time(since);
         let events = events::of(run, lanes, &past, since);
         let operations = clients::operations(run, lanes);
@@ -230,11 +194,10 @@ impl<'a> Diagram<'a> {
         }
         let future = widths::future(run, lanes, &knots, rows.area.size().x, is_alone);
         let ends = [rows.area.left, rows.area.right - future];
-        let latency = float(run.latency.0.max(100));
-        let has_arrows = lanes.messages != LaneMessages::None || clients::count(lanes) > 0;
-        let axis = match lanes.window {
-            None if has_arrows && !lanes.is_to_scale => Axis::elastic(&knots, now, latency, ends),
-            window => Axis::linear(&knots, now, (window, latency), ends),
+        let lengthening = |needed: Needed<'_>| decisive.lengthening(complete_since, needed);
+        let axis = match past::is_elastic(lanes) {
+            true => Axis::elastic(&knots, now, latency, ends, &lengthening),
+            false => Axis::linear(&knots, now, (window, latency), ends),
         };
         let mut diagram = Self {
             run,
@@ -245,6 +208,7 @@ impl<'a> Diagram<'a> {
             now,
             latency,
             past,
+            decisive,
             events,
             bars,
             bands,

@@ -1,8 +1,10 @@
 //! The lanes as text: what happened last, in the order of time.
 
+use super::decisive::Decisive;
 use super::events::{self, Event};
+use super::past::RecentPast;
 use super::scale::time_words;
-use super::{EVENTS_MAX, arrows, clients, latest, periods, recent_past};
+use super::{EVENTS_MAX, arrows, clients, latest, periods};
 use crate::base::sort::sorted_by_key;
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::ArrowEnd;
@@ -10,7 +12,7 @@ use faultline_kernel::Time;
 use faultline_kernel::illustration::Lanes;
 
 pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
-    let (past, _) = recent_past(run, lanes, &lanes.nodes);
+    let RecentPast { past, .. } = RecentPast::of(run, lanes, &lanes.nodes, &Decisive::of(run));
     let lasting = |what: String, until: Option<Time>| {
         let until = until.filter(|it| *it < run.scene.moment.time);
         let time = until.map_or_else(|| run.plain("picture-now"), |time| time_words(run, time));

@@ -1,6 +1,8 @@
 //! Which times want more of the axis than a true scale may give them: bars for their words, events
-//! for their labels, messages for their slope, and in a story what is new at a step.
+//! for their labels, messages for their slope, in a story what is new at a step, and else what is
+//! decisive.
 
+use super::decisive::Stretch;
 use super::periods::Period;
 use super::{Diagram, EVENTS_MAX, clients, latest, step};
 use crate::base::geometry::float;
@@ -22,6 +24,8 @@ const NEW_ARROW_WIDTH: f32 = 54.0;
 const NEWS_WIDTH_MAX: f32 = 100.0;
 /// The width between the last event of a step and the present.
 const BEFORE_NOW: f32 = 22.0;
+/// The width before the first cause of an incident, which keeps its mark off the left edge.
+const BEFORE_INCIDENT: f32 = 16.0;
 /// On an even axis, news that have less than this share of it are magnified.
 const SLIVER: f32 = 0.075;
 /// After this share of a latency, words have half of their width.
@@ -122,6 +126,10 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
             );
         }
     }
+    // A view that wants an even axis keeps it, since incidents come much more often than steps.
+    for stretch in diagram.decisive.stretches.iter().filter(|_| diagram.axis.is_elastic()) {
+        wishes.of_stretch(stretch, events);
+    }
     wishes.all
 }
 
@@ -191,6 +199,14 @@ impl Wishes<'_> {
             ArrowEnd::UnderWay(_) => self.diagram.now,
         };
         self.ask([arrow.sent, until], width, self.diagram.latency, need);
+    }
+
+    /// An incident with its causes gets what the news of a step get.
+    fn of_stretch(&mut self, stretch: &Stretch, events: &[(Time, f32)]) {
+        let lead = self.diagram.decisive.lead_of(stretch);
+        self.strength = stretch.strength;
+        self.ask([lead, stretch.from], BEFORE_INCIDENT, 0.0, Need::Step);
+        self.of_step([lead, stretch.until], &[], events);
     }
 
     /// `before` and `at` are the times of the step before and of this one, which has `targets`.

@@ -4,6 +4,7 @@ mod causes;
 mod clarity;
 mod copies;
 mod deciding_facts;
+mod decisive_events;
 mod epidemics;
 mod figures;
 mod graphs;
