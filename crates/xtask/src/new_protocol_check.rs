@@ -1,6 +1,6 @@
 //! Checks that adding a protocol takes one folder and one entry: in a copy of the checkout, a copy
 //! of the smallest protocol must build, and its scenarios must produce the logs of the original.
-//! The copy also gets the knob of the guide, which is off in those, and the guide's scenario.
+//! The copy also gets the guides' knob, which is off in those, their scenario and their view.
 
 use crate::test::{self, TestCounts};
 use crate::{build_fingerprint, new_protocol, paths, protocol_guide, shell};
@@ -32,9 +32,8 @@ pub(crate) fn check() -> Result<TestCounts> {
     }
     let mut goldens = Vec::new();
     let mut planned = new_protocol::plan_files(paths::root(), COPY_NAME)?;
-    let guide = fs::read_to_string(paths::in_repo(protocol_guide::GUIDE))?;
     let folder = paths::in_repo(new_protocol::PROTOCOLS_CRATE).join("src").join(COPY_NAME);
-    protocol_guide::follow(&guide, COPY_NAME, &folder, &mut planned)?;
+    protocol_guide::follow_all(COPY_NAME, &folder, &mut planned)?;
     for (file, text) in planned {
         if file.extension().is_some_and(|extension| extension == "log") {
             let scene = file.file_stem().context("a log has a name")?;
