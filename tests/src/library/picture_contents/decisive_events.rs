@@ -53,3 +53,11 @@ fn a_quorum_on_a_ring_is_one_area() {
     };
     assert_eq!(figure.flat_map(|mark| &mark.shapes).filter(is_area).count(), 3);
 }
+
+#[test]
+fn heartbeats_recede_beside_the_election_that_has_just_happened() {
+    let Some(picture) = picture_at("raft", "slow-disk", 650_000) else { return };
+    let [receding, others] = [true, false].map(|is_dimmed| arrow_widths(&picture, is_dimmed));
+    assert!(!receding.is_empty() && !others.is_empty(), "{receding:?} and {others:?}");
+    assert!(receding.iter().all(|thin| others.iter().all(|wide| thin < wide)), "{others:?}");
+}
