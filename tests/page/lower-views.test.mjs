@@ -53,7 +53,8 @@ test("the space-time diagram says what is under the pointer, and why", async (t)
   const place = [box.x + box.width / 2, box.y + box.height / 2 + 2];
   await user.page.mouse.move(...place);
   await diagram.getByText(/becomes the leader of term 1/).waitFor();
-  assert.ok((await diagram.locator(".causal").getAttribute("d")).length > 20, "causes are lit");
+  const causes = await diagram.locator(".causes path").first().getAttribute("d");
+  assert.ok(causes.length > 20, "causes are lit");
   await user.page.mouse.click(...place);
   const why = user.page.getByRole("region", { name: "Why?" });
   await why.getByText(/RequestVote reply \(granted\)/).first().waitFor();

@@ -41,14 +41,18 @@ fn a_picture_shows_each_node_and_is_sound() {
 fn a_log_that_begins_with_a_snapshot_stands_under_its_own_indexes() {
     let draw = ["draw", "raft/snapshot", "--at", "700ms", "--view", "log", "-o", "-"];
     let svg = faultline(&draw).stdout;
-    // The left part of `<text x="441.0" …>5</text>`, for all texts like this one.
-    let places = |text: &str| -> Vec<String> {
+    // The middles of all elements like `<text x="441.0" … textLength="6.7" …>5</text>`.
+    let places = |text: &str| -> Vec<f32> {
         let end = format!(">{text}</text>");
-        let elements = svg.split("<text ").filter(|element| element.contains(&end));
-        elements.filter_map(|element| Some(element.split_once(' ')?.0.to_owned())).collect()
+        let number = |element: &str, name: &str| -> Option<f32> {
+            element.split_once(&format!("{name}=\""))?.1.split_once('"')?.0.parse().ok()
+        };
+        let middle = |it: &str| Some(number(it, "x")? + number(it, "textLength")? / 2.0);
+        svg.split("<text ").filter(|element| element.contains(&end)).filter_map(middle).collect()
     };
     let [index] = &places("5")[..] else { panic!("index 5 is written once: {svg}") };
-    assert_eq!(places("1: z=4"), vec![index.clone(); 3], "the fifth entry, of three servers");
+    let is_below: Vec<bool> = places("1: z=4").iter().map(|x| (x - index).abs() < 0.2).collect();
+    assert_eq!(is_below, [true; 3], "the fifth entry, of three servers");
 }
 
 #[test]

@@ -17,6 +17,8 @@ mod forms;
 pub mod swarm;
 mod analysis;
 pub mod course;
+#[doc(hidden)]
+pub mod lower_views;
 mod search;
 mod export;
 pub mod code;

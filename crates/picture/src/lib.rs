@@ -21,6 +21,8 @@ mod charts;
 mod key_ring;
 mod lanes;
 mod tree;
+#[doc(hidden)]
+pub mod lower_views;
 mod stage;
 #[doc(hidden)]
 pub mod internal;

@@ -2,11 +2,10 @@
 
 pub(crate) use faultline_lab::{
     ARROWS_MAX, Action, BranchRow, CellState, Command, Condition, EXPORTED_EVENTS_MAX, EventRow,
-    ExchangeRole, FieldRow, Input, LibraryRow, MarkLevel, MessageId, MessageState, NodeId,
-    PropertyRow, QuestionView, RequestRow, RequestState, RoleShape, Scenario, Scene, SceneMessage,
-    SceneNode, Session, StepView, StoredIn, StoryDraft, StoryPhase, StoryView, StripCell,
-    TaskState, TaskView, Tempo, Time, library, link, load_protocol, missing_protocol,
-    protocol_title, read_json,
+    FieldRow, Input, LibraryRow, MarkLevel, MessageId, MessageState, NodeId, PropertyRow,
+    QuestionView, RequestRow, RequestState, RoleShape, Scenario, Scene, SceneMessage, SceneNode,
+    Session, StepView, StoredIn, StoryDraft, StoryPhase, StoryView, TaskState, TaskView, Tempo,
+    Time, library, link, load_protocol, missing_protocol, protocol_title, read_json,
 };
 
 /// The id of the protocol that plays recordings.

@@ -26,7 +26,8 @@ pub(crate) fn mark_at(picture: &Picture, point: Point, reach: f32) -> Option<&Ma
     near.reduce(|best, other| if other.0 < best.0 { other } else { best }).map(|(_, mark)| mark)
 }
 
-fn distance(shape: &Shape, point: Point) -> f32 {
+/// How far a point is from a shape that can be pointed at.
+pub(crate) fn distance(shape: &Shape, point: Point) -> f32 {
     match shape {
         // The faint area of a side of a partition is only a ground.
         Shape::Path(_, paint) if paint.stroke.is_none() => f32::MAX,

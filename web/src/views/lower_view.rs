@@ -6,7 +6,7 @@ use super::client_view::ClientView;
 use super::comparison::ComparisonView;
 use super::log_view::LogView;
 use super::metric_chart::MetricChart;
-use super::space_time::SpaceTimeDiagram;
+use super::space_time::SpaceTimeView;
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
@@ -39,7 +39,7 @@ static LOWER_VIEW: LowerViewChunk = LowerViewChunk {
             words::add(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));
         });
         match view {
-            LowerView::SpaceTime => html! { <SpaceTimeDiagram ..props /> },
+            LowerView::SpaceTime => html! { <SpaceTimeView ..props /> },
             LowerView::Logs => html! { <LogView ..props /> },
             LowerView::Clients => html! { <ClientView ..props /> },
             LowerView::Chart => html! { <MetricChart ..props /> },

@@ -2,11 +2,14 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, MarkLevel, Session, Time};
+use crate::base::lab::{Command, Session, Time};
 use crate::base::words;
+use crate::diagram::geometry::Rect;
+use crate::diagram::painter::lower_views::paint;
 use crate::diagram::pointer_place::share_of_width;
 use crate::widgets::branch_lanes::branch_lanes;
 use crate::widgets::shared_widgets::close_button;
+use faultline_lab::lower_views::{Chart, Series};
 use faultline_lab::many_runs::rounded;
 use faultline_lab::metrics::{MetricDescription, MetricOverTime};
 use wasm_bindgen::JsCast;
@@ -15,9 +18,8 @@ use yew::prelude::*;
 
 /// The metric that is shown first.
 const FIRST_METRIC: &str = "messages";
-/// The width of an interval and the height of the drawing, in its own units.
-const INTERVAL_WIDTH: u64 = 10;
-const HEIGHT: u64 = 1_000;
+/// The drawing in its own units. The style sheet stretches it.
+const AREA: Rect = Rect { left: 0.0, top: 0.0, right: 1_000.0, bottom: 1_000.0 };
 
 /// The view.
 #[component]
@@ -89,6 +91,20 @@ fn highest(series: &MetricOverTime) -> Option<f64> {
     series.values.iter().flatten().copied().reduce(f64::max)
 }
 
+fn chart(props: &LowerViewProps, series: &MetricOverTime, now: Time) -> Chart {
+    let intervals = |time: Time| time.0 as f32 / series.interval.0 as f32;
+    let lanes = branch_lanes(&props.lab.read(Session::branches));
+    let marks = lanes.into_iter().next().map(|lane| lane.marks).unwrap_or_default();
+    let values = series.values.iter().map(|value| value.unwrap_or(0.0) as f32);
+    Chart {
+        length: series.values.len() as f32,
+        top: highest(series).filter(|highest| *highest > 0.0).unwrap_or(1.0) as f32,
+        series: vec![Series::Bars(values.collect())],
+        events: marks.into_iter().map(|(level, time)| (level, intervals(time))).collect(),
+        now: intervals(now),
+    }
+}
+
 fn view_series(
     props: &LowerViewProps,
     series: &MetricOverTime,
@@ -96,28 +112,6 @@ fn view_series(
     pointed: &UseStateHandle<Option<usize>>,
     drawing: &NodeRef,
 ) -> Html {
-    let width = series.values.len() as u64 * INTERVAL_WIDTH;
-    let x = |time: Time| (time.0 * INTERVAL_WIDTH / series.interval.0).min(width).to_string();
-    let unit = highest(series).filter(|highest| *highest > 0.0).unwrap_or(1.0);
-    let mut bars = String::new();
-    for (place, value) in series.values.iter().enumerate() {
-        let height = (value.unwrap_or(0.0) / unit * HEIGHT as f64) as u64;
-        let left = place as u64 * INTERVAL_WIDTH;
-        let top = HEIGHT - height;
-        bars.push_str(&format!("M{left} {HEIGHT}V{top}h{}V{HEIGHT}z", INTERVAL_WIDTH - 1));
-    }
-    let lanes = branch_lanes(&props.lab.read(Session::branches));
-    let marks = lanes.into_iter().next().map(|lane| lane.marks).unwrap_or_default();
-    let line = |class: &'static str, time: Time| {
-        let x = x(time);
-        html! { <line {class} x1={x.clone()} x2={x} y1="0" y2={HEIGHT.to_string()} /> }
-    };
-    let mark = |(level, time): (MarkLevel, Time)| match level {
-        MarkLevel::Intervention => Some(line("intervention", time)),
-        MarkLevel::Leadership => Some(line("leadership", time)),
-        MarkLevel::Broken => Some(line("broken", time)),
-        MarkLevel::Decision | MarkLevel::Disturbance => None,
-    };
     let intervals = series.values.len();
     let whole = series.interval.0 * intervals as u64;
     // Where in the drawing the pointer is: 0 is the beginning of the run, 1 its end.
@@ -147,12 +141,10 @@ fn view_series(
     let end = Time(whole);
     html! {
         <>
-            <svg ref={drawing.clone()} viewBox={format!("0 0 {width} {HEIGHT}")}
+            <svg ref={drawing.clone()} viewBox={format!("0 0 {} {}", AREA.right, AREA.bottom)}
                 preserveAspectRatio="none" aria-hidden="true" {onclick} {onpointermove}
                 {onpointerleave}>
-                { for marks.into_iter().filter_map(mark) }
-                <path d={bars} />
-                { line("now", now) }
+                { paint(&chart(props, series, now).lay_out(AREA)) }
             </svg>
             <p class="axis" aria-hidden="true">
                 <span>{ words::clock(Time::ZERO) }</span>

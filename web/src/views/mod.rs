@@ -4,9 +4,9 @@
 
 mod client_view;
 mod comparison;
+mod element_size;
 pub(crate) mod evidence;
 mod log_view;
 pub(crate) mod lower_view;
 mod metric_chart;
 mod space_time;
-mod space_time_scale;

@@ -4,6 +4,7 @@
 //! before them. With many nodes the browser keeps them apart, and need not draw all in every frame.
 
 mod layer;
+pub(crate) mod lower_views;
 mod shapes;
 
 use crate::diagram::geometry::{Point, Rect};

@@ -110,7 +110,7 @@ pub(super) fn join_dots(marks: &[Mark]) -> Vec<Description> {
     paths
 }
 
-fn painted(
+pub(super) fn painted(
     mut attributes: Vec<(&'static str, String)>,
     paint: Paint,
 ) -> Vec<(&'static str, String)> {

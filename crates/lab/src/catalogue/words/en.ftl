@@ -95,6 +95,7 @@ field-of = { $label } for { $node }
 list-end = { $before } and { $last }
 word-nothing = none
 word-others = all other nodes
+word-entry = { $term }: { $command }
 word-millis = { $number } ms
 word-micros = { $number } µs
 word-seconds = { $number } s

@@ -1,26 +1,24 @@
 //! Pictures of a moment as SVG: the stage, the space-time diagram, the logs.
 //!
-//! The stage is laid out by [`crate::picture`], and only painted here.
+//! They are laid out by the crate `faultline-picture`, and only painted here.
 
 mod paint;
 pub(super) mod slide;
-mod small_marks;
-mod spacetime;
-mod svg;
+mod space_time;
 pub(super) mod swarm_picture;
-mod log_table;
 
-use crate::base::export_text::{shortened, xml_text};
+use crate::base::export_text::xml_text;
 use crate::base::scene::{Moment, Scene};
+use crate::lower_views::{seconds_text, table_of_scene};
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
 use crate::run::event_text::EventFormatter;
+use crate::run::node_table::NodeTable;
 use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
-use svg::{INK, Point, SOFT, Svg, TextStyle};
 
 pub use paint::{Theme, paint};
 
@@ -45,21 +43,10 @@ pub const NODES_MAX: usize = 200;
 /// The size of the stage, unless another is asked for.
 pub const STAGE_SIZE: picture::Point = picture::Point::new(WIDTH, 600.0);
 
-/// The width of a picture and its margin, in pixels.
+/// The width of a picture, in pixels.
 const WIDTH: f32 = 1000.0;
-const MARGIN: f32 = 28.0;
-/// The upper end of the drawing, below the title.
-const TOP: f32 = 70.0;
-/// How many characters of the title fit beside the time.
-const TITLE_CHARS_MAX: usize = 80;
-
-/// The data that a picture is drawn from.
-struct DrawingInput<'a> {
-    recording: &'a HeadlessRun,
-    scene: &'a Scene,
-    /// The beginning of a space-time diagram.
-    from: Option<Time>,
-}
+/// How many columns a table has at most.
+const COLUMNS_MAX: usize = 20;
 
 /// Draws a scenario at a moment. A space-time diagram begins at `from`. There is no picture if the
 /// run reaches its maximum length before that moment.
@@ -72,19 +59,19 @@ pub fn draw(
     from: Option<Time>,
     view: PictureKind,
 ) -> Result<Option<String>, Error> {
-    let diagram: fn(&DrawingInput<'_>) -> Result<Svg, Error> = match view {
-        PictureKind::Graph => return draw_stage(scenario, at, STAGE_SIZE, Theme::Light),
-        PictureKind::SpaceTime => spacetime::draw,
-        PictureKind::Log => |subject| Ok(log_table::draw(subject)),
-    };
+    if view == PictureKind::Graph {
+        return draw_stage(scenario, at, STAGE_SIZE, Theme::Light);
+    }
     let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-    let mut svg = diagram(&DrawingInput { recording: &recording, scene: &scene, from })?;
-    let title = title(&scenario.protocol, &scenario.title);
-    let heading = shortened(&title, TITLE_CHARS_MAX);
-    svg.text((MARGIN, 36.0), &heading, TextStyle::new(18.0, INK).start().bold());
-    let time = format!("{} s", seconds_text(at));
-    svg.text((WIDTH - MARGIN, 36.0), &time, TextStyle::new(16.0, SOFT).end());
-    Ok(Some(svg.finish(&format!("{title}, at {time}"))))
+    let drawing = if view == PictureKind::SpaceTime {
+        space_time::lay_out(&recording, &scene, from)?
+    } else {
+        let table = NodeTable::of(recording.about, &recording.play, COLUMNS_MAX);
+        table_of_scene(table, &recording.play, &scene).lay_out(WIDTH)
+    };
+    let heading = heading(&scenario.protocol, &scenario.title, at);
+    let picture = layout::with_caption(drawing.into_picture(), &heading, "");
+    Ok(Some(paint(&picture, Theme::Light, &heading)))
 }
 
 /// Draws the stage at a moment, as [`PictureKind::Graph`] does, in this size and theme. The title,
@@ -101,8 +88,7 @@ pub fn draw_stage(
     let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
     let violations: Vec<u32> =
         recording.broken(0..scene.moment.events).map(|it| it.event).collect();
-    let title = title(&scenario.protocol, &scenario.title);
-    let heading = format!("{title}, at {} s", seconds_text(at));
+    let heading = heading(&scenario.protocol, &scenario.title, at);
     let sentence = last_marked_event(&recording).unwrap_or_default();
     let direction = picture::Direction::new(scenario, true, Some(at));
     let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
@@ -158,9 +144,8 @@ pub fn draw_session_as_shown(
 
 /// The title of a session with its time, and its latest event.
 fn caption(session: &Session) -> (String, String) {
-    let (title, time) = (title(session.protocol(), session.title()), session.moment().time);
     let sentence = session.sentence().map(|row| row.text).unwrap_or_default();
-    (format!("{title}, at {} s", seconds_text(time)), sentence)
+    (heading(session.protocol(), session.title(), session.moment().time), sentence)
 }
 
 /// A line of text by the middle of its left end.
@@ -202,11 +187,8 @@ pub(super) fn title(protocol: &str, scenario: &str) -> String {
     }
 }
 
-/// A time in seconds, without trailing zeros.
-fn seconds_text(time: Time) -> String {
-    let text = time.to_string();
-    let text = text.trim_end_matches('0');
-    text.strip_suffix('.').unwrap_or(text).to_owned()
+fn heading(protocol: &str, scenario: &str, time: Time) -> String {
+    format!("{}, at {} s", title(protocol, scenario), seconds_text(time))
 }
 
 fn witnesses(recording: &HeadlessRun) -> Vec<NodeId> {
@@ -221,11 +203,6 @@ fn witnesses(recording: &HeadlessRun) -> Vec<NodeId> {
             record.node_id().into_iter().chain(second)
         })
         .collect()
-}
-
-/// The point at a share of the way between two points.
-fn interpolate((x, y): Point, (to_x, to_y): Point, share: f32) -> Point {
-    (x + (to_x - x) * share, y + (to_y - y) * share)
 }
 
 /// The last marked event as a sentence, or the last note if no event is marked.

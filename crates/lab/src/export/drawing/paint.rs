@@ -1,6 +1,6 @@
 //! Paints a picture as SVG, in the colours of the page's themes.
 
-use super::svg::escape;
+use crate::base::export_text::xml_text;
 use crate::picture::{Colour, FONT_FAMILY, Font, Paint, Picture, Point, Rect, Shape, Subject};
 use std::fmt::Write;
 
@@ -66,10 +66,10 @@ pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" \
          width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" font-family=\"{FONT_FAMILY}\" \
-         stroke-linejoin=\"round\" stroke-linecap=\"round\">\n<title>"
+         stroke-linejoin=\"round\" stroke-linecap=\"round\">\n"
     );
-    escape(title, &mut svg);
-    let _ = writeln!(svg, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
+    let _ = writeln!(svg, "<title>{}</title>", xml_text(title));
+    let _ = writeln!(svg, "<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
     for mark in &picture.marks {
         let is_line = matches!(mark.subject, Subject::Link(..))
             && !mark.shapes.iter().any(|it| matches!(it, Shape::Text(..)));
@@ -107,8 +107,7 @@ fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Resul
             write!(svg, "textLength=\"{width:.1}\" lengthAdjust=\"spacingAndGlyphs\" ")?;
             let weight = if *is_bold { " font-weight=\"bold\"" } else { "" };
             write!(svg, "fill=\"{}\"{weight}>", theme.value(*colour))?;
-            escape(text, svg);
-            writeln!(svg, "</text>")
+            writeln!(svg, "{}</text>", xml_text(text))
         }
         Shape::Sign(rect, elements, colour) => {
             let (Rect { left, top, .. }, scale) = (rect, rect.size().x / 24.0);
@@ -132,4 +131,21 @@ fn write_paint(svg: &mut String, paint: Paint, theme: Theme) -> std::fmt::Result
         svg.push_str(" stroke-dasharray=\"4 5\"");
     }
     writeln!(svg, "/>")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{layout, push_mark, text_at};
+    use super::*;
+
+    #[test]
+    fn a_text_cannot_end_its_element() {
+        let text = "</text><script>\u{7}\u{fffe}\u{ffff}&\"";
+        let shape = text_at(Point::default(), text, layout::font(12.0, false), Colour::Ink);
+        let mut picture = layout::empty_picture(Point::new(10.0, 10.0));
+        push_mark(&mut picture, vec![shape]);
+        let svg = paint(&picture, Theme::Light, "<&>");
+        assert!(svg.contains("&lt;/text&gt;&lt;script&gt;   &amp;&quot;</text>"), "{svg}");
+        assert!(svg.contains("<title>&lt;&amp;&gt;</title>"));
+    }
 }

@@ -2,17 +2,14 @@
 //! course up to now.
 
 use super::{push_mark, text_at};
+use crate::lower_views::{SLICES_MIN, role_colour, swarm_chart};
 use crate::picture::{Colour, Font, Picture, Point, Rect, Shape};
 use crate::swarm::{RoleCount, SwarmSession, group_digits};
-use faultline_kernel::RoleShape;
-use faultline_picture::internal::{self as layout, line};
+use faultline_picture::internal as layout;
 
 /// The cells that are drawn. One for each of a million nodes would be too small to see.
 const COLUMNS: usize = 60;
 const ROWS: usize = 20;
-/// A line of the chart has at most about this many points, and space for at least so many slices.
-const POINTS_MAX: usize = 200;
-const SLICES_MIN: usize = 24;
 const MARGIN: f32 = 12.0;
 const FONT: Font = layout::font(14.0, false);
 
@@ -23,42 +20,26 @@ pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
     let roles = swarm.role_counts();
     let mut shapes = cells(swarm, &roles, Rect { bottom: below_cells, ..area });
     let mut place = Point::new(area.left, below_cells + 20.0);
-    let chart = Rect { top: below_cells + 42.0, ..area };
-    shapes.push(Shape::Box(chart, 0.0, line(Colour::Rule, 1.0)));
     for (index, role) in
         roles.iter().enumerate().filter(|it| it.1.shape.is_some() || it.1.count > 0)
     {
         let swatch = Rect::around(place + Point::new(7.0, 0.0), Point::new(14.0, 14.0));
         let text = format!("{} {}", role.word, group_digits(role.count.into()));
-        let fill = Some(colour(&roles, index));
+        let fill = Some(role_colour(index, role.shape));
         shapes.push(Shape::Box(swatch, 3.0, layout::area(fill)));
         shapes.push(text_at(place + Point::new(20.0, 0.0), &text, FONT, Colour::Ink));
         place.x += layout::text_width(FONT, &text) + 44.0;
-        shapes.push(Shape::Path(course(swarm, index, chart), line(colour(&roles, index), 2.5)));
     }
     let sample = format!("Cells: a sample of {} nodes", group_digits((COLUMNS * ROWS) as u64));
     let left = area.right - layout::text_width(FONT, &sample);
     if swarm.count() as usize > COLUMNS * ROWS && left > place.x {
         shapes.push(text_at(Point::new(left, place.y), &sample, FONT, Colour::Soft));
     }
-    let mut picture = layout::empty_picture(size);
+    let chart = swarm_chart(swarm, swarm.slice(), swarm.slice().max(SLICES_MIN));
+    let mut picture = chart.lay_out(Rect { top: below_cells + 42.0, ..area }).into_picture();
+    picture.size = size;
     push_mark(&mut picture, shapes);
     picture
-}
-
-/// The colour of the role with this index, near to the one that it has in the page.
-fn colour(roles: &[RoleCount], index: usize) -> Colour {
-    match (roles[index].shape, index) {
-        (None, _) => Colour::Ink,
-        (Some(RoleShape::Plain), 0) => Colour::Quiet,
-        (Some(RoleShape::Plain), 1) => Colour::Hue(1),
-        (Some(RoleShape::Plain | RoleShape::Diamond), _) => Colour::Hue(2),
-        (Some(RoleShape::Crowned), _) => Colour::Named(4),
-        (Some(RoleShape::Dashed), _) => Colour::Warning,
-        (Some(RoleShape::Square), _) => Colour::Good,
-        (Some(RoleShape::Hexagon), _) => Colour::Node,
-        (Some(RoleShape::Filled), _) => Colour::Named(1),
-    }
 }
 
 /// The cells of nodes at even distances, from the first on. Neighbours of one role are one shape.
@@ -76,26 +57,13 @@ fn cells(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
             let size = Point::new(cell.x * number(alike.len()), cell.y);
             let index = roles.iter().position(|role| role.cell == alike[0]);
             // The first role is the one in which nothing has happened to a node.
-            let fill = index.map(|it| if it == 0 { Colour::Rule } else { colour(roles, it) });
-            let paint = layout::area(fill);
+            let colour = |it| if it == 0 { Colour::Rule } else { role_colour(it, roles[it].shape) };
+            let paint = layout::area(index.map(colour));
             shapes.push(Shape::Box(Rect::at(corner, size).grown(-0.5), 0.0, paint));
             corner.x += size.x;
         }
     }
     shapes
-}
-
-/// The share of the nodes that have a role, from the first slice to the one that is shown.
-fn course(swarm: &SwarmSession, role: usize, chart: Rect) -> Vec<Point> {
-    let now = swarm.slice() as usize;
-    let (stride, slices) = (now / POINTS_MAX + 1, now.max(SLICES_MIN));
-    let counts = swarm.counts_over_time(role).enumerate().take(now + 1);
-    let point = |(slice, count): (usize, u32)| {
-        let share = number(count as usize) / number(swarm.count().max(1) as usize);
-        let x = chart.left + chart.size().x * number(slice) / number(slices);
-        Point::new(x, chart.bottom - chart.size().y * share)
-    };
-    counts.filter(|(slice, _)| slice % stride == 0 || *slice == now).map(point).collect()
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a float holds the number of a million nodes")]

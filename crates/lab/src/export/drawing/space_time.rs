@@ -1,0 +1,57 @@
+//! Which part of a run the space-time diagram in a file shows, and how large it is.
+
+use super::WIDTH;
+use crate::base::scene::Scene;
+use crate::lower_views::{Drawing, diagram_of_scene};
+use crate::picture::Point;
+use crate::{Error, HeadlessRun};
+use faultline_kernel::{Span, Time};
+use faultline_sim::{EventKind, Record};
+
+/// How many messages are drawn if no beginning is given.
+const DEFAULT_MESSAGES: usize = 60;
+/// How many messages are drawn at most.
+const MESSAGES_MAX: usize = 5_000;
+/// The shortest time that is drawn if no beginning is given.
+const SHOWN_TIME_MIN: Span = Span(20_000);
+/// The height of a row, and that of a row in a diagram of many nodes.
+const ROW_HEIGHT: f32 = 84.0;
+const LOW_ROW_HEIGHT: f32 = 34.0;
+const HIGH_ROWS_MAX: u16 = 12;
+/// The height of the axis and the margins together.
+const FRAME_HEIGHT: f32 = 40.0;
+
+pub(super) fn lay_out(
+    recording: &HeadlessRun,
+    scene: &Scene,
+    from: Option<Time>,
+) -> Result<Drawing, Error> {
+    let until = scene.moment.time;
+    if from.is_some_and(|from| from >= until && from > Time::ZERO) {
+        return Err(Error::new("the diagram begins after its end"));
+    }
+    let length = until.since(from.unwrap_or_else(|| default_start(recording, until)));
+    let diagram = diagram_of_scene(recording.about, &recording.play, scene, length);
+    let count = diagram.run.arrows.len();
+    if count > MESSAGES_MAX {
+        return Err(Error::new(format!(
+            "{count} messages are too many to draw; set a later --from"
+        )));
+    }
+    let rows = u16::try_from(scene.nodes.len()).unwrap_or(u16::MAX);
+    let row_height = if rows <= HIGH_ROWS_MAX { ROW_HEIGHT } else { LOW_ROW_HEIGHT };
+    Ok(diagram.lay_out(Point::new(WIDTH, FRAME_HEIGHT + row_height * f32::from(rows))))
+}
+
+/// The time at which the first of the last messages was sent. Routine messages do not count. It is
+/// before the moment, though all messages may have been sent just then.
+fn default_start(recording: &HeadlessRun, until: Time) -> Time {
+    let log = recording.log();
+    let is_relevant = |record: &&Record| {
+        record.kind() == EventKind::Send
+            && !recording.about.messages[usize::from(record.subkind())].routine
+    };
+    let all = (0..log.len()).rev().filter_map(|event| log.get(event));
+    let first = all.filter(is_relevant).take(DEFAULT_MESSAGES).last();
+    first.map_or(Time::ZERO, |it| it.time).min(Time(until.0.saturating_sub(SHOWN_TIME_MIN.0)))
+}

@@ -1,0 +1,138 @@
+//! What the views of a whole run show, for the page and for files. The crate `faultline-picture`
+//! lays them out. This module is not part of the compatibility promise: any release may change it.
+
+pub use faultline_picture::lower_views::*;
+
+use crate::base::export_text::shortened;
+use crate::base::scene::{Condition, Scene, SceneNode};
+use crate::catalogue::words;
+use crate::picture::Colour;
+use crate::run::node_table::NodeTable;
+use crate::run::scenario_run::ScenarioRun;
+use crate::run::space_time;
+use crate::session::Session;
+use crate::swarm::SwarmSession;
+use faultline_kernel::{CellState, ProtocolInfo, RoleShape, Span, StripCell, Time};
+use faultline_sim::MarkLevel;
+
+/// The chart of a swarm is at least this many slices wide, so that its curves are seen to grow.
+pub const SLICES_MIN: u32 = 24;
+/// How many characters of a name a heading has at most.
+const NAME_CHARS_MAX: usize = 40;
+
+/// The space-time diagram of the time before the moment of a session.
+#[must_use]
+pub fn space_time_diagram(session: &Session, length: Span) -> SpaceTimeDiagram {
+    diagram_of_scene(session.about(), &session.branch_run().play, &session.scene(), length)
+}
+
+pub(crate) fn diagram_of_scene(
+    about: &'static ProtocolInfo,
+    play: &ScenarioRun,
+    scene: &Scene,
+    length: Span,
+) -> SpaceTimeDiagram {
+    let until = scene.moment.time;
+    SpaceTimeDiagram {
+        run: space_time::since(about, play, scene, Time(until.0.saturating_sub(length.0))),
+        rows: row_headings(play, scene),
+        until,
+        length,
+        time_label: |time| words::say("word-seconds", &[("number", seconds_text(time).into())]),
+        selected: None,
+        causes: Vec::new(),
+    }
+}
+
+/// The logs of all nodes at the moment of a session, or their fields if the protocol has no log.
+#[must_use]
+pub fn table(session: &Session, columns_max: usize) -> Table {
+    table_of_scene(session.node_table(columns_max), &session.branch_run().play, &session.scene())
+}
+
+pub(crate) fn table_of_scene(table: NodeTable, play: &ScenarioRun, scene: &Scene) -> Table {
+    let (columns, cells): (Vec<String>, Vec<Vec<TableCell>>) = match table {
+        NodeTable::Logs { first, columns, rows, has_terms } => {
+            let row = |entries: Vec<(usize, StripCell)>| {
+                let mut row = vec![TableCell::Value(String::new()); columns];
+                for (column, cell) in entries {
+                    row[column] = entry(&cell, has_terms);
+                }
+                row
+            };
+            let indices = (first..first + columns).map(|index| index.to_string());
+            (indices.collect(), rows.into_iter().map(row).collect())
+        }
+        NodeTable::Fields { names, rows } => {
+            let row = |values: Vec<String>| values.into_iter().map(TableCell::Value).collect();
+            (names, rows.into_iter().map(row).collect())
+        }
+    };
+    Table { columns, rows: row_headings(play, scene).into_iter().zip(cells).collect() }
+}
+
+fn entry(cell: &StripCell, has_terms: bool) -> TableCell {
+    let mut text = cell.text.to_string();
+    if has_terms {
+        text = words::say("word-entry", &[("term", cell.hue.into()), ("command", text.into())]);
+    }
+    TableCell::Entry { text, hue: cell.hue, is_settled: cell.state == CellState::Settled }
+}
+
+fn row_headings(play: &ScenarioRun, scene: &Scene) -> Vec<RowHeading> {
+    let heading = |node: &SceneNode| RowHeading {
+        node: node.id,
+        name: shortened(&play.names().of(node.id), NAME_CHARS_MAX),
+        short_name: shortened(&play.short_name(node.id), NAME_CHARS_MAX),
+        status: words::plain(match node.condition {
+            Condition::Up => node.role_word,
+            Condition::Down => "picture-crashed",
+            Condition::Paused => "picture-paused",
+        }),
+        badge: node.badge,
+    };
+    scene.nodes.iter().map(heading).collect()
+}
+
+/// How many nodes of a swarm have each role, up to the slice `last`, in a chart that is `length`
+/// slices wide. A role that no node has had has no curve.
+#[must_use]
+#[expect(clippy::cast_precision_loss, reason = "a float holds the number of a million nodes")]
+pub fn swarm_chart(swarm: &SwarmSession, last: u32, length: u32) -> Chart {
+    let curve = |(index, shape)| {
+        let counts = swarm.counts_over_time(index).take(last as usize + 1);
+        let counts: Vec<f32> = counts.map(|count| count as f32).collect();
+        let is_used = counts.iter().any(|count| *count > 0.0);
+        Series::Curve(if is_used { counts } else { Vec::new() }, role_colour(index, shape))
+    };
+    let inputs = swarm.input_slices().take_while(|slice| *slice <= length);
+    Chart {
+        length: length as f32,
+        top: swarm.count().max(1) as f32,
+        series: swarm.role_counts().iter().map(|role| role.shape).enumerate().map(curve).collect(),
+        events: inputs.map(|slice| (MarkLevel::Intervention, slice as f32)).collect(),
+        now: swarm.slice() as f32,
+    }
+}
+
+/// The colour of a swarm's role in a file, near to the one that it has in the page.
+pub(crate) fn role_colour(index: usize, shape: Option<RoleShape>) -> Colour {
+    match (shape, index) {
+        (None, _) => Colour::Ink,
+        (Some(RoleShape::Plain), 0) => Colour::Quiet,
+        (Some(RoleShape::Plain), 1) => Colour::Hue(1),
+        (Some(RoleShape::Plain | RoleShape::Diamond), _) => Colour::Hue(2),
+        (Some(RoleShape::Crowned), _) => Colour::Named(4),
+        (Some(RoleShape::Dashed), _) => Colour::Warning,
+        (Some(RoleShape::Square), _) => Colour::Good,
+        (Some(RoleShape::Hexagon), _) => Colour::Node,
+        (Some(RoleShape::Filled), _) => Colour::Named(1),
+    }
+}
+
+/// A time in seconds, without trailing zeros.
+pub(crate) fn seconds_text(time: Time) -> String {
+    let text = time.to_string();
+    let text = text.trim_end_matches('0');
+    text.strip_suffix('.').unwrap_or(text).to_owned()
+}
