@@ -10,8 +10,8 @@ use faultline_kernel::NodeId;
 use serde_json::Value;
 
 /// The keys of a scenario below which nodes are named, and the keys there that name them.
-const PARTS: [&str; 5] = ["network", "inputs", "branches", "steps", "expect"];
-const NODE_KEYS: [&str; 7] = ["node", "from", "to", "about", "of", "groups", "up"];
+const PARTS: [&str; 6] = ["network", "inputs", "branches", "steps", "expect", "subject"];
+const NODE_KEYS: [&str; 8] = ["node", "from", "to", "about", "of", "groups", "up", "subject"];
 /// The tables whose keys are nodes.
 const TABLES: [&str; 3] = ["disks", "names", "places"];
 
@@ -55,9 +55,9 @@ impl Speller {
         Ok(())
     }
 
-    /// What a step points at, such as `n0>n1:gossip` or `figure.n2`.
+    /// What a step points at, such as `n0>n1#gossip` or `figure.n2`.
     fn target(&self, written: &str) -> Result<String, Error> {
-        let (part, text) = written.split_at(written.find(':').unwrap_or(written.len()));
+        let (part, text) = written.split_at(written.find([':', '#']).unwrap_or(written.len()));
         let end = |end: &str| match end.strip_prefix("figure.") {
             Some(node) => Ok(["figure.", &self.node(node)?].concat()),
             None if ["*", "client", "premise", "figure"].contains(&end) => Ok(end.to_owned()),
@@ -78,5 +78,26 @@ impl Speller {
             let (written, names) = (quoted(written), self.names.join(", "));
             Error::new(format!("there is no node “{written}”; there are {names}"))
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn the_subject_and_targets_with_labels_have_the_names_of_the_program() {
+        let scenario = |[first, second]: [&str; 2]| {
+            let on = [format!("{first}>{second}#gossip"), format!("{second}:n0")];
+            json!({
+                "config": { "nodes": 2 }, "subject": [second], "steps": [{ "point": { "on": on } }],
+            })
+        };
+        let mut written = scenario(["n0", "n1"]);
+        respell(&mut written, Spelling::Ids).expect("it has both nodes");
+        assert_eq!(written, scenario(["n1", "n2"]));
+        respell(&mut written, Spelling::Names).expect("writing never fails");
+        assert_eq!(written, scenario(["n0", "n1"]));
     }
 }
