@@ -205,14 +205,14 @@ fn scalar(name: &str, value: &Value) -> Option<Value> {
     }
 }
 
-/// What a step points at. One thing needs no list, and only a text after a colon keeps its capitals
-/// and inner spaces.
+/// What a step points at. One thing needs no list. Only a label or a text keeps its capitals,
+/// hyphens and inner spaces.
 fn targets(value: &Value) -> Value {
     let target = |value: &Value| {
         let Some(written) = value.as_str() else { return value.clone() };
-        let (part, text) = written.split_at(written.find(':').unwrap_or(written.len()));
-        let text = text.strip_prefix(':').map(|text| [":", text.trim()].concat());
-        (key(part).replace('_', "") + &text.unwrap_or_default()).into()
+        let (part, rest) = written.split_at(written.find([':', '#']).unwrap_or(written.len()));
+        let (sign, text) = rest.split_at(rest.len().min(1));
+        [&key(part).replace('_', ""), sign, text.trim()].concat().into()
     };
     match value {
         Value::Array(items) => items.iter().map(target).collect(),

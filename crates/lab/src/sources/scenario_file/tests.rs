@@ -188,3 +188,16 @@ fn a_wrong_request_is_told_which_ones_there_are() {
         assert!(!said.contains("untagged") && !said.contains("none of the forms"), "{said}");
     }
 }
+
+#[test]
+fn the_label_of_a_target_keeps_its_hyphens_capitals_and_colons() {
+    let step = r#"
+        [[steps]]
+        at = "1s"
+        text = "Look."
+        point = { on = ["N1 # voted-for ", "Figure.N2#entry(key=X)", "figure#'a: b'", "n1: #2"] }
+    "#;
+    let scenario = read(&[TOML, step].concat()).expect("it is valid");
+    let targets = &scenario.pointer(0).expect("the step points").on;
+    assert_eq!(targets, &["n1#voted-for", "figure.n2#entry(key=X)", "figure#'a: b'", "n1:#2"]);
+}
