@@ -16,7 +16,11 @@ pub(crate) const NO_FORM_FITS: &str = "its keys and values fit none of the forms
 
 /// What is wrong, and where. The function that returned it has changed nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Error {
+pub struct Error(Box<PathAndMessage>);
+
+/// It is boxed, because every `?` in the code that serde derives has code that moves an error.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct PathAndMessage {
     path: Vec<PathStep>,
     message: String,
 }
@@ -33,23 +37,23 @@ pub enum PathStep {
 impl Error {
     /// What is wrong, without the place.
     pub(crate) fn message(&self) -> &str {
-        &self.message
+        &self.0.message
     }
 
     pub(crate) fn new(message: impl Into<String>) -> Self {
-        Self { path: Vec::new(), message: message.into() }
+        Self(Box::new(PathAndMessage { path: Vec::new(), message: message.into() }))
     }
 
     /// The same error, in a part of a larger whole.
     pub(crate) fn within(mut self, step: impl Into<PathStep>) -> Self {
-        self.path.insert(0, step.into());
+        self.0.path.insert(0, step.into());
         self
     }
 
     /// The way to the part that is wrong; empty if it is the whole.
     #[must_use]
     pub fn path(&self) -> &[PathStep] {
-        &self.path
+        &self.0.path
     }
 }
 
@@ -76,8 +80,8 @@ impl fmt::Display for PathStep {
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let path: String = self.path.iter().map(|step| format!("{step}: ")).collect();
-        f.write_str(&truncate_middle(path + &self.message, MESSAGE_CHARS_MAX))
+        let path: String = self.0.path.iter().map(|step| format!("{step}: ")).collect();
+        f.write_str(&truncate_middle(path + &self.0.message, MESSAGE_CHARS_MAX))
     }
 }
 

@@ -68,7 +68,7 @@ fn fields(
 }
 
 /// The last event that happened at the node.
-fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Option<u32> {
+pub(crate) fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Option<u32> {
     let first = moment.events.saturating_sub(2_000);
     let at_node =
         |event: &u32| play.run.log().get(*event).is_some_and(|record| record.node == node.0);

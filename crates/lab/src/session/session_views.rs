@@ -288,6 +288,21 @@ impl Session {
         inspector::message(self.protocol.about, &self.branch_run().play, name)
     }
 
+    /// The `last_event` of a node's inspector, without the code that makes the rest of it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_event_at(&self, node: NodeId) -> Option<u32> {
+        inspector::last_event(&self.branch_run().play, self.cursor, node)
+    }
+
+    /// The event that sent a message, while the message is in flight.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sending_of(&self, name: &MessageId) -> Option<u32> {
+        let mut flights = self.branch_run().play.run.view().flights();
+        flights.find(|flight| flight.name == *name).map(|flight| flight.sent_by)
+    }
+
     /// The properties, and whether they hold at this moment.
     #[must_use]
     pub fn properties(&self) -> Vec<PropertyRow> {

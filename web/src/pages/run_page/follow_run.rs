@@ -55,7 +55,7 @@ impl RunPage {
     /// Deselects a message that has arrived or was lost.
     pub(super) fn deselect_arrived_message(&mut self) {
         if let Some(Selection::Message(name)) = self.selection
-            && self.lab.read(|session| session.message_panel(&name).is_none())
+            && self.lab.read(|session| session.sending_of(&name).is_none())
         {
             self.selection = None;
         }

@@ -45,8 +45,8 @@ impl RunPage {
     /// The event of which *Why?* asks: the last one of the selection, or else the latest one.
     pub(super) fn event_to_explain(&self) -> Option<u32> {
         self.lab.read(|session| match self.selection {
-            Some(Selection::Node(node)) => session.node_panel(node)?.last_event,
-            Some(Selection::Message(name)) => session.message_panel(&name)?.sent_by,
+            Some(Selection::Node(node)) => session.last_event_at(node),
+            Some(Selection::Message(name)) => session.sending_of(&name),
             Some(Selection::Link(..)) | None => Some(session.sentence()?.event),
         })
     }
