@@ -14,7 +14,6 @@ use crate::opening::warnings::{cannot_open, invalid_options_text};
 use crate::pages::run_page::RunPage;
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
-use crate::state::playable::Playable;
 use crate::{code, course};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -157,7 +156,7 @@ fn run_page(
     let lab = LabHandle::open(open_session(scenario, view_options)?);
     let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
     let through = view_options.plays_without_reader() && !stands;
-    lab.change(|session| session.start(view_options, through))?;
+    lab.start(view_options, through)?;
     let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
     let start_time = lab.read(|session| session.moment().time);
     let view_options = view_options.clone();

@@ -1,8 +1,11 @@
 //! The page's access to the lab: one session and one diagram, shared by all parts of the page.
 
-use crate::base::lab::{Command, Scenario, Session, StoryDraft, StoryPhase, StoryView};
+use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft, StoryPhase, StoryView};
 use crate::base::node_names::NodeNames;
+use crate::base::view_options::ViewOptions;
 use crate::diagram::painter::Painter;
+use crate::state::playable::Playable;
+use faultline_lab::Error;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -93,9 +96,48 @@ impl LabHandle {
         session.apply(command).map_err(|error| error.to_string())
     }
 
-    /// Changes the session in a way for which there is no command.
-    pub(crate) fn change<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
-        change(&mut self.0.session.borrow_mut())
+    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
+    pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
+        self.0.session.borrow_mut().go_on(command, through)
+    }
+
+    /// Sends the commands that the view options ask for when the page opens.
+    pub(crate) fn start(&self, options: &ViewOptions, through: bool) -> Result<(), String> {
+        self.0.session.borrow_mut().start(options, through)
+    }
+
+    /// Sends the commands for a key of a clicker. Returns whether the story had any use for it.
+    pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
+        self.0.session.borrow_mut().turn_page(forward)
+    }
+
+    /// Lets a handler of the embedding interface turn a request of the host into commands.
+    pub(crate) fn serve_host<Request, Reply>(
+        &self,
+        handler: fn(&mut Session, Request) -> Reply,
+        request: Request,
+    ) -> Reply {
+        handler(&mut self.0.session.borrow_mut(), request)
+    }
+
+    /// Shows another view of the protocol. Like the next two, it does not change the run.
+    pub(crate) fn set_view(&self, id: &str) {
+        self.0.session.borrow_mut().set_focus(id);
+    }
+
+    /// Tells the views which node is selected.
+    pub(crate) fn select(&self, node: Option<NodeId>) {
+        self.0.session.borrow_mut().select(node);
+    }
+
+    /// Puts a node at a place, or with `None` where the layout has it.
+    pub(crate) fn place_node(&self, node: NodeId, place: Option<[u16; 2]>) {
+        self.0.session.borrow_mut().place_node(node, place);
+    }
+
+    /// Puts a node back where it was before the reader moved it.
+    pub(crate) fn put_node_back(&self, node: NodeId) {
+        self.place_node(node, self.read(|session| session.home_place(node)));
     }
 
     /// Replaces the session by that of another scenario.
@@ -193,6 +235,11 @@ impl LabHandle {
             session.work(EVENTS_PER_FRAME);
         }
         session.tick(elapsed_ms) || seeking
+    }
+
+    /// Advances the run by whole steps, for a reader who wants no motion.
+    pub(crate) fn advance_in_steps(&self, elapsed_ms: f64) {
+        self.0.session.borrow_mut().tick_in_steps(elapsed_ms);
     }
 
     /// Sets the painter of the diagram.

@@ -99,7 +99,7 @@ impl FrameLoop {
             return;
         }
         self.stepped_at = now;
-        lab.change(|session| session.tick_in_steps(REDUCED_MOTION_STEP_MS));
+        lab.advance_in_steps(REDUCED_MOTION_STEP_MS);
     }
 
     fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {

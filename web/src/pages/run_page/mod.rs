@@ -30,7 +30,6 @@ use crate::panel::story::RunStory;
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use crate::state::playable::Playable;
 use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
 use crate::widgets::header::Header;
 use crate::widgets::playback_controls::{self, PlaybackControls, PlaybackRefs};
@@ -175,6 +174,7 @@ impl Component for RunPage {
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
         early_keys::follow(self.common.dialog.get(), dialogs::loaded().is_some());
+        self.lab.select(self.selected_node());
         self.view_version = self.lab.view_version(self.view_version.epoch);
         self.update_notice();
         self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
@@ -322,7 +322,7 @@ impl RunPage {
 
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     fn go_on(&mut self, command: Command, through: bool) {
-        if let Err(reason) = self.lab.change(|session| session.go_on(command, through)) {
+        if let Err(reason) = self.lab.go_on(command, through) {
             self.warn(reason);
         }
     }

@@ -79,7 +79,7 @@ impl Page for RunPage {
         }
         // The request was read with them.
         let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };
-        self.lab.change(|session| (messages.control)(session, request))
+        self.lab.serve_host(messages.control, request)
     }
 }
 

@@ -12,7 +12,7 @@ impl RunPage {
     pub(super) fn turn_page(&mut self, forward: bool) {
         let is_used = match self.place {
             Some(_) => Ok(scroll_text(forward)),
-            None => self.lab.change(|session| session.turn_page(forward)),
+            None => self.lab.turn_page(forward),
         };
         match is_used {
             Ok(true) => {}

@@ -18,6 +18,10 @@ impl RunPage {
         }
     }
 
+    pub(super) fn selected_node(&self) -> Option<NodeId> {
+        if let Some(Selection::Node(node)) = self.selection { Some(node) } else { None }
+    }
+
     pub(super) fn click_node(&mut self, node: NodeId) {
         let condition = self
             .lab

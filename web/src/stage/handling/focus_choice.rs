@@ -20,7 +20,7 @@ pub(super) fn view(props: &HandlingProps) -> Html {
     let onchange = Callback::from(move |event: Event| {
         if let Some(select) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
         {
-            lab.change(|session| session.set_focus(&select.value()));
+            lab.set_view(&select.value());
             send.emit(UserAction::Redraw);
             if !select.value().is_empty() {
                 spawn_local(load_figures(lab.clone(), send.clone()));
@@ -54,6 +54,6 @@ async fn load_figures(lab: LabHandle, send: Callback<UserAction>) {
     }
     // As a change of the session, so that the picture as text follows too.
     let focus = lab.read(|session| session.focus().to_owned());
-    lab.change(|session| session.set_focus(&focus));
+    lab.set_view(&focus);
     send.emit(UserAction::Redraw);
 }

@@ -214,11 +214,11 @@ impl HandlingProps {
         let place = [centre.x / size.x, centre.y / size.y].map(thousandths);
         let (lab, outline) = (&self.stage.lab, self.outline(node));
         let before = lab.read(|session| session.node_place(node));
-        lab.change(|session| session.place_node(node, Some(place)));
+        lab.place_node(node, Some(place));
         lab.draw();
         // In lanes or on a ring a node has no other place, and the link need not keep one.
         if self.outline(node) == outline {
-            lab.change(|session| session.place_node(node, before));
+            lab.place_node(node, before);
         }
         self.stage.send.emit(UserAction::Redraw);
     }

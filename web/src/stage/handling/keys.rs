@@ -33,7 +33,7 @@ pub(super) fn handle(props: &HandlingProps, event: &KeyboardEvent) -> bool {
             props.bring_in_sight(node);
         }
         ("Delete" | "Backspace", _, Some(node)) => {
-            props.stage.lab.change(|session| session.place_node(node, session.home_place(node)));
+            props.stage.lab.put_node_back(node);
             props.stage.send.emit(UserAction::Redraw);
         }
         (_, Some(direction), None) if props.viewport().zoom > 1.0 && !is_on_slider => {

@@ -101,11 +101,7 @@ pub(super) fn view_buttons(ctx: &Context<Handling>, zoom: f32) -> Html {
     };
     let zoom_by = |factor: f32| ctx.link().callback(move |()| Msg::Zoom(factor));
     let put_back = Callback::from(move |()| {
-        lab.change(|session| {
-            for node in (0..).map(NodeId).take(count) {
-                session.place_node(node, session.home_place(node));
-            }
-        });
+        (0..).map(NodeId).take(count).for_each(|node| lab.put_node_back(node));
         send.emit(UserAction::Redraw);
     });
     let class = classes!(
