@@ -117,7 +117,7 @@ fn write_step(step: &Step, recording: Option<&HeadlessRun>, out: &mut Out) -> Re
         write_question(question, recording, out)?;
     }
     match &step.exercise {
-        Some(exercise) => out.line(&format!("  Exercise: {}", plain(&exercise.text, "  "))),
+        Some(exercise) => out.line(&format!("  Task: {}", plain(&exercise.text, "  "))),
         None => Ok(()),
     }
 }

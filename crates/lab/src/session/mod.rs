@@ -42,6 +42,11 @@ pub(crate) const TICK_EVENTS: u32 = 4_000;
 const EVENTS_MAX: u32 = 10_000_000;
 
 /// An open scenario.
+///
+/// Most programs need only a few of its methods: [`Session::open`] makes one, [`Session::apply`]
+/// plays and changes its run, and [`Session::scene`] and [`Session::picture`] show the current
+/// moment. The others each serve one part of the page, such as a story, a form or a chart, and are
+/// defined in the folder of that part.
 pub struct Session {
     scenario: Scenario,
     /// The staging of the scenario before any node was moved.

@@ -35,7 +35,7 @@ const OBJECTS: [Object; 15] = [
                branches:[branch] time:time-model slice:time rng:rng branch:number moment:moment \
                end:moment check:text counting:counting scene:text golden:time order:order \
                names:names places:places focus:text premise:premise program:text engine:positive \
-               known_as:text",
+               known_as:text subject:subject",
         // `ScenarioFile` takes `order` away.
         read_keys: || keys_of::<Scenario>(&["order"]),
     },
@@ -119,7 +119,7 @@ const OBJECTS: [Object; 15] = [
     },
     Object {
         name: "exercise",
-        section: (STORIES, "Exercises"),
+        section: (STORIES, "Tasks"),
         keys: "text!:text goal!:goal interventions_max:number using:[kind-of-input] start:time \
                within:time hint:text shows:text",
         read_keys: || expected_by::<Scenario>(r#"{"steps":[{"exercise":{"?":0}}]}"#),

@@ -48,6 +48,7 @@ pub(super) fn definitions() -> Definitions {
         "places": by_node(range("thousandths")),
         "thousandths": { "type": "integer", "minimum": 0, "maximum": 1_000 },
         "premise": { "type": ["array", "string"], "items": { "type": "string" }, "maxItems": 4 },
+        "subject": { "type": "array", "items": refer("node"), "maxItems": 8 },
         "target": { "type": "string", "pattern": target },
         "targets": { "anyOf": [refer("target"), targets] },
         "words": { "type": "string", "minLength": 1, "maxLength": 48 },
