@@ -16,3 +16,4 @@ mod protocol_declarations;
 mod receipts;
 mod stories;
 mod tasks;
+mod views;

@@ -1,0 +1,89 @@
+//! Every protocol has a few views, each with a name, and former focuses lead to them.
+
+use crate::support::library_scenarios::scenarios;
+use faultline_kernel::{NodeId, Protocol, Time};
+use faultline_lab::picture::{Point, Subject};
+use faultline_lab::{Command, Input, Scenario, Session};
+use faultline_sim::Party;
+
+use super::pictures::go_to;
+use crate::support::random_commands::{apply, open};
+
+#[test]
+fn every_protocol_has_three_to_five_views_that_are_named_for_no_node() {
+    fn law<P: Protocol>() {
+        let id = P::INFO.id;
+        assert!((3..=5).contains(&P::VIEWS.len()), "{id} has the views {:?}", P::VIEWS);
+        let session = open(&Scenario::plain(id, 1).expect("it needs nothing else"));
+        let mut named: Vec<&str> = session.focuses().into_iter().map(|(view, _)| view).collect();
+        let mut declared = [&[""], &P::VIEWS[1..]].concat();
+        named.sort_unstable();
+        declared.sort_unstable();
+        assert_eq!(named, declared, "{id}: each view needs its text `picture-focus-ID`");
+        for (view, name) in session.focuses() {
+            let mut words = view.split('-').chain(name.split(' '));
+            assert!(words.all(|word| NodeId::parse(word).is_none()), "{id}: {view}, {name}");
+        }
+    }
+    include!(concat!(env!("OUT_DIR"), "/protocols.rs"));
+}
+
+#[test]
+fn no_story_of_the_library_has_a_former_focus() {
+    for (id, story) in scenarios() {
+        assert_eq!(open(&story).focus(), story.staging.focus(), "{id}");
+    }
+}
+
+/// Eight nodes of `echo` in its timeline, which has lanes for four; `None` in a build without it.
+fn timeline_of_eight() -> Option<Session> {
+    let mut scenario = Scenario::plain("echo", 1).ok()?;
+    scenario.config.insert("nodes".to_owned(), 8);
+    let mut session = open(&scenario);
+    session.set_focus("timeline");
+    go_to(&mut session, Time(10_000));
+    Some(session)
+}
+
+fn has_lane(session: &Session, node: NodeId) -> bool {
+    let marks = session.picture(Point::new(900.0, 520.0)).marks;
+    marks.iter().any(|mark| mark.subject == Subject::InFigure(node))
+}
+
+#[test]
+fn a_node_that_the_reader_selects_crashes_or_cuts_off_comes_into_the_picture() {
+    let Some(mut session) = timeline_of_eight() else { return };
+    let [selected, crashed, cut_off] = [5, 6, 7].map(NodeId);
+    assert!([selected, crashed, cut_off].iter().all(|node| !has_lane(&session, *node)));
+    session.select(Some(selected));
+    apply(&mut session, Command::Intervene(Input::Crash { node: crashed }));
+    let groups = vec![vec![Party::Node(cut_off)]];
+    apply(&mut session, Command::Intervene(Input::Cut { groups }));
+    assert_eq!(session.subject().required, [selected, cut_off, crashed]);
+    assert!([selected, crashed, cut_off].iter().all(|node| has_lane(&session, *node)));
+    session.select(None);
+    assert!(!has_lane(&session, selected));
+}
+
+#[test]
+fn the_subject_of_a_milestone_begins_with_the_request_that_caused_it() {
+    let Some(mut session) = timeline_of_eight() else { return };
+    let (asked, neighbour) = (NodeId(6), NodeId(7));
+    apply(&mut session, Command::Intervene(Input::request(asked, None)));
+    go_to(&mut session, Time(90_000));
+    let subject = session.subject();
+    assert_eq!(subject.nodes, [asked, neighbour]);
+    let event = subject.event.expect("the reply has come");
+    assert_eq!(event.caused_since, Time(10_000));
+    assert!(event.time > event.caused_since);
+    assert!(has_lane(&session, asked) && has_lane(&session, neighbour));
+}
+
+#[test]
+fn a_subject_that_names_no_node_of_the_run_is_refused() {
+    let Ok(plain) = Scenario::plain("echo", 1) else { return };
+    let mut written = serde_json::to_value(plain).expect("a scenario is JSON");
+    written["subject"] = serde_json::json!(["n2", "n99"]);
+    let error = Scenario::from_value(&written).expect_err("there is no n99").to_string();
+    assert!(error.contains("subject") && error.contains("there is no n99"), "{error}");
+}
