@@ -3,9 +3,6 @@
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
 
-/// The stage on which a board of up to six boxes side by side has space.
-pub(crate) const BOARD_STAGE: [u16; 2] = [730, 430];
-
 /// Adds a box with its left and upper edge, its width and its height. Returns its place.
 pub(crate) fn add_box(
     board: &mut Tree,

@@ -7,9 +7,6 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 
-/// The stage on which a timeline of up to five lanes has space.
-pub(crate) const TIMELINE_STAGE: [u16; 2] = [750, 450];
-
 /// Lanes for these nodes alone, with the messages of these kinds.
 pub(crate) fn timeline(nodes: Vec<NodeId>, messages: &'static [&'static str]) -> Lanes {
     let mut lanes = Lanes::new(nodes);
