@@ -18,6 +18,9 @@ pub struct ViewSubject {
     pub current: Option<NodeId>,
     /// What has just happened. A story has none, because its steps say where to look.
     pub event: Option<DecisiveEvent>,
+    /// The smallest side of the latest partition, also after it has healed. A story has none,
+    /// because no node may move between its steps.
+    pub cut_off: Vec<NodeId>,
 }
 
 /// The latest fault, violation or milestone of a run.

@@ -36,10 +36,10 @@ pub(crate) fn of(play: &ScenarioRun, events: u32, hints: &SubjectHints) -> ViewS
         subject.nodes = distinct(&[named, pointed, selected], members);
         subject.required = distinct(&[named, selected], members);
     } else {
-        let Happenings { urgent, involved, event } = Happenings::of(play, events);
+        let Happenings { urgent, involved, event, cut_off } = Happenings::of(play, events);
         subject.nodes = distinct(&[selected, &urgent, named, pointed, &involved], members);
         subject.required = distinct(&[selected, &urgent, named], members);
-        subject.event = event;
+        (subject.event, subject.cut_off) = (event, cut_off);
     }
     subject.current = hints.pointed_now.or(subject.nodes.first().copied());
     subject
@@ -63,19 +63,26 @@ struct Happenings {
     /// The nodes of the decisive event and of its causes, and then those of earlier inputs.
     involved: Vec<NodeId>,
     event: Option<DecisiveEvent>,
+    /// The smallest side of the latest partition.
+    cut_off: Vec<NodeId>,
 }
 
 impl Happenings {
     fn of(play: &ScenarioRun, events: u32) -> Self {
         let (log, index) = (play.run.log(), play.log_index());
         let (mut faulty, mut asked, mut last_fault) = (Vec::new(), Vec::new(), None);
+        let mut cut_off = None;
         for event in index.events(EventKind::Input, 0, events).iter().rev().take(EVENTS_READ_MAX) {
             let scheduled = log.get(*event).and_then(|it| play.run.inputs().get(it.other as usize));
             let Some(scheduled) = scheduled else { continue };
             match &scheduled.input {
                 Input::Request { node, .. } | Input::Fire { node, .. } => asked.push(*node),
                 fault => {
-                    faulty.extend(nodes_of_fault(fault, play.members()));
+                    let nodes = nodes_of_fault(fault, play.members());
+                    if matches!(fault, Input::Cut { .. }) {
+                        cut_off.get_or_insert_with(|| nodes.clone());
+                    }
+                    faulty.extend(nodes);
                     last_fault.get_or_insert(*event);
                 }
             }
@@ -101,6 +108,7 @@ impl Happenings {
             urgent: [&witnesses, latest_faulty].concat(),
             involved: [&causing, earlier_faulty, &asked].concat(),
             event: ends.map(|(event, cause)| DecisiveEvent::new(event.time, cause.time)),
+            cut_off: cut_off.unwrap_or_default(),
         }
     }
 }

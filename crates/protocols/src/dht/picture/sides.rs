@@ -8,8 +8,9 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Illustration, KeyRing, Phrase, Tint, Trace};
 
-/// The second circle has the nodes that have left the first ring. In a story no node may move, so
-/// there it has those that the story names. A successor on the other circle is an arrow across.
+/// One circle has the nodes that a partition has cut off, or without one those that have left the
+/// first ring. In a story no node may move, so there it has those that the story names. A successor
+/// on the other circle is an arrow across.
 pub(super) fn circles(
     moment: &Moment<'_>,
     search: Option<&Search>,
@@ -17,6 +18,7 @@ pub(super) fn circles(
 ) -> KeyRing {
     let (rings, subject) = (Rings::of(moment), &moment.subject);
     let is_apart = |node: &NodeId| match subject.event {
+        Some(_) if !subject.cut_off.is_empty() => subject.cut_off.contains(node),
         Some(_) => rings.number_of(*node).is_some_and(|number| number > 1),
         None => subject.required.contains(node),
     };
@@ -34,8 +36,9 @@ pub(super) fn circles(
         ring.centre.extend(number.map(|number| Phrase::new("ring").with("number", number as u64)));
         Some(ring)
     };
-    let (apart, others) = moment.node_ids().into_iter().partition(is_apart);
-    let mut sides = [side(others), side(apart)].into_iter().flatten();
+    let is_with_first = |node: &NodeId| is_apart(node) == is_apart(&NodeId(0));
+    let (left, right) = moment.node_ids().into_iter().partition(is_with_first);
+    let mut sides = [side(left), side(right)].into_iter().flatten();
     let mut first = sides.next().unwrap_or_default();
     first.beside.extend(sides);
     picture.tally = Some((counted("rings", rings.count()), Tint::Plain));
