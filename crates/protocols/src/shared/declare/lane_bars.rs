@@ -1,7 +1,7 @@
 //! Bars on the lanes of a picture, of which a node has one at a time.
 
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, Noted, PastNote, Phrase, Tint};
+use faultline_kernel::illustration::{Band, Bar, Cell, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
 
 /// How many notes, crashes or requests a picture with lanes reads.
@@ -10,18 +10,6 @@ const PAST_MAX: usize = 200;
 /// The latest part of a list of the past.
 pub(crate) fn latest<T>(mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(PAST_MAX))
-}
-
-/// The latest notes of changes, after the last earlier one of each node, whose state may last.
-pub(crate) fn latest_changes(mut all: Vec<PastNote>) -> Vec<PastNote> {
-    let recent = all.split_off(all.len().saturating_sub(PAST_MAX));
-    let mut lasting: Vec<PastNote> = Vec::new();
-    for note in all.into_iter().rev() {
-        if lasting.iter().all(|it| it.1 != note.1) {
-            lasting.push(note);
-        }
-    }
-    lasting.into_iter().rev().chain(recent).collect()
 }
 
 /// The latest notes of changes, after the last earlier one of each node, whose state may last.
