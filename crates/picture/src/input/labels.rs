@@ -85,7 +85,7 @@ fn selects(all: &[Label], selector: &Selector<'_>, text: &str, depth: u8) -> boo
         Argument::Value(value) => selector.is_value(&key_of(*value)),
         Argument::Text(text) => selects(all, selector, text, depth),
     };
-    labels.iter().any(|Label { id, arguments, .. }| {
+    let is_selected = |Label { id, arguments, .. }: &Label| {
         let has = |(wanted, value): &(Option<&str>, Selector<'_>)| {
             let mut named =
                 arguments.iter().filter(|(name, _)| wanted.is_none_or(|it| it == *name));
@@ -93,7 +93,12 @@ fn selects(all: &[Label], selector: &Selector<'_>, text: &str, depth: u8) -> boo
         };
         (selector.has_id(id) && selector.arguments.iter().all(has))
             || (depth > 0 && arguments.iter().any(|(_, it)| is_argument(selector, it, depth - 1)))
-    })
+    };
+    // A shortened text may have lost the very argument that tells it from others of its kind.
+    let is_ambiguous = |label: &Label| {
+        label.text != text && labels.iter().any(|it| it.id == label.id && !is_selected(it))
+    };
+    labels.iter().any(|label| is_selected(label) && !is_ambiguous(label))
 }
 
 /// The id by which targets name a message of a protocol, or one that all share.
@@ -116,5 +121,29 @@ pub(crate) fn key_of(value: Value) -> String {
         Value::Span(Span(micros @ ..10_000)) => decimal(micros, 1_000) + "ms",
         Value::Span(Span(micros @ ..1_000_000)) => ((micros + 500) / 1_000).to_string() + "ms",
         Value::Span(Span(micros)) => decimal(micros, 1_000_000) + "s",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_text_is_not_found_by_an_argument_that_it_has_lost() {
+        let labels = Labels::new(true);
+        for millis in [4, 9] {
+            labels.note(|| Label {
+                id: "pause".to_owned(),
+                message: "picture-pause".to_owned(),
+                arguments: vec![("time", Value::Span(Span::millis(millis)).into())],
+                text: format!("waits {millis} ms"),
+            });
+        }
+        let finds = |selector| {
+            let selector = Selector::parse(selector).expect("it is a label");
+            ["waits 9 ms", "waits 4 ms", "waits"].map(|text| labels.selects(&selector, text, false))
+        };
+        assert_eq!(finds("pause(time=9ms)"), [true, false, false]);
+        assert_eq!(finds("pause"), [true, true, true]);
     }
 }
