@@ -8,6 +8,8 @@ use std::cmp::Reverse;
 /// Only so many characters of a query count, and so many terms.
 const QUERY_MAX: usize = 200;
 const TERMS_MAX: usize = 10;
+/// What a result gains if its name has all of several terms: more than their mentions in a text.
+const NAMED_BONUS: usize = 20;
 /// The signs that make a formula of the words beside them.
 const OPERATORS: [char; 4] = ['+', '=', '<', '>'];
 /// The words of a question that say nothing about its subject.
@@ -72,6 +74,11 @@ impl Searchable {
 
     fn parts(&self) -> [&str; 4] {
         [&self.title, &self.keywords, &self.summary, &self.text]
+    }
+
+    /// The words by which it is listed: its title, after its group if it has one.
+    fn name(&self) -> String {
+        [if self.is_concept { "" } else { &self.keywords }, &self.title].concat()
     }
 
     /// How well a term fits; 0 if it is not there.
@@ -156,7 +163,8 @@ impl Query {
             let length = it.title.split_whitespace().count().max(1);
             let share = 60 * self.count_in(&it.title).min(length) / length;
             let score = scores.iter().sum::<usize>() + share + if it.is_concept { 5 } else { 0 };
-            (found, Reverse(score), place)
+            let is_named = self.terms.len() > 1 && self.count_in(&it.name()) == self.terms.len();
+            (found, Reverse(score + if is_named { NAMED_BONUS } else { 0 }), place)
         };
         let mut rated: Vec<_> = all.iter().enumerate().map(rate).collect();
         let most = rated.iter().map(|it| it.0).max().unwrap_or(0);
@@ -241,6 +249,15 @@ mod tests {
         assert_eq!(found("heartbeat"), [2]);
         assert_eq!(found("lea"), [2, 1, 0]);
         assert_eq!(found(" "), [0, 1, 2]);
+    }
+
+    #[test]
+    fn a_name_with_all_terms_comes_before_a_text_that_mentions_them_often() {
+        let text = "Paxos has phases. ".repeat(8);
+        let concept = Searchable::new("Paxos Commit", "Two-phase commit", "", &text);
+        let story = Searchable::new("Paxos", "Two phases", "", "");
+        let all = [Searchable { is_concept: true, ..concept }, story];
+        assert_eq!(Query::new("phases paxos", &all).rank(&all), [1, 0]);
     }
 
     #[test]
