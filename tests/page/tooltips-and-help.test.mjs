@@ -21,7 +21,9 @@ async function open(t, options = {}) {
 
 test("a pointer that rests on a mark is told what it means", async (t) => {
   // The pointer rests only where the test says so.
-  const { user, n4, tooltip } = await open(t, { prepare: holdTimers(450) });
+  // On this window the picture is magnified, and its cards have space for the sign of a disk.
+  const viewport = { width: 1800, height: 800 };
+  const { user, n4, tooltip } = await open(t, { viewport, prepare: holdTimers(450) });
   const { mouse } = user.page;
   const card = user.page.locator(".picture .node[data-of=n4]");
   const [message, status, term, votes, timer, disk] = await Promise.all([

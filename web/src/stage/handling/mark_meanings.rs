@@ -12,8 +12,6 @@ type Meaning = [String; 2];
 
 /// How far above or below the middle of a row of a card the pointer is still in that row.
 const ROW_REACH: f32 = 10.0;
-/// In a card, only the sign of a disk is as small as this.
-const DISK_SIGN_MAX: f32 = 12.5;
 
 /// The meaning of a mark at a point of it; `None` if the run does not have it any more.
 pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Meaning> {
@@ -71,8 +69,13 @@ fn part_at(
         let share = part.size().x / whole.size().x;
         node.countdowns.first().is_some_and(|timer| (timer.left - share).abs() < 0.002)
     };
+    // The first sign of a card is that of the node. Only that of a disk is smaller.
+    let icon_width = mark.shapes.iter().find_map(|shape| match shape {
+        Shape::Sign(rect, ..) => Some(rect.size().x),
+        _ => None,
+    });
     let on_shape = mark.shapes.iter().find_map(|shape| match shape {
-        Shape::Sign(rect, ..) if is_at(rect) && rect.size().x < DISK_SIGN_MAX => {
+        Shape::Sign(rect, ..) if is_at(rect) && Some(rect.size().x) < icon_width => {
             Some(generic("page-mark-storage", &[]))
         }
         Shape::Text(rect, text, ..) if is_in_row(rect) && Some(text) == count.as_ref() => {
