@@ -88,9 +88,10 @@ test("a name in a step lights its node, and a node lights its names", async (t) 
   const name = user.page.locator("[aria-current=step] .node-name").first();
   await name.hover();
   const id = await name.getAttribute("data-node");
-  const centre = ({ x, y, width, height }) => [x + width / 2, y + height / 2].map(Math.round);
-  const ring = await user.page.locator(".picture .lit").boundingBox();
-  assert.deepEqual(centre(ring), centre(await user.node(id).boundingBox()));
+  const centre = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
+  const ring = centre(await user.page.locator(".picture .lit").boundingBox());
+  const node = centre(await user.node(id).boundingBox());
+  assert.ok(ring.every((part, axis) => Math.abs(part - node[axis]) < 0.5), `${ring} and ${node}`);
   await user.heading(/./).hover();
   assert.equal(await user.page.locator(".lit").count(), 0);
   await user.node(id).hover();
