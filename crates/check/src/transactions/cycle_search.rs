@@ -10,15 +10,15 @@
 //! transactions that began earlier, which loses no cycle and keeps most searches small.
 
 use super::anomaly::{CycleKind, Dependency, Order, Shape};
-use super::components::cyclic_components;
-use super::graph::{Edge, EdgeKind, Graph};
+use super::components::{Component, cyclic_components};
+use super::graph::{Edge, EdgeKind, Graph, Head};
 use std::collections::VecDeque;
 
 pub(super) struct CycleSearch<'a> {
     graph: &'a Graph,
     kind: CycleKind,
     /// The component of each state. G-single uses those of G-nonadjacent, which includes it.
-    components: Vec<Option<u32>>,
+    components: Vec<Option<Component>>,
     /// The states that no search has started from yet, the latest first.
     starts: Vec<usize>,
     /// How each state was reached, by the latest search that reached it.
@@ -45,7 +45,10 @@ impl<'a> CycleSearch<'a> {
         let wider = if is_single { CycleKind { shape: Shape::GNonadjacent, ..kind } } else { kind };
         let state_count = 2 * graph.vertices.len();
         let components = cyclic_components(state_count, |state| {
-            successors(graph, wider, state).map(|(_, next)| next)
+            // No other shape ever sets the bit.
+            let is_used = wider.shape == Shape::GNonadjacent || !bit(state);
+            let heads = if is_used { graph.heads_from(vertex(state)) } else { &[] };
+            heads.iter().filter_map(move |head| state_after(wider, state, *head))
         });
         let (starts, visits) = (Vec::new(), Vec::new());
         let (search_count, steps, shortest) = (0, 0, None);
@@ -170,9 +173,12 @@ impl<'a> CycleSearch<'a> {
 
 /// The edges that a cycle of this kind may take from a state, each with the state after it.
 fn successors(graph: &Graph, kind: CycleKind, from: usize) -> impl Iterator<Item = (&Edge, usize)> {
-    graph.edges_from(vertex(from)).iter().filter_map(move |edge| {
-        Some((edge, state(edge.to, bit_after(kind, bit(from), edge.kind)?)))
-    })
+    let edges = graph.edges_from(vertex(from)).iter().zip(graph.heads_from(vertex(from)));
+    edges.filter_map(move |(edge, head)| Some((edge, state_after(kind, from, *head)?)))
+}
+
+fn state_after(kind: CycleKind, from: usize, head: Head) -> Option<usize> {
+    Some(state(head.to, bit_after(kind, bit(from), head.kind)?))
 }
 
 /// The bit after an edge, unless a cycle of this kind cannot take the edge.

@@ -51,7 +51,13 @@ impl CycleFinder {
     /// At most one cycle of each kind.
     pub(super) fn find_in(&mut self, part: &Graph) -> Vec<Anomaly> {
         let mut found: BTreeMap<CycleKind, Vec<Dependency>> = BTreeMap::new();
+        // Most parts have only cycles with anti-dependencies, which one pass shows for all orders.
+        let widest_g1c = CycleKind { shape: Shape::G1c, order: self.strongest_order() };
+        let needs_anti_dependency = CycleSearch::new(part, widest_g1c).is_decided();
         for kind in self.kinds.clone() {
+            if needs_anti_dependency && kind.shape <= Shape::G1c {
+                continue;
+            }
             // Elle also reports a G-single beside a G0 or G1c, and so do we.
             let replaces = |other: &CycleKind| {
                 kind.includes(*other) && (kind.shape != Shape::GSingle || other.shape == kind.shape)

@@ -7,14 +7,24 @@
 use super::anomaly::{Dependency, Reason};
 use super::components::cyclic_components;
 use super::history::Place;
+use std::ops::Range;
 
 /// A graph that no longer changes. Its vertices are numbered from 0.
 pub(super) struct Graph {
     pub(super) vertices: Vec<Vertex>,
     /// Sorted by `from`, and then by `kind`.
     edges: Vec<Edge>,
+    /// The head of each edge. Searches read these, and many more of them fit into the caches.
+    heads: Vec<Head>,
     /// Where the edges of each vertex begin, and where the last end.
-    first_edges: Vec<usize>,
+    first_edges: Vec<u32>,
+}
+
+/// Where an edge leads, and of which kind it is.
+#[derive(Clone, Copy)]
+pub(super) struct Head {
+    pub(super) to: u32,
+    pub(super) kind: EdgeKind,
 }
 
 #[derive(Clone, Copy)]
@@ -59,7 +69,7 @@ impl Edge {
 impl Graph {
     /// The edges are sorted by counting, which takes linear time.
     pub(super) fn new(vertices: Vec<Vertex>, unsorted: &[Edge]) -> Self {
-        let mut first_edges = vec![0; vertices.len() + 1];
+        let mut first_edges = vec![0_u32; vertices.len() + 1];
         for edge in unsorted {
             first_edges[edge.from as usize + 1] += 1;
         }
@@ -68,13 +78,18 @@ impl Graph {
         }
         let (mut edges, mut free) = (unsorted.to_vec(), first_edges.clone());
         for edge in unsorted {
-            edges[free[edge.from as usize]] = *edge;
+            edges[free[edge.from as usize] as usize] = *edge;
             free[edge.from as usize] += 1;
         }
         for bounds in first_edges.windows(2) {
-            edges[bounds[0]..bounds[1]].sort_by_key(|edge| edge.kind);
+            edges[bounds[0] as usize..bounds[1] as usize].sort_by_key(|edge| edge.kind);
         }
-        Self { vertices, edges, first_edges }
+        Self::of_sorted(vertices, edges, first_edges)
+    }
+
+    fn of_sorted(vertices: Vec<Vertex>, edges: Vec<Edge>, first_edges: Vec<u32>) -> Self {
+        let heads = edges.iter().map(|&Edge { to, kind, .. }| Head { to, kind }).collect();
+        Self { vertices, edges, heads, first_edges }
     }
 
     /// The number of its vertices and edges.
@@ -83,13 +98,21 @@ impl Graph {
     }
 
     pub(super) fn edges_from(&self, vertex: usize) -> &[Edge] {
-        &self.edges[self.first_edges[vertex]..self.first_edges[vertex + 1]]
+        &self.edges[self.range_of(vertex)]
+    }
+
+    pub(super) fn heads_from(&self, vertex: usize) -> &[Head] {
+        &self.heads[self.range_of(vertex)]
+    }
+
+    fn range_of(&self, vertex: usize) -> Range<usize> {
+        self.first_edges[vertex] as usize..self.first_edges[vertex + 1] as usize
     }
 
     /// Its strongly connected components that have a cycle, each as a graph whose vertices are
     /// sorted by rank.
     pub(super) fn cyclic_parts(self) -> impl Iterator<Item = Self> {
-        let successors = |vertex| self.edges_from(vertex).iter().map(|edge| edge.to as usize);
+        let successors = |vertex| self.heads_from(vertex).iter().map(|head| head.to as usize);
         let components = cyclic_components(self.vertices.len(), successors);
         let mut members: Vec<usize> =
             (0..self.vertices.len()).filter(|vertex| components[*vertex].is_some()).collect();
@@ -112,10 +135,10 @@ impl Graph {
             let (mut edges, mut first_edges) = (Vec::with_capacity(edge_count), vec![0]);
             for vertex in &part {
                 edges.extend(self.edges_from(*vertex).iter().filter(is_inside).map(renumber));
-                first_edges.push(edges.len());
+                first_edges.push(edges.len() as u32);
             }
             let vertices = part.iter().map(|vertex| self.vertices[*vertex]).collect();
-            Self { vertices, edges, first_edges }
+            Self::of_sorted(vertices, edges, first_edges)
         })
     }
 
