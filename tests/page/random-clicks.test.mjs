@@ -65,12 +65,23 @@ async function actAtRandom(page, random) {
   }, [random(), random()]);
 }
 
+/**
+ * Stands in for the dialog for printing. Without a screen Chromium closes that dialog at once, and
+ * then writes a warning of its own if Print is pressed again within a few seconds.
+ */
+function closePrintDialogAtOnce() {
+  globalThis.print = () => {
+    for (const type of ["beforeprint", "afterprint"]) dispatchEvent(new Event(type));
+  };
+}
+
 for (const [width, height] of WIDTHS) {
   test(`clicks at random cause no error: ${width} pixels, seed ${SEED}`, async (t) => {
     const site = await servePage(t);
     const fragment = scenarioFragment("leader-cut-off");
     const options = { fragment, story: true, viewport: { width, height } };
     const user = await PageUser.open(t, browser, site, options);
+    await user.page.evaluate(closePrintDialogAtOnce);
     const random = generator(SEED);
     const done = [];
     const end = Date.now() + SECONDS * 1_000;
