@@ -186,6 +186,7 @@ primarybackup-picture-told = What the clients asked, and what they were told
 primarybackup-picture-primary = primary
 primarybackup-picture-obeys = backup of { $primary }
 primarybackup-picture-waits-for = primary, awaits { $backups }
+primarybackup-picture-is-no-primary = only a backup
 primarybackup-picture-takes-over = takes over
 primarybackup-picture-drops = deletes { $count ->
     [one] an update

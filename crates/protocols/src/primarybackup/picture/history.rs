@@ -9,7 +9,7 @@ use crate::shared::kv::kv_picture;
 use crate::shared::replication::group_lanes::{self, Stored, shortly_before};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
+    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, PastRequest, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -28,7 +28,8 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     lanes.bands = outages(moment);
     let events = latest(moment.notes(&[note::DROPS_UPDATES, note::KNOWS_REQUEST]));
     lanes.events = events.iter().map(|note| event(note, &stored)).collect();
-    kv_picture::add_events(&mut lanes, takeovers(moment).into_iter());
+    let refusals = refusals(moment, &lanes.bands);
+    kv_picture::add_events(&mut lanes, takeovers(moment).into_iter().chain(refusals));
     // Updates that are sent again add nothing, and nor do the confirmations of copies.
     let hidden = |node, time| LaneArrow::sent(node, time, None, Tint::Quiet).hidden();
     let repeats = latest(moment.notes(&[note::SENDS_AGAIN]));
@@ -94,6 +95,20 @@ fn outages(moment: &Moment<'_>) -> Vec<Band> {
         until.is_none_or(|end| crash < end).then(|| band(crash, until, words))
     };
     reigns.iter().enumerate().filter_map(outage).collect()
+}
+
+/// The requests that a backup has turned away while there was no primary.
+fn refusals(moment: &Moment<'_>, outages: &[Band]) -> Vec<LaneEvent> {
+    let is_refused = |request: &&PastRequest| {
+        let is_then =
+            |it: &Band| (it.from..it.until.unwrap_or(moment.now)).contains(&request.asked);
+        let answer = request.answer.map(|(_, kind, _)| INFO.answers[usize::from(kind)].id);
+        answer == Some("elsewhere") && outages.iter().any(is_then)
+    };
+    let words = || Some(Phrase::new("is-no-primary"));
+    let event = |it: &PastRequest| LaneEvent::new(it.node, it.asked, words(), Tint::Warning);
+    let requests = moment.past.requests();
+    newest(&requests, WAITS_MAX).iter().filter(is_refused).map(|it| event(it).refusal()).collect()
 }
 
 /// A request that is recognised as a repeat, or the updates that a former primary deletes.
