@@ -444,6 +444,7 @@ raft-picture-hands-over = hands over to { $server }
 raft-picture-catches-up = lets { $server } catch up
 
 raft-picture-logs = Logs, by index
+raft-picture-no-entries = The logs are still empty
 raft-picture-commit-line = commit line
 raft-picture-is-committed = committed
 raft-picture-not-committed = not known to be committed
@@ -456,14 +457,11 @@ raft-picture-read = read { $key }
 raft-picture-voters = voters
 raft-picture-learner = learner
 raft-picture-both-lists = old + new
-raft-picture-old-list = old list
-raft-picture-new-list = new list
 raft-picture-copies = copies
 raft-picture-share = { $count } of { $whole }
 raft-picture-confirmed = confirmed
 raft-picture-on-disk = on disk
-raft-picture-write-on-disk = { $entry } on disk
-raft-picture-old-term = { $entry }: old term
+raft-picture-old-term = old term
 
 ## Only in the other pictures
 
@@ -473,6 +471,7 @@ raft-picture-leads-without-vote = leader, but no voter
 raft-picture-added = just added
 raft-picture-removed = removed, unaware
 raft-picture-resigned = has stepped down
+raft-picture-hears = hears { $count } of { $whole }
 raft-picture-session = session { $client }: has no. { $number }
 raft-picture-has-voted-for = voted for { $candidate }
 raft-picture-replies = replies
@@ -506,10 +505,12 @@ raft-picture-has-newer-log = newer log
 raft-picture-has-leader = has a leader
 raft-picture-elected = elected
 raft-picture-last-write = last write
+raft-picture-with-leader = with { $leader }
 
 # Logs
 raft-picture-share-committed = { $count } of { $whole }: committed
 raft-picture-share-confirmed = { $count } of { $whole } confirmed
+raft-picture-share-is-majority = { $count } of { $whole }: a majority
 raft-picture-share-too-few = { $count } of { $whole }: too few
 raft-picture-share-of-old-term = { $count } of { $whole }, but an old term
 raft-picture-numbered = no. { $number }
@@ -535,6 +536,8 @@ raft-picture-short-round = { $duration }
 raft-picture-is-silent = { $server } is silent
 
 # Areas and counts. The name is that of a list of voters, or a write.
+raft-picture-old-list = old list
+raft-picture-new-list = new list
 raft-picture-learners = learner: no vote
 raft-picture-list-of = list of { $server }
 raft-picture-majority-of-list = { $name }: it takes { $count } of { $whole }
@@ -544,6 +547,7 @@ raft-picture-copies-are-majority = { $name }: { $count } of { $whole } have it, 
 raft-picture-copies-are-too-few = { $name }: { $count } of { $whole } have it, too few
 raft-picture-side-is-majority = with { $server }: { $count } of { $whole }, majority
 raft-picture-side-is-too-few = with { $server }: { $count } of { $whole }, too few
+raft-picture-cut-off = the smaller side: { $count } of { $whole }
 raft-picture-miscounted = { $server } counts { $count }, with itself
 
 # Lanes

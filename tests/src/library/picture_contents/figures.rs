@@ -46,9 +46,9 @@ fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
 
 #[test]
 fn a_grid_without_columns_has_its_empty_slots_and_large_letters() {
-    let Some(picture) = picture_at("raft", "first-leader", 0) else { return };
+    let Some(picture) = picture_at("raft", "split-vote", 0) else { return };
     let is_slot = |shape: &&Shape| matches!(shape, Shape::Path(points, _) if points.len() == 5);
-    assert_eq!(shapes(&picture).filter(is_slot).count(), 6 * 4);
+    assert_eq!(shapes(&picture).filter(is_slot).count(), 5 * 2);
     assert!(place(&picture, "n1").size().y > 16.0);
 }
 

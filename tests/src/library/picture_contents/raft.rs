@@ -186,6 +186,50 @@ fn the_last_commit_and_the_next_entry_have_their_counts_of_copies() {
 }
 
 #[test]
+fn the_first_picture_has_no_table_until_there_is_an_entry() {
+    let Some(before) = picture_at("raft", "first-leader", 156_000) else { return };
+    let figure = before.marks.iter().filter(|it| it.subject == Subject::Figure);
+    assert_eq!(figure.flat_map(|mark| &mark.shapes).count(), 2, "its edge and its title");
+    assert!(in_row(&before, 3).is_empty() && !in_figure(&before).contains(&"copies"));
+    let Some(after) = picture_at("raft", "first-leader", 177_000) else { return };
+    assert_eq!(in_row(&after, 3), ["n4", "term 1", "start"]);
+}
+
+#[test]
+fn terms_are_shown_only_where_they_decide_something() {
+    let moments =
+        [("leader-crash", 345_000), ("duplicate-request", 430_000), ("leader-crash", 500_000)];
+    for ((story, time_us), is_shown) in moments.into_iter().zip([false, false, true]) {
+        let Some(picture) = picture_at("raft", story, time_us) else { return };
+        assert_eq!(texts(&picture, |_| true).contains(&"term 1"), is_shown, "{story} {time_us}");
+    }
+}
+
+#[test]
+fn logs_that_end_in_one_term_are_compared_by_their_length() {
+    let Some(picture) = picture_at("raft", "unchecked-candidate", 306_000) else { return };
+    for (node, end) in [(1, "index 2"), (2, "index 1")] {
+        assert!(has(
+            &texts(&picture, |it| it == Subject::Node(NodeId(node))),
+            &["last entry", end]
+        ));
+    }
+}
+
+#[test]
+fn a_deposed_leader_says_so_beside_the_side_that_was_cut_off() {
+    let Some(picture) = picture_at("raft", "two-sides", 945_000) else { return };
+    assert!(texts(&picture, |it| it == Subject::Node(NodeId(0))).contains(&"has stepped down"));
+    assert!(in_figure(&picture).contains(&"the smaller side: 2 of 5"));
+}
+
+#[test]
+fn a_server_that_has_stored_a_committed_write_does_not_show_the_older_value() {
+    let Some(picture) = picture_at("raft", "three-data-centres", 770_000) else { return };
+    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(4))), &["stored", "x=2"]));
+}
+
+#[test]
 fn the_copies_of_two_sides_differ() {
     let Some(picture) = picture_at("raft", "two-sides", 775_000) else { return };
     let is_new =

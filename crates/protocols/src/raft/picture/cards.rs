@@ -1,11 +1,11 @@
 //! The cards of the servers in all views but the usual one, and the rows that several views have.
 
 use super::super::quorum::{ServerSet, majority};
-use super::super::{Leader, Role, note};
+use super::super::{Command, Leader, Log, Role, note};
 use super::servers::{self, Server, running};
-use super::{Moment, log_grid, overview, past};
+use super::{Moment, has_details, log_grid, overview, past, share};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, Content, Illustration, Phrase, Row, Tint};
+use faultline_kernel::illustration::{Cell, Content, Illustration, Phrase, Row, Structure, Tint};
 use faultline_kernel::{NodeId, Span, Time, VoteCount};
 
 /// The hues of values: all but the grey one.
@@ -25,6 +25,26 @@ pub(super) fn picture(moment: &Moment<'_>, rows: &dyn Fn(NodeId) -> Vec<Row>) ->
     picture
 }
 
+pub(super) fn hide_terms(picture: &mut Illustration) {
+    picture.cards.iter_mut().for_each(|card| card.chip = None);
+}
+
+/// A few servers stand clockwise in two columns, with an odd one below them. So the cards are wider
+/// and the arrows longer than in a ring.
+pub(super) fn in_two_columns(moment: &Moment<'_>) -> Structure {
+    let Some(count) = u8::try_from(moment.members.len()).ok().filter(|_| has_details(moment))
+    else {
+        return Structure::Ring;
+    };
+    let place = |rank: u8| match rank {
+        0 => [0, 0],
+        _ if 2 * rank <= count => [2, 3 * (rank - 1)],
+        _ if 2 * rank == count + 1 => [1, 3 * (rank - 1) - 1],
+        _ => [0, 3 * (count - rank)],
+    };
+    Structure::Places((0..count).map(place).collect())
+}
+
 /// What a server's role does not say: that it has forgotten its vote, that its list of voters is
 /// out of date about itself, or that it has stepped down in this term.
 fn status(moment: &Moment<'_>, Server { id, node }: Server<'_>) -> Option<&'static str> {
@@ -39,12 +59,26 @@ fn status(moment: &Moment<'_>, Server { id, node }: Server<'_>) -> Option<&'stat
         Role::Leader(_) => (!believes_so).then_some("leads-without-vote"),
         _ if believes_so && !is_member => Some("removed"),
         Role::Follower if is_member && !believes_so => Some("added"),
-        Role::Follower | Role::Candidate(_) => has_noted(note::LOSES_QUORUM).then_some("resigned"),
+        Role::Follower | Role::Candidate(_) => {
+            (has_noted(note::LOSES_QUORUM) || has_noted(note::STEPS_DOWN)).then_some("resigned")
+        }
     }
 }
 
-pub(super) fn value_tint(value: u32) -> Tint {
+fn value_tint(value: u32) -> Tint {
     Tint::Hue(VALUE_HUES[value as usize % VALUE_HUES.len()])
+}
+
+/// A write has the colour of its value.
+pub(super) fn command_tint(command: Command) -> Tint {
+    if let Command::Put { value, .. } = command { value_tint(value) } else { Tint::Quiet }
+}
+
+/// How much of the longest log a server has.
+pub(super) fn entries(moment: &Moment<'_>, me: NodeId) -> Row {
+    let own = servers::log_of(moment, me).last_index();
+    let longest = servers::logs(moment).map(Log::last_index).max().unwrap_or(0);
+    Row::disk("entries", Content::plain(share("share", own, longest))).with_bar(own, longest)
 }
 
 /// A server's variables, in the colours of their values. Several leave no space for the label.

@@ -2,13 +2,13 @@
 //! answered.
 
 use super::super::quorum::majority;
-use super::super::{Command, ReadMode, note};
-use super::servers::{self, log_of};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, log_grid, past, share};
+use super::super::{ReadMode, note};
+use super::servers::{self, Server, log_of, running};
+use super::{Moment, cards, has_details, log_grid, past, share, timeline, verdict};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{
-    Band, Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Phrase, Row,
-    Structure, Tint,
+    Band, Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Phrase, Region,
+    Row, Structure, Tint,
 };
 use faultline_kernel::{NodeId, Time};
 
@@ -16,36 +16,59 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     // Terms and replies matter to clients only if a leader has to check that it still leads.
     let checks_leader = moment.config.read_mode != ReadMode::Log || moment.config.check_quorum;
     let mut picture = if checks_leader { with_leadership(moment) } else { with_copies(moment) };
-    picture.traces = Some(Vec::new());
-    picture.figure = Some(Figure::Lanes(operations(moment)));
+    let mut lanes = operations(moment);
+    lanes.times_operations = !checks_leader;
     picture.figure_place = FigurePlace::Below(25);
-    picture.density = picture.density.and(Some(Density::Dense));
-    picture
-}
-
-fn with_leadership(moment: &Moment<'_>) -> Illustration {
-    let rows = |me| vec![cards::variables(moment, me, "applied"), cards::duty(moment, me)];
-    let mut picture = cards::picture(moment, &rows);
-    picture.structure = minority_and_majority(moment);
-    picture
-}
-
-/// A few servers in columns of two, with a gap for the partition that a leader has to reckon with.
-fn minority_and_majority(moment: &Moment<'_>) -> Structure {
-    let servers = moment.config.servers;
-    if moment.members.len() > DETAILED_SERVERS_MAX {
-        return Structure::Ring;
+    picture.density =
+        picture.density.and(Some(if checks_leader { Density::Dense } else { Density::Medium }));
+    if moment.config.check_quorum {
+        // What clients are told depends on when a leader steps down and the next one begins.
+        lanes.nodes = moment.subject.choose(&moment.node_ids(), 2);
+        lanes.bars = timeline::roles(moment);
+        lanes.bars.retain(|bar| bar.cell.filled);
+        picture.figure_place = FigurePlace::Below(46);
+        picture.density = None;
+        picture.has_quiet_clients = true;
     }
-    let minority = u8::try_from(servers - majority(servers)).unwrap_or(0);
-    let place = |rank: u8| match rank.checked_sub(minority) {
-        None => [0, 1 + 4 * rank],
-        Some(rank) => [5 + 3 * (rank / 2), 1 + 4 * (rank % 2)],
-    };
-    Structure::Places((0..).map(place).take(servers as usize).collect())
+    let cut_off = moment.subject.cut_off.clone();
+    if has_details(moment) && (checks_leader || !cut_off.is_empty()) {
+        picture.structure = minority_and_majority(moment);
+    }
+    let name = share("cut-off", cut_off.len() as u64, moment.config.servers);
+    picture.regions.push(Region::new(name, cut_off, Tint::Warning));
+    picture.traces = Some(Vec::new());
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture
 }
 
-/// Each server with its copy of the data, or while a write waits with the last one that it has
-/// stored. Above them stands how many have the last write.
+/// A leader's copy matters if it answers reads from that.
+fn with_leadership(moment: &Moment<'_>) -> Illustration {
+    cards::picture(moment, &|me| match moment.config.read_mode {
+        ReadMode::Log => vec![cards::duty(moment, me)],
+        ReadMode::Index | ReadMode::Lease => {
+            vec![cards::variables(moment, me, "applied"), cards::duty(moment, me)]
+        }
+    })
+}
+
+/// A few servers in columns of two, with a gap between the sides of the latest partition, or of one
+/// that a leader has to reckon with.
+fn minority_and_majority(moment: &Moment<'_>) -> Structure {
+    let servers = moment.node_ids();
+    let first = &servers[..servers.len().saturating_sub(1) / 2];
+    let cut_off = &moment.subject.cut_off[..];
+    let is_minor =
+        |server: &NodeId| if cut_off.is_empty() { first } else { cut_off }.contains(server);
+    let place = |server: &NodeId| {
+        let before = servers[..server.index()].iter().filter(|it| is_minor(it) == is_minor(server));
+        let rank = u8::try_from(before.count()).unwrap_or(0);
+        [if is_minor(server) { 0 } else { 5 + 3 * (rank / 2) }, 1 + 4 * (rank % 2)]
+    };
+    Structure::Places(servers.iter().map(place).collect())
+}
+
+/// Each server with its copy of the data, or until all who have stored the last write have applied
+/// it, with what it has stored. Above them stands how many have the last write.
 fn with_copies(moment: &Moment<'_>) -> Illustration {
     let mut tally = <(Phrase, Tint)>::default();
     let mut is_waiting = false;
@@ -55,20 +78,19 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
         && entry.command.written_key().is_some()
     {
         let voters = server.node.configuration().voters;
-        let holders = server.holders(moment, index).intersection(voters);
-        let (id, tint) = match servers::is_majority(voters, holders) {
-            true => ("copies-are-majority", Tint::Good),
-            false => ("copies-are-too-few", Tint::Warning),
-        };
+        let holders = server.holders(moment, index);
+        let count = verdict(["copies-are-majority", "copies-are-too-few"], voters, holders);
+        let tint = if servers::is_majority(voters, holders) { Tint::Good } else { Tint::Warning };
         let write = log_grid::text(&server.node.log, index, entry);
-        tally = (share(id, holders.count(), voters.count()).with_phrase("name", write), tint);
-        is_waiting = index > server.node.commit_index;
+        tally = (count.with_phrase("name", write), tint);
+        let lags = |it: Server<'_>| holders.contains(it.id) && it.node.commit_index < index;
+        is_waiting = running(moment).any(lags);
     }
     let mut picture = cards::picture(moment, &|me| match is_waiting {
         true => vec![stored(moment, me)],
         false => vec![cards::variables(moment, me, "its-copy")],
     });
-    picture.cards.iter_mut().for_each(|card| card.chip = None);
+    cards::hide_terms(&mut picture);
     picture.hue_field = Some("entry");
     picture.tally = Some(tally);
     picture.has_quiet_clients = true;
@@ -78,13 +100,10 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
 /// The last entry of a log, if it sets a variable.
 fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
     let log = log_of(moment, me);
-    let content = match log.entry(log.last_index()).map(|entry| entry.command) {
-        Some(command @ Command::Put { value, .. }) => {
-            Content::Words(Phrase::of(command.label()), cards::value_tint(value))
-        }
-        _ => Content::Nothing,
-    };
-    Row::disk("stored", content)
+    let last = log.entry(log.last_index()).map(|entry| entry.command);
+    let write = last.filter(|command| command.written_key().is_some());
+    let words = write.map(|it| Content::Words(Phrase::of(it.label()), cards::command_tint(it)));
+    Row::disk("stored", words.unwrap_or_default())
 }
 
 /// The operations of two clients, since when servers are down, and the times without a majority
@@ -93,7 +112,6 @@ fn operations(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(Vec::new());
     lanes.clients_above = 2;
     lanes.messages = LaneMessages::None;
-    lanes.times_operations = true;
     let crashes = moment.past.crashes();
     for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
         let words = Phrase::new("is-down").with("server", server);

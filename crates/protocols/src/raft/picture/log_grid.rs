@@ -41,10 +41,10 @@ fn cell(moment: &Moment<'_>, server: NodeId, index: u64) -> Option<Cell> {
         let disk = &moment.storages[server.index()].disk;
         let snapshot = disk.snapshot.as_ref().filter(|snapshot| snapshot.index == index)?;
         let values = values_of(&snapshot.machine);
-        let text =
-            if matches!(values.len(), 1 | 2) { Phrase::list(values) } else { Phrase::of(index) };
-        let mut cell = Cell::new(text, Tint::Good, true);
-        cell.above = Some(Phrase::new("snapshot").with("index", index));
+        let mut cell = Cell::new(Phrase::new("snapshot").with("index", index), Tint::Good, true);
+        if matches!(values.len(), 1 | 2) {
+            cell.above = Some(core::mem::replace(&mut cell.text, Phrase::list(values)));
+        }
         return Some(cell);
     };
     let is_committed = moment.memory(server).is_some_and(|node| index <= node.commit_index);

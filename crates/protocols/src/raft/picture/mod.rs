@@ -14,6 +14,7 @@ mod votes;
 pub(super) use overview::picture as illustrate_usual;
 
 use super::Raft;
+use super::quorum::ServerSet;
 use faultline_kernel::Choice;
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
 
@@ -48,6 +49,16 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Clients => clients::picture(moment),
         View::Timeline => timeline::picture(moment),
     }
+}
+
+fn has_details(moment: &Moment<'_>) -> bool {
+    moment.members.len() <= DETAILED_SERVERS_MAX
+}
+
+/// How many of a list are among these, with the first message if that is a majority.
+fn verdict([enough, too_few]: [&'static str; 2], list: ServerSet, these: ServerSet) -> Phrase {
+    let id = if servers::is_majority(list, these) { enough } else { too_few };
+    share(id, list.intersection(these).count(), list.count())
 }
 
 /// A message that says how many of how many.

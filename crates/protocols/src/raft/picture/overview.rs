@@ -1,26 +1,25 @@
 //! The usual view: each server with its term, vote and timer, and all logs. Below them stand the
 //! copies of each entry that may be committed next.
 
-use super::super::{Configuration, show};
-use super::servers::{self, is_majority, running};
-use super::{DETAILED_SERVERS_MAX, Moment, SERVERS_MAX, log_grid, share};
-use alloc::vec::Vec;
+use super::super::show;
+use super::servers::{self, running};
+use super::{DETAILED_SERVERS_MAX, Moment, SERVERS_MAX, has_details, log_grid, share};
+use alloc::{vec, vec::Vec};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Sign, Tint,
 };
 
+/// So many empty slots are too narrow to be drawn.
+const UNSEEN_SLOTS: usize = 200;
+
 pub(in super::super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = without_figure(moment);
-    picture.figure_place = figure_place(moment);
+    picture.figure_place = FigurePlace::Right(if has_details(moment) { 36 } else { 42 });
     if moment.members.len() <= SERVERS_MAX {
         picture.figure = Some(Figure::Grid(grid(moment)));
     }
     picture
-}
-
-pub(super) fn figure_place(moment: &Moment<'_>) -> FigurePlace {
-    if moment.members.len() <= 3 { FigurePlace::Right(40) } else { FigurePlace::Beside }
 }
 
 /// The servers with their usual cards.
@@ -69,16 +68,21 @@ fn card(moment: &Moment<'_>, me: NodeId) -> Card {
 fn grid(moment: &Moment<'_>) -> Grid {
     let committed = servers::committed(moment);
     let mut grid = log_grid::grid(moment, committed);
-    grid.slots = 4;
-    if moment.members.len() <= DETAILED_SERVERS_MAX {
-        let names = if moment.config.joint { &["old-list", "new-list"][..] } else { &["copies"] };
-        grid.rows.extend(names.iter().map(|name| (Phrase::new(name), None)));
+    if grid.columns.is_empty() {
+        // The blank rows keep their space, so that no server moves when the first entry comes.
+        let rows = vec![Default::default(); grid.rows.len() + usize::from(has_details(moment))];
+        grid = Grid::with_rows(Phrase::new("no-entries"), rows);
+        grid.slots = UNSEEN_SLOTS;
+        return grid;
+    }
+    grid.slots = 2;
+    if has_details(moment) {
+        grid.rows.push((Phrase::new("copies"), None));
         for (index, column) in log_grid::indexes(moment).zip(&mut grid.columns) {
-            column.cells.extend(copies(moment, index, committed).unwrap_or_default());
-            column.cells.truncate(grid.rows.len());
+            column.cells.push(copies(moment, index, committed));
         }
     }
-    let mut values = alloc::vec![Vec::new(); grid.rows.len()];
+    let mut values = vec![Vec::new(); grid.rows.len()];
     for server in running(moment) {
         values[server.id.index()] = log_grid::values_of(&server.node.machine);
     }
@@ -88,36 +92,21 @@ fn grid(moment: &Moment<'_>) -> Grid {
     grid
 }
 
-/// The copies of the entry that a server has committed at an index, or else of the leader's, among
-/// the voters of that server: in its one list, or in the old and the new one.
-fn copies(moment: &Moment<'_>, index: u64, committed: u64) -> Option<[Option<Cell>; 2]> {
-    let sure = running(moment).filter(|server| server.node.commit_index >= index);
-    let server = sure.max_by_key(|server| server.leads()).or(servers::leader(moment))?;
-    let entry = server.node.log.entry(index).filter(|_| index >= committed)?;
-    let (list_since, Configuration { old, voters, .. }) = *server.node.configurations.last()?;
-    let is_committed = server.node.commit_index >= index;
-    let counted = server.counted(moment, index);
-    // Of what waits behind the next entry, and of what others have committed, nothing is said.
-    let is_earlier = if is_committed { index < list_since } else { index <= committed };
-    let is_later = index > committed + 1 && counted.count() <= 1;
-    if is_earlier || is_later {
-        return None;
-    }
-    let is_counting = server.leads() && server.is_of_own_term(index);
-    let lists = if moment.config.joint && list_since > 0 { [old, voters] } else { [voters, old] };
-    Some(lists.map(|list| {
-        let is_enough = is_majority(list, counted);
-        let id = match (is_counting, is_committed) {
-            (true, _) if is_enough || !is_committed => "confirmed",
-            (_, true) if entry.command.written_key().is_some() => "write-on-disk",
-            (_, true) => "on-disk",
-            (_, false) => "old-term",
-        };
-        let is_safe = is_enough && (is_counting || is_committed);
-        let count = share("share", list.intersection(counted).count(), list.count());
-        let mut cell = Cell::new(count, if is_safe { Tint::Good } else { Tint::Warning }, false);
-        let text = log_grid::text(&server.node.log, index, entry);
-        cell.above = Some(Phrase::new(id).with_phrase("entry", text));
-        (!list.is_empty()).then_some(cell)
-    }))
+/// The copies that the leader counts of the last committed entry, and of those after it.
+fn copies(moment: &Moment<'_>, index: u64, committed: u64) -> Option<Cell> {
+    let leader = servers::leader(moment).filter(|_| index >= committed)?;
+    leader.node.log.entry(index)?;
+    let list = leader.node.configuration();
+    let counted = leader.counted(moment, index).intersection(list.all_voters());
+    let is_committed = index <= committed;
+    let id = match leader.is_of_own_term(index) {
+        true => "confirmed",
+        false if is_committed => "on-disk",
+        false => "old-term",
+    };
+    let count = share("share", counted.count(), list.all_voters().count());
+    let mut cell = Cell::new(count, if is_committed { Tint::Good } else { Tint::Warning }, false);
+    cell.above = Some(Phrase::new(id));
+    // Of what waits behind the next entry, nothing is said.
+    (index <= committed + 1 || counted.count() > 1).then_some(cell)
 }

@@ -1,7 +1,7 @@
 //! What the views ask about the servers at this moment.
 
 use super::super::quorum::{ServerSet, majority};
-use super::super::{Configuration, Log, Node};
+use super::super::{Configuration, Log, Node, Role};
 use super::Moment;
 use faultline_kernel::NodeId;
 
@@ -15,6 +15,10 @@ pub(super) struct Server<'a> {
 impl Server<'_> {
     pub(super) fn leads(self) -> bool {
         self.node.leader_state().is_some()
+    }
+
+    pub(super) fn is_candidate(self) -> bool {
+        matches!(self.node.role, Role::Candidate(_))
     }
 
     /// The servers whose disks have this server's entry at an index.

@@ -1,13 +1,13 @@
 //! Who voted for whom: a column for each candidacy, with the answer of each server and its reason.
 
 use super::super::quorum::majority;
-use super::super::{Leader, Message, note};
+use super::super::{Message, note};
 use super::past::{self, CANDIDACIES};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, log_grid, overview, servers, share};
+use super::{Moment, cards, has_details, log_grid, overview, servers, share, verdict};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Noted, Phrase, Structure, Tint,
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Noted, Phrase, Tint,
 };
 
 /// How many of the latest candidacies are shown.
@@ -31,10 +31,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let rows = |me: NodeId| vec![usual[me.index()].rows[0].clone(), cards::duty(moment, me)];
     let mut picture = cards::picture(moment, &rows);
     picture.figure = Some(Figure::Grid(grid(moment)));
-    picture.figure_place = overview::figure_place(moment);
-    if moment.config.pre_vote && moment.members.len() <= DETAILED_SERVERS_MAX {
+    picture.figure_place = FigurePlace::Right(41);
+    if moment.config.pre_vote && has_details(moment) {
         // There are fewer elections, and a ring would leave the cards too narrow for a countdown.
-        picture.structure = Structure::Tiers(moment.node_ids().chunks(2).map(Vec::from).collect());
+        picture.structure = cards::in_two_columns(moment);
         picture.figure_place = FigurePlace::Right(32);
         picture.density = None;
     }
@@ -46,12 +46,23 @@ fn grid(moment: &Moment<'_>) -> Grid {
     let mut grid = Grid::new(share("elections", majority(voters), voters), &moment.node_ids());
     grid.slots = 2;
     let mut all = candidacies(moment);
-    // Questions come again and again, so those that reach nobody are left out.
-    all.retain(|it| it.term.is_some() || it.answers.iter().flatten().count() > 1);
-    // While a leader cannot commit, the question is who could replace it.
-    if let Some(write) = stuck_write(moment) {
-        all.drain(..all.iter().rposition(|it| it.is_won).map_or(0, |won| won + 1));
-        grid.columns.push(write);
+    // Questions come again and again, so those that reach nobody are left out, and so are those
+    // that were refused for a leader who is gone.
+    let has_leader = servers::leader(moment).is_some();
+    let is_outdated = |cell: &Cell| !has_leader && cell.text.id == Some("has-leader");
+    all.retain(|it| {
+        let mut answers = it.answers.iter().flatten();
+        it.term.is_some() || (answers.clone().count() > 1 && !answers.any(is_outdated))
+    });
+    // A victory settles the terms that had an earlier leader.
+    let won = |it: &&Candidacy| it.is_won;
+    let last_won = all.iter().rfind(won).and_then(|it| it.term);
+    let settled = all.iter().filter(won).rfind(|it| it.term < last_won).and_then(|it| it.term);
+    all.retain(|it| it.term.is_none() || it.term > settled);
+    // Once the victory is past, the question is who is still with the leader.
+    if let Some(support) = support(moment) {
+        all.retain(|it| it.term.is_none() || it.term > last_won);
+        grid.columns.extend((all.len() < grid.slots).then_some(support));
     }
     let shown = all.drain(all.len().saturating_sub(COLUMNS_MAX)..);
     grid.columns.extend(shown.map(|candidacy| column(moment, candidacy, voters)));
@@ -134,28 +145,29 @@ fn column(moment: &Moment<'_>, candidacy: Candidacy, voters: u32) -> Column {
     column
 }
 
-/// Who has the last write of the foremost server, if it has lost touch with a majority and they are
-/// too few.
-fn stuck_write(moment: &Moment<'_>) -> Option<Column> {
-    let server = servers::foremost(moment)?;
+/// Who has the last write of the foremost server, or else who replies to a leader that has lost its
+/// majority.
+fn support(moment: &Moment<'_>) -> Option<Column> {
+    let server = servers::foremost(moment).filter(|it| !past::is_new_leader(moment, *it))?;
     let (log, voters) = (&server.node.log, server.node.configuration().voters);
     let index = log.last_index();
-    let write = log.entry(index).filter(|entry| entry.command.written_key().is_some())?;
-    let holders = server.holders(moment, index);
-    let is_answered = |leader: &Leader| {
-        let in_touch = cards::in_touch(moment, server.id, leader);
-        servers::is_majority(voters, in_touch)
+    let (heading, text, backers) = match log.entry(index)? {
+        write if write.command.written_key().is_some() => {
+            ("last-write", log_grid::text(log, index, write), server.holders(moment, index))
+        }
+        _ => {
+            let in_touch = cards::in_touch(moment, server.id, server.node.leader_state()?);
+            let few = (!servers::is_majority(voters, in_touch)).then_some(in_touch)?;
+            ("replies", Phrase::new("with-leader").with("leader", server.id), few)
+        }
     };
-    if servers::is_majority(voters, holders) || server.node.leader_state().is_some_and(is_answered)
-    {
-        return None;
-    }
-    let cell = Cell::new(log_grid::text(log, index, write), Tint::Hue(write.term.into()), false);
-    let cells = moment.members.iter().map(|it| holders.contains(it.id).then(|| cell.clone()));
-    let mut column = Column::new(Phrase::new("last-write"), cells.collect());
-    let count = share("share-too-few", holders.intersection(voters).count(), voters.count());
-    column.quorum = Some((holders.iter().map(NodeId::index).collect(), count));
-    column.quorum_tint = Tint::Warning;
-    column.is_quorum_open = true;
+    let is_enough = servers::is_majority(voters, backers);
+    let cell = Cell::new(text, Tint::Hue(log.last_term().into()), is_enough);
+    let cells = moment.members.iter().map(|it| backers.contains(it.id).then(|| cell.clone()));
+    let mut column = Column::new(Phrase::new(heading), cells.collect());
+    let count = verdict(["share-is-majority", "share-too-few"], voters, backers);
+    column.quorum = Some((backers.iter().map(NodeId::index).collect(), count));
+    column.quorum_tint = if is_enough { Tint::Good } else { Tint::Warning };
+    column.is_quorum_open = !is_enough;
     Some(column)
 }

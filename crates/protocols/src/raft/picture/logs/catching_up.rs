@@ -1,9 +1,10 @@
 //! How a server that is far behind gets the data: in the parts of a snapshot, or in rounds.
 
 use super::super::super::note;
+use super::super::Moment;
 use super::super::log_grid::{self, INDEXES_MAX};
 use super::super::past::{self, number};
-use super::super::{Moment, servers};
+use super::super::servers::{self, Server};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Column, Grid, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Span};
@@ -61,26 +62,33 @@ struct Round {
     cell: Cell,
 }
 
-/// Adds a row with a block for each round of the latest catching up (diss. Figure 4.5).
-pub(super) fn add_rounds(moment: &Moment<'_>, grid: &mut Grid) {
+/// Keeps only the logs of the leader and of the new server, and adds a row with a block for each
+/// round of the latest catching up (diss. Figure 4.5).
+pub(super) fn show_rounds(moment: &Moment<'_>, grid: &mut Grid) {
     let starts = [note::STARTS_CATCH_UP, note::STARTS_ROUND];
     let ends = [note::HAS_CAUGHT_UP, note::NEW_SERVER_IS_SILENT];
     let mut rounds: Vec<Round> = Vec::new();
-    for note in past::notes(moment, &[starts, ends].concat()) {
+    let notes = past::notes(moment, &[starts, ends].concat());
+    for note in &notes {
         if note.kind == note::STARTS_CATCH_UP {
             rounds.clear();
         } else if let Some(round) = rounds.last_mut() {
-            round.cell = outcome(&note);
+            round.cell = outcome(note);
         }
         if starts.contains(&note.kind) {
             let name = Phrase::new("round").with("number", rounds.len() as u64 + 1);
             let cell = Cell::new(name, Tint::Plain, false);
-            rounds.push(Round { last_index: number(&note, "index"), cell });
+            rounds.push(Round { last_index: number(note, "index"), cell });
         }
     }
+    let silent = notes.last().and_then(|note| note.node_id("server"));
+    let Some(pair) = leader_and_newcomer(moment, silent) else { return };
     grid.title = Phrase::new("round-limit").with("duration", moment.config.election_timeout.min);
+    grid.rows = pair.iter().map(|server| grid.rows[server.index()].clone()).collect();
     grid.rows.push((Phrase::new("rounds"), None));
     for (index, column) in log_grid::indexes(moment).zip(&mut grid.columns) {
+        column.line_after = None;
+        column.cells = pair.iter().map(|server| column.cells[server.index()].clone()).collect();
         column.cells.push(rounds.iter().find(|round| index <= round.last_index).map(|round| {
             let mut cell = round.cell.clone();
             if index < round.last_index {
@@ -90,6 +98,15 @@ pub(super) fn add_rounds(moment: &Moment<'_>, grid: &mut Grid) {
             cell
         }));
     }
+}
+
+/// The leader, and the server that it lets catch up or has given up on, or else the last member.
+fn leader_and_newcomer(moment: &Moment<'_>, silent: Option<NodeId>) -> Option<[NodeId; 2]> {
+    let Server { id, node } = servers::foremost(moment)?;
+    let change = node.leader_state().and_then(|leader| leader.catching_up.as_ref());
+    let waiting = change.and_then(|change| change.newcomers.iter().next());
+    let last = node.configuration().members().iter().filter(|member| *member != id).last();
+    Some([id, waiting.or(silent).or(last)?])
 }
 
 /// How a round has ended.

@@ -3,8 +3,9 @@
 
 use super::super::super::{Command, Configuration, Message, note};
 use super::super::past::{self, number};
-use super::super::servers::{self, log_of};
-use super::super::{Moment, log_grid};
+use super::super::servers::{self, log_of, running};
+use super::super::{Moment, cards, has_details, log_grid};
+use super::Topic;
 use super::voters::{JOINT, NEW};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Grid, Noted, Phrase, Sign, Tint};
@@ -23,13 +24,13 @@ fn for_each_cell(
 }
 
 /// Adds what the logs do not say: commits before a crash, entries within a snapshot, repeated
-/// writes and deleted entries. Terms are left out while there is only one.
-pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid) {
+/// writes and deleted entries. Where terms do not matter, equal writes look equal.
+pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
     let commits = past::notes(moment, &past::COMMITS);
     let repeats = past::notes(moment, &[note::SKIPS_DUPLICATE, note::APPLIES_DUPLICATE]);
     let deletions = past::notes(moment, &[note::REPLACES_ENTRIES]);
     let writes = past::notes(moment, &[note::APPENDS_ENTRY, note::CHANGES_CONFIGURATION]);
-    let has_one_term = servers::logs(moment).all(|log| log.last_term() <= 1);
+    let has_terms = super::terms_matter(moment);
     for_each_cell(moment, grid, &|server, index, place| {
         let log = log_of(moment, server);
         if index < log.before().index {
@@ -38,9 +39,12 @@ pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid) {
         if let (Some(cell), Some(entry)) = (place.as_mut(), log.entry(index)) {
             let is_commit = |it: &Noted| it.node == server && number(it, "index") >= index;
             cell.filled |= moment.memory(server).is_none() && commits.iter().any(is_commit);
-            cell.above.take_if(|above| has_one_term && above.id == Some("term"));
+            cell.above.take_if(|above| !has_terms && above.id == Some("term"));
+            if topic == Topic::Values && cell.tint != Tint::Warning {
+                cell.tint = cards::command_tint(entry.command);
+            }
             if let Some(list) = entry.command.configuration() {
-                mark_list(moment, cell, list);
+                mark_list(moment, cell, list, topic);
             } else if let Some(id) = entry.command_id {
                 let repeat =
                     repeats.iter().find(|it| it.node == server && number(it, "index") == index);
@@ -60,16 +64,16 @@ pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid) {
     });
 }
 
-/// A list of voters has the colour of its area. In a grid below the servers it has only one line.
-fn mark_list(moment: &Moment<'_>, cell: &mut Cell, list: Configuration) {
-    if moment.config.joint && list.learners.is_empty() && cell.tint != Tint::Warning {
+/// A list of voters has the colour of its area, unless only its term tells it from another. In a
+/// grid below the servers it has only one line.
+fn mark_list(moment: &Moment<'_>, cell: &mut Cell, list: Configuration, topic: Topic) {
+    if (moment.config.joint || !super::terms_matter(moment)) && cell.tint != Tint::Warning {
         cell.tint = if list.is_joint() { JOINT } else { NEW };
     }
-    if super::joins_slowly(moment.config) {
+    if topic == Topic::Newcomers {
         let id = if list.learners.is_empty() { "voters-entry" } else { "learner-entry" };
         cell.text = Phrase::new(id).with_phrase("servers", cell.text.clone());
         cell.above = None;
-        cell.tint = if cell.tint == Tint::Warning { cell.tint } else { NEW };
     } else if moment.config.joint && !list.is_joint() && list.learners.is_empty() {
         cell.text = Phrase::new("new-list");
     }
@@ -139,11 +143,13 @@ pub(super) fn mark_cut(moment: &Moment<'_>, grid: &mut Grid) {
     }
 }
 
-/// Many logs have space only for their terms. These are compared with the leader's, or else with
-/// those of the subject, and a sign marks where the leader checks a log (Figure 7 of the paper).
+/// The terms of the entries, compared with those of a leader, a candidate or the subject. A sign
+/// marks where the leader checks a log (Figure 7 of the paper). Many logs have only the numbers.
 pub(super) fn compare_terms(moment: &Moment<'_>, grid: &mut Grid) {
     let leader = servers::leader(moment);
-    let model = leader.map(|it| it.id).or(moment.subject.first_of(&moment.node_ids()));
+    let candidate = || running(moment).find(|server| server.is_candidate());
+    let model = leader.or_else(candidate).map(|it| it.id);
+    let model = model.or(moment.subject.first_of(&moment.node_ids()));
     let Some(model) = model.or(servers::foremost(moment).map(|it| it.id)) else { return };
     let model_log = log_of(moment, model);
     let refusals = past::notes(moment, &[note::LACKS_PREVIOUS_ENTRY, note::PREVIOUS_ENTRY_DIFFERS]);
@@ -153,7 +159,11 @@ pub(super) fn compare_terms(moment: &Moment<'_>, grid: &mut Grid) {
             index <= model_log.before().index || log.term_at(index) == model_log.term_at(index);
         if let Some(entry) = log.entry(index) {
             let tint = if is_same { Tint::Hue(entry.term.into()) } else { Tint::Warning };
-            *place = Some(Cell::new(Phrase::of(entry.term), tint, is_same));
+            let cell = place.insert(Cell::new(Phrase::of(entry.term), tint, is_same));
+            if has_details(moment) {
+                cell.text = log_grid::term(entry.term);
+                cell.above = entry.command.written_key().map(|_| log_grid::text(log, index, entry));
+            }
         }
         let is_refusal = |it: &Noted| {
             it.node == server && it.node_id("leader") == Some(model) && number(it, "index") == index

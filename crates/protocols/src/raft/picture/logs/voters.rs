@@ -4,8 +4,8 @@
 use super::super::super::quorum::{ServerSet, majority};
 use super::super::super::{Configuration, Node, Role, note};
 use super::super::past::{self, number};
-use super::super::servers::{self, Server, is_majority, running};
-use super::super::{Moment, share};
+use super::super::servers::{self, Server, running};
+use super::super::{Moment, share, verdict};
 use super::frames::next_to_commit;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -60,6 +60,9 @@ pub(super) fn add_areas(moment: &Moment<'_>, picture: &mut Illustration) {
         }
     }
     picture.regions.extend(miscounted(moment));
+    // Boxes leave more space, where the other servers are sure to stand outside them.
+    let are_boxes = moment.members.len() <= 3 || super::joins_slowly(moment.config);
+    picture.regions.iter_mut().for_each(|region| region.is_tight = !are_boxes);
 }
 
 fn contends(node: &Node) -> bool {
@@ -73,12 +76,6 @@ fn contends(node: &Node) -> bool {
 /// Whether a server's latest support is its votes. The first election is not worth showing.
 fn is_being_elected(moment: &Moment<'_>, server: Server<'_>) -> bool {
     server.node.current_term > 1 && (!server.leads() || past::is_new_leader(moment, server))
-}
-
-/// How many of a list are in favour, with the first message if that is a majority.
-fn verdict([enough, too_few]: [&'static str; 2], list: ServerSet, in_favour: ServerSet) -> Phrase {
-    let id = if is_majority(list, in_favour) { enough } else { too_few };
-    share(id, list.intersection(in_favour).count(), list.count())
 }
 
 /// The servers of its term that have confirmed an entry to a server, or until one has, those whose
@@ -95,7 +92,7 @@ fn side_of(moment: &Moment<'_>, rival: Server<'_>) -> Region {
     let list = rival.node.configuration().all_voters();
     let name = verdict(["side-is-majority", "side-is-too-few"], list, backers);
     let servers = backers.intersection(list).iter().collect();
-    Region::new(name.with("server", rival.id), servers, Tint::node(rival.id)).tight()
+    Region::new(name.with("server", rival.id), servers, Tint::node(rival.id))
 }
 
 fn decision<'a>(moment: &Moment<'a>, contender: Option<Server<'a>>) -> Option<Decision<'a>> {
@@ -112,8 +109,7 @@ fn decision<'a>(moment: &Moment<'a>, contender: Option<Server<'a>>) -> Option<De
     is_unsafe.then_some(Decision { decider, is_election: false, in_favour })
 }
 
-/// The lists of the foremost server, and of those who lead, are candidates, have made a list, or
-/// follow a leader that is not on theirs.
+/// The lists of the foremost server, and of those who lead, are candidates or have made a list.
 fn lists(moment: &Moment<'_>) -> Vec<List> {
     let changes = past::notes(moment, &[note::CHANGES_CONFIGURATION]);
     let maker = |node: &Node| -> Option<NodeId> {
@@ -123,12 +119,8 @@ fn lists(moment: &Moment<'_>) -> Vec<List> {
         changes.iter().rfind(is_its).map(|change| change.node)
     };
     let in_force = servers::in_force(moment).all_voters();
-    let leader = servers::leader(moment);
     let matters = |server: &Server<'_>| {
-        let lacks_leader =
-            leader.is_some_and(|it| !server.node.configuration().members().contains(it.id));
-        let differs = server.node.role != Role::Follower || lacks_leader;
-        (differs && in_force.contains(server.id))
+        (server.node.role != Role::Follower && in_force.contains(server.id))
             || server.leads()
             || maker(server.node) == Some(server.id)
     };
@@ -167,7 +159,7 @@ fn area(List { voters, name, tint }: List, decision: Option<Decision<'_>>) -> Re
         }
         None => share("majority-of-list", majority(voters.count()), voters.count()),
     };
-    Region::new(count.with_phrase("name", name), voters.iter().collect(), tint).tight()
+    Region::new(count.with_phrase("name", name), voters.iter().collect(), tint)
 }
 
 /// The servers by whose copies one has committed its own removal, if they are no majority.
@@ -176,6 +168,6 @@ fn miscounted(moment: &Moment<'_>) -> Option<Region> {
     let server = Server { id: left.node, node: moment.memory(left.node)? };
     let holders = server.holders(moment, number(&left, "index"));
     let name = Phrase::new("miscounted").with("server", server.id).with("count", holders.count());
-    let region = Region::new(name, holders.iter().collect(), Tint::Warning).tight();
+    let region = Region::new(name, holders.iter().collect(), Tint::Warning);
     (!server.node.configuration().is_quorum(holders)).then_some(region)
 }

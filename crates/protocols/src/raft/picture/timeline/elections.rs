@@ -2,9 +2,10 @@
 //! without a leader.
 
 use super::super::super::note;
+use super::super::Moment;
 use super::super::past::{self, number};
-use super::super::{Moment, servers};
-use super::{gaps, hollow};
+use super::super::servers::{self, running};
+use super::{gaps, hollow, writes};
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -37,6 +38,13 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     // Candidacies that came before the last victory are no longer of interest.
     let victory = lanes.bars.iter().rfind(|bar| bar.cell.filled).map(|bar| bar.from);
     lanes.bars.retain(|bar| bar.cell.filled || bar.until.is_none() || bar.until >= victory);
+    // Nor is the first election, once it is past.
+    if lanes.bars.iter().filter(|bar| bar.cell.filled).count() == 1 {
+        lanes.bars.retain(|bar| bar.until != victory || bar.from == since);
+    }
+    let has_rivals = running(moment).filter(|server| server.leads()).count() > 1;
+    let challenge = lanes.bars.iter().find(|bar| has_rivals && bar.until == victory);
+    let challenge = challenge.map(|bar| bar.from);
     let members = servers::in_force(moment).members();
     for server in moment.node_ids() {
         if !members.contains(server) {
@@ -45,11 +53,15 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
             add_hearing(moment, &mut lanes.bars, server);
         }
     }
-    // What came before the administrator's last request is left out.
+    // The lanes begin with the administrator's last request, or with the election of a rival.
     let request = past::notes(moment, &[note::CHANGES_CONFIGURATION, note::STARTS_TRANSFER]).pop();
     let lead = moment.config.election_timeout.min.0 / 8;
-    lanes.since = request.map(|request| Time(request.time.0.saturating_sub(lead)));
+    let start = request.map(|request| request.time).max(challenge);
+    lanes.since = start.map(|time| Time(time.0.saturating_sub(lead)));
     lanes.is_to_scale = request.is_some_and(|request| request.kind == note::STARTS_TRANSFER);
+    if request.is_none() {
+        writes::add_latest(moment, lanes);
+    }
 }
 
 /// When the election began that has just been won, or else the latest one if that is recent.

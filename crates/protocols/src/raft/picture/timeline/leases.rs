@@ -60,7 +60,8 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
         if let Some(reign) = reign
             && let Some(lease) = lease(moment, server, reign.from)
         {
-            reign.cell.text = Phrase::new("leader");
+            // The lease follows the victory within a round trip, which has no space for words.
+            reign.cell.text = Phrase::default();
             add_lease(moment, lanes, lease, Tint::Hue(server.node.current_term.into()));
             leases.push(lease);
         }
@@ -70,9 +71,14 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     let renewal = oldest.map_or(0, |lease| lease.asked.0.saturating_sub(config.heartbeat.0 / 4));
     let since = Time(renewal.max(moment.now.0.saturating_sub(3 * config.election_timeout.min.0)));
     lanes.since = Some(since);
-    lanes.window = window_for_ends(&lanes.bars, since, moment.now);
     lanes.bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
+    // Once there are two leaders, only the end of the older lease is worth the space ahead.
+    let is_later = |bar: &&mut Bar| oldest.is_some_and(|lease| lease.leader != bar.node);
+    for bar in lanes.bars.iter_mut().filter(is_later).filter(|_| !lanes.bands.is_empty()) {
+        bar.until.take_if(|end| *end > moment.now);
+    }
+    lanes.window = window_for_ends(&lanes.bars, since, moment.now);
     // An election of a few milliseconds has no space for words.
     for bar in &mut lanes.bars {
         if bar.until.is_some_and(|end| end.since(bar.from).0 < config.heartbeat.0 / 4) {

@@ -10,8 +10,8 @@ mod writes;
 use super::super::quorum::majority;
 use super::super::{Config, Configuration, ReadMode, Role, note};
 use super::past::{self, CANDIDACIES, number};
-use super::servers::{self, log_of};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, overview, share};
+use super::servers::{self, Server, log_of, running};
+use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, overview, share};
 use crate::shared::declare::lane_bars::{end_at, latest, latest_states, switch};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{
@@ -37,8 +37,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut lanes = Lanes::new(lane_order(moment));
     lanes.bars = roles(moment);
     lanes.clients_above = client_lanes(moment.config);
-    if moment.members.len() > DETAILED_SERVERS_MAX {
+    if !has_details(moment) {
         add_commits(moment, &mut lanes);
+        say_who_replies(moment, &mut picture);
     } else if moment.config.read_mode == ReadMode::Lease {
         leases::add(moment, &mut lanes);
     } else if let Some(write) = writes::on_slow_disks(moment) {
@@ -47,7 +48,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         pipeline::add(moment, &mut lanes, &stream);
     } else {
         elections::add(moment, &mut lanes);
-        writes::add_latest(moment, &mut lanes);
+    }
+    if replies_overlap(moment.config) || moment.config.parallel_writes {
+        cards::hide_terms(&mut picture);
     }
     lanes.events.sort_by_key(|event| event.time);
     picture.figure = Some(Figure::Lanes(lanes));
@@ -61,7 +64,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 fn client_lanes(config: &Config) -> u8 {
     match config.servers as usize {
         _ if config.read_mode == ReadMode::Lease || replies_overlap(config) => 0,
-        ..=3 => 2,
+        ..=3 if !config.parallel_writes => 2,
         servers => (servers <= DETAILED_SERVERS_MAX).into(),
     }
 }
@@ -73,13 +76,28 @@ fn replies_overlap(config: &Config) -> bool {
 
 /// `votes` is the usual row with the votes of a candidate.
 fn rows(moment: &Moment<'_>, me: NodeId, votes: &Row) -> Vec<Row> {
+    let config = moment.config;
     let is_candidate = moment.memory(me).is_some_and(|it| matches!(it.role, Role::Candidate(_)));
-    if moment.config.read_mode == ReadMode::Lease {
+    if config.read_mode == ReadMode::Lease {
         leases::rows(moment, me)
+    } else if config.parallel_writes || config.sabotage.answer_before_saving {
+        Vec::new()
     } else if is_candidate {
         vec![votes.clone()]
+    } else if config.window > 1 {
+        vec![pipeline::window(moment, me).unwrap_or_else(|| cards::entries(moment, me))]
     } else {
-        vec![pipeline::window(moment, me).unwrap_or_else(|| cards::duty(moment, me))]
+        vec![cards::duty(moment, me)]
+    }
+}
+
+/// Many cards have no space for rows, so a leader's status says how many voters it hears.
+fn say_who_replies(moment: &Moment<'_>, picture: &mut Illustration) {
+    for Server { id, node } in running(moment) {
+        let Some(leader) = node.leader_state() else { continue };
+        let voters = node.configuration().all_voters();
+        let heard = cards::in_touch(moment, id, leader).intersection(voters);
+        picture.cards[id.index()].status = Some(share("hears", heard.count(), voters.count()));
     }
 }
 
@@ -88,7 +106,7 @@ fn lane_order(moment: &Moment<'_>) -> Vec<NodeId> {
     let mut servers = moment.node_ids();
     if let Some(subject) = moment.subject.first_of(&servers)
         && replies_overlap(moment.config)
-        && servers.len() <= DETAILED_SERVERS_MAX
+        && has_details(moment)
     {
         servers.remove(subject.index());
         servers.insert(servers.len() / 2, subject);
@@ -97,7 +115,7 @@ fn lane_order(moment: &Moment<'_>) -> Vec<NodeId> {
 }
 
 /// A filled bar for each leader, and a hollow one for each candidate.
-fn roles(moment: &Moment<'_>) -> Vec<Bar> {
+pub(super) fn roles(moment: &Moment<'_>) -> Vec<Bar> {
     let mut bars = Vec::new();
     for change in latest_states(moment.notes(&[&CANDIDACIES[..], &ROLE_CHANGES].concat())) {
         let term = number(&change, "term");

@@ -32,9 +32,9 @@ struct Batch {
     tint: Tint,
 }
 
-/// How many of a leader's messages are under way to one follower, if several may be.
+/// How many of a leader's messages are under way to one follower.
 pub(super) fn window(moment: &Moment<'_>, me: NodeId) -> Option<Row> {
-    let leader = moment.memory(me)?.leader_state().filter(|_| moment.config.window > 1)?;
+    let leader = moment.memory(me)?.leader_state()?;
     let peers = leader.peers.iter().filter(|peer| !peer.probing);
     let used = peers.map(|peer| peer.in_flight).max().unwrap_or(0);
     let words = Content::plain(share("share", used, moment.config.window));
