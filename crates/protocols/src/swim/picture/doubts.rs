@@ -63,13 +63,15 @@ impl Belief {
         self.bar.from < time && self.bar.until.is_none_or(|until| time < until)
     }
 
-    /// Adds the last ping or ack that the member has had from its suspect during this suspicion.
+    /// Adds the first ping or ack that the member has had from its suspect during this suspicion,
+    /// or the last one if the axis is to scale and has space for it.
     pub(super) fn add_sign_of_life(&self, moment: &Moment<'_>, lanes: &mut Lanes) {
         let member = self.cause.node;
-        let sign = moment.past.arrivals(member).into_iter().rfind(|arrival| {
+        let mut signs = moment.past.arrivals(member).into_iter().filter(|arrival| {
             let is_probe = PINGS.contains(&arrival.kind) || ACKS.contains(&arrival.kind);
             is_probe && arrival.from == about(&self.cause) && self.lasts_at(arrival.time)
         });
+        let sign = if lanes.is_to_scale { signs.next_back() } else { signs.next() };
         let Some(sign) = sign else { return };
         let words = Phrase::new(if ACKS.contains(&sign.kind) { "ack" } else { "ping" });
         let arrow = LaneArrow::received(member, sign.time, Some(words), Tint::Good);

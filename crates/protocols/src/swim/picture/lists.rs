@@ -22,7 +22,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     picture.figure = Some(Figure::Grid(grid(moment)));
     picture.figure_place = FigurePlace::Right(50);
-    picture.density = (moment.members.len() <= CARDS_MAX).then_some(Density::Dense);
+    picture.density = (moment.members.len() <= CARDS_MAX).then_some(Density::Medium);
     picture.has_much_traffic = true;
     picture.has_quiet_clients = true;
     picture

@@ -37,13 +37,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-/// The members that get a lane. Those that the subject requires are the lowest, the first one last.
+/// The members that get a lane. Those that the subject requires are the lowest. The first of them,
+/// the suspect, lies between the others if these are few, unless they speak in its place.
 fn members(moment: &Moment<'_>) -> Vec<NodeId> {
     let subject = &moment.subject;
     let has_roles = subject.required.len() >= ROLES && subject.event.is_none();
     let mut members = subject.choose(&moment.node_ids(), if has_roles { ROLES } else { LANES_MAX });
     members.retain(|member| !subject.required.contains(member));
     members.extend(subject.required.iter().rev());
+    if let [_, witness, suspect] | [_, _, witness, suspect] = &mut members[..]
+        && !moment.config.sabotage.others_raise
+    {
+        core::mem::swap(witness, suspect);
+    }
     members
 }
 
@@ -63,10 +69,13 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
     notes.retain(|note| about(note) == suspect && lanes.nodes.contains(&note.node));
     let mut beliefs = doubts::beliefs(moment, &notes, can_refute);
 
-    // A probe of a member that is doubted already tells nothing new.
+    // A probe of a member that is doubted already tells nothing new, and one that pauses fails
+    // so many probes that only those of its accuser are drawn.
     let is_doubted = |time| beliefs.iter().any(|it| it.bar.cell.filled && it.lasts_at(time));
+    let accuser = accuser(moment, suspect);
     for probe in failed_probes::of(moment, suspect, &all_notes) {
-        if lanes.nodes.contains(&probe.prober) && !is_doubted(probe.sent) {
+        let is_aside = was_paused && accuser.is_some_and(|accuser| accuser != probe.prober);
+        if lanes.nodes.contains(&probe.prober) && !is_doubted(probe.sent) && !is_aside {
             let helpers = if can_refute { &[] } else { &lanes.nodes[..] };
             lanes.arrows.extend(probe.arrows(moment, helpers));
             lanes.bars.push(probe.wait(moment, &notes));
@@ -78,7 +87,6 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
             .arrows
             .extend(failed_probes::good_example(moment, &lanes.nodes).into_iter().flatten());
     }
-    let accuser = accuser(moment, suspect);
     let is_accusers = |it: &&mut Belief| Some(it.cause.node) == accuser && is_suspicion(&it.cause);
     if let Some(latest) = beliefs.iter_mut().rfind(is_accusers).filter(|_| can_refute) {
         begin = Some(Time(latest.bar.from.0.saturating_sub(moment.config.period.0)));
