@@ -36,10 +36,8 @@ pub(super) fn changes(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
     let times =
         |kind| changes.iter().filter(move |it| it.cause.kind == kind).map(|it| it.cause.time);
     let deleted = times(note::DELETES).next_back();
-    // How a version once spread only distracts when it is deleted, or keeps being swapped.
-    let lately = Time(moment.now.0.saturating_sub(moment.config.round.0));
-    let swaps = times(note::TAKES_EARLIER).next().map(|_| lately);
-    let begin = deleted.max(swaps).max(times(note::DISCARDS_CERTIFICATE).next());
+    // How a version once spread only distracts when it is deleted.
+    let begin = deleted.max(times(note::DISCARDS_CERTIFICATE).next());
     for arrow in &mut lanes.arrows {
         arrow.is_hidden = Some(arrow.time) < begin;
         arrow.words.take_if(|_| !arrow.is_stressed);
@@ -50,6 +48,7 @@ pub(super) fn changes(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
     lanes.window = Some(window.clamp(WINDOW_MIN, WINDOW_MAX).min(moment.now.since(Time::ZERO)));
     add_return(moment, &changes, &mut lanes);
     if keys.len() == 1 && deleted.is_none() && times(note::WRITES).count() > 1 {
+        follow_latest_write(moment, &changes, &mut lanes);
         add_timestamps(moment, &changes, &mut lanes);
     }
     on_stage(moment, keys, lanes)
@@ -214,6 +213,25 @@ fn add_return(moment: &Moment<'_>, changes: &[Change], lanes: &mut Lanes) -> Opt
     let mut arrivals = moment.past.arrivals(sender).into_iter();
     let asked = arrivals.rfind(|it| it.from == end.node && it.time < back.cause.time)?;
     stress(sender, asked.time, Phrase::new("lacks").with("key", *key), Tint::Plain);
+    Some(())
+}
+
+/// Once the latest value spreads, an earlier one has an arrow only where it has just replaced that.
+/// If it does so at all, its bars are hollow, so that the way of the latest one stands out.
+fn follow_latest_write(moment: &Moment<'_>, changes: &[Change], lanes: &mut Lanes) -> Option<()> {
+    let latest = changes.iter().rfind(|change| change.cause.kind == note::WRITES)?;
+    changes.iter().find(|change| change.held == latest.held && change.cause != latest.cause)?;
+    for Change { cause, .. } in changes.iter().filter(|change| change.held != latest.held) {
+        let is_news = cause.time > moment.now - moment.config.round
+            && holdings::at(changes, cause.node, cause.time - Span(1))[0] == latest.held;
+        let mut arrows = lanes.arrows.iter_mut();
+        if let Some(arrow) = arrows.find(|it| (it.node, it.time) == (cause.node, cause.time)) {
+            arrow.is_hidden = !is_news;
+        }
+    }
+    changes.iter().find(|change| change.cause.kind == note::TAKES_EARLIER)?;
+    let look = latest.held.look(latest.key)?;
+    lanes.bars.iter_mut().for_each(|bar| bar.cell.filled = bar.cell == look);
     Some(())
 }
 
