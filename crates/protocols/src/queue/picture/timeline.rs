@@ -66,7 +66,12 @@ impl Payments<'_> {
     }
 
     fn lanes(&self) -> Lanes {
-        let shown = self.moment.subject.choose(&consumers(self.moment), FEW);
+        let (subject, all) = (&self.moment.subject, consumers(self.moment));
+        let mut shown = subject.choose(&all, FEW);
+        // Where consumers are named, those that play no part have no lane.
+        if subject.event.is_none() && subject.required.iter().any(|node| all.contains(node)) {
+            shown.retain(|consumer| subject.nodes.contains(consumer));
+        }
         let nodes = [&[BROKER], &shown[..], &[self.moment.config.ledger()]].concat();
         let mut lanes = timeline(nodes, &["put", "deliver", "acknowledge", "record"]);
         self.add_arrows(&mut lanes);
