@@ -134,8 +134,11 @@ fn add_calls(lanes: &mut Lanes, moment: &Moment<'_>) {
             }
             (None, _) => {}
         }
-        // A call that arrives well after the breaker has opened would seem to have passed it.
-        if !(was_open(lanes, call.time) && was_open(lanes, call.time - Span(timeout / 10))) {
+        // A call that arrives well after the breaker has opened would seem to have passed it, and
+        // once it has been open for a whole timeout, the slow calls before that are no news.
+        let is_late = was_open(lanes, call.time) && was_open(lanes, call.time - Span(timeout / 10));
+        let is_over = slow_since.is_some() && was_open(lanes, moment.now - Span(timeout));
+        if !is_late && !is_over {
             lanes.arrows.push(arrow);
         }
         previous = call.time;
