@@ -1,4 +1,4 @@
-//! The bars beside the ring, which measure what is remarkable about a search.
+//! The bars beside the ring, which measure what is remarkable about a search, or else its route.
 
 use super::search::{Hop, Search};
 use super::{MEMBER, Moment, OWNER, arc_start, is_small, position};
@@ -9,6 +9,8 @@ use faultline_kernel::{NodeId, Span};
 
 /// A longer route has no bars.
 const HOPS_MAX: usize = 4;
+/// So many nodes of a route are listed.
+const LISTED_MAX: usize = 18;
 
 pub(super) fn add(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing) {
     let route = search.route(moment);
@@ -21,6 +23,13 @@ pub(super) fn add(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing) {
     let is_direct = route.len() <= HOPS_MAX && route.iter().all(|hop| !hop.is_silent);
     if ring.bars.is_none() && is_direct && !is_small(moment) {
         ring.bars = Some(distances(moment, search, &route));
+    } else if ring.bars.is_none() && !is_small(moment) {
+        let cell = |hop: &Hop| {
+            let tint = if hop.is_silent { Tint::Warning } else { Tint::Plain };
+            Cell::new(Phrase::of(hop.node), tint, !hop.is_silent)
+        };
+        let name = Phrase::new("has-asked").with("origin", search.origin);
+        ring.lists.push((name, route.iter().take(LISTED_MAX).map(cell).collect()));
     }
 }
 

@@ -96,6 +96,7 @@ fn card(moment: &Moment<'_>, id: NodeId, search: Option<&Search>) -> Card {
     let is_owner = arc_start(moment, id).zip(search).is_some_and(|(start, search)| {
         key_of(search.text).is_in(config.position(start), config.position(id))
     });
+    let is_found = is_owner && search.is_some_and(|search| search.found == Some(id));
     let mut card = Card::default();
     card.is_filled = is_member(moment, id);
     card.tint = Some(match card.is_filled {
@@ -106,8 +107,10 @@ fn card(moment: &Moment<'_>, id: NodeId, search: Option<&Search>) -> Card {
     card.status = match moment.memory(id).map(|node| node.stage) {
         Some(Stage::Outside) => Some(Phrase::new("outside")),
         Some(Stage::Joining(_)) => Some(Phrase::new("joins")),
+        Some(Stage::Member) if newcomer(moment) == Some(id) && !is_found => {
+            Some(Phrase::new("newcomer"))
+        }
         _ if is_owner => Some(Phrase::new("owner")),
-        Some(Stage::Member) if newcomer(moment) == Some(id) => Some(Phrase::new("newcomer")),
         Some(Stage::Member) | None => None,
     };
     card
