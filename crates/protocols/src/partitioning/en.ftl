@@ -216,7 +216,7 @@ partitioning-picture-gained = { $count ->
     [one] +1 key
    *[other] +{ $count } keys
     }
-partitioning-picture-positions = Marked: the { $count } positions of { $server }
+partitioning-picture-positions = Marked: { $count } positions of { $server }
 partitioning-picture-former-positions = Marked: where { $server } was
 
 partitioning-picture-hot = { $count } of { $all } requests were for key { $key }

@@ -18,6 +18,9 @@ const OTHERS: [usize; 4] = [78, 4, 22, 44];
 /// The upper edges of the bars of the two requests, and the least width of one, in percent.
 const BAR_TOPS: [usize; 2] = [59, 73];
 const BAR_MIN: u64 = 9;
+/// Where the axis begins, and its length. The bars lie above it, and its two numbers beside it.
+const AXIS_LEFT: usize = 4;
+const AXIS_LENGTH: u64 = 86;
 
 struct Wait {
     peer: NodeId,
@@ -57,9 +60,9 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let (end, patience) = (ended.unwrap_or(moment.now), moment.config.patience());
     let whole = end.since(begin).0.max(patience.0 * 5 / 4).max(1);
     let area = |from: Span, length: Span, top: usize| {
-        let width = (length.0 * 100 / whole).max(BAR_MIN);
-        let left = (from.0 * 100 / whole).min(100_u64.saturating_sub(width));
-        [left as usize, top, width as usize, 11]
+        let width = (length.0 * AXIS_LENGTH / whole).max(BAR_MIN);
+        let left = (from.0 * AXIS_LENGTH / whole).min(AXIS_LENGTH.saturating_sub(width));
+        [AXIS_LEFT + left as usize, top, width as usize, 11]
     };
     let others = add_others(&mut board, moment, &wait, asks);
     let arrival = moment.past.arrivals(peer).into_iter().rfind(|it| Some(it.time) == ended);
@@ -74,7 +77,8 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
             Some(_) => ("cancelled", Tint::Quiet),
             None => (if is_flying { "still-coming" } else { "is-asked" }, Tint::Warning),
         };
-        let name = Cell::new(Phrase::of(sender), tint, tint != Tint::Quiet);
+        let mut name = Cell::new(Phrase::of(sender), tint, tint != Tint::Quiet);
+        name.is_struck = sender.is_some_and(|sender| moment.memory(sender).is_none());
         let from = if place == 0 { add_plain(&mut board, FIRST_ASKED, name) } else { others };
         let mut look = Cell::new(Phrase::new(id).with("piece", piece), tint, has_come);
         look.is_struck = ended.is_some() && !has_come;
@@ -126,9 +130,10 @@ fn add_others(board: &mut Tree, moment: &Moment<'_>, wait: &Wait, asks: &[Noted]
 
 /// The axis below the bars, from the first request on.
 fn add_axis(board: &mut Tree, whole: Span) {
-    let ends = [(0, Phrase::of(0_u64)), (88, Phrase::of(Span::millis(whole.0 / 1_000)))];
-    let [start, end] = ends.map(|(left, words)| {
-        add_plain(board, [left, 90, 12, 10], Cell::new(words, Tint::Plain, false))
-    });
+    let right = AXIS_LEFT + AXIS_LENGTH as usize;
+    let number = |words| Cell::new(words, Tint::Plain, false);
+    let start = add_plain(board, [0, 90, AXIS_LEFT, 10], number(Phrase::of(0_u64)));
+    let whole = Phrase::of(Span::millis(whole.0 / 1_000));
+    let end = add_plain(board, [right, 90, 100 - right, 10], number(whole));
     board.arrows.push((start, end, Cell::new(Phrase::new("since-asked"), Tint::Plain, true)));
 }

@@ -14,11 +14,15 @@ pub(super) fn grid(
     let (peers, late) = (moment.node_ids(), overdue(moment));
     let mut asked: BTreeSet<_> = under_way(moment).map(|it| (it.to, it.piece)).collect();
     for (peer, node, _) in moment.nodes() {
-        let others = node.into_iter().flat_map(|node| &node.peers);
-        let running = others.filter(|(other, _)| moment.memory(**other).is_some());
-        asked.extend(
-            running.filter_map(|(_, other)| other.asked).map(|(piece, _)| (peer.id, piece)),
-        );
+        for (&other, known) in node.into_iter().flat_map(|node| &node.peers) {
+            // A request that is on its way, or waits for its turn, has no cell yet.
+            let Some(((piece, _), sender)) = known.asked.zip(moment.memory(other)) else {
+                continue;
+            };
+            let is_waiting = sender.uploads.contains(&(peer.id, piece))
+                || moment.in_flight.iter().any(|&(from, to, _)| (from, to) == (peer.id, other));
+            asked.extend((!is_waiting).then_some((peer.id, piece)));
+        }
     }
     let cell = |peer: NodeId, piece: u32| {
         let file = file(moment, peer);

@@ -10,10 +10,10 @@ use super::{
 use crate::shared::declare::past_messages::arrived;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Figure, Grid, Illustration, Phrase, Region, Tint, Trace,
 };
+use faultline_kernel::{NodeId, Span};
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let late = overdue(moment);
@@ -42,6 +42,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = ring(moment, look, arrows, Figure::Grid(grid(moment, !late.is_empty())));
     let region = |peer| Region::new(Phrase::new("free-rider"), Vec::from([peer]), Tint::Warning);
     picture.regions.extend(moment.config.free_rider.map(region));
+    if !moment.config.swarm {
+        let count = leechers(moment).into_iter().filter(|peer| has_file(moment, *peer)).count();
+        let tenths = (moment.now.0 + 50_000) / 100_000;
+        let words = Phrase::new("finished").with("time", Span::millis(100 * tenths));
+        let words = words.with("count", count as u64).with("all", moment.config.leechers);
+        picture.tally = Some((words, Tint::Plain));
+    }
     picture
 }
 

@@ -31,6 +31,11 @@ pub(super) fn with_bids(cluster: &Cluster<'_>) -> Tree {
     let key = wanted(cluster).map_or(1, |key| key.number);
     for (place, &server) in servers.iter().enumerate() {
         let is_its = |name: &u32| config.server_named(list, *name) == Some(server);
+        // The keys that it has lost to a higher bid stay in sight, struck out.
+        let lost =
+            cluster.keys.iter().filter(|key| key.moved().is_some_and(|way| way.from == server));
+        let chip = |key: &Key| struck(Cell::new(Phrase::of(key.number), tint(server), false));
+        board.branches[place].chips.extend(lost.map(chip));
         let Some(name) = (0..config.servers).find(is_its) else { continue };
         let bid = (u32::from(owner::bid(key, name).0) * 1_000) >> BITS;
         let [left, width] = part(BESIDE_NAMES, place, servers.len(), 12);

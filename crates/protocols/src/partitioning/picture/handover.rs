@@ -78,12 +78,19 @@ impl<'a> Handover<'a> {
             cards[server.index()].rows = Vec::from([Row::disk("keys", Content::Cells(cells, 0))]);
             cards[server.index()].status = Some(Phrase::new(status));
         }
-        let nodes = Vec::from([giver, taker, ROUTER]);
+        let subject = &self.cluster.moment.subject;
+        let is_about_servers = subject.event.is_none()
+            && subject.nodes.contains(&giver)
+            && !subject.nodes.contains(&ROUTER);
+        let mut nodes = Vec::from([giver, taker]);
+        nodes.extend((!is_about_servers).then_some(ROUTER));
         let mut lanes = timeline(nodes, &["keys", "stored", "read", "reply"]);
         if let Some(begin) = self.begin.filter(|_| !self.keys.is_empty()) {
             self.add_servers(begin, &mut lanes);
             self.add_router(begin, &mut lanes);
         }
+        lanes.bars.retain(|bar| lanes.nodes.contains(&bar.node));
+        lanes.events.retain(|event| lanes.nodes.contains(&event.node));
         lanes.events.sort_by_key(|event| event.time);
         lanes
     }

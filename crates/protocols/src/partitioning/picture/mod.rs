@@ -65,8 +65,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Queues => Figure::Tree(queues::board(&cluster)),
     });
     picture.figure_place = FigurePlace::Alone;
-    let is_large = config.servers > COLUMNS_MAX;
-    picture.density = Some(if is_large { Density::Dense } else { Density::Medium });
+    picture.density = Some(Density::Medium);
     picture
 }
 
