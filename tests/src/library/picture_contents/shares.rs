@@ -29,6 +29,12 @@ fn a_request_that_was_never_answered_is_a_bar_that_goes_on() {
 }
 
 #[test]
+fn requests_have_arrows_after_a_crash_until_one_goes_astray() {
+    let Some(picture) = picture_at("balancer", "fixed-topology", 380_000) else { return };
+    assert!(link(&picture, 1, 4).contains(&"request 7"));
+}
+
+#[test]
 fn a_request_that_is_passed_again_has_an_arrow_to_both_servers() {
     let Some(picture) = picture_at("balancer", "crash", 560_000) else { return };
     assert!(link(&picture, 1, 3).contains(&"request 10"));

@@ -38,16 +38,18 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
     let last = missed[missed.len() - 1];
     let is_recent = moment.now.since(last.time).0 < MISSED_MAX as u64 * every.0;
     for (number, round) in (1..).zip(missed) {
+        // Where no request is followed, the checks have the space for arrows.
+        if let Some(sent) = round.asked.filter(|_| moment.config.sabotage.never_return) {
+            let words = (number == missed.len()).then(|| Phrase::new("check"));
+            let check = LaneArrow::sent(BALANCER, sent, words, CHECK);
+            lanes.arrows.push(check.with_peer(server).stressed());
+            continue;
+        }
         let id = if is_recent { "nth-check" } else { "checks-missed" };
         let words = (is_recent || number == missed.len()).then(|| counted(id, number));
         lanes.events.push(LaneEvent::new(server, round.time, words, CHECK).refusal());
     }
-    let back = own.iter().find(|answer| answer.asked > last.asked);
-    if let Some(sent) = last.asked.filter(|_| back.is_none() && missed.len() == MISSED_MAX) {
-        let check = LaneArrow::sent(BALANCER, sent, Some(Phrase::new("check")), CHECK);
-        lanes.arrows.push(check.with_peer(server).stressed());
-    }
-    if let Some(back) = back {
+    if let Some(back) = own.iter().find(|answer| answer.asked > last.asked) {
         let answer = LaneArrow::received(BALANCER, back.time, Some(Phrase::new("is-alive")), CHECK);
         lanes.arrows.push(answer.with_peer(server).stressed());
     }

@@ -53,7 +53,7 @@ fn passes(moment: &Moment<'_>) -> Vec<Pass> {
     passes
 }
 
-/// The first request that goes wrong is followed with words. After a fault, ordinary ones are dots.
+/// The first request that goes wrong is followed with words. From then on, others are dots.
 pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let (shown, passes) = (moment.subject.choose(&servers(moment), FEW_SERVERS), passes(moment));
     let mut lanes = timeline(shown.clone(), &["request"]);
@@ -63,18 +63,19 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     // It matters more that a request goes to a server which is known to be silent.
     let ignored = moment.notes(&[note::IGNORES_SILENCE]).pop().map(|note| note.time);
     let since = ignored.unwrap_or_default().max(moment.now - WINDOW_MAX);
-    let followed = passes.iter().find(|pass| pass.is_in_vain && pass.time >= since);
+    let failed = passes.iter().find(|pass| pass.is_in_vain && pass.time >= since);
+    // A balancer that gives servers up for good goes wrong in its checks, not in its requests.
+    let followed = failed.filter(|_| !moment.config.sabotage.never_return);
     let crash = moment.past.crashes().last().map(|(time, _)| *time);
     for pass in &passes {
         let is_followed = followed.is_some_and(|followed| followed.request == pass.request);
-        let (id, tint) = match pass.is_in_vain {
-            true => ("request", Tint::Warning),
-            false if is_followed => ("request-again", REQUEST),
-            false => ("request", Tint::Quiet),
-        };
-        let words = is_followed.then(|| Phrase::new(id).with("number", pass.request));
+        let id = if is_followed && !pass.is_in_vain { "request-again" } else { "request" };
+        let tint = if pass.is_in_vain { Tint::Warning } else { REQUEST };
+        let words =
+            (is_followed || failed.is_none()).then(|| Phrase::new(id).with("number", pass.request));
         let mut arrow = LaneArrow::sent(BALANCER, pass.time, words, tint).with_peer(pass.server);
-        arrow.is_hidden = tint == Tint::Quiet && (crash.is_some() || followed.is_some());
+        arrow.is_hidden =
+            failed.is_some() && !is_followed && !(pass.is_in_vain && followed.is_some());
         lanes.arrows.push(arrow);
     }
     for server in shown {
@@ -85,7 +86,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         checks::add(&mut lanes, moment, server);
     }
     lanes.events.sort_by_key(|event| event.time);
-    let causes = [followed.map(|pass| pass.time), crash.filter(|time| *time >= since)];
+    let causes = [failed.map(|pass| pass.time), crash.filter(|time| *time >= since)];
     let from = causes.into_iter().flatten().min().unwrap_or(moment.now);
     to_scale(&mut lanes, (from - LEAD, moment.now), [WINDOW_MIN, WINDOW_MAX]);
     checks::add_silences(&mut lanes, moment);

@@ -13,7 +13,7 @@ use faultline_kernel::illustration::{
 /// How high a pile is at most.
 const PILE_MAX: usize = 6;
 /// Bars of requests reach at least so far, so that their scale stays while they grow.
-const AXIS_MIN: u64 = 18;
+pub(super) const AXIS_MIN: u64 = 18;
 
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let shown = moment.subject.choose(&servers(moment), LISTED_MAX);

@@ -1,11 +1,14 @@
 //! A row for each queue, as long as it is.
 
-use super::{LISTED_MAX, Moment, OVERLOADED_MIN, REQUEST, add_beliefs, picks, queue_len, show};
+use super::{
+    FEW_SERVERS, LISTED_MAX, Moment, OVERLOADED_MIN, REQUEST, add_beliefs, picks, queue_len, show,
+};
 use crate::shared::declare::service_cards::counted;
 use alloc::vec;
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Tint,
+    Bars, Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Tint,
 };
 
 /// How many places of a queue are shown.
@@ -19,6 +22,17 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     }
     let workers = moment.subject.choose(&moment.node_ids()[1..], LISTED_MAX);
     let lengths: Vec<usize> = workers.iter().map(|node| queue_len(moment, *node)).collect();
+    // Many rows leave too little space for a cell for each request.
+    if workers.len() > FEW_SERVERS + 1 {
+        let bar = |(node, length): (&NodeId, &usize)| {
+            let tint = if *length >= OVERLOADED_MIN { Tint::Warning } else { REQUEST };
+            (Phrase::of(*node), *length as u64, tint)
+        };
+        let bars = workers.iter().zip(&lengths).map(bar).collect();
+        let mut bars = Bars::new(Phrase::new("queues"), bars);
+        bars.axis_min = picks::AXIS_MIN;
+        return show(picture, Figure::Bars(bars), FigurePlace::Right(42));
+    }
     let longest = lengths.iter().copied().max().unwrap_or(0);
     let mut grid = Grid::new(Phrase::new("queues"), &workers);
     let key = |id, tint| Cell::new(Phrase::new(id), tint, true);
