@@ -79,9 +79,9 @@ detector-knob-accept_old = count old heartbeats as well
 detector-picture-focus = All nodes
 detector-picture-focus-heartbeats = The heartbeats of one node
 detector-picture-focus-silences = Silences and the timeout
-detector-picture-focus-waits = The latest waits
+detector-picture-focus-numbers = Which heartbeats count
 detector-picture-focus-observer = What one node hears of the others
-detector-picture-learned-timeout = The timeout is the silence at which φ reaches { $phi }: { $timeout } ms
+detector-picture-learned-timeout = How long { $observer } has not heard from { $node }, in ms (φ = { $phi } at { $timeout } ms)
 detector-picture-silent-for = silent for
 detector-picture-silence = { $silence } of { $timeout } ms
 detector-picture-suspects = { $count ->
@@ -110,6 +110,7 @@ detector-picture-silence-of = How long { $observer } has not heard from { $node 
 detector-picture-counts-old = old, but counted
 detector-picture-ignores-old = old: ignored
 detector-picture-new-generation = { $new } > { $old }: newer
+detector-picture-first-timeout = timeout at first
 detector-picture-unusual = 1 in 10 (φ = 1)
 detector-picture-false-alarm = false alarm
 detector-picture-listens = listens
@@ -128,6 +129,7 @@ detector-picture-back-after = back after { $silence } ms
 detector-picture-heartbeat = ♥ { $number }
 detector-picture-last-counted = last counted
 detector-picture-generation = generation
+detector-picture-in-generation = generation { $started }
 detector-picture-disk = disk
 detector-picture-empty = empty
 detector-picture-trusts-again = trusts { $node } again

@@ -131,11 +131,16 @@ rumour-picture-focus-rounds = Who told whom, by round
 rumour-picture-focus-messages = What became of each message
 rumour-picture-focus-cost = What it costs
 rumour-picture-focus-sites = Memory and disk
-rumour-picture-trace = told
+rumour-picture-trace = who told whom
 rumour-picture-weak-trace = in vain
-rumour-picture-trace-in-cost = recent contact
+rumour-picture-weak-trace-in-messages = asked for news
+rumour-picture-trace-in-cost = brought news
 rumour-picture-in-vain = in vain
 rumour-picture-epidemic = The epidemic: how many sites …
+rumour-picture-epidemic-after = { $count ->
+    [one] The epidemic, after one message: how many sites …
+   *[other] The epidemic, after { $count } messages: how many sites …
+}
 rumour-picture-knowing = know it
 rumour-picture-spreading = spread it
 rumour-picture-received = { $all ->

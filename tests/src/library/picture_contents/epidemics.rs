@@ -47,9 +47,9 @@ fn assert_in_figure(picture: &Picture, text: &str) {
 }
 
 #[test]
-fn a_rumour_counts_the_messages_in_vain_and_not_a_site_that_lost_it_in_a_crash() {
+fn a_rumour_counts_its_messages_and_not_a_site_that_lost_it_in_a_crash() {
     let Some(picture) = overview_at("rumour", "crash", 1_303_000) else { return };
-    assert_in_figure(&picture, "Messages: 13 brought news, 25 in vain");
+    assert_in_figure(&picture, "The epidemic, after 38 messages: how many sites …");
     assert_in_figure(&picture, "know it: 13");
     assert_in_figure(&picture, "spread it: 0");
 }
@@ -136,6 +136,17 @@ fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
     };
     let Some(before) = is_both(477_000) else { return };
     assert_eq!((before, is_both(484_400)), (false, Some(true)));
+}
+
+#[test]
+fn a_single_named_node_has_only_its_own_links() {
+    let Some(_) = picture_at("broadcast", "overlap", 0) else { return };
+    let scenario = faultline_lab::library_scenario("broadcast", "overlap").expect("it is there");
+    let mut session = open(&scenario);
+    session.tell_story();
+    go_to(&mut session, Time(438_000));
+    let picture = session.picture(Point::new(900.0, 520.0));
+    assert!(has_link(&picture, 1, 6) && !has_link(&picture, 2, 6));
 }
 
 #[test]
@@ -228,15 +239,22 @@ fn the_node_that_the_reader_crashes_is_the_one_that_a_detector_watches() {
     for (view, words) in [
         ("heartbeats", "suspects n1"),
         ("silences", "How long n2 has not heard from n1, in ms"),
-        ("waits", "Each wait of n2 for the next heartbeat of n1"),
+        ("numbers", "suspects n1"),
         ("observer", "What n2 has heard: the latest heartbeats"),
     ] {
         let crash = json!({ "at_us": 900_000, "do": "crash", "node": "n1" });
         let keys = json!({ "focus": view, "subject": [], "inputs": [crash] });
         let Some(picture) = changed("detector", "crash", &keys, 1_300_000) else { return };
         let said = texts(&picture, |_| true);
-        assert!(said.contains(&words), "{said:?}");
+        assert!(said.iter().any(|text| text.starts_with(words)), "{said:?}");
     }
+}
+
+#[test]
+fn a_heartbeat_and_its_sender_say_their_generation() {
+    let Some(picture) = picture_at("detector", "new-disk", 1_188_000) else { return };
+    assert!(link(&picture, 2, 1).contains(&"♥ 12 of generation 0"));
+    assert!(row(&picture, 2).contains(&"generation 0"));
 }
 
 #[test]

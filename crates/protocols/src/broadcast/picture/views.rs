@@ -10,8 +10,9 @@ use faultline_kernel::illustration::{
     Trace,
 };
 
-/// A scenario that names this many nodes gives rows only to those.
-const NAMED_MIN: usize = 2;
+/// How many nodes have a row if the scenario or the reader names some. So few rows stand
+/// below the nodes, and more beside them.
+const NAMED_ROWS: usize = 2;
 /// How many places of a view have a column.
 const PLACES_MAX: u32 = 5;
 /// How many of the latest ends of new links are looked at.
@@ -19,15 +20,29 @@ const REPAIRS_MAX: usize = 32;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let subject = &moment.subject;
-    let are_named = subject.required.len() >= NAMED_MIN && subject.event.is_none();
-    let rows = subject.choose(&moment.node_ids(), if are_named { NAMED_MIN } else { ROWS_MAX });
+    let are_named = !subject.required.is_empty() && subject.event.is_none();
+    let rows = subject.choose(&moment.node_ids(), if are_named { NAMED_ROWS } else { ROWS_MAX });
+    let is_below = rows.len() <= NAMED_ROWS;
     let mut picture = Illustration::default();
     picture.cards = moment.nodes().map(|(_, node, _)| look(moment, node)).collect();
-    picture.traces = Some(neighbours(moment));
     picture.has_much_traffic = true;
-    picture.figure = Some(Figure::Grid(grid(moment, &rows, are_named)));
-    picture.figure_place = if are_named { FigurePlace::Below(28) } else { FigurePlace::Right(48) };
+    picture.figure = Some(Figure::Grid(grid(moment, &rows, is_below)));
+    picture.figure_place = if is_below { FigurePlace::Below(28) } else { FigurePlace::Right(44) };
     picture.density = Some(Density::Dense);
+    let mut links = neighbours(moment);
+    // If the subject is a single node, the discs say what each is to it, and only its links remain.
+    if let [centre] = subject.required[..]
+        && let Some(node) = moment.memory(centre)
+    {
+        links.retain(|link| node.active_view.iter().any(|peer| joins(link, centre, peer.id)));
+        picture.cards = moment.node_ids().into_iter().map(|id| seen_by(node, id)).collect();
+        picture.cards[centre.index()] = disc(Phrase::new("centre"), Tint::Hue(1), true);
+        if is_below {
+            picture.figure_place = FigurePlace::Below(36);
+            picture.density = Some(Density::Medium);
+        }
+    }
+    picture.traces = Some(links);
     picture
 }
 
@@ -80,6 +95,15 @@ fn look(moment: &Moment<'_>, node: Option<&Node>) -> Card {
         _ => ("enough", Tint::Good, true),
     };
     disc(Phrase::new(status).with("count", wanted), tint, is_filled)
+}
+
+fn seen_by(node: &Node, other: NodeId) -> Card {
+    match (node.has_neighbour(other), node.passive_view.contains(&other)) {
+        (true, true) => disc(Phrase::new("both"), Tint::Warning, true),
+        (true, false) => disc(Phrase::new("neighbour"), Tint::Good, true),
+        (false, true) => disc(Phrase::new("spare"), Tint::Quiet, true),
+        (false, false) => disc(Phrase::new("unknown"), Tint::Quiet, false),
+    }
 }
 
 /// The neighbours and the spares of a node. One that is both stands out, and is the first spare.

@@ -1,6 +1,7 @@
 //! The views: how long nodes have heard nothing from one another, and what they make of it.
 
 mod heartbeats;
+mod numbers;
 mod observer;
 mod overview;
 mod silences;
@@ -22,12 +23,12 @@ const PEERS_MAX: usize = 4;
 pub(super) enum View {
     /// Who suspects whom, and the silences that one node hears.
     Overview,
-    /// The heartbeats from one node to another along the time.
+    /// The heartbeats from one node to another along the time, and the silences between them.
     Heartbeats,
-    /// The silences of one node as a curve, against the timeout.
+    /// Which of those heartbeats count, by their numbers and generations.
+    Numbers,
+    /// The silences of one node against the timeout.
     Silences,
-    /// The latest silences of one node side by side.
-    Waits,
     /// What has happened to the other nodes, and the little that one node hears of it.
     Observer,
 }
@@ -37,8 +38,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     match moment.view() {
         View::Overview => overview::illustrate(moment, watch.observer),
         View::Heartbeats => heartbeats::illustrate(&watch),
-        View::Silences => silences::as_curve(&watch),
-        View::Waits => silences::as_bars(&watch),
+        View::Numbers => numbers::illustrate(&watch),
+        View::Silences => silences::illustrate(&watch),
         View::Observer => observer::illustrate(moment, watch.observer),
     }
 }

@@ -5,10 +5,10 @@ use super::watch::Silence;
 use super::{Watch, millis};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-use faultline_kernel::Time;
 use faultline_kernel::illustration::{
     Bars, Chart, Density, Figure, FigurePlace, Illustration, Phrase, Series, Structure, Tint, Trace,
 };
+use faultline_kernel::{Span, Time};
 
 /// How many heartbeat intervals are shown, and how many silences stand side by side.
 const INTERVALS_SHOWN: u64 = 36;
@@ -18,37 +18,53 @@ const ROW_MAX: usize = 5;
 /// φ is counted in thousandths.
 const PHI_ONE: u32 = 1_000;
 
-pub(super) fn as_curve(watch: &Watch<'_>) -> Illustration {
+/// A curve could not show the few milliseconds by which silences pass a fixed timeout that is close
+/// to the heartbeat interval.
+pub(super) fn illustrate(watch: &Watch<'_>) -> Illustration {
+    let config = watch.moment.config;
+    let is_close = !config.accrual && config.timeout.0 < config.heartbeat_interval.0 * 3 / 2;
+    if is_close { as_bars(watch) } else { as_curve(watch) }
+}
+
+fn as_curve(watch: &Watch<'_>) -> Illustration {
     let (config, window) = (watch.moment.config, watch.window(INTERVALS_SHOWN));
     let silences = watch.silences(window);
     let teeth = silences.iter().flat_map(|it| [(it.from, 0), (it.to, millis(it.length()))]);
     let mut curve = Series::steps(Some(Phrase::new("silent")), Tint::Hue(1), teeth.collect());
     curve.is_joined = true;
-    let timeouts = |name, tint, config: &Config| {
-        let point = |it: &Silence| (it.from, millis(it.window.suspicion_timeout(config)));
-        Series::steps(Some(Phrase::new(name)), tint, silences.iter().map(point).collect())
+    let line = |name, tint, timeout: &dyn Fn(&Silence) -> Span| {
+        let level = |it: &Silence| [it.from, it.to].map(|time| (time, millis(timeout(it))));
+        let name = Phrase::new(name);
+        let mut line = Series::steps(Some(name), tint, silences.iter().flat_map(level).collect());
+        line.is_joined = true;
+        line.is_comparison = tint == Tint::Quiet || !config.accrual;
+        line
     };
-    let series = Vec::from([curve, timeouts("timeout", Tint::Warning, config)]);
-    let mut chart = Chart::new(watch.label("silence-of"), series);
-    // φ = 1 explains a learned timeout until there is a suspicion to look at.
-    if config.accrual && silences.iter().all(|silence| silence.suspected.is_none()) {
-        let lenient = Config { threshold: PHI_ONE, ..config.clone() };
-        let mut unusual = timeouts("unusual", Tint::Quiet, &lenient);
-        unusual.is_comparison = true;
-        chart.series.push(unusual);
+    let timeout = |silence: &Silence| silence.window.suspicion_timeout(config);
+    let series = Vec::from([curve, line("timeout", Tint::Warning, &timeout)]);
+    let title = watch.label(if config.accrual { "learned-timeout" } else { "silence-of" });
+    let title = title.with("timeout", watch.peer().map(|peer| millis(peer.suspicion_timeout)));
+    let mut chart = Chart::new(title.with("phi", config.threshold / PHI_ONE), series);
+    // φ = 1 explains a learned timeout until there is a suspicion. After that, it is compared with
+    // the timeout of that suspicion once it has grown by half.
+    let lenient = Config { threshold: PHI_ONE, ..config.clone() };
+    let first = silences.iter().find(|silence| silence.suspected.is_some()).map(timeout);
+    match first.zip(silences.last().map(timeout)) {
+        None if config.accrual => {
+            let unusual = |silence: &Silence| silence.window.suspicion_timeout(&lenient);
+            chart.series.push(line("unusual", Tint::Quiet, &unusual));
+        }
+        Some((first, last)) if last.0 > first.0 * 3 / 2 => {
+            chart.series.push(line("first-timeout", Tint::Quiet, &|_| first));
+        }
+        Some(_) | None => {}
     }
     chart.marks = marks(watch, &silences);
     chart.window = Some(window);
-    let mut picture = nodes_above(watch, Figure::Chart(chart));
-    if config.accrual {
-        let timeout = watch.peer().map(|peer| millis(peer.suspicion_timeout));
-        let words = Phrase::new("learned-timeout").with("phi", config.threshold / PHI_ONE);
-        picture.tally = Some((words.with("timeout", timeout), Tint::Plain));
-    }
-    picture
+    nodes_above(watch, Figure::Chart(chart))
 }
 
-pub(super) fn as_bars(watch: &Watch<'_>) -> Illustration {
+fn as_bars(watch: &Watch<'_>) -> Illustration {
     let silences = watch.silences(watch.window(INTERVALS_SHOWN));
     let bar = |silence: &Silence| {
         let (id, tint) = match silence.suspected {

@@ -5,7 +5,10 @@ use super::super::protocol_info::note;
 use super::super::{Peer, SamplingWindow};
 use super::Moment;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Card, Noted, Phrase, Sign, Tint};
+use faultline_kernel::illustration::{
+    Card, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase, Sign,
+    Tint,
+};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// A node that monitors another.
@@ -113,6 +116,26 @@ impl<'a> Watch<'a> {
         let last = beats.last().copied().unwrap_or(Time(now.0.saturating_sub(waited.0)));
         all.push(silence(last, now, &peer.window));
         all
+    }
+
+    /// Lanes for the two nodes, with the heartbeats that the observer has received lately.
+    pub(super) fn lanes(&self, window: Span) -> Lanes {
+        let mut lanes = Lanes::new(Vec::from([self.watched, self.observer]));
+        lanes.messages = LaneMessages::To(self.observer);
+        lanes.sets_others_aside = true;
+        lanes.window = Some(window);
+        lanes
+    }
+
+    /// A picture with these lanes as its whole stage.
+    pub(super) fn on_lanes(&self, mut lanes: Lanes) -> Illustration {
+        lanes.events.sort_by_key(|event| event.time);
+        let mut picture = Illustration::default();
+        picture.cards = self.cards();
+        picture.figure = Some(Figure::Lanes(lanes));
+        picture.figure_place = FigurePlace::Alone;
+        picture.density = Some(Density::Medium);
+        picture
     }
 
     /// The watched node, and what each of the others thinks of it.

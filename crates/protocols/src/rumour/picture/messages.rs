@@ -13,6 +13,8 @@ use faultline_kernel::{NodeId, Time};
 
 /// How many of the first messages that arrive are looked at.
 const MESSAGES_MAX: usize = 200;
+/// How many of the latest messages are counted.
+const COUNTED_MAX: usize = 1_000;
 /// For how many receivers there is space, and for how many messages to each.
 const RECEIVERS_MAX: usize = 16;
 const TOLD_MAX: usize = 3;
@@ -23,7 +25,7 @@ const SENT_MAX: usize = 4;
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (heard, mut received) = (past::heard(moment), past::received(moment));
     let (grid, tally) = if moment.config.blind {
-        (decisions(moment, &heard, &received), spread::news_and_waste(moment))
+        (decisions(moment, &heard, &received), news_and_waste(&received))
     } else {
         received.truncate(MESSAGES_MAX);
         let lost = without_answer(moment, &received);
@@ -35,6 +37,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.regions.push(spread::missed_area(moment));
     picture.tally = Some((tally, Tint::Plain));
     picture
+}
+
+fn news_and_waste(received: &[Noted]) -> Phrase {
+    let counted = &received[received.len().saturating_sub(COUNTED_MAX)..];
+    let news = counted.iter().filter(|told| told.kind == note::LEARNS).count() as u64;
+    let all = counted.len() as u64;
+    Phrase::new("received").with("all", all).with("news", news).with("vain", all - news)
 }
 
 /// The arrivals whose answer was sent, but has neither arrived nor is on its way.

@@ -24,7 +24,7 @@ pub(super) enum View {
     Spread,
     /// The same, with an area for the sites that heard the rumour in each round.
     Rounds,
-    /// What became of each message.
+    /// What became of each message, or of each question where sites only ask.
     Messages,
     /// The attempts of the latest round, and how many it takes to reach the last sites.
     Cost,
@@ -36,9 +36,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     match moment.view() {
         View::Spread => spread::overview(moment),
         View::Rounds => spread::by_round(moment),
-        View::Messages => messages::illustrate(moment),
-        View::Cost if moment.config.push => cost::illustrate(moment),
-        View::Cost => questions::illustrate(moment),
+        View::Messages if moment.config.push => messages::illustrate(moment),
+        View::Messages => questions::illustrate(moment),
+        View::Cost => cost::illustrate(moment),
         View::Sites => sites::illustrate(moment),
     }
 }

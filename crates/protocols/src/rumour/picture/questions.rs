@@ -47,7 +47,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             arrows.extend(tries(&own, if unaware.len() == 1 { TRIES_MAX } else { 1 }, &changes));
         } else if let Some(last) = own.last().filter(|it| past::is_of_last_round(moment, it.time)) {
             // A partner that has heard the rumour since would seem to have kept it back.
-            let arrow = Trace::arrow(site, last.partner, Tint::Plain);
+            let arrow = Trace::arrow(site, last.partner, Tint::Plain).weak();
             arrows.extend((!was_early(last, &changes)).then_some(arrow));
         }
     }
@@ -80,7 +80,7 @@ fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
         };
         let alike = latest.iter().filter(|(_, other)| other.partner == question.partner);
         let numbers = Phrase::list(alike.map(|(number, _)| Phrase::of(*number)));
-        let arrow = Trace::arrow(question.asker, question.partner, Tint::Plain);
+        let arrow = Trace::arrow(question.asker, question.partner, Tint::Plain).weak();
         arrows.insert(0, arrow.saying(Phrase::new(id).with_phrase("numbers", numbers)));
     }
     arrows

@@ -15,10 +15,8 @@ use faultline_kernel::{NodeId, Span};
 const ROUNDS_MAX: u64 = 12;
 /// The axis shows at least so many rounds, so that short epidemics can be compared. After the
 /// most it stops growing, and moves on.
-const ROUNDS_SHOWN_MIN: u64 = 12;
+const ROUNDS_SHOWN_MIN: u64 = 7;
 const ROUNDS_SHOWN_MAX: u64 = 400;
-/// How many of the latest messages are counted.
-const COUNTED_MAX: usize = 1_000;
 /// The colours of what was pushed, and of what was pulled where sites do both.
 const PUSHED: Tint = Tint::Good;
 const PULLED: Tint = Tint::Hue(2);
@@ -28,7 +26,6 @@ pub(super) fn overview(moment: &Moment<'_>) -> Illustration {
     for site in missed(moment) {
         picture.cards[site.index()] = disc("missed", Tint::Warning, false);
     }
-    picture.tally = Some((news_and_waste(moment), Tint::Plain));
     picture
 }
 
@@ -100,14 +97,6 @@ pub(super) fn missed_area(moment: &Moment<'_>) -> Region {
     Region::new(Phrase::new("missed"), missed(moment), Tint::Warning)
 }
 
-pub(super) fn news_and_waste(moment: &Moment<'_>) -> Phrase {
-    let received = past::received(moment);
-    let counted = &received[received.len().saturating_sub(COUNTED_MAX)..];
-    let news = counted.iter().filter(|told| told.kind == note::LEARNS).count() as u64;
-    let all = counted.len() as u64;
-    Phrase::new("received").with("all", all).with("news", news).with("vain", all - news)
-}
-
 /// How many sites knew the rumour after each round.
 fn growth(heard: &[Heard]) -> Phrase {
     let Some(last) = heard.iter().map(|it| it.round).max() else { return Phrase::new("unknown") };
@@ -143,7 +132,10 @@ fn epidemic(moment: &Moment<'_>) -> Chart {
         curve("knowing", Tint::Plain, |state| state != State::Susceptible),
         curve("spreading", Tint::Good, |state| state == State::Infective),
     ];
-    Chart::new(Phrase::new("epidemic"), series)
+    let messages = past::received(moment).len();
+    let is_counted = (1..past::NOTES_MAX).contains(&messages);
+    let title = Phrase::new(if is_counted { "epidemic-after" } else { "epidemic" });
+    Chart::new(title.with("count", messages as u64), series)
 }
 
 /// How many sites have got the rumour unasked, and how many by asking.
