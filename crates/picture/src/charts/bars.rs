@@ -153,7 +153,7 @@ impl Drawn for Bars {
         let font = if widest(font) > area.size().x * 0.45 { Font::SMALL } else { font };
         let left = area.left + widest(font).min(area.size().x * 0.62) + 8.0;
         let numbers = self.bars.iter().map(|bar| bar.1).chain(self.level.iter().map(|it| it.0));
-        let top = round_up(numbers.fold(self.axis_min.max(5), u64::max));
+        let top = round_up(numbers.fold(self.axis_min.max(3), u64::max));
         let length = (area.right - left - bold.width(&value(run, self, top)) - 8.0).max(1.0);
         let end = |number: u64| left + length * float(number) / float(top);
         let mut labels = Labels::within(whole);
@@ -172,11 +172,17 @@ impl Drawn for Bars {
             let bar = Rect { right: end(*number).max(left + 1.0), ..track };
             canvas.boxed(bar, 3.0, Paint::area(colour_of(*tint).unwrap_or(Colour::Soft)));
             let text = value(run, self, *number);
-            // A number stands beyond the level that would strike it out.
-            let in_the_way = bar.right..bar.right + bold.width(&text) + 9.0;
-            let level = self.level.as_ref().map(|it| end(it.0)).filter(|x| in_the_way.contains(x));
-            let start = Point::new(level.unwrap_or(bar.right) + 6.0, middle);
-            canvas.text(start, Align::Left, &text, bold, Colour::Ink);
+            // Where the level would strike out a number, that stands in its bar or else beyond.
+            let width = bold.width(&text) + 9.0;
+            let level = self.level.as_ref().map(|it| end(it.0));
+            let (x, ink) = match level.filter(|x| (bar.right..bar.right + width).contains(x)) {
+                Some(_) if bar.size().x > width + 6.0 && bar.size().y >= bold.line_height() => {
+                    let is_pale = colour_of(*tint) == Some(Colour::Quiet);
+                    (bar.right - width, if is_pale { Colour::Ink } else { Colour::Paper })
+                }
+                level => (level.unwrap_or(bar.right) + 6.0, Colour::Ink),
+            };
+            canvas.text(Point::new(x, middle), Align::Left, &text, bold, ink);
         }
         if let Some((number, meaning)) = &self.level {
             let line = [area.top, area.bottom].map(|y| Point::new(end(*number), y));

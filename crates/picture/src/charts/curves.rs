@@ -13,7 +13,7 @@ use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Chart, Phrase, Series, Tint};
 use faultline_kernel::{Span, Time};
 
-/// The shortest time that the axis shows, in microseconds. It doubles when the run gets there.
+/// The shortest time that the axis shows, in microseconds.
 const AXIS_MIN_US: u64 = 125_000;
 /// The share of the width that the names at the ends of the curves may take.
 const NAMES_SHARE_MAX: f32 = 0.32;
@@ -245,8 +245,7 @@ impl Drawn for Chart {
         let now = run.scene.moment.time;
         let first = self.series.iter().filter_map(|it| it.points.first()).map(|it| it.0).min();
         let begin = first.unwrap_or(now).min(now);
-        let grown =
-            Span(now.since(begin).0.div_ceil(AXIS_MIN_US).next_power_of_two() * AXIS_MIN_US);
+        let grown = Span(now.since(begin).0.max(AXIS_MIN_US));
         let begin = self.window.map_or(begin, |window| Time(now.0.saturating_sub(window.0)));
         let shown = self.series.iter().flat_map(|it| &it.points).map(|it| it.1);
         let highest = shown.chain(levels(self).map(|it| it.0 + it.0 / 5)).max();

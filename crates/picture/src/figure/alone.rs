@@ -38,21 +38,27 @@ fn has_names(run: &ShownRun<'_>) -> bool {
         || direction.targets().iter().any(|it| !matches!(it.part, Part::Figure(_)))
 }
 
-/// In place of the row, lists the crashed nodes that the figure does not have.
-fn list_crashed(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
+/// Names the crashed nodes beside a cross, at the right of the row of names or in its place. At a
+/// step without that row, it leaves out those that the figure has.
+fn list_crashed(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect, has_row: bool) {
     let is_in_figure =
         |node| canvas.picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
-    let crashed = run.scene.nodes.iter().filter(|it| it.condition != Condition::Up);
-    let names = run.list(crashed.filter(|it| !is_in_figure(it.id)).map(|it| run.name(it.id)));
+    let crashed = run.scene.nodes.iter().filter(|it| it.condition == Condition::Down);
+    let listed = crashed.filter(|it| has_row || !is_in_figure(it.id));
+    let names = run.list(listed.map(|it| run.name(it.id)));
     if names.is_empty() {
         return;
     }
+    let text = run.shared("picture-crashed-nodes", &[("names", names.into())]);
+    let width = area.size().x - PILL_HEIGHT - GAP;
+    let fitting = [Font::TITLE, Font::SMALL_BOLD].into_iter().find(|it| it.width(&text) <= width);
+    let Some(font) = fitting.or((!has_row).then_some(Font::SMALL_BOLD)) else { return };
+    let cross = area.corners()[0] + Point::new(PILL_HEIGHT, PILL_HEIGHT) * 0.5;
     canvas.begin(Subject::Legend);
-    canvas.taken.push(area);
-    let (text, font) =
-        (run.shared("picture-crashed-nodes", &[("names", names.into())]), Font::HEADING);
-    let mut place = Point::new(area.left, area.top + PILL_HEIGHT / 2.0);
-    for line in &font.wrap(&text, area.size().x) {
+    canvas.cross(cross, PILL_HEIGHT / 2.0, true);
+    let mut place = Point::new(area.right - width, cross.y);
+    canvas.taken.push(Rect { right: place.x + font.width(&text).min(width), ..area });
+    for line in &font.wrap(&text, width) {
         if place.y < area.bottom {
             canvas.text(place, Align::Left, line, font, Colour::Warning);
         }
@@ -85,14 +91,19 @@ pub(crate) fn draw(
         }
     }
     let is_named = has_names(run);
-    if !is_named {
-        list_crashed(canvas, run, Rect { top: rest.bottom + GAP, ..area });
-    }
+    let last = *outlines.last()?;
+    let free = match is_named {
+        true => Rect { left: last.right + 3.0 * GAP, right: area.right, ..last },
+        false => Rect { top: last.top, ..area },
+    };
+    list_crashed(canvas, run, free, is_named);
     for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
-        let is_up = node.condition == Condition::Up;
-        let colour = if is_up { Colour::Quiet } else { Colour::Warning };
         canvas.begin(Subject::Node(node.id));
-        let paint = Paint::outline(colour, 1.0).dashed_if(!is_up);
+        let paint = match node.condition {
+            Condition::Up => Paint::outline(Colour::Quiet, 1.0),
+            Condition::Down => Paint::area(Colour::Warning),
+            _ => Paint::outline(Colour::Warning, 1.0).dashed_if(true),
+        };
         match is_named {
             true => canvas.pill(*outline, &run.name(node.id), paint),
             false => canvas.boxed(*outline, PILL_HEIGHT / 2.0, Paint::default()),

@@ -30,6 +30,7 @@ impl<'a> Table<'a> {
             grid,
             top: 0.0,
             row_height,
+            font: Font::SMALL_BOLD,
             names_width: names.fold(0.0, f32::max) + 2.0 * GAP + indent(run, grid),
             widths: Vec::new(),
             results: Vec::new(),
@@ -62,6 +63,16 @@ impl<'a> Table<'a> {
         Point::new(self.names_width + width + self.results_width, results.fold(height, f32::max))
     }
 
+    /// Gives the cells larger letters if the grid still has space in this width.
+    pub(super) fn enlarge_font(&mut self, width: f32) {
+        let (small, widths) = (self.font, std::mem::take(&mut self.widths));
+        self.font = Font::NAME;
+        self.measure_columns();
+        if self.row_height < ROW_MAGNIFIED_MIN || self.need().x > width {
+            (self.font, self.widths) = (small, widths);
+        }
+    }
+
     /// Keeps the lines of the results if they have space in this width.
     fn wrap_results(
         &mut self,
@@ -92,7 +103,7 @@ impl<'a> Table<'a> {
     pub(super) fn lines(&self, cell: &Cell) -> Vec<(String, Font)> {
         let above = cell.above.iter().filter(|_| self.row_height >= ROW_FOR_TWO_LINES);
         let above = above.map(|above| (self.run.say(above), Font::SMALL));
-        above.chain([(self.run.say(&cell.text), Font::SMALL_BOLD)]).collect()
+        above.chain([(self.run.say(&cell.text), self.font)]).collect()
     }
 
     /// Finds the least widths of the columns. Those of a block share the width of its text.

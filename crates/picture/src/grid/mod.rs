@@ -62,6 +62,8 @@ struct Table<'a> {
     /// The upper edge of the first row.
     top: f32,
     row_height: f32,
+    /// The font of the cells.
+    font: Font,
     /// The widths of the names and of the columns.
     names_width: f32,
     widths: Vec<f32>,
@@ -80,6 +82,7 @@ fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, grid: &Grid, area: Rect) {
     let fits = |factor: &f32| need.x * factor <= space.x && need.y <= row_height(*factor);
     let factor = FACTORS.into_iter().find(fits).unwrap_or(1.0);
     table.row_height = row_height(factor);
+    table.enlarge_font(space.x / factor);
     let height = (2.0 * BAND + rows * table.row_height) * factor;
     let area = Rect { top: area.centre().y - f32::midpoint(frame, height), ..area };
     let body = Rect { top: area.top + BAND, ..area };

@@ -14,15 +14,17 @@ const SHARES_MOVING: usize = 6;
 /// A shorter arrow is hardly more than its two ends.
 const STUB: f32 = 44.0;
 /// What it costs to stand beside the arrow, and to hide all of it.
-const BESIDE: f32 = 4.0;
+const BESIDE: f32 = 7.0;
 const HIDING: f32 = 22.0;
 /// What it costs to cover an arrow of the same fan, and to be near one that says something else.
 const ON_SIBLING: f32 = 6.0;
-const NEAR_STRANGER: f32 = 7.0;
+const NEAR_STRANGER: f32 = 8.0;
 /// What it costs to cover that, or a wall; a lane; and an end of an arrow.
 pub(super) const ON_STRANGER: f32 = 30.0;
 const ON_LANE: f32 = 70.0;
 const ON_END: f32 = 100.0;
+/// Nearer to the cross of another message than this, words would seem to name what was lost.
+const FROM_CROSS: f32 = 18.0;
 /// Nearer to a lane than this, words may seem to be those of an event.
 const FROM_LANE: f32 = 26.0;
 
@@ -74,6 +76,11 @@ impl<'a> Places<'a> {
         for other in self.ways.iter().filter(is_near) {
             if other.head().gap_to(rect) < 5.0 || rect.grown(4.0).contains(other.ends[0]) {
                 cost += ON_END;
+            } else if other.is_lost()
+                && !are_siblings(way, other)
+                && other.head().gap_to(rect) < FROM_CROSS
+            {
+                cost += ON_STRANGER;
             } else if !std::ptr::eq(other, way) && other.crosses(around) {
                 cost += match (are_siblings(way, other), other.crosses(rect)) {
                     (true, true) => ON_SIBLING,
@@ -97,7 +104,7 @@ impl<'a> Places<'a> {
         let lost = if matches!(way.state, State::Lost) { 2.0 } else { 0.0 };
         let ahead = if share > come { 5.0 } else { 0.0 };
         let passed = float(way.lanes_passed(self.diagram, share).min(2));
-        3.0 * passed + 4.0 * (share - 0.5 * come).abs() + ahead + lost
+        4.5 * passed + 8.0 * (share - 0.5 * come).abs() + ahead + lost
     }
 
     /// The best place for words of this size that costs less than `limit`, with its cost.
@@ -146,7 +153,7 @@ impl<'a> Places<'a> {
         for x in sides.into_iter().filter(|_| way.length() < STUB) {
             let rect = Rect::around(Point::new(x, y), size);
             if rows.area.encloses(rect) && canvas.is_free(rect) {
-                let cost = 3.0 * BESIDE + self.covering(way, rect, true);
+                let cost = 2.0 * BESIDE + self.covering(way, rect, true);
                 if cost < limit {
                     (limit, best) = (cost, Some((cost, rect)));
                 }

@@ -17,7 +17,7 @@ const SPARE_BEFORE: f32 = 0.36;
 /// How many times of events shape the axis: the latest.
 const KNOTS_MAX: usize = 400;
 /// An axis shows at least so many latencies.
-const LATENCIES_MIN: f32 = 3.0;
+const LATENCIES_MIN: f32 = 1.5;
 /// The shares of their widths to which words and times are squeezed before the earliest events
 /// leave the picture: on an axis that is shorter than `SHORT_AXIS`, and on any other.
 const SQUEEZED: [[f32; 2]; 2] = [[0.42, 0.22], [0.62, 0.36]];
@@ -28,7 +28,9 @@ const HALF_LONG: f32 = 6.0;
 /// The share of the axis that wishes may take: if waits are timed, if not, and for their words.
 const WISHED_SHARES: [f32; 3] = [0.55, 0.8, 0.95];
 /// Below these degrees of generosity, the wishes of a step, of words and of balance are cut.
-const CUT_BELOW: [f32; 3] = [0.2, 0.4, 0.8];
+const CUT_BELOW: [f32; 3] = [0.14, 0.28, 0.56];
+/// How many times its width a message gets at most, at the cost of idle times.
+const GENEROSITY_MAX: f32 = 2.0;
 /// An axis is uneven if wishes have added more pixels than these.
 const UNEVEN_FROM: f32 = 28.0;
 
@@ -176,7 +178,7 @@ impl Axis {
                 let wished = &mut gap.wished[Need::Balance as usize];
                 *wished = wished.max(long * (4.0 * lack).min(if has_waits { 0.4 } else { 1.0 }));
             }
-            let most = if has_waits { 1.0 } else { (1.0 + 4.0 * lack).min(2.4) };
+            let most = if has_waits { 1.0 } else { (1.0 + 12.0 * lack).min(GENEROSITY_MAX) };
             generosity = greatest(most, &|it| {
                 let share = if it > CUT_BELOW[1] { usize::from(!has_waits) } else { 2 };
                 sum(&gaps, &|gap| gap.least(it)) <= WISHED_SHARES[share] * space

@@ -251,7 +251,7 @@ fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> O
     let is_free =
         |it: &Point| size.x + 4.0 <= inner.size().x && canvas.is_free(Rect::around(*it, size));
     let centre = centres.into_iter().find(is_free)?;
-    Some([(lines[0], -0.485), (lines[1], 0.485)].map(|(line, off)| {
+    Some([(lines[0], -0.5), (lines[1], 0.5)].map(|(line, off)| {
         let rect = Rect::around(centre + Point::new(0.0, off * size.y), font.measure(line));
         Shape::Text(rect, line.to_owned(), font, bar.look.ink())
     }))

@@ -164,7 +164,7 @@ impl Operation {
         let share = (missing / 2.0).max(missing - behind).max(OVERHANG);
         let before = share.min(before).max(0.0);
         let behind = (missing - before).max(least).min(behind).max(0.0);
-        let half = (rows.client_pitch * 0.22).max(8.0);
+        let half = (rows.client_pitch * 0.28).clamp(8.0, 14.0);
         let (left, right) = (left - before, right + behind);
         Some(Rect { left, top: y - half, right: right.max(left + 3.0), bottom: y + half })
     }

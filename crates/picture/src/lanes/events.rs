@@ -172,6 +172,13 @@ fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, 
     let beside =
         |side: f32| Rect::around(dot + Point::new(side * (size.x / 2.0 + 12.0), 0.0), size);
     places.extend([1.0, -1.0].map(|side| (beside(side), false, ON_LANE)));
+    // Outside a story, the arrows of clients come to the lanes from the right of the line "now".
+    if diagram.is_alone && !diagram.run.direction.is_followed {
+        let now = diagram.axis.x(diagram.now);
+        for (_, _, cost) in places.iter_mut().filter(|(rect, ..)| rect.right > now) {
+            *cost += FURTHER;
+        }
+    }
     places
 }
 

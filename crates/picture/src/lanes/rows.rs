@@ -10,9 +10,11 @@ use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Lanes;
 use faultline_sim::ClientId;
 
-/// The most height that the lane of a node gets, and that of a client.
+/// The most height that the lane of a node gets, and that of a client: of the only one, and of one
+/// of several, who may never come.
 const PITCH_MAX: f32 = 170.0;
 const CLIENT_PITCH_MAX: f32 = 60.0;
+const SHARED_PITCH_MAX: f32 = 44.0;
 /// The height that two lanes keep above and below them. What they have beyond it goes between them,
 /// where their arrows are.
 const OUTER_HEIGHT: f32 = 62.0;
@@ -46,7 +48,9 @@ impl Rows {
     ) -> Self {
         let (frame, clients) = (frame_height(lanes), clients::count(lanes));
         let space = area.size().y - frame;
-        let client_pitch = (space / float((nodes.len() + clients).max(1))).min(CLIENT_PITCH_MAX);
+        let is_shared = clients > 1 && !nodes.is_empty();
+        let most = if is_shared { SHARED_PITCH_MAX } else { CLIENT_PITCH_MAX };
+        let client_pitch = (space / float((nodes.len() + clients).max(1))).min(most);
         let for_clients = float(clients) * client_pitch;
         let pitch = match nodes.len() {
             0 => client_pitch,
@@ -89,12 +93,15 @@ impl Rows {
         self.nodes.iter().position(|it| *it == node).map(|row| self.middle(row))
     }
 
-    /// Each client that has a lane, with the height of its line.
+    /// Each client that has a lane, with the height of its line. The rows that are kept for clients
+    /// who have not come are the outer ones, so they leave no gap between the lanes.
     pub(super) fn clients(&self) -> impl Iterator<Item = (ClientId, f32)> {
         let all = (0..).map_while(ClientId::new).take(self.clients);
-        all.filter(|id| id.index() == 0 || self.active.contains(id)).map(|id| {
-            let nodes = if id.index() < self.clients_above { 0 } else { self.nodes.len() };
-            let above = (float(id.index()) + 0.5) * self.client_pitch + float(nodes) * self.pitch;
+        let shown = all.filter(|id| id.index() == 0 || self.active.contains(id));
+        let shown_above = shown.clone().filter(|id| id.index() < self.clients_above).count();
+        shown.zip(self.clients_above - shown_above..).map(|(id, row)| {
+            let nodes = if row < self.clients_above { 0 } else { self.nodes.len() };
+            let above = (float(row) + 0.5) * self.client_pitch + float(nodes) * self.pitch;
             (id, self.area.top + BAND + above)
         })
     }

@@ -2,6 +2,7 @@
 //! for their labels, messages for their slope, in a story what is new at a step, and else what is
 //! decisive.
 
+use super::arrows::is_stressed;
 use super::decisive::Stretch;
 use super::periods::Period;
 use super::{Diagram, EVENTS_MAX, clients, latest, step};
@@ -13,17 +14,22 @@ use faultline_kernel::Time;
 use faultline_kernel::illustration::Lanes;
 
 /// The shares of the axis for the news of a step, and for words at most.
-const NEWS_SHARE: f32 = 0.34;
+const NEWS_SHARE: f32 = 0.4;
 const WORDS_SHARE: f32 = 0.3;
 /// The same for words that are new at a step, or that it points at.
 const MEANT_SHARE: f32 = 0.5;
-/// The widths for one latency: of a routine message, any other, a new one, and of news at most.
+/// The widths for one latency: of a routine message, of any other if it is steep and if it has
+/// space for its words, and of news at most.
 const ROUTINE_WIDTH: f32 = 12.0;
-const ARROW_WIDTH: f32 = 28.0;
-const NEW_ARROW_WIDTH: f32 = 54.0;
-const NEWS_WIDTH_MAX: f32 = 100.0;
+const STEEP_WIDTH: f32 = 28.0;
+const ARROW_WIDTH: f32 = 48.0;
+const NEWS_WIDTH_MAX: f32 = 120.0;
+/// How many times as wide a message is that is new at a step.
+const NEW_ARROW_FACTOR: f32 = 1.75;
+/// The space beside the words of what a step is about.
+const MEANT_PADDING: f32 = 22.0;
 /// The width between the last event of a step and the present.
-const BEFORE_NOW: f32 = 22.0;
+const BEFORE_NOW: f32 = 32.0;
 /// The width before the first cause of an incident, which keeps its mark off the left edge.
 const BEFORE_INCIDENT: f32 = 16.0;
 /// On an even axis, news that have less than this share of it are magnified.
@@ -96,15 +102,10 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
     }
     if diagram.axis.is_elastic() {
         wishes.of_words();
-        // Where nothing lasts, the messages are all that there is to see.
-        let is_bare = diagram.bars.is_empty() && diagram.operations.is_empty();
-        let width = if is_bare { NEW_ARROW_WIDTH } else { ARROW_WIDTH };
         for arrow in &diagram.past.arrows {
-            wishes.of_arrow(
-                arrow,
-                if arrow.kind.routine { ROUTINE_WIDTH } else { width },
-                Need::Slope,
-            );
+            let width =
+                if is_routine(diagram, arrow) { ROUTINE_WIDTH } else { arrow_width(diagram) };
+            wishes.of_arrow(arrow, width, Need::Slope);
         }
     }
     let steps = diagram.run.direction.told_steps();
@@ -131,6 +132,16 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
         wishes.of_stretch(stretch, events);
     }
     wishes.all
+}
+
+/// A message that the view stresses is no routine, whatever its kind.
+fn is_routine(diagram: &Diagram<'_>, arrow: &Arrow) -> bool {
+    arrow.kind.routine && !is_stressed(diagram.run, diagram.lanes, arrow)
+}
+
+/// Where waits are compared, the messages within a short one must not make it look long.
+fn arrow_width(diagram: &Diagram<'_>) -> f32 {
+    if diagram.has_waits() { STEEP_WIDTH } else { ARROW_WIDTH }
 }
 
 impl Wishes<'_> {
@@ -219,19 +230,26 @@ impl Wishes<'_> {
         let diagram = self.diagram;
         let is_new = |time: Time| before < time && time <= at;
         let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
-        let arrows = arrows.filter(|it| !it.kind.routine && is_new(it.sent));
+        let arrows = arrows.filter(|it| is_new(it.sent) && !is_routine(diagram, it));
+        let is_pointed = |period: &Period| {
+            targets.iter().any(|target| diagram.run.is_named(target, &period.look.text, false))
+        };
+        // An even axis gives way only to news. Among routine messages, a step is about their rhythm.
         if !diagram.axis.is_elastic() {
-            if let Some(first) = arrows.map(|it| it.sent).min() {
-                let (whole, scale) = (micros([first, at]), diagram.axis.scale());
-                self.strength *= (3.0 - 3.0 * whole * scale / self.space / SLIVER).clamp(0.0, 1.0);
-                let width = (self.space * WORDS_SHARE).min(12.0 * whole * scale);
-                self.ask([first, at], width, whole, Need::Step);
+            let Some(first) = arrows.map(|it| it.sent).min() else { return };
+            for bar in diagram.bars.iter().filter(|it| is_pointed(it) && !it.is_timed) {
+                self.of_meant_period(bar, at);
             }
-            return;
+            let (whole, scale) = (micros([first, at]), diagram.axis.scale());
+            self.strength *= (3.0 - 3.0 * whole * scale / self.space / SLIVER).clamp(0.0, 1.0);
+            let width = (self.space * WORDS_SHARE).min(12.0 * whole * scale);
+            return self.ask([first, at], width, whole, Need::Step);
         }
         let count = arrows.clone().count();
-        arrows.clone().for_each(|arrow| self.of_arrow(arrow, NEW_ARROW_WIDTH, Need::Slope));
-        arrows.for_each(|arrow| self.of_arrow(arrow, ARROW_WIDTH, Need::Words));
+        for arrow in arrows {
+            self.of_arrow(arrow, NEW_ARROW_FACTOR * arrow_width(diagram), Need::Slope);
+            self.of_arrow(arrow, STEEP_WIDTH, Need::Words);
+        }
         let news = || events.iter().map(|it| it.0).filter(|it| is_new(*it));
         if let Some((first, last)) = news().min().zip(news().max()) {
             self.ask([last, at], BEFORE_NOW, micros([last, at]), Need::Step);
@@ -241,23 +259,35 @@ impl Wishes<'_> {
             let least = diagram.latency * self.space * NEWS_SHARE / NEWS_WIDTH_MAX;
             self.ask([first, last], self.space * share, least, Need::Balance);
         }
-        let is_meant = |it: &&Period| {
-            is_new(it.from)
-                || targets.iter().any(|target| diagram.run.is_named(target, &it.look.text, false))
-        };
-        let periods = diagram.bands.iter().chain(&diagram.bars).filter(is_meant);
-        let mut meant: Vec<_> = periods.filter_map(|it| self.of_period(it)).collect();
-        for it in
-            diagram.operations.iter().filter(|it| it.ended.is_none_or(is_new) || is_new(it.called))
-        {
-            let width = diagram.rows.font().width(&it.look.text) + 16.0;
-            meant.push(([it.called, it.ended.unwrap_or(diagram.now)], width));
+        let periods = diagram.bands.iter().chain(&diagram.bars);
+        for period in periods.filter(|it| is_new(it.from) || is_pointed(it)) {
+            self.of_meant_period(period, at);
         }
-        for (times, width) in meant {
-            // The words have their whole width when the step is reached.
-            let come = (micros([times[0], diagram.now]) / micros([times[0], at]).max(1.0)).min(1.0);
-            let width = width.min(self.space * MEANT_SHARE);
-            self.ask(times, if times[0] <= at { width * come } else { 0.0 }, 0.0, Need::Step);
+        for it in &diagram.operations {
+            if it.ended.is_none_or(is_new) || is_new(it.called) {
+                let width = diagram.rows.font().width(&it.look.text) + 16.0;
+                self.of_meant([it.called, it.ended.unwrap_or(diagram.now)], width, at);
+            }
+        }
+    }
+
+    fn of_meant_period(&mut self, period: &Period, at: Time) {
+        if let Some((times, width)) = self.of_period(period) {
+            self.of_meant(times, width, at);
+        }
+    }
+
+    /// Words that a step is about have their whole width when it is reached, at `at`.
+    fn of_meant(&mut self, times: [Time; 2], width: f32, at: Time) {
+        let diagram = self.diagram;
+        if times[0] > at {
+            return;
+        }
+        let come = (micros([times[0], diagram.now]) / micros([times[0], at]).max(1.0)).min(1.0);
+        let width = width.min(self.space * MEANT_SHARE);
+        self.ask(times, width * come, 0.0, Need::Step);
+        if diagram.axis.is_elastic() && !diagram.has_waits() {
+            self.ask(times, (width + MEANT_PADDING) * come, 0.0, Need::Balance);
         }
     }
 }

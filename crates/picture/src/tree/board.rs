@@ -5,19 +5,24 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::cells::SmallBox;
+use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::{Branch, Cell, Tint, Tree};
+use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
 
 /// How many boxes, arrows, and chips of one box are drawn at most.
 const DRAWN_MAX: usize = 64;
 const PADDING: f32 = 5.0;
 /// A box that is lower has a narrow heading.
 const LOW_BOX: f32 = 70.0;
+/// With this height for each line, the lines of a box have larger letters.
+const ROOMY_LINE: f32 = 36.0;
 const RADIUS: f32 = 7.0;
+/// The cross at the corner of a box that has the name of a crashed node.
+const CRASH_RADIUS: f32 = 11.0;
 /// The least size of a chip, the gap between two, and how many times larger they may be.
 const CHIP: Point = Point::new(19.0, 18.0);
 const CHIP_GAP: f32 = 3.0;
-const CHIP_SCALE_MAX: f32 = 1.65;
+const CHIP_SCALE_MAX: f32 = 1.85;
 const CAPTION_HEIGHT: f32 = 19.0;
 /// Chips that are so many times their least size in one row stand in one.
 const ROW_SCALE_MIN: f32 = 1.1;
@@ -115,6 +120,10 @@ fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect
     }
     let is_open = branch.cell.is_struck || !branch.awaited.is_empty();
     canvas.boxed(rect, RADIUS, Paint::line(look.colour, 1.6).dashed_if(is_open));
+    let mut down = run.scene.nodes.iter().filter(|node| node.condition == Condition::Down);
+    if down.any(|node| branch.cell.text == Phrase::of(node.id)) {
+        canvas.cross(Point::new(rect.right - 2.0, rect.top + 2.0), CRASH_RADIUS, true);
+    }
     write(canvas, &name, heading.centre(), font, look.ink());
     let mut body = Rect { top: heading.bottom, ..rect }.grown(-2.0);
     let lines = branch.lines.iter().map(|it| (it, Font::SMALL));
@@ -122,16 +131,20 @@ fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect
     let kept = if branch.chips.is_empty() { 0.0 } else { CHIP.y + PADDING };
     for (place, (phrase, font)) in lines.iter().enumerate().rev() {
         let text = run.say(phrase);
-        let Some(own) = wrapped(&text, *font, body.size() - Point::new(2.0, kept)) else {
+        let large = Font { size: Font::NAME.size, ..*font };
+        let is_roomy = body.size().y >= kept + ROOMY_LINE * float(place + 1);
+        let font =
+            if is_roomy && large.width(&text) + 8.0 <= body.size().x { large } else { *font };
+        let Some(own) = wrapped(&text, font, body.size() - Point::new(2.0, kept)) else {
             canvas.picture.left_out.push(text);
             continue;
         };
-        let least = height_of(&own, *font);
+        let least = height_of(&own, font);
         let share = if kept > 0.0 { least + 3.0 } else { body.size().y / float(place + 1) };
         body.bottom -= share.max(least);
         let middle = Point::new(body.centre().x, body.bottom + share.max(least) / 2.0);
         canvas.begin(Subject::Figure);
-        write(canvas, &own, middle, *font, Colour::Ink);
+        write(canvas, &own, middle, font, Colour::Ink);
     }
     draw_chips(canvas, run, &branch.chips[..branch.chips.len().min(DRAWN_MAX)], body.grown(-2.0));
 }
