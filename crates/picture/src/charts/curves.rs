@@ -19,6 +19,8 @@ const AXIS_MIN_US: u64 = 125_000;
 const NAMES_SHARE_MAX: f32 = 0.32;
 /// The gap between the end of a curve and its name.
 const NAME_GAP: f32 = 10.0;
+/// The gap between two names that has space for the outline of a step.
+const OUTLINE_GAP: f32 = 5.0;
 /// How many marks are drawn at most: the latest.
 const MARKS_MAX: usize = 16;
 /// With more curves than these, the first has no area below it.
@@ -229,7 +231,8 @@ fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Ve
 /// For the end of each curve, the height of its name. No two names touch.
 fn heights_of_names(ends: &[Point], font: Font, plot: &Plot) -> Vec<(usize, f32)> {
     let order = sorted_by_key(&Vec::from_iter(0..ends.len()), |it| [ends[*it].y as u64, 0, 0]);
-    let pitch = font.line_height() + 1.0;
+    let most = plot.area.size().y / float(ends.len().max(1));
+    let pitch = most.clamp(font.line_height() + 1.0, font.line_height() + OUTLINE_GAP);
     let wanted: Vec<_> = order.iter().map(|it| (ends[*it].y, pitch)).collect();
     let bounds = [plot.area.top - pitch, plot.area.bottom - pitch / 2.0];
     order.into_iter().zip(spread(&wanted, bounds)).collect()

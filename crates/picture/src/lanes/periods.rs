@@ -35,6 +35,11 @@ impl Period {
         std::iter::once(begin).chain(self.until.map(|until| (until, 0.0)))
     }
 
+    /// Whether it is a bar on the lane of this node at this time.
+    pub(super) fn covers(&self, node: NodeId, time: Time) -> bool {
+        self.node == Some(node) && self.from <= time && self.until.is_none_or(|end| time <= end)
+    }
+
     /// What is in sight of it.
     pub(super) fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
         let [left, right] = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
@@ -77,11 +82,8 @@ pub(super) fn half_height(diagram: &Diagram<'_>) -> f32 {
 
 /// How far a bar or an outage reaches above and below a lane at a time; 0 if there is none.
 pub(super) fn reach(diagram: &Diagram<'_>, node: NodeId, time: Time) -> f32 {
-    let covers = |bar: &Period| {
-        bar.node == Some(node) && bar.from <= time && bar.until.is_none_or(|until| time <= until)
-    };
     let is_out = |it: &Outage| it.node == node && (it.from..=it.until).contains(&time);
-    if diagram.bars.iter().any(covers) || diagram.outages.iter().any(is_out) {
+    if diagram.bars.iter().any(|bar| bar.covers(node, time)) || diagram.outages.iter().any(is_out) {
         half_height(diagram)
     } else {
         0.0

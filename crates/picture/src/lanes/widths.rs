@@ -29,7 +29,7 @@ const NEW_ARROW_FACTOR: f32 = 1.75;
 /// The space beside the words of what a step is about.
 const MEANT_PADDING: f32 = 22.0;
 /// The width between the last event of a step and the present.
-const BEFORE_NOW: f32 = 32.0;
+const BEFORE_NOW: f32 = 24.0;
 /// The width before the first cause of an incident, which keeps its mark off the left edge.
 const BEFORE_INCIDENT: f32 = 16.0;
 /// On an even axis, news that have less than this share of it are magnified.
@@ -231,10 +231,13 @@ impl Wishes<'_> {
         let is_new = |time: Time| before < time && time <= at;
         let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
         let arrows = arrows.filter(|it| is_new(it.sent) && !is_routine(diagram, it));
+        let is_named =
+            |words: &str| targets.iter().any(|it| diagram.run.is_named(it, words, false));
         let is_pointed = |period: &Period| {
-            targets.iter().any(|target| diagram.run.is_named(target, &period.look.text, false))
+            let mut within = diagram.events.iter().filter(|it| period.covers(it.node, it.time));
+            is_named(&period.look.text) || within.any(|event| is_named(&event.words))
         };
-        // An even axis gives way only to news. Among routine messages, a step is about their rhythm.
+        // An even axis gives way only to news: routine messages show their rhythm.
         if !diagram.axis.is_elastic() {
             let Some(first) = arrows.map(|it| it.sent).min() else { return };
             for bar in diagram.bars.iter().filter(|it| is_pointed(it) && !it.is_timed) {
@@ -286,7 +289,7 @@ impl Wishes<'_> {
         let come = (micros([times[0], diagram.now]) / micros([times[0], at]).max(1.0)).min(1.0);
         let width = width.min(self.space * MEANT_SHARE);
         self.ask(times, width * come, 0.0, Need::Step);
-        if diagram.axis.is_elastic() && !diagram.has_waits() {
+        if !diagram.has_waits() {
             self.ask(times, (width + MEANT_PADDING) * come, 0.0, Need::Balance);
         }
     }

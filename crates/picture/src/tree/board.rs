@@ -22,7 +22,7 @@ const CRASH_RADIUS: f32 = 11.0;
 /// The least size of a chip, the gap between two, and how many times larger they may be.
 const CHIP: Point = Point::new(19.0, 18.0);
 const CHIP_GAP: f32 = 3.0;
-const CHIP_SCALE_MAX: f32 = 1.85;
+const CHIP_SCALE_MAX: f32 = 1.65;
 const CAPTION_HEIGHT: f32 = 19.0;
 /// Chips that are so many times their least size in one row stand in one.
 const ROW_SCALE_MIN: f32 = 1.1;

@@ -114,6 +114,16 @@ fn a_successor_is_outside_the_ring_even_if_its_arrow_passes_a_node() {
 }
 
 #[test]
+fn a_crashed_node_is_named_below_a_figure_that_is_the_whole_stage() {
+    let keys = serde_json::json!({ "inputs": [{ "at_us": 10_000, "do": "crash", "node": "n1" }] });
+    let Some(picture) = super::other_runs::changed("partitioning", "modulo", &keys, 20_000) else {
+        return;
+    };
+    let words = place(&picture, "Crashed: Router");
+    assert!(outlines(&picture).iter().all(|(_, node, _)| node.right < words.left));
+}
+
+#[test]
 fn a_block_points_at_its_parent_and_a_tree_explains_its_colours() {
     let Some(picture) = picture_at("blockchain", "two-at-once", 185_000) else { return };
     let tips = shapes(&picture).filter_map(|shape| match shape {

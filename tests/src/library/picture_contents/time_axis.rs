@@ -1,6 +1,6 @@
 //! How lanes share out their width, and how they show what lasts.
 
-use crate::library::pictures::{go_to, picture_at, texts};
+use crate::library::pictures::{go_to, picture_at, text_flaws, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::Scenario;
@@ -73,6 +73,39 @@ fn what_happened_since_the_step_before_gets_more_of_the_axis() {
     let Some(plain) = width(json!([])) else { return };
     let told = width(json!([step(160_000), step(190_000)])).expect("it is there");
     assert!(told > 1.4 * plain, "{told} and {plain}");
+}
+
+#[test]
+fn the_first_messages_of_a_run_take_most_of_the_axis() {
+    let Some(picture) = picture(&json!([post(10_000, "Hi")]), &json!([]), 26_000) else { return };
+    let width = find(&picture, "now").0 - dots(&picture)[0];
+    assert!(width > 350.0, "{width}");
+}
+
+#[test]
+fn the_label_of_a_crash_leaves_the_present_to_the_arrows_of_clients() {
+    let inputs = json!([post(10_000, "Hi"), { "at_us": 60_000, "do": "crash", "node": "n1" }]);
+    let Some(picture) = picture(&inputs, &json!([]), 60_001) else { return };
+    let marks = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
+    let right = marks.flat_map(|it| &it.shapes).find_map(|shape| match shape {
+        Shape::Text(rect, text, ..) if text == "crashed" => Some(rect.right),
+        _ => None,
+    });
+    assert!(right.expect("the crash has its label") < find(&picture, "now").0);
+}
+
+#[test]
+fn two_lines_in_a_bar_stay_apart_in_a_magnified_picture() {
+    if picture_at("locks", "service-restarts", 0).is_none() {
+        return;
+    }
+    let story = faultline_lab::library_scenario("locks", "service-restarts").expect("it is there");
+    let mut session = open(&story);
+    session.tell_story();
+    for step in &story.steps {
+        go_to(&mut session, step.at_us);
+        assert_eq!(text_flaws(&session.picture(Point::new(1_300.0, 780.0))), [""; 0]);
+    }
 }
 
 #[test]
